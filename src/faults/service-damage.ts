@@ -26,7 +26,7 @@ const advice =
 /** Whether new inputs have stopped coming out. */
 export async function hasFallenSilent(service: ServiceControl): Promise<boolean> {
   await sleep(lastOutputsMs);
-  return !(await service.untilFlowing(silenceMs));
+  return !(await service.hasOutput(silenceMs));
 }
 
 export function serviceFault<const Kind extends string>(options: {

@@ -50,7 +50,7 @@ async function start(command: string, { count = 1, clients = 1, runsElsewhere = 
   const service = {
     ...app,
     instances: Array(count).fill(app.instances[0]),
-    untilFlowing: async () => false,
+    hasOutput: async () => false,
   };
   const inject = (fault: Pick<typeof killService, 'inject'>) =>
     fault.inject({ service, cluster: {}, signal } as never, null, { instance: 1 });

@@ -335,6 +335,7 @@ function replaceWorkloads(
     output: [],
     sendOddInput: async () => undefined,
     rate: 20,
+    hasOutput: async () => false,
     prepareForFault: async () => {},
     canContinue: () => false,
     continueIn: async () => {},

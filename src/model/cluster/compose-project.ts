@@ -31,6 +31,8 @@ export interface RunningProject extends AsyncDisposable {
    */
   addInstance(onExit: (reason: string) => void): Promise<ServiceInstance>;
   store: ControlledProcess | undefined;
+  /** Whether further services have connected to Kafka, besides those behind the requested URLs. */
+  hasOtherClients?(): Promise<boolean>;
   /** Commands run in the store. A URL must have the host and the port of a requested URL. */
   reach: ServiceReach;
 }

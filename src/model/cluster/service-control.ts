@@ -49,6 +49,10 @@ export interface ServiceControl {
   join(instance: ControlledProcess): Promise<void>;
   /** Waits until a new input of each partition has come out. @returns whether that happened in time */
   untilFlowing(atMostMs: number): Promise<boolean>;
+  /** Whether new inputs come out, for a time that can be too short to try each partition. */
+  hasOutput(atMostMs: number): Promise<boolean>;
+  /** Whether its consumer group may belong to another service of its Compose project. */
+  hasOtherClients?: (() => Promise<boolean>) | undefined;
   /** How many requests its API has accepted so far; missing if its inputs go to a topic. */
   countAccepted?(): number;
   /** Waits until all inputs so far have come out. */

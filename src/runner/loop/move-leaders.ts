@@ -7,7 +7,7 @@ import { gatherCoordinators } from '../targets/coordinators.ts';
 import { findTargetedLeaders, separateRoles } from '../targets/roles.ts';
 import type { Scene } from './scene.ts';
 
-/** Call it before any group has members. A cluster that others use keeps its coordinators. */
+/** Call it before the run's clients start. A cluster that others use keeps its coordinators. */
 export async function moveCoordinators(scene: Scene, view: ClusterView): Promise<void> {
   const { workload, method } = scene.experiment;
   if (workload.isLight && !isExisting(scene.cluster))

@@ -17,12 +17,14 @@ export function openResults({ revised }: RunReporter): RunResults {
   const revise: Revise = async (bodies) => {
     if (written === undefined) return;
     const { history, endNs, run } = written;
-    await run;
+    // A later doubt does not undo what the run has found.
+    if ((await run).outcome === 'failed' && bodies.every(({ kind }) => kind === 'trouble')) return;
     extendJournal(
       history,
       bodies.map((body) => ({ type: 'event', timeNs: endNs, ...body })),
     );
-    revised!(await writeResults(history));
+    written.run = writeResults(history);
+    revised!(await written.run);
   };
   return {
     write(history, endNs) {

@@ -36,8 +36,8 @@ export async function prepareParticipants(workload: Workload, say: Say, cleanUp:
         return clients;
       };
       const first = startInTurn('before-probe');
-      // The slow probe of a light workload needs no idle machine to start.
-      if (!workload.isLight || workload.load !== undefined) await first;
+      // The slow probe of a light workload needs no idle machine to start. A health check needs its service.
+      if (!workload.isLight || (workload.load ?? workload.serviceHealth) !== undefined) await first;
       const [clients, , result] = await allSettledOrThrow([
         startProbeAndOthers(),
         startInTurn('beside-probe'),

@@ -10,10 +10,10 @@ export const endSession = defineStep({
   schema: z.strictObject({ do: z.literal('end-session') }),
   describe: () => 'remove the killed consumers from their group, instead of waiting for the session timeout',
   async execute(_, { service, cluster, admin, emit }) {
-    const { group, instances = [] } = service ?? {};
-    // The members of a living instance cannot be told from the dead ones.
-    if (group === undefined || isExisting(cluster) || instances.some((each) => each.pid() !== undefined))
-      return;
+    if (service?.group === undefined || isExisting(cluster)) return;
+    const { group, instances } = service;
+    // Living members cannot be told from dead ones.
+    if (instances.some((each) => each.pid() !== undefined) || (await service.hasOtherClients?.())) return;
     try {
       await sendToCoordinator(admin.connections, group, (coordinator) => removeMembers(coordinator, group));
       emit({ kind: 'note', what: `removed the killed consumers from the group ${group}` });

@@ -106,7 +106,7 @@ export async function runSuite(
       let revision: Run | undefined;
       const revised = (run: Run): void => {
         revision = run;
-        revise(description.folder, run);
+        revise(each, attempt, run);
       };
       const first = await (executor?.run(plan, display, signal) ??
         runExperiment(driver, plan, { ...display, revised }, signal));
@@ -149,12 +149,15 @@ export async function runSuite(
     results.sort(byPlan);
     publish(() => reporter.stored(newest, results));
   };
-  const revise = (ownFolder: string, run: Run): void => {
-    const index = results.findIndex((each) => each.folder === ownFolder);
+  const revise = (each: Planned, attempt: number, run: Run): void => {
+    const index = results.findIndex((result) => result.index === each.index && result.attempt === attempt);
     if (index < 0) return;
     const result = { ...results[index]!, outcome: run.outcome, run };
     results[index] = result;
     publish(() => reporter.revised?.(result, results));
+    // A retry could hide what the service did after the run, so only a disturbed run gets one.
+    const isDisturbed = run.harness.troubles.some(({ task }) => task === 'environment');
+    if (isDisturbed && !isComplete(each, results, retry) && !queue.includes(each)) queue.push(each);
   };
 
   const worker = async () => {

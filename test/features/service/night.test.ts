@@ -82,6 +82,22 @@ describe('a service that outlives its run', () => {
     expect((await end()).map(({ duplicated }) => duplicated)).toEqual([3, 0, 0]);
   });
 
+  test('may write the same id again after the patience', async () => {
+    const { run, repeat, end, revisions } = await beginNight();
+    await run(() => repeat(3, 130_000));
+    await vi.advanceTimersByTimeAsync(130_000);
+    expect(await end()).toMatchObject([{ duplicated: 0 }]);
+    expect(revisions.at(-1)).toMatchObject({ kind: 'note' });
+  });
+
+  test('leaves a late duplicate undecided if the next fault gets it stuck', async () => {
+    const { run, repeat, state, end, revisions } = await beginNight();
+    await run(() => repeat(3, 15_000));
+    await run(() => void Object.assign(state, { drops: Infinity }));
+    await end();
+    expect(revisions).toMatchObject([{ kind: 'trouble' }]);
+  });
+
   test('that goes back to the inputs of an earlier run fails only the run that made it do so', async () => {
     const { run, repeat, end } = await beginNight();
     await run();
@@ -120,12 +136,12 @@ describe('a service that outlives its run', () => {
     await end();
   });
 
-  test('does not wait after an interruption, and says what it has not checked', async () => {
+  test('does not wait after an interruption, which leaves that run inconclusive', async () => {
     const { run, runs, revisions, end } = await beginNight();
     await run();
     runs[0]!.interruption.abort();
     await end();
-    expect(revisions).toMatchObject([{ kind: 'note', what: expect.stringMatching(/^not checked/) }]);
+    expect(revisions).toMatchObject([{ kind: 'trouble', task: 'environment' }]);
   });
 });
 

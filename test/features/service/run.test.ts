@@ -97,7 +97,7 @@ test('a fault that does not stop the output has no proof', async () => {
   const service = {
     instances: [instance],
     canSignal: async () => true,
-    untilFlowing: async () => ended.abort(new Error('no proof')) ?? true,
+    hasOutput: async () => ended.abort(new Error('no proof')) ?? true,
   };
   const context = { service, cluster: {}, signal: ended.signal } as never;
   await expect(pauseService.inject(context, null, { instance: 1 })).rejects.toThrow('no proof');
@@ -115,7 +115,7 @@ test('a killed instance stays down until it is healed, and one that ends by itse
     instances: [instance],
     canSignal: async () => true,
     join: async () => instance.start(),
-    untilFlowing: async () => false,
+    hasOutput: async () => false,
   };
   const context = { service, cluster: {}, signal: new AbortController().signal } as never;
   const first = instance.pid()!;

@@ -260,3 +260,17 @@ test('suite.json has no mode of Kafka for a cluster with an unknown version', as
   expect(stored).toMatch(/"mode": ?"unknown"/);
   expect(stored).not.toContain('kraft');
 });
+
+test.each([
+  ['failed', undefined, ['a failed', 'b passed']],
+  ['inconclusive', undefined, ['a inconclusive', 'b passed']],
+  ['inconclusive', 'environment', ['a inconclusive', 'a passed', 'b passed']],
+] as const)('a run that turns out %s during the next one is revised: %s', async (outcome, task, expected) => {
+  vi.mocked(runExperiment).mockClear();
+  const run = literalRun({ experiment: 'a', outcome });
+  const revision = { ...run, harness: { ...run.harness, troubles: [{ task }] } } as Run;
+  const { results } = await suite(planned('a', 'b'), {}, {}, (name) => {
+    if (name === 'b') vi.mocked(runExperiment).mock.calls[0]![2].revised!(revision);
+  });
+  expect(results.map((each) => `${each.experiment} ${each.outcome}`)).toEqual(expected);
+});

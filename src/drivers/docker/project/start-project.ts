@@ -80,6 +80,12 @@ export async function startProject(
       return { ...instance, hasConnected: () => gateway.hasSeen(instance.getContainer()) };
     },
     store: storeInstance,
+    async hasOtherClients() {
+      const names = [service, ...urls.map((url) => new URL(url).hostname)];
+      const known = (await Promise.all(names.map((each) => listContainers(docker, name, each)))).flat();
+      const others = (await listContainers(docker, name)).filter((id) => !known.includes(id));
+      return (await Promise.all(others.map((id) => gateway.hasSeen(docker.getContainer(id))))).includes(true);
+    },
     reach: {
       mapCommand: (command) => ['docker', 'exec', storeId!, 'sh', '-c', command],
       mapUrl: gateway.toLocalUrl,

@@ -10,6 +10,7 @@ import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { ServiceReach } from '../../../model/cluster/service-control.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
+import type { LateOutputs } from './late-outputs.ts';
 import type { OnResult, Outlet } from './outlet.ts';
 import { type RecordFormat, toLineRecord } from './records.ts';
 
@@ -18,6 +19,7 @@ export interface CommandScene {
   reach: ServiceReach;
   clock: RunClock;
   emit: Emit;
+  late: LateOutputs;
 }
 
 const pauseMs = 500;
@@ -26,7 +28,7 @@ const shownCharacters = 300;
 const printAll = 'it must print all results each time, without a limit';
 
 export function openCommandOutlet(command: string, scene: CommandScene, onResult: OnResult): Outlet {
-  const { format, reach, clock, emit } = scene;
+  const { format, reach, clock, emit, late } = scene;
   const stop = new AbortController();
   /** How many rows were reported, by the inputs that they name. The rest of a row may change. */
   const reported = new Map<string, number>();
@@ -42,11 +44,14 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
     const rows = splitRows(printed, format);
     const byInputs = Map.groupBy(rows, (row) => format.findInText(row).join());
     byInputs.delete('');
-    const { length: gone } = [...reported.keys()].filter((inputs) => !byInputs.has(inputs));
-    if (gone > 0)
+    const gone = [...reported.keys()].flatMap((inputs) =>
+      byInputs.has(inputs) ? [] : Number.parseInt(inputs, 10),
+    );
+    if (!gone.every(late.isEarlier))
       throw new EnvironmentError(
-        `the output command no longer prints ${pluralize(gone, 'result')} that it printed earlier; ${printAll}. If it does, the store has lost or deleted these results`,
+        `the output command no longer prints ${pluralize(gone.length, 'result')} that it printed earlier; ${printAll}. If it does, the store has lost or deleted these results`,
       );
+    for (const number of gone) late.noticeGone(number);
     const sinceNs = toRunNs(complete.startedMs);
     for (const [inputs, copies] of byInputs) {
       for (const row of copies.slice(reported.get(inputs))) {

@@ -37,6 +37,11 @@ export async function expectGroups(admin: Admin): Promise<NewGroups> {
   };
 }
 
+export interface GroupObserver extends AsyncDisposable {
+  /** At the last poll. */
+  countMembers(): number;
+}
+
 /**
  * Polls the coordinator of the group until the result is disposed. It returns after the first poll, because a
  * fault can only be explained with the state of the group before it.
@@ -46,7 +51,7 @@ export async function observeGroup(
   group: string,
   input: readonly string[],
   emit: Emit,
-): Promise<AsyncDisposable> {
+): Promise<GroupObserver> {
   const stop = new AbortController();
   const committed = new Map<string, number>();
   let previous: GroupMembers | undefined;
@@ -80,6 +85,7 @@ export async function observeGroup(
     }
   })();
   return {
+    countMembers: () => previous?.members.length ?? 0,
     async [Symbol.asyncDispose]() {
       stop.abort();
       await observing;

@@ -72,7 +72,7 @@ export const functionNames = ['create', 'find', 'leavesOut', 'check'] as const;
 /** With it, teams can tell the inputs from real records. */
 const idHeader = 'kafka-chaos-id';
 /** Of one key. Inputs that follow each other closely are the first that parallel work swaps. */
-const inputsInRow = 2;
+export const inputsInRow = 2;
 
 export type RecordFormat = ReturnType<typeof createRecordFormat>;
 

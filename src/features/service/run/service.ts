@@ -75,7 +75,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   const [output, deadLetters] = [[options.output ?? []].flat(), [options.deadLetters ?? []].flat()];
   const endpoint = findEndpoint(input);
   const isHttp = endpoint !== undefined;
-  const stage = openStage(scene);
+  const stage = openStage(scene, patienceMs);
   const { clock, emit, signal } = stage;
   await using cleanUp = new AsyncDisposableStack();
 
@@ -92,7 +92,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   const runtime = cleanUp.use(await openRuntime({ ...scene, ...stage }, options));
   const reach = runtime?.reach ?? localReach;
   const progress = trackProgress();
-  const outputs = await followOutputs({ access, admin, format, progress, reach, clock, emit }, options);
+  const outputs = await followOutputs({ access, admin, format, progress, reach, ...stage }, options);
   cleanUp.defer(outputs.stop);
   const entrance = isHttp
     ? openHttpEntrance(endpoint, format, reach, signal)
@@ -148,6 +148,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     group: await groups?.findReader((relay ? [relay] : inputTopics).map(({ name }) => name)),
     output: relay === undefined ? output : [relay.name, ...output],
     store: runtime?.store,
+    hasOtherClients: runtime?.hasOtherClients,
     isBrief: options.isLight === true && expect === 'at-least-once',
     began: {
       kind: 'pipeline-began',

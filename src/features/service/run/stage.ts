@@ -18,9 +18,9 @@ export interface Stage extends RuntimeScene {
   enter(run: ServiceRun): void;
 }
 
-export function openStage(first: ServiceRun): Stage {
+export function openStage(first: ServiceRun, patienceMs: number): Stage {
   const failure = new AbortController();
-  const late = trackLateOutputs();
+  const late = trackLateOutputs(patienceMs);
   let run: ServiceRun;
   const enter = (next: ServiceRun): void => {
     run = next;

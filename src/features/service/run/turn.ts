@@ -3,8 +3,8 @@
  * missing then, the service can serve the next run, which also takes over the wait for late duplicates.
  */
 import { EnvironmentError } from '../../../base/errors.ts';
-import { unlessAborted } from '../../../base/promises.ts';
-import { formatDuration } from '../../../base/text/words.ts';
+import { unlessAborted, waitUntil } from '../../../base/promises.ts';
+import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Access } from '../../../model/cluster/access.ts';
@@ -12,17 +12,19 @@ import type { ServiceControl } from '../../../model/cluster/service-control.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import { commandOutlet } from '../outlets.ts';
 import { catchUp, catchUpWithCheck, shareOfStragglers } from './catch-up.ts';
-import { observeGroup } from './group.ts';
+import { type GroupObserver, observeGroup } from './group.ts';
 import type { Revise } from './late-outputs.ts';
 import { sendOddInput } from './odd-inputs.ts';
 import type { ServiceParts } from './parts.ts';
 import { recordRelay } from './relay.ts';
 import type { ServiceRun, Stage } from './stage.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
-import { defaultStartMs, untilDelivered, untilFlowing } from './warm-up.ts';
+import { defaultStartMs, hasOutput, untilDelivered, untilFlowing } from './warm-up.ts';
 
 /** What the warm-up has started and learned. */
-export interface WarmService extends ServiceParts, Pick<ServiceControl, 'group' | 'output' | 'store'> {
+export interface WarmService
+  extends ServiceParts,
+    Pick<ServiceControl, 'group' | 'output' | 'store' | 'hasOtherClients'> {
   stage: Stage;
   admin: Admin;
   access: Access;
@@ -68,10 +70,11 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
   let service = warm;
   const listRead = (): readonly ServiceTopic[] => (service.relay ? [service.relay] : service.inputTopics);
   const input = listRead().map(({ name }) => name);
-  let groupObserver: AsyncDisposable | undefined;
+  let groupObserver: GroupObserver | undefined;
   let isIntact = false;
   let invalidAtMs = Infinity;
   let settledAtMs = 0;
+  let firstJudged = 0;
   /** The previous run, and until when it would have waited for late duplicates. */
   let previous: { revise?: Revise | undefined; untilMs: number } = { untilMs: 0 };
 
@@ -95,24 +98,32 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     await previous.revise?.([{ kind: 'trouble', what }]);
     throw new EnvironmentError(`the service stopped working after the previous failure: ${silence}`);
   };
-  const concludePrevious = async (): Promise<void> => {
-    if (previous.untilMs === 0) return;
+  /** @returns false if that was interrupted, or if an open transaction may hide some */
+  const waitForLateDuplicates = async (): Promise<boolean> => {
+    if (previous.untilMs === 0) return true;
     await waitUntilMs(previous.untilMs);
-    const isCutShort = signal.aborted && performance.now() < previous.untilMs;
-    // An open transaction can hide duplicates.
-    if (!signal.aborted) await outputs.reachEnd(patienceMs, signal).catch(() => {});
-    const what = 'not checked: late duplicates, because the wait for them was interrupted';
-    if (isCutShort) await previous.revise?.([{ kind: 'note', what, qualifiesFault: true }]);
+    if (signal.aborted) return performance.now() >= previous.untilMs;
+    return await outputs.reachEnd(patienceMs, signal).catch(() => false);
   };
 
   await begin();
+  const countMembers = (): number => groupObserver?.countMembers() ?? 0;
+  const warmMembers = countMembers();
   return {
-    ...{ input, group, output: warm.output, store: warm.store, rate: warm.rate },
+    ...{
+      input,
+      group,
+      output: warm.output,
+      store: warm.store,
+      rate: warm.rate,
+      hasOtherClients: warm.hasOtherClients,
+    },
     instances: started?.instances ?? [],
     ...(warm.isHttp && { countAccepted: () => progress.listAcknowledged().length }),
     canSignal: async (instance) => (await started?.canSignal(instance)) ?? false,
     join: async (instance) => await started?.join(instance),
     untilFlowing: (atMostMs) => untilFlowing(service, atMostMs),
+    hasOutput: (atMostMs) => hasOutput(service, atMostMs),
     untilDelivered: (atMostMs) => untilDelivered(service, atMostMs),
     sendOddInput(oddity) {
       if (oddity === 'invalid') invalidAtMs = performance.now();
@@ -121,6 +132,9 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     async prepareForFault(endsInstance) {
       // A retry that is still waiting would end with its process.
       await waitUntilMs(Math.max(settledAtMs, endsInstance ? previous.untilMs : 0));
+      // Otherwise the fault could hit a batch that has only inputs of the warm-up.
+      const hasJudged = async (): Promise<boolean> => progress.listBehind(firstJudged).length === 0;
+      if (firstJudged > 0) await waitUntil(hasJudged, { atMostMs: patienceMs, signal });
       signal.throwIfAborted();
       late.beginFault();
     },
@@ -137,13 +151,16 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       if (service.relay !== undefined) await recordRelay(service.relay, format, emit);
       emit({ kind: 'pipeline-ended', ...ending });
       await groupObserver?.[Symbol.asyncDispose]();
-      await late.report(ending.state === 'caught-up');
+      const repeated = await late.report(ending.state === 'caught-up');
+      const what = `the service also repeated ${pluralize(repeated, 'input')} of earlier runs`;
+      if (repeated > 0) emit({ kind: 'note', what, qualifiesFault: true });
       // The function of the user judges all records at once, so it cannot tell the runs apart.
       isIntact = ending.state === 'caught-up' && outputs.isFollowing() && hasRoom && !format.check;
       previous = { revise, untilMs: isIntact && duplicates === 'later' ? untilMs : 0 };
       if (isIntact) late.endRun(inputs.takeNumber(), revise);
     },
-    canContinue: () => isIntact && !signal.aborted,
+    // A fault of an instance whose consumer has stopped would prove nothing.
+    canContinue: () => isIntact && !signal.aborted && countMembers() >= warmMembers,
     async continueIn(run, earlierFailures) {
       [isIntact, invalidAtMs] = [false, Infinity];
       stage.enter(run);
@@ -157,14 +174,16 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       await unlessAborted(inputs.writeAborted(warm.abortedInputs, signal), signal);
       await requireStillWorking();
       inputs.write('judged', warm.rate);
-      await requireStillWorking();
+      firstJudged = progress.next();
       await begin(earlierFailures);
     },
     async [Symbol.asyncDispose]() {
       await using _ = warm.resources;
       await groupObserver?.[Symbol.asyncDispose]();
-      await concludePrevious();
+      const isComplete = await waitForLateDuplicates();
       await late.report(isIntact);
+      const what = 'the wait for late duplicates could not be completed';
+      if (!isComplete) await previous.revise?.([{ kind: 'trouble', what, task: 'environment' }]);
     },
   };
 }

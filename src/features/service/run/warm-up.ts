@@ -7,6 +7,7 @@ import { waitUntil } from '../../../base/promises.ts';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { commandOutlet } from '../outlets.ts';
 import type { ServiceParts } from './parts.ts';
+import { inputsInRow } from './records.ts';
 
 export const defaultStartMs = 60_000;
 /** Enough to see a service that leaves out 2 % of its inputs. */
@@ -20,8 +21,10 @@ const sampleWithinMs = 10_000;
 const sampleAtLeastMs = 2_500;
 /** An API chooses the partitions itself. So many inputs in a row have very likely reached each consumer. */
 const maxRequestsInRow = 20;
-/** The proof of a fault waits for a row in vain, so a long row at a low rate would prolong the outage. */
-const getRequestsInRow = (rate: number): number => Math.min(maxRequestsInRow, 3 * rate);
+/** At a low rate, a long row would make each wait take many seconds. */
+const getRequestsInRow = (rate: number): number => Math.min(maxRequestsInRow, 6 * rate);
+const countPartitions = (topics: ServiceParts['inputTopics']): number =>
+  topics.reduce((sum, { firstOffsets }) => sum + firstOffsets.size, 0);
 
 /** Waits until a new input of each partition has come out. @returns whether that happened in time */
 export async function untilFlowing(
@@ -31,7 +34,7 @@ export async function untilFlowing(
 ): Promise<boolean> {
   const [first, hasNewOutputs] = [progress.next(), outputs.expectEverywhere()];
   const requestsInRow = getRequestsInRow(rate);
-  const partitions = inputTopics.reduce((sum, { firstOffsets }) => sum + firstOffsets.size, 0);
+  const partitions = countPartitions(inputTopics);
   const isFlowing = async () => {
     check?.();
     if (isHttp) return progress.hasRow(first, requestsInRow);
@@ -43,6 +46,16 @@ export async function untilFlowing(
   // Otherwise a short wait would end before even a healthy service could be seen to work.
   const lagMs = outputs.getLagMs() + (isHttp ? (1_000 * requestsInRow) / rate : 0);
   return await waitUntil(isFlowing, { atMostMs: atMostMs + lagMs, signal });
+}
+
+/** Like `untilFlowing`, but any new input is enough if not all partitions get one in that time. */
+export async function hasOutput(parts: ServiceParts, atMostMs: number): Promise<boolean> {
+  const { outputs, inputTopics, progress, format, isHttp, rate, signal } = parts;
+  const needed = isHttp ? getRequestsInRow(rate) : inputsInRow * countPartitions(inputTopics);
+  if ((1_000 * needed) / rate < atMostMs || format.check) return await untilFlowing(parts, atMostMs);
+  const first = progress.next();
+  const hasAny = async (): Promise<boolean> => progress.hasRow(first, 1);
+  return await waitUntil(hasAny, { atMostMs: atMostMs + outputs.getLagMs() + 1_000 / rate, signal });
 }
 
 /** Waits until the inputs that Kafka has acknowledged so far have come out, too. Lost inputs never do. */
