@@ -22,6 +22,12 @@ export interface CommandScene {
   late: LateOutputs;
 }
 
+interface Row {
+  text: string;
+  /** The numbers of the inputs that it names, with commas. */
+  inputs: string;
+}
+
 const pauseMs = 500;
 const finishWithinMs = 30_000;
 const shownCharacters = 300;
@@ -35,14 +41,18 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
   /** The last query that printed everything. */
   let complete = { startedMs: performance.now(), tookMs: 0, rows: 0 };
   let problem: string | undefined;
+  /** The lines of the last query. Most come again, and a night has thousands. */
+  let parsed = new Map<string, Row[]>();
   /** A query can have started in the previous run. */
   const toRunNs = (ms: number): number =>
     Math.max(0, Math.floor(clock.now() - (performance.now() - ms) * nsPerMs));
 
   const query = async (startedMs: number): Promise<void> => {
     const printed = await runQuery(await reach.mapCommand(command), stop.signal);
-    const rows = splitRows(printed, format);
-    const byInputs = Map.groupBy(rows, (row) => format.findInText(row).join());
+    const lines = printed.split(/\r?\n/).filter((line) => line !== '');
+    parsed = new Map(lines.map((line) => [line, parsed.get(line) ?? parseLine(line, format)]));
+    const rows = lines.flatMap((line) => parsed.get(line)!);
+    const byInputs = Map.groupBy(rows, ({ inputs }) => inputs);
     byInputs.delete('');
     const gone = [...reported.keys()].flatMap((inputs) =>
       byInputs.has(inputs) ? [] : Number.parseInt(inputs, 10),
@@ -55,7 +65,7 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
     const sinceNs = toRunNs(complete.startedMs);
     for (const [inputs, copies] of byInputs) {
       for (const row of copies.slice(reported.get(inputs))) {
-        onResult(toLineRecord(row), { partition: 0, offset: reported.size, sinceNs });
+        onResult(toLineRecord(row.text), { partition: 0, offset: reported.size, sinceNs });
         reported.set(inputs, copies.length);
       }
     }
@@ -101,11 +111,9 @@ const looksLikeLimit = (rows: number, command: string): boolean =>
   rows >= 10 && (/^[15]0+$/.test(String(rows)) || new RegExp(`\\b${rows}\\b`).test(command));
 
 /** A line is one result, unless it names several inputs, as a JSON array does. */
-function splitRows(printed: string, format: RecordFormat): string[] {
-  const lines = printed.split(/\r?\n/).filter((line) => line !== '');
-  return lines.flatMap((line) =>
-    format.hasFind || format.findInText(line).length < 2 ? line : format.listIds(line),
-  );
+function parseLine(line: string, format: RecordFormat): Row[] {
+  const texts = format.hasFind || format.findInText(line).length < 2 ? [line] : format.listIds(line);
+  return texts.map((text) => ({ text, inputs: format.findInText(text).join() }));
 }
 
 /** @returns the standard output. Error messages can quote ids, so they must not be taken for results. */
