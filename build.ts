@@ -1,11 +1,11 @@
 /**
- * Builds the npm package into dist/, which has the same layout as this repository: so every file finds the
- * others at the same relative paths. Node does not run TypeScript below node_modules.
+ * Builds the npm package into dist/, which has the same layout as this repository: so the code finds its
+ * files at the same relative paths. Node does not run TypeScript below node_modules.
  */
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
-import { buildSync, transformSync } from 'esbuild';
+import { appendFileSync, cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { build, buildSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { isForContributors } from './src/drivers/docker/images/definition.ts';
@@ -16,10 +16,25 @@ const dist = join(root, 'dist');
 /** Their types are no part of the API, and some of their declarations do not compile in a strict project. */
 const hiddenPackages =
   /^import (?:\{ (.+) \} from )?'(?:@platformatic\/kafka|dockerode|kafkajs|tar-stream)';$/gm;
+/** Modules of src/ that are started or imported by their path. Only they remain files of their own. */
+const entryModules = [
+  'cli',
+  'index',
+  'vitest',
+  'drivers/docker/relay/thread',
+  'entry/library/background-process',
+  'features/load/run/program',
+  'features/service/run/built-in/kafkajs-program',
+  'features/service/run/built-in/librdkafka-program',
+  'jobs/session/parallel/worker-program',
+  'kafka/clients/librdkafka-program',
+  // For test/live/engines.
+  'drivers/docker/images/metrics-agent',
+];
 rmSync(dist, { recursive: true, force: true });
 const tsc = join(root, 'node_modules/typescript/bin/tsc');
 execFileSync(process.execPath, [tsc, '--project', 'tsconfig.build.json'], { cwd: root, stdio: 'inherit' });
-removeComments();
+await bundleCode();
 inlineFeatureEvents();
 await bundleTypes();
 for (const file of ['compose', ...globSync('src/**/*.css', { cwd: root })]) {
@@ -70,12 +85,53 @@ ${load}
   writeFileSync(join(dist, 'index.d.cts'), "export * from './index.js';\n");
 }
 
-/** The option of tsc would also remove those of the declarations, which editors show to users. */
-function removeComments(): void {
-  // Names stay, and lines are short, so that a stack trace remains readable.
-  const options = { charset: 'utf8', minifyWhitespace: true, lineLimit: 110 } as const;
-  for (const path of globSync('src/**/*.js', { cwd: dist }).map((file) => join(dist, file)))
-    writeFileSync(path, transformSync(readFileSync(path, 'utf8'), options).code);
+/**
+ * Replaces the modules of src/ with a few chunks, because Node needs about a second to find and link a
+ * thousand files. Dependencies are not bundled.
+ */
+async function bundleCode(): Promise<void> {
+  const code = join(dist, 'src');
+  const { outputFiles } = await build({
+    entryPoints: entryModules.map((name) => join(code, `${name}.js`)),
+    outdir: code,
+    chunkNames: 'chunks/[name]-[hash]',
+    bundle: true,
+    splitting: true,
+    packages: 'external',
+    platform: 'node',
+    format: 'esm',
+    charset: 'utf8',
+    // Names stay, and lines are short, so that a stack trace remains readable.
+    minifyWhitespace: true,
+    lineLimit: 110,
+    write: false,
+    plugins: [
+      {
+        name: 'keep-locations',
+        setup: ({ onLoad }) => onLoad({ filter: /\.js$/ }, ({ path }) => ({ contents: keepLocation(path) })),
+      },
+    ],
+  });
+  for (const file of globSync('**/*.js', { cwd: code })) rmSync(join(code, file));
+  mkdirSync(join(code, 'chunks'));
+  for (const { path, text } of outputFiles) {
+    const url = `new URL('${formatRelativeUrl(dirname(path), dist)}/',import.meta.url)`;
+    writeFileSync(path, text.replaceAll('__distUrl', url));
+  }
+}
+
+/** Returns the code of a module, in which `import.meta` describes the module and not its chunk. */
+function keepLocation(path: string): string {
+  const locate = (target: string): string => `new URL('${formatRelativeUrl(dist, target)}', __distUrl)`;
+  const toPath = "process.getBuiltinModule('url').fileURLToPath";
+  return readFileSync(path, 'utf8')
+    .replaceAll('import.meta.url', `${locate(path)}.href`)
+    .replaceAll('import.meta.filename', `${toPath}(${locate(path)})`)
+    .replaceAll('import.meta.dirname', `${toPath}(${locate(dirname(path))})`);
+}
+
+function formatRelativeUrl(from: string, to: string): string {
+  return relative(from, to).replaceAll(sep, '/');
 }
 
 /** Features add their events to the module of the history, but bundled declarations have no modules. */
