@@ -51,7 +51,6 @@ import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 import { type PlanVariation, planRuns } from './plan-runs.ts';
 import { addRepeatCommands } from './repeat-command.ts';
-import { printTotals } from './report.ts';
 import { selectExperiments } from './select-experiments.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
@@ -90,20 +89,23 @@ export async function runSelected(
   const rules = readAlerts(request);
   const gate = readGate(request, whole, say);
   const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
+  const isFresh = request.clusters === 'fresh' || rules !== undefined;
   if (request.dryRun) {
-    const outline = request.suite === undefined ? '' : outlineSuite(runs, wanted.seed, parallel);
+    const outline = request.suite === undefined ? '' : outlineSuite(runs, wanted.seed, { parallel, isFresh });
     process.stdout.write(outline + (await describeSession(wanted, runs, cluster, signal)));
     if (assessment !== undefined) process.stdout.write(`\n${formatRisks(assessment)}`);
     return { status: exitStatus.passed, results: [] };
   }
 
+  // A dry run does not wait for the code of the reports.
+  const { printTotals } = await import('./report.ts');
   const experiments = [...new Set(runs.map(({ experiment }) => experiment))];
   if (cluster.running !== undefined) await requireConsent(experiments, cluster.running, { yes, say });
   await requireServices(runs, signal);
   await using session = await openSession(wanted, say, signal);
   const riskFiles = assessment ? writeRiskFiles(session.folder, assessment).map(shortenPath) : [];
   say(`${pluralize(runs.length, 'run')} on Kafka ${cluster.kafkaVersion}`);
-  const sharing = request.clusters !== 'fresh' && rules === undefined ? planSharing(runs) : undefined;
+  const sharing = isFresh ? undefined : planSharing(runs);
   const driver =
     cluster.file === undefined ? { cluster, rules, sharing } : await session.attach(cluster.file);
   const planned = await addRepeatCommands(

@@ -150,7 +150,7 @@ export function requestProject({
   return compose === undefined ? undefined : { file: compose, service: composeService!, store, urls };
 }
 
-const getGuarantee = ({ expect, known }: Service) =>
+export const getGuarantee = ({ expect, known }: Service) =>
   expect ?? (known === undefined ? 'exactly-once' : findBuiltInService(known).promises);
 
 /** Every run with a service has it. */

@@ -27,7 +27,7 @@ import { countProbedPartitions, listIgnoredSettings, listLibraries } from '../ex
 import { firstIntervalMs } from '../loop/warm-up.ts';
 import { describeStep, expandMethod } from '../method.ts';
 import { listDeclarations, listExpectations } from '../participants/index.ts';
-import { estimateMs } from './estimate.ts';
+import { estimateNight, type NightOptions, redWaitMs } from './estimate.ts';
 import type { Planned } from './plan.ts';
 
 interface Description {
@@ -108,12 +108,14 @@ const formatSection = (title: string, steps: readonly string[]): string =>
   [...wrapText(title, 80), '', ...steps.flatMap(wrapStep)].join('\n');
 
 /** The beginning of a suite's dry run. */
-export function outlineSuite(planned: readonly Planned[], seed: number, parallel = 1): string {
-  const totalMs = planned.reduce((sum, each) => sum + estimateMs(each, seed), 0) / parallel;
+export function outlineSuite(planned: readonly Planned[], seed: number, options?: NightOptions): string {
+  const { greenMs, redMs } = estimateNight(planned, seed, options);
+  const [green, red] = [greenMs, redMs].map((ms) => pluralize(Math.ceil(ms / 60_000), 'minute'));
   const names = [...new Set(planned.map(({ experiment }) => experiment.name))];
-  const time = pluralize(Math.ceil(totalMs / 60_000), 'minute');
-  const title = `${pluralize(planned.length, 'run')} of ${pluralize(names.length, 'experiment')}, roughly ${time}:`;
-  return `${[title, ...wrapText(names.join(', '), 78).map(indent)].join('\n')}\n\n`;
+  const title = `${pluralize(planned.length, 'run')} of ${pluralize(names.length, 'experiment')}, roughly ${green} if all pass:`;
+  const ifRed = `If runs fail because clients need ${redWaitMs / 1000} s to recover, expect roughly ${red}.`;
+  const lines = [title, ...wrapText(names.join(', '), 78).map(indent), ...(red === green ? [] : ['', ifRed])];
+  return `${lines.join('\n')}\n\n`;
 }
 
 /** What all runs take from the team's files. */
