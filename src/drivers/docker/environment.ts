@@ -7,7 +7,7 @@ import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow, unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { explainUnsupported, type Mode } from '../../model/cluster/mode.ts';
-import { type DockerDriver, dockerDriver } from './driver.ts';
+import type { DockerDriver } from './driver.ts';
 import { connectEngine } from './engine/engine.ts';
 import { type ClusterResources, findLeftovers, removeClusterResources } from './engine/leftovers.ts';
 import { readAuthVariable } from './images/docker-config.ts';
@@ -46,6 +46,8 @@ export async function prepareEnvironment(
     const reason = explainUnsupported(mode, image.kafkaVersion);
     if (reason !== undefined) throw new UsageError(reason);
   }
+  // A dry run imports this file too, and boots nothing.
+  const { dockerDriver } = await import('./driver.ts');
   return dockerDriver(docker, image, toxiproxyImage);
 }
 

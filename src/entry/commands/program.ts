@@ -19,6 +19,7 @@ import {
 } from '../../jobs/config/options/option.ts';
 import { findProjectFile, projectFileName } from '../../jobs/config/project/find-file.ts';
 import { listWatches } from '../../jobs/watch/running-watches.ts';
+import { deferValidators } from '../../kafka/clients/defer-validators.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from './definitions/definition.ts';
 import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
 import { findHint } from './hints.ts';
@@ -76,6 +77,7 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
 
 /** The request fits, because commander has it from the definition. */
 async function execute<Name extends CommandName>(name: Name, request: Request<Name>, terminal: Terminal) {
+  if ('dryRun' in request && request.dryRun) await deferValidators();
   return await (await loadCommand[name]())[name](request, terminal);
 }
 

@@ -48,7 +48,8 @@ async function loadSuite(
   { input }: Request<'run'>,
   project: Project | undefined,
 ): Promise<Experiment[]> {
-  const known = await loadKnownExperiments(project);
+  // The default suite has its own folder, so it does not wait for hundreds of other files.
+  const known = await loadKnownExperiments(project, suite === 'essentials' ? suite : undefined);
   const listed = new Map(Object.entries(project?.suites ?? {}));
   oneOf([...new Set([...suites, ...listed.keys(), ...known.flatMap((each) => each.suites)])])(
     suite,

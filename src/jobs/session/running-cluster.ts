@@ -4,7 +4,6 @@ import { createInterface } from 'node:readline/promises';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { wrapText } from '../../base/text/words.ts';
-import { previewCluster } from '../../drivers/attached/attached-cluster.ts';
 import { type ClusterFile, readClusterFile } from '../../drivers/attached/cluster-file.ts';
 import { describeLoad } from '../../features/load/run/options.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
@@ -49,6 +48,8 @@ export async function readRunningCluster(
     );
   }
   const file = readClusterFile(path);
+  // Only a command with --cluster waits for the code of attached clusters.
+  const { previewCluster } = await import('../../drivers/attached/attached-cluster.ts');
   const running = await previewCluster(file);
   const { topology, kafkaVersion } = running;
   const wanted = readClusterFlags(flags, [topology.mode]);

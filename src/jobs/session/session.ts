@@ -11,7 +11,6 @@ import { maskText } from '../../base/secrets/mask-text.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { wrapText } from '../../base/text/words.ts';
 import type { ClusterFile } from '../../drivers/attached/cluster-file.ts';
-import { attachedDriver } from '../../drivers/attached/driver.ts';
 import type { DockerDriver } from '../../drivers/docker/driver.ts';
 import { prepareEnvironment } from '../../drivers/docker/environment.ts';
 import { readDocumentedSettings } from '../../drivers/docker/image-facts.ts';
@@ -30,7 +29,7 @@ import type { Gate } from './gate-options.ts';
 import { prepareWorkers } from './parallel/workers.ts';
 import { type DriverRequest, prepareDriver } from './prepare-driver.ts';
 import { createResultsFolder, lockResultsFolder, refuseUsedFolder } from './results-folder.ts';
-import { type EndedSuite, runAndReport } from './run-and-report.ts';
+import type { EndedSuite } from './run-and-report.ts';
 
 export interface SessionRequest {
   /** What the session does, such as `kill-leader`. It names the folder if the user does not. */
@@ -82,7 +81,8 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
     /** Lets runs that leave no traces use the same clusters. */
     share: (driver: Driver, sharing: Sharing): Driver => cleanUp.use(shareClusters(driver, say, sharing)),
     /** A driver for a cluster that runs already. */
-    attach: (file: ClusterFile): Promise<Driver> => attachedDriver(file, say),
+    attach: async (file: ClusterFile): Promise<Driver> =>
+      (await import('../../drivers/attached/driver.ts')).attachedDriver(file, say),
     /** @param source a driver, or the request for one. Other processes can only use a request. */
     async run(
       planned: readonly Planned[],
@@ -105,6 +105,8 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
       const driver = isRequest ? await prepareDriver(source, cleanUp, say, signal) : source;
       const openExecutor = isRequest && parallel > 1 ? prepareWorkers(source, say) : undefined;
       const suite = { ...rest, planned, driver, about, folder, retry, openExecutor };
+      // A dry run imports this file too, and needs neither the runner nor the reports.
+      const { runAndReport } = await import('./run-and-report.ts');
       return await runAndReport(suite, say, signal, begin);
     },
     [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
@@ -138,7 +140,9 @@ export async function describeSession(
   const lines = (await inspectParticipants(planned, signal)).map(
     (line) => `  ${wrapText(maskText(line), 76).join('\n    ')}\n`,
   );
-  return (lines.length > 0 ? `Before each run:\n${lines.join('')}\n` : '') + dryRun(planned, cluster, seed);
+  return (
+    (lines.length > 0 ? `To start your service:\n${lines.join('')}\n` : '') + dryRun(planned, cluster, seed)
+  );
 }
 
 /** The settings that this version of Kafka has, for a plan that depends on them. */

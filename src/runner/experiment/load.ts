@@ -19,16 +19,18 @@ const studiesFolder = join(experimentsFolder, 'studies');
 const builtIn = new Map<string, Experiment>();
 
 /** The project's own experiments, by file. Each is validated once, although a command asks several times. */
-async function loadBuiltIn(): Promise<ReadonlyMap<string, Experiment>> {
+async function loadBuiltIn(files = experimentFiles()): Promise<[string, Experiment][]> {
   // One after the other, because each import passes the hooks of all imports that are in progress.
-  for (const file of experimentFiles()) {
+  for (const file of files) {
     if (!builtIn.has(file)) builtIn.set(file, await loadFile(file));
   }
-  return builtIn;
+  return files.map((file) => [file, builtIn.get(file)!]);
 }
 
-export async function loadAllExperiments(): Promise<Experiment[]> {
-  const experiments = [...(await loadBuiltIn()).values()];
+/** @param folder loads only this folder of experiments/ */
+export async function loadAllExperiments(folder?: string): Promise<Experiment[]> {
+  const files = folder === undefined ? experimentFiles() : modulesIn(join(experimentsFolder, folder));
+  const experiments = (await loadBuiltIn(files)).map(([, experiment]) => experiment);
   return experiments.sort((a, b) => a.name.localeCompare(b.name, 'en'));
 }
 

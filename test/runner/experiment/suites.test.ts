@@ -37,3 +37,9 @@ test('nightly needs neither a JDK nor the dynamic quorum of Kafka 3.9', () => {
   expect(services).toEqual(['kafkajs-loop']);
   expect(nightly.filter(({ settings }) => hasDynamicQuorum(settings))).toEqual([]);
 });
+
+test('the folder of the essentials has the whole suite, because "run" loads no other', async () => {
+  expect(await loadAllExperiments('essentials')).toEqual(
+    experiments.filter(({ suites }) => suites.includes('essentials')),
+  );
+});

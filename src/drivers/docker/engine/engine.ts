@@ -2,7 +2,7 @@
 
 import { Agent } from 'node:http';
 import { inspect } from 'node:util';
-import Docker from 'dockerode';
+import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { withLock } from '../../../base/lock.ts';
 import { findProgram } from '../../../base/run-command.ts';
@@ -45,7 +45,7 @@ export async function reachEngine(): Promise<EngineConnection | undefined> {
       );
     }
     try {
-      const docker = dockerAt(address);
+      const docker = await dockerAt(address);
       await ping(docker);
       return { docker, address };
     } catch (error) {
@@ -91,7 +91,7 @@ async function provideEngine(say: Say): Promise<EngineConnection> {
     await ensurePrograms(packages, 'to run a Docker engine', say);
   }
   const address = findEngineAddresses()[0]!;
-  const docker = dockerAt(address);
+  const docker = await dockerAt(address);
   await startDaemon(() => ping(docker), say);
   return { docker, address };
 }
@@ -119,11 +119,13 @@ class OpaqueAgent extends Agent {
 }
 
 /** Dockerode reads DOCKER_HOST together with the variables for TLS and certificates. */
-function dockerAt(address: EngineAddress): Docker {
+async function dockerAt(address: EngineAddress): Promise<Docker> {
+  // It loads gRPC and SSH, which a command without an engine should not wait for.
+  const { default: Dockerode } = await import('dockerode');
   const before = process.env;
   process.env = { ...before, ...toVariables(address) };
   try {
-    const docker = new Docker();
+    const docker = new Dockerode();
     // An engine that is stopping still answers over old connections, but accepts no new ones.
     const modem = docker.modem as { socketPath?: string; agent?: Agent };
     if (modem.socketPath !== undefined) modem.agent = new OpaqueAgent({ keepAlive: false });

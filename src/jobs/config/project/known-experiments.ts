@@ -9,10 +9,13 @@ import { loadExperiments } from '../options/arguments.ts';
 import type { Project } from './project.ts';
 import { plannedChanges } from './project.ts';
 
-/** The built-in experiments, and those that the suites of the project file name. */
-export async function loadKnownExperiments(project: Project | undefined): Promise<Experiment[]> {
+/** The built-in experiments (of one folder, or all), and those that the suites of the project file name. */
+export async function loadKnownExperiments(
+  project: Project | undefined,
+  folder?: string,
+): Promise<Experiment[]> {
   return [
-    ...(await loadAllExperiments()),
+    ...(await loadAllExperiments(folder)),
     ...(await loadExperiments(Object.values(project?.suites ?? {}).flat())),
   ];
 }
