@@ -60,7 +60,7 @@ test('the progress of a night has the figures of its table', () => {
   const { index, outages } = answerNight(night)!.rows[0]!;
   const [kafka, clients, service] = outages;
   const result = night.results.find((each) => each.index === index)!;
-  expect(progress(result, [result], { planned: 2, parallel: 1 })).toContain(
+  expect(progress(result, [result], { planned: 2, leftMs: 0 })).toContain(
     `longest outage: Kafka ${kafka}, your clients ${clients}, your service ${service}`,
   );
 });

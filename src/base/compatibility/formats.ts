@@ -8,7 +8,7 @@ import {
   renameStoredOption,
   renameSuite,
 } from './names.ts';
-import { readEventSentences, readSentences, type Stored } from './sentences.ts';
+import { readEventSentences, readSelection, readSentences, type Stored } from './sentences.ts';
 import { renameService } from './service.ts';
 
 const steps: Readonly<Record<string, (stored: Stored) => Stored>> = {
@@ -115,10 +115,12 @@ function translateSuite3({ sweep, ...suite }: Stored): Stored {
 }
 
 function translateSuite4({ runs, ...suite }: Stored): Stored {
+  const what = suite.what?.replace?.(/(?<=^suite ).*/, renameSuite).replaceAll(/[\w-]+/g, renameExperiment);
   return {
     ...readSentences(renameService(suite)),
     schema: 'kafka-chaos/suite/5',
-    what: suite.what?.replace?.(/(?<=^suite ).*/, renameSuite).replaceAll(/[\w-]+/g, renameExperiment),
+    what,
+    ...readSelection(what, runs),
     // A packed run has a version of its own.
     runs: runs?.map?.((each: Stored) => ({ ...each, experiment: renameExperiment(each?.experiment) })),
   };

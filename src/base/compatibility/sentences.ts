@@ -107,3 +107,10 @@ export const readSentences = (file: Stored): Stored =>
 
 export const readEventSentences = <T extends { kind: string }>(entry: T): T =>
   entry.kind in readers ? addFields(entry, [], readers[entry.kind as keyof typeof readers]) : entry;
+
+/** From the title of a suite, and the commands of its runs. */
+export function readSelection(what: Stored, runs: Stored): object {
+  const suite = /^suite (\S+)$/.exec(what)?.[1];
+  const isOfRun = /^suite /.test(what) || runs?.some?.((each: Stored) => /^run /.test(each?.command));
+  return isOfRun ? { selection: suite === undefined ? {} : { suite } } : {};
+}

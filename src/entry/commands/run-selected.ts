@@ -37,6 +37,7 @@ import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
 import type { ObjectivesAnswer } from '../../reports/objectives/answer.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';
+import { howToContinue } from '../../reports/objectives/next-steps.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatRows } from '../../reports/rows.ts';
@@ -118,6 +119,8 @@ export async function runSelected(
     parallel,
     shard,
     gate,
+    wholePlan: whole,
+    selection: typed?.name === 'run' || request.suite !== undefined ? { suite: request.suite } : undefined,
     skipped,
     assessment,
     retry: retry && !keep,
@@ -154,11 +157,17 @@ function formatSuite(
   suite: Results,
   answer: ObjectivesAnswer | undefined,
   verbose = false,
-  { format = formatResults }: Variation,
+  { format }: Variation,
 ): string {
+  const ended = suite.results.filter(({ isInterrupted }) => !isInterrupted);
+  // The totals count the runs that an interruption has prevented, so they need no summary each.
+  const isShortened = format === undefined && suite.results.length - ended.length > 1;
   const summaries =
-    answer === undefined || verbose || isSingleExperiment(suite) ? format(suite.results, { verbose }) : '';
-  return summaries + (answer === undefined ? '' : formatAnswer(answer)) + formatAlerts(suite.results);
+    answer === undefined || verbose || isSingleExperiment(suite)
+      ? (format ?? formatResults)(isShortened ? ended : suite.results, { verbose })
+      : '';
+  const hint = isShortened ? `  ${howToContinue}\n\n` : '';
+  return summaries + (answer === undefined ? hint : formatAnswer(answer)) + formatAlerts(suite.results);
 }
 
 /** `--fault-for` is the short form of a setting, which the results record. */

@@ -43,9 +43,9 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
     {
       field: 'silenceMs',
       label: 'service without output',
-      role: 'outage',
       // With less than one input per second, a partition has long gaps although nothing is waiting.
       ...((slowestMs === undefined || partitions.length <= (workload.service?.rate ?? Infinity)) && {
+        role: 'outage' as const,
         party: 'service' as const,
       }),
     },

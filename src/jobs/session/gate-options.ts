@@ -14,8 +14,6 @@ export interface Gate {
   baseline: Results;
   /** The names of the experiments whose results replace their baseline. */
   accepted: string[];
-  /** The runs of all shards. */
-  wholePlan: readonly Planned[];
 }
 
 interface GateFlags {
@@ -47,7 +45,7 @@ export function readGate(flags: GateFlags, wholePlan: readonly Planned[], say: S
       ? `there is no baseline in ${since} yet, so no outage can count as worse`
       : `the baseline has ${pluralize(results.length, 'run')}, up to the night of ${formatTimestamp(startedAt)}`,
   );
-  return { baseline, accepted, wholePlan };
+  return { baseline, accepted };
 }
 
 /** An empty value accepts nothing, so that a CI job can pass a variable that is usually empty. */
@@ -61,11 +59,3 @@ function readAccepted(values: readonly string[], wholePlan: readonly Planned[]):
     `--accept-worse names ${unknown}, which is not among the experiments that will run; ${suggestNames(unknown, planned) || 'specify experiment names, or "all"'}`,
   );
 }
-
-/** Its position and its number follow the whole plan, so that they are unique across shards. */
-export const planRepetition = (planned: Planned, { wholePlan }: Gate): Planned => ({
-  ...planned,
-  index: planned.index + Math.max(...wholePlan.map(({ index }) => index)) + 1,
-  n: planned.n + Math.max(...wholePlan.map(({ n }) => n)),
-  isRepetition: true,
-});

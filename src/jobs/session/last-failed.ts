@@ -1,4 +1,4 @@
-/** `run --last-failed`: what was red in the newest results. */
+/** `run --last-failed`: what was red or did not run in the newest results. */
 
 import { existsSync } from 'node:fs';
 import { join, sep } from 'node:path';
@@ -8,6 +8,11 @@ import type { Say } from '../../base/say.ts';
 import { shortenList } from '../../base/text/words.ts';
 import { compareFolders, mapWorseRuns } from '../../judge/analysis/compare/compare.ts';
 import { readStoredBaseline } from '../../judge/analysis/gate/baseline-file.ts';
+import {
+  listCausesOfUsedService,
+  listEarlierFailures,
+  needsFreshService,
+} from '../../judge/diagnosis/certainty.ts';
 import { findSuites, readResultList, readResults } from '../../judge/storage/read-results.ts';
 import { unlessDamaged } from '../../judge/storage/stored-file.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
@@ -15,7 +20,7 @@ import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 export interface LastFailed {
   /** Missing if the experiments were selected by name. */
   suite: string | undefined;
-  /** They did not pass, or got worse. */
+  /** They did not pass, got worse, or came before a miss that may depend on them. */
   experiments: string[];
 }
 
@@ -38,10 +43,7 @@ export function listNewestResults(since: string | undefined): string[] {
           () => {},
         ) ?? [],
     )
-    .filter(
-      ({ what, results }) =>
-        what.startsWith('suite ') || results.some(({ command }) => command?.startsWith('run ')),
-    )
+    .filter(({ selection }) => selection !== undefined)
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt))
     .map(({ path }) => path);
 }
@@ -61,8 +63,19 @@ export function findLastFailed(since: string | undefined, say: Say): LastFailed 
   const red = getFinalResults(last.results).filter(
     ({ outcome, run }) => outcome !== 'passed' || worse.has(run!),
   );
-  const experiments = [...new Set(red.map(({ experiment }) => experiment))];
-  if (experiments.length === 0) throw new UsageError(`every run in ${folder} passed; remove --last-failed`);
-  say(`repeating what did not pass in ${folder}: ${shortenList(experiments.join(', '))}`);
-  return { suite: /^suite (\S+)$/.exec(last.what)?.[1], experiments };
+  if (red.length === 0) throw new UsageError(`every run in ${folder} passed; remove --last-failed`);
+  const names = new Set(red.map(({ experiment }) => experiment));
+  const earlier = new Set(
+    red
+      .filter((each) => needsFreshService(each, last) || listCausesOfUsedService(each, last).length > 0)
+      .flatMap(listEarlierFailures),
+  ).difference(names);
+  say(`running what did not pass or did not run in ${folder}: ${shortenList([...names].join(', '))}`);
+  if (earlier.size > 0)
+    say(`also running the failures that came before a miss: ${shortenList([...earlier].join(', '))}`);
+  const all = [...new Set(last.results.map(({ experiment }) => experiment))];
+  return {
+    suite: last.selection?.suite,
+    experiments: all.filter((name) => names.has(name) || earlier.has(name)),
+  };
 }

@@ -6,22 +6,34 @@ import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
 import { storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
-import { getNightOutcome, needsRepetition } from '../../judge/analysis/gate/gate.ts';
+import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
+import { addProvedChecks } from '../../judge/diagnosis/certainty.ts';
 import { diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { patchName } from '../../judge/formats/patch.ts';
-import type { Results } from '../../judge/formats/suite-json.ts';
+import type { Result, Results } from '../../judge/formats/suite-json.ts';
 import { hasAnswer } from '../../reports/objectives/answer.ts';
-import { progress } from '../../reports/suite/progress.ts';
+import { trackFindings } from '../../reports/suite/findings.ts';
+import { describeRevision, progress } from '../../reports/suite/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../../reports/write-reports.ts';
 import { observeOtherClusters } from '../../runner/disturbances/other-clusters.ts';
 import { listOtherVersions } from '../../runner/experiment/experiment.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
+import { estimateMs } from '../../runner/suite/estimate.ts';
+import type { Planned } from '../../runner/suite/plan.ts';
 import { runSuite, type Suite, type SuiteReporter, storeResults } from '../../runner/suite/run-suite.ts';
 import type { PatchSetup } from '../patch/write-patch.ts';
 import { writePatch } from '../patch/write-patch.ts';
 import { display } from './display.ts';
-import { type Gate, planRepetition } from './gate-options.ts';
+import type { Gate } from './gate-options.ts';
+import { trackRepetitions } from './repetitions.ts';
 import { writeInto } from './results-folder.ts';
+
+interface SuiteRequest extends Suite {
+  gate?: Gate | undefined;
+  /** The runs of all shards. Without them, no run is added to the plan. */
+  wholePlan?: readonly Planned[];
+  patchSetup?: PatchSetup;
+}
 
 export interface EndedSuite {
   suite: Results;
@@ -42,12 +54,12 @@ export interface EndedSuite {
  * @throws EnvironmentError if the folder is not writable, or an image is missing
  */
 export async function runAndReport(
-  { gate, patchSetup, ...request }: Suite & { gate?: Gate | undefined; patchSetup?: PatchSetup },
+  request: SuiteRequest,
   say: Say,
   signal: AbortSignal,
   begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
 ): Promise<EndedSuite> {
-  const { planned, about, folder, completed = [] } = request;
+  const { planned, about, folder, gate, patchSetup, completed = [] } = request;
   const { parallel } = about;
   // Before the first run, so that a broken file costs no time.
   const experiments = await loadAbout(
@@ -63,18 +75,10 @@ export async function runAndReport(
     storeResults(request, completed);
     reserveSpace(folder);
   });
-  const reporter: SuiteReporter = {
-    begin,
-    stored(newest, results) {
-      if (planned.length > 1) say(progress(newest, results, { planned: planned.length, parallel }));
-    },
-  };
-  const findRepetition: Suite['findRepetition'] = (each, newest, results) =>
-    gate && needsRepetition(gate.baseline, { ...about, results: [...results] }, newest)
-      ? planRepetition(each, gate)
-      : undefined;
-  const results = await runSuite({ ...request, findRepetition }, reporter, signal);
-  const patch = patchSetup && tryToPatch(folder, { ...about, results }, patchSetup, say);
+  const ended = await runAndShow(request, begin, say, signal);
+  const results = (gate && tryToDiagnose(() => addProvedChecks({ ...about, results: ended }), say)) ?? ended;
+  const patch =
+    patchSetup && tryToDiagnose(() => tryToPatch(folder, { ...about, results }, patchSetup, say), say);
   const suite = { ...about, ...patch, results };
 
   const hasReports = tryToWrite(() => {
@@ -86,6 +90,67 @@ export async function runAndReport(
   const compared = gate && compareFolders(gate.baseline, suite);
   const status = isComplete ? exitStatus[getNightOutcome(suite, compared)] : exitStatus.inconclusive;
   return { suite, folder, hasReports, compared, status };
+}
+
+/** Prints the progress and the findings after each run. */
+async function runAndShow(
+  request: SuiteRequest,
+  begin: SuiteReporter['begin'],
+  say: Say,
+  signal: AbortSignal,
+): Promise<Result[]> {
+  const { planned, about, gate, wholePlan } = request;
+  const describeFindings = trackFindings(about);
+  const showFindings = (result: Result): void => {
+    for (const finding of tryToDiagnose(() => describeFindings(result), say) ?? []) say(finding);
+  };
+  const endedBeforeSignal = new Set<Result>();
+  /** The display of a run removes its live lines before it prints. Otherwise, it would erase a finding. */
+  let sayDuringRun: Say | undefined;
+  const reporter: SuiteReporter = {
+    begin(run) {
+      const shown = begin(run);
+      sayDuringRun = shown.say;
+      return shown;
+    },
+    stored(newest, results) {
+      sayDuringRun = undefined;
+      if (signal.aborted) return;
+      endedBeforeSignal.add(newest);
+      if (planned.length <= 1) return;
+      say(progress(newest, results, { planned: planned.length, leftMs: estimateLeftMs(request, results) }));
+      showFindings(newest);
+    },
+    revised(result) {
+      (sayDuringRun ?? say)(describeRevision(result));
+      showFindings(result);
+    },
+  };
+  const repeat = wholePlan && trackRepetitions(request, gate, wholePlan);
+  const findRepetition: Suite['findRepetition'] = (...args) => tryToDiagnose(() => repeat?.(...args), say);
+  const results = await runSuite({ ...request, findRepetition }, reporter, signal);
+  return results.map((each) =>
+    signal.aborted && each.outcome === 'not run' && !endedBeforeSignal.has(each)
+      ? { ...each, isInterrupted: true }
+      : each,
+  );
+}
+
+/** The runs so far are no guide: the first one includes the boot, and a red one waits for timeouts. */
+function estimateLeftMs({ planned, about }: Suite, results: readonly Result[]): number {
+  const done = new Set(results.map(({ index }) => index));
+  const timesMs = planned.filter(({ index }) => !done.has(index)).map((each) => estimateMs(each, about.seed));
+  return Math.max(timesMs.reduce((sum, ms) => sum + ms, 0) / about.parallel, ...timesMs);
+}
+
+/** A defect in the diagnosis must not cost the remaining runs. */
+function tryToDiagnose<T>(compute: () => T, say: Say): T | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    say(`the results could not be diagnosed: ${(error as Error).message}`);
+    return undefined;
+  }
 }
 
 /** The team may have changed its files during the runs. That must not cost the results. */

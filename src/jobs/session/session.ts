@@ -46,13 +46,14 @@ export interface SessionRequest {
  * By default, a suite has the name, the folder and the start of the session, and its runs are not parallel.
  */
 type SuiteOptions = {
-  [Name in 'what' | 'startedAt' | 'parallel' | 'shard' | 'sweep' | 'skipped' | 'assessment']?:
+  [Name in 'what' | 'selection' | 'startedAt' | 'parallel' | 'shard' | 'sweep' | 'skipped' | 'assessment']?:
     | Results[Name]
     | undefined;
 } & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
     patchSetup?: PatchSetup;
     folder?: string;
     gate?: Gate | undefined;
+    wholePlan?: readonly Planned[];
     retry?: boolean | undefined;
     /** Shows each run; by default in the terminal. */
     begin?: SuiteReporter['begin'];
@@ -90,10 +91,17 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
       options: SuiteOptions = {},
     ): Promise<EndedSuite> {
       await requireServices(planned, signal);
-      const { what = request.what, startedAt = now.toISOString(), parallel = 1, ...others } = options;
+      const {
+        what = request.what,
+        startedAt = now.toISOString(),
+        parallel = 1,
+        selection,
+        ...others
+      } = options;
       const { shard, sweep, skipped = [], assessment, folder = path, retry = true, begin, ...rest } = others;
       const about = {
         ...{ what, startedAt, seed, parallel },
+        ...(selection && { selection }),
         ...(shard && { shard }),
         ...(sweep && { sweep }),
         // The schema leaves out the partitions.

@@ -19,9 +19,11 @@ import { listUsedAcceptances } from '../verdicts/objectives/acceptances.ts';
 import { listJudgedOutages } from '../verdicts/objectives/limits.ts';
 import { type AnyOutcome, getFinalResults, getSuiteOutcome, sortWorstFirst } from '../verdicts/outcomes.ts';
 import { type Cause, occursIn } from './cause.ts';
+import { listCausesOfUsedService, listDependentMisses, listEarlierFailures } from './certainty.ts';
 import { listDistinctChanges, type SettingChange } from './changes.ts';
 import { findCauses } from './find-causes.ts';
 import { findPartyOutage, type PartyOutage } from './party-outage.ts';
+import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 
 export interface Diagnosis {
   /** Decides the exit status. A missed risk fails it, and the gate lets a known failure pass. */
@@ -38,12 +40,26 @@ export interface Diagnosis {
   /** Whose outages were judged. */
   parties: Party[];
   experiments: DiagnosedExperiment[];
+  /** The experiments that an interruption left without any result. They are not among `experiments`. */
+  interrupted: string[];
+  dependentMisses: DependentMiss[];
+  /** They do not change the outcome. */
+  slowdowns: Slowdown[];
+}
+
+/** A miss that a fresh service did not repeat: it depends on the earlier failures, or on chance. */
+export interface DependentMiss {
+  experiment: string;
+  index: number;
+  earlierFailures: string[];
+  /** Their ids. */
+  causes: string[];
 }
 
 /** The repeated runs of an experiment on one kind of cluster. */
 export interface DiagnosedExperiment {
   experiment: string;
-  /** The position of its worst run in the plan. The outcome and the causes are those of that run. */
+  /** The position of its worst run in the plan. The outcome is that of this run. */
   index: number;
   outcome: AnyOutcome;
   runs: number;
@@ -59,11 +75,15 @@ export interface DiagnosedExperiment {
 /** @param compared the same results against their baseline */
 export function diagnose(night: Results, compared?: ComparedFolders): Diagnosis {
   const final = getFinalResults(night.results);
-  const groups = groupRepeats(final).map(sortWorstFirst);
-  const causes = findCauses(
-    groups.map(([worst]) => worst!),
-    listMissedRisks(night.assessment),
+  const { groups = [], interrupted = [] } = Object.groupBy(
+    groupRepeats(final).map(sortWorstFirst),
+    (repeats) => (repeats.every(({ isInterrupted }) => isInterrupted) ? 'interrupted' : 'groups'),
   );
+  // A fresh service that fails in another way must not hide the miss of the used one.
+  const explained = groups.map((repeats) =>
+    repeats.filter((each, i) => i === 0 || listDependentMisses(each, night).length > 0),
+  );
+  const causes = findCauses(explained.flat(), listMissedRisks(night.assessment));
   const judged = final.flatMap(({ run }) => (run ? listJudgedOutages(run) : []));
   const worse = mapWorseRuns(compared && { ...compared, newCells: [] });
   return {
@@ -72,12 +92,24 @@ export function diagnose(night: Results, compared?: ComparedFolders): Diagnosis 
     causes,
     changes: listDistinctChanges(causes.flatMap(({ changes }) => changes)),
     parties: allParties.filter((party) => judged.some((each) => each.party === party)),
-    experiments: groups.map((repeats) => ({
+    experiments: groups.map((repeats, i) => ({
       ...combineRepeats(repeats),
       isWorse: repeats.some(({ run }) => run !== undefined && worse.has(run)),
-      causes: causes.filter((cause) => occursIn(cause, repeats[0]!)).map(({ id }) => id),
+      causes: causes
+        .filter((cause) => explained[i]!.some((each) => occursIn(cause, each)))
+        .map(({ id }) => id),
     })),
+    interrupted: interrupted.map(([first]) => first!.experiment),
+    dependentMisses: final.flatMap((each) => findDependentMiss(each, night) ?? []),
+    slowdowns: findSlowdowns(night.results),
   };
+}
+
+function findDependentMiss(result: Result, night: Results): DependentMiss | undefined {
+  const { experiment, index } = result;
+  const causes = listCausesOfUsedService(result, night);
+  if (causes.length === 0) return undefined;
+  return { experiment, index, earlierFailures: listEarlierFailures(result), causes };
 }
 
 function findVerdict({ results }: Results, compared: ComparedFolders | undefined): Diagnosis['verdict'] {

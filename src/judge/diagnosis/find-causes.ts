@@ -29,6 +29,17 @@ export function findCauses(results: readonly DiagnosedRun[], risks: readonly Ris
   ].sort((a, b) => harms.indexOf(a.harm) - harms.indexOf(b.harm));
 }
 
+export interface ExplainedMiss {
+  miss: Miss;
+  cause: RunCause;
+}
+
+/** Each measured miss of a run with its own cause, before any causes are merged. */
+export const explainMisses = (result: DiagnosedRun): ExplainedMiss[] =>
+  explainRun(result).flatMap((each) =>
+    each.miss && each.kind !== 'hidden-wait' ? { miss: each.miss, cause: toCause(each, result) } : [],
+  );
+
 function explainRun({ outcome, run }: DiagnosedRun): Explained[] {
   if (outcome === 'passed') return [];
   if (outcome !== 'failed') return [{ kind: 'unjudged', ...explainUnjudged(run) }];

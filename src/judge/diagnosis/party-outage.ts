@@ -21,6 +21,12 @@ export interface PartyOutage {
 /** A healthy service has shorter pauses, too. */
 const normalPauseMs = 1_000;
 
+/** With less than two inputs per second, a partition has longer pauses although nothing is waiting. */
+const getIdleMs = ({ service, workload }: Run, measure: string): number =>
+  measure === 'service.silenceMs' && 2 * service!.partitions.length > (workload.service?.rate ?? Infinity)
+    ? 2 * normalPauseMs
+    : 0;
+
 const isSparse = (measure: string): boolean => /^(admin|newClients)\./.test(measure);
 
 /** @returns null if the runs judged no outage of this party */
@@ -48,6 +54,9 @@ export function findPartyOutage(runs: readonly Run[], party: Party): PartyOutage
     limitMs: listLimits(longest.run).get(longest.measure),
     outcome,
     isOngoing: outages.some(({ run, measure }) => isOutageOngoing(run, measure)),
-    noticeableMs: Math.max(normalPauseMs, ...outages.map(({ run, measure }) => getThresholdMs(run, measure))),
+    noticeableMs: Math.max(
+      normalPauseMs,
+      ...outages.map(({ run, measure }) => getThresholdMs(run, measure) || getIdleMs(run, measure)),
+    ),
   };
 }

@@ -36,8 +36,12 @@ const listedRun = plannedRun.extend({
   folder: z.string(),
   /** The command that repeats this run, without the name of the program; missing if it is unknown. */
   command: z.string().optional(),
-  /** It was not planned: `run --since` repeated a run that looked worse. */
+  /** It was not planned: it repeats a run that looked worse, or a miss of a used service. */
   isRepetition: z.boolean().optional(),
+  /** The ids of its failed checks that the gate counts without a second failure. */
+  provedChecks: z.array(z.string()).optional(),
+  /** It has no result, because the suite was interrupted. */
+  isInterrupted: z.boolean().optional(),
   /** The run itself, if the suite is packed into one file and has no folders. */
   run: z.preprocess(translate, runSchema).optional(),
 });
@@ -70,6 +74,8 @@ export type Sweep = z.output<typeof sweep>;
 const suite = z.object({
   /** The name of the suite: `kill-leader`, `suite nightly`. */
   what: z.string(),
+  /** What `run` was asked for: a suite, or else experiments by name. `--last-failed` continues such results. */
+  selection: z.object({ suite: z.string().optional() }).optional(),
   startedAt: z.iso.datetime(),
   seed: z.int(),
   /** The number of runs at the same time. */
@@ -132,6 +138,7 @@ export function listResults({ schema: _, kafkaVersion, planned, runs, ...about }
       attempt: 1,
       outcome: 'not run' as const,
       reason: 'the suite was interrupted before this run',
+      isInterrupted: true,
       tookMs: 0,
       folder: '',
     }));

@@ -112,7 +112,7 @@ function findUnlisted(suite: string, result: Result): Result {
   if (folder === '' || !existsSync(join(suite, folder))) return result;
   try {
     const { outcome, durationMs } = readRunFile(join(suite, folder));
-    const { reason: _, ...listed } = result;
+    const { reason: _, isInterrupted: __, ...listed } = result;
     return { ...listed, folder, outcome, tookMs: durationMs };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -243,11 +243,13 @@ export function mergeResults(all: readonly Results[]): Results {
     offset += Math.max(...each.results.map(({ index }) => index), -1) + 1;
     return each.results.map((result) => ({ ...result, index: result.index + start }));
   });
-  const { sweep, ...rest } = about;
+  const { sweep, selection, ...rest } = about;
+  const isSameSelection = all.every((each) => isDeepStrictEqual(each.selection, selection));
   const isSameSweep = all.every((each) => isDeepStrictEqual(each.sweep, sweep));
   return {
     ...rest,
     ...(sweep !== undefined && isSameSweep && { sweep }),
+    ...(selection && { selection: isSameSelection ? selection : {} }),
     what: [...new Set(all.map(({ what }) => what))].join(', '),
     startedAt,
     results: removeCopies(results),

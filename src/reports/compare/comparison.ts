@@ -15,6 +15,7 @@ import {
 import { type JudgedComparison, verdicts } from '../../judge/analysis/compare/judge.ts';
 import { describeUnusedRuns } from '../run/describe.ts';
 import {
+  describeRateChange,
   explainDiffering,
   formatDifference,
   formatFindings,
@@ -57,11 +58,8 @@ export function reportSections(compared: ComparedFolders, all: boolean, isBrief 
   ].filter(({ notes = [], rows }) => notes.length > 0 || rows.length > 0);
 }
 
-function describeFolders(
-  { base, head, cells, differing, tests }: ComparedFolders,
-  all: boolean,
-  isBrief: boolean,
-): string[] {
+function describeFolders(compared: ComparedFolders, all: boolean, isBrief: boolean): string[] {
+  const { base, head, cells, differing, tests } = compared;
   const comparisons = cells.flatMap((each) => each.comparisons);
   const notCompared = explainDiffering(differing);
   return [
@@ -69,6 +67,7 @@ function describeFolders(
     `HEAD: ${describeSide(head)}`,
     ...(notCompared === undefined ? [] : [notCompared]),
     ...describeDifferences(cells, all),
+    ...describeRateChange(compared),
     `${pluralize(cells.length, 'experiment')} (counted per mode), ${pluralize(comparisons.length, 'comparison')}: ${countVerdicts(comparisons) || 'nothing to compare'}`,
     ...(tests === 0 || isBrief
       ? []

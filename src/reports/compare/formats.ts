@@ -106,3 +106,22 @@ export function explainDiffering(differing: ComparedFolders['differing']): strin
   const cells = `${pluralize(differing.length, 'experiment')} ${differing.length === 1 ? 'is' : 'are'}`;
   return `${cells} not compared: the probe timeout was ${formatDuration(was)} in BASE and ${formatDuration(is)} in HEAD, and a longer timeout results in longer outages. Run ${older} again, so that BASE and HEAD use the same timeout.`;
 }
+
+export const formatInputRate = (perSecond: number): string =>
+  `${pluralize(Number(perSecond.toPrecision(2)), 'input')} per second`;
+
+export function describeRateChange({ rateChange }: ComparedFolders): string[] {
+  if (rateChange === undefined) return [];
+  const { before, now, capacity, earlierCapacity } = rateChange;
+  const reason =
+    capacity === undefined ? '' : `, because your service handled only ${formatInputRate(capacity)}`;
+  return [
+    `The input rate ${now < before ? 'fell' : 'rose'} from ${before} to ${now} per second${reason}.`,
+    ...(earlierCapacity === undefined
+      ? []
+      : [
+          `Your service is slower than before, when it handled at least ${formatInputRate(earlierCapacity)}.`,
+        ]),
+    "The service's outages are compared only between runs with the same rate. Objectives and guarantees still count.",
+  ];
+}

@@ -24,7 +24,7 @@ import type { LongerOutage } from '../../judge/analysis/compare/usual-range.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { isTooSlowForBaseline } from '../../judge/verdicts/outcomes.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
-import { explainDiffering, formatMedian, formatMedianDifference } from './formats.ts';
+import { describeRateChange, explainDiffering, formatMedian, formatMedianDifference } from './formats.ts';
 
 /** More differences, such as all defaults of another version of Kafka, are only counted. */
 const mostDifferences = 3;
@@ -50,6 +50,7 @@ export function listWorsened(compared: ComparedFolders, hasCauses = false): stri
   return [
     answer(compared),
     ...listWorsenings(hasCauses ? { ...compared, newCells: [] } : compared),
+    ...describeRateChange(compared),
     ...listImprovements(compared),
     ...describeDifferences(worse.length > 0 ? worse : compared.cells),
     ...describeCells('Accepted: ', accepted, listAccepted),
@@ -130,7 +131,7 @@ function answer(compared: ComparedFolders): string {
   const hasDoubts = all.some(
     (each) => !each.isAccepted && (listUndecided(each).length > 0 || isErratic(each)),
   );
-  return `${hasDoubts ? 'Nothing was proved worse' : 'Nothing got worse'} in ${count}${except}.`;
+  return `${hasDoubts || compared.rateChange ? 'Nothing was proved worse' : 'Nothing got worse'} in ${count}${except}.`;
 }
 
 function describeCells(
@@ -184,11 +185,21 @@ const doubts: Partial<Record<LongerOutage['state'], string>> = {
 function listUndecided(compared: ComparedCell): string[] {
   const { cell, longerOutages, newFailures } = compared;
   if (listWorse(compared).length > 0) return [];
+  // A repetition has a fresh service, so chance is not the only explanation for its shorter outage.
+  const earlier = cell.repetitions.length > 0 && cell.head[0]!.service?.earlierFailures?.join(', ');
   return [
     ...newFailures.map((each) => describeFailure(each, cell)),
-    ...longerOutages.flatMap((each) =>
-      each.state in doubts ? `${describeOutage(each)} (${doubts[each.state]})` : [],
-    ),
+    ...longerOutages.flatMap((each) => {
+      const isOfUsedService =
+        each.state === 'unconfirmed' &&
+        each.metric.party === 'service' &&
+        each.now[0]!.value > each.now.at(-1)!.value &&
+        earlier;
+      const doubt = isOfUsedService
+        ? `only after ${shortenList(earlier, 3)}, or by chance`
+        : doubts[each.state];
+      return doubt === undefined ? [] : `${describeOutage(each)} (${doubt})`;
+    }),
   ];
 }
 

@@ -14,8 +14,9 @@ import { listRiskNotes } from '../risks.ts';
 import { partyNames } from '../run/names.ts';
 import { describeCauses, type WordedCause } from './causes.ts';
 import { describeToleratedDamage, listUnchecked } from './caveats.ts';
-import { listNextSteps } from './next-steps.ts';
+import { howToContinue, listNextSteps } from './next-steps.ts';
 import { type AnswerRow, listRows } from './rows.ts';
+import { describeLoweredRate, describeSlowdown } from './service-life.ts';
 
 export interface ObjectivesAnswer {
   /** The sign before the headline. */
@@ -56,12 +57,15 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
   const diagnosis = diagnose(suite, compared);
   const results = getFinalResults(suite.results);
   const runs = results.flatMap(({ run }) => run ?? []);
-  const causes = describeCauses(diagnosis.causes, { ...suite, results });
+  const causes = describeCauses(diagnosis.causes, { ...suite, results }, diagnosis.dependentMisses);
   const rows = listRows(diagnosis, results, compared);
   const damage = diagnosis.causes[0]?.harm === 'records' ? causes[0]!.text : undefined;
   return {
     outcome: signs[diagnosis.verdict],
-    headline: qualifyHeadline(createHeadline(rows, runs, damage), diagnosis, compared),
+    headline: [
+      qualifyHeadline(createHeadline(rows, runs, damage), diagnosis, compared),
+      ...listFurtherNews(diagnosis),
+    ].join('; '),
     causes,
     parties: diagnosis.parties.map((party) => partyNames[party]),
     rows,
@@ -108,7 +112,7 @@ function createHeadline(
   if (failed > 0) return `${missed} (${objectives.join(', ')})`;
   const verb = (count: number): string => (count === 1 ? 'is' : 'are');
   const others = accepted === 0 ? '' : `, and ${accepted} ${verb(accepted)} accepted`;
-  return `${within} of ${rows.length} failures ${verb(within)} within your objectives (${objectives.join(', ')})${others}`;
+  return `${within} of ${pluralize(rows.length, 'failure')} ${verb(within)} within your objectives (${objectives.join(', ')})${others}`;
 }
 
 /** The changes follow the table, so the headline has to tell if they are the worst news. */
@@ -129,14 +133,24 @@ function qualifyHeadline(
   return `Worse than before: ${first}${others.length === 0 ? '' : `, and ${others.length} more`}; ${headline}`;
 }
 
-const listChanges = ({ verdict }: Diagnosis, compared: ComparedFolders): string[] => [
-  ...listWorsened(compared, true),
+const listFurtherNews = ({ slowdowns, interrupted: { length } }: Diagnosis): string[] => [
+  ...slowdowns.slice(0, 1).map(({ experiment }) => `your service became slow after ${experiment}`),
+  ...(length === 0 ? [] : [`${pluralize(length, 'more failure')} did not run`]),
+];
+
+const listChanges = ({ verdict, interrupted }: Diagnosis, compared: ComparedFolders): string[] => [
+  // The headline has counted what did not run.
+  ...listWorsened(
+    interrupted.length > 0 ? { ...compared, gaps: ['the night is incomplete'] } : compared,
+    true,
+  ),
   ...(verdict === 'worse' && compared.head.isGated
     ? ['If that is intended, run again with --accept-worse and the names of the experiments.']
     : []),
 ];
 
-function listNotes({ causes, parties }: Diagnosis, suite: Results, runs: readonly Run[]): string[] {
+function listNotes(diagnosis: Diagnosis, suite: Results, runs: readonly Run[]): string[] {
+  const { causes, parties, slowdowns, interrupted } = diagnosis;
   const { skipped = [], assessment, patched, unpatched } = suite;
   const hasTopics = assessment || runs.some(({ setup }) => setup?.topics.length);
   const ofNight = [
@@ -144,7 +158,9 @@ function listNotes({ causes, parties }: Diagnosis, suite: Results, runs: readonl
     ...(hasTopics ? [] : ['Not checked: your topics. Add --topics.']),
   ];
   return [
+    ...slowdowns.map(describeSlowdown),
     ...describeServiceRecords(runs),
+    ...describeLoweredRate(runs),
     // The computed risks name the accepted topics already.
     ...(assessment?.risks.some(({ accepted }) => accepted) ? [] : describeAcceptedTopics(runs)),
     ...Array.from(
@@ -161,6 +177,7 @@ function listNotes({ causes, parties }: Diagnosis, suite: Results, runs: readonl
       patched,
       unpatched,
     ),
+    ...(interrupted.length > 0 ? [howToContinue] : []),
   ];
 }
 

@@ -18,7 +18,7 @@ export type Lines = [title: string, ...details: string[]];
 
 export type ShownRun = Pick<
   Result,
-  'index' | 'experiment' | 'mode' | 'kafkaVersion' | 'outcome' | 'reason' | 'run'
+  'index' | 'experiment' | 'mode' | 'kafkaVersion' | 'outcome' | 'reason' | 'command' | 'run'
 >;
 
 /** Only a run without a verdict can lack `run`. */

@@ -2,12 +2,20 @@
 
 import { programName } from '../../base/program-name.ts';
 import { formatDuration, shortenList } from '../../base/text/words.ts';
-import { type Cause, getSize, type Occurrence, type RunCauseKind } from '../../judge/diagnosis/cause.ts';
+import {
+  type Cause,
+  getSize,
+  type Occurrence,
+  occursIn,
+  type RunCauseKind,
+} from '../../judge/diagnosis/cause.ts';
+import type { DependentMiss } from '../../judge/diagnosis/diagnose.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import { toSentence } from '../risks.ts';
 import { nameCluster, partyNames } from '../run/names.ts';
 import { describeRemark } from '../timeouts/sentences.ts';
 import { type Lines, type ShownRun, wordCause } from './cause-wording.ts';
+import { describeDependentMiss } from './service-life.ts';
 import { findPatchedPath, listSettingLines } from './setting-lines.ts';
 
 export interface WordedCause {
@@ -21,7 +29,11 @@ interface Night extends Pick<Results, 'patched' | 'unpatched'> {
   results: readonly ShownRun[];
 }
 
-export function describeCauses(causes: readonly Cause[], night: Night): WordedCause[] {
+export function describeCauses(
+  causes: readonly Cause[],
+  night: Night,
+  dependentMisses: readonly DependentMiss[] = [],
+): WordedCause[] {
   const changes = causes.map((cause) => cause.changes);
   return causes.map((cause, i) => {
     const [text, ...details] =
@@ -32,7 +44,13 @@ export function describeCauses(causes: readonly Cause[], night: Night): WordedCa
       night.patched ?? [],
       night.unpatched,
     );
-    return { id: cause.id, text: text!, details: [...details, ...settings] };
+    const conditions = dependentMisses
+      .filter(
+        (miss) =>
+          [cause, ...cause.includes].some(({ id }) => miss.causes.includes(id)) && occursIn(cause, miss),
+      )
+      .flatMap((miss) => describeDependentMiss(miss, night.results));
+    return { id: cause.id, text: text!, details: [...details, ...settings, ...conditions] };
   });
 }
 

@@ -9,6 +9,8 @@ import { patchName } from '../../judge/formats/patch.ts';
 import { explainUnpatched } from './explain-unpatched.ts';
 import { findPatchedPath } from './setting-lines.ts';
 
+export const howToContinue = `The runs were interrupted. To continue: ${programName} run --last-failed`;
+
 export function listNextSteps(
   causes: readonly Cause[],
   patched: readonly PatchedFile[] = [],

@@ -1,5 +1,6 @@
 /** The answer about a team's objectives in the terminal and in Markdown. */
 import { stripVTControlCharacters, styleText } from 'node:util';
+import { programName } from '../../base/program-name.ts';
 import { escapeMarkdown } from '../../base/text/markup.ts';
 import { layOutRows, markdownTable } from '../../base/text/table.ts';
 import { wrapText } from '../../base/text/words.ts';
@@ -7,8 +8,11 @@ import { markdownSigns, terminalSigns } from '../signs.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 import type { WordedCause } from './causes.ts';
 
-const wrap = (text: string, margin: string): string =>
-  margin + wrapText(stripVTControlCharacters(text), 78 - margin.length).join(`\n${margin}  `);
+/** A command stays on one line, so that it can be copied. */
+function wrap(text: string, margin: string): string {
+  const width = text.startsWith(`${programName} run `) ? Infinity : 78 - margin.length;
+  return margin + wrapText(stripVTControlCharacters(text), width).join(`\n${margin}  `);
+}
 
 export function formatAnswer({
   outcome,
@@ -38,12 +42,14 @@ export function formatAnswer({
 }
 
 export const formatCauses = (causes: readonly WordedCause[]): string =>
-  causes
-    .flatMap(({ text, details }, i) => [
-      `${i + 1}.`.padStart(4) + wrap(text, '     ').slice(4),
-      ...details.map((each) => wrap(each, '     ')),
-    ])
-    .join('\n');
+  causes.map((cause, i) => formatCause(cause, `${i + 1}.`)).join('\n');
+
+export const formatCause = ({ text, details }: WordedCause, mark: string): string =>
+  mark.padStart(4) +
+  [text, ...details]
+    .map((each) => wrap(each, '     '))
+    .join('\n')
+    .slice(4);
 
 export function answerMarkdown({
   outcome,

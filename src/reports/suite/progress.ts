@@ -15,12 +15,12 @@ import { partyNames } from '../run/names.ts';
 /**
  * "12 of 108: bandwidth-starved zk 3.9.2 passed, writes unavailable 10.1 s; about 75 min left".
  * @param results all results so far, `newest` included
- * @param suite how many runs are planned, and how many run in parallel
+ * @param suite how many runs are planned, and how long the remaining ones take if they pass
  */
 export function progress(
   newest: Result,
   results: readonly Result[],
-  { planned, parallel }: { planned: number; parallel: number },
+  { planned, leftMs }: { planned: number; leftMs: number },
 ): string {
   const { experiment, outcome, run } = newest;
   const outages = run === undefined ? '' : describeOutages(run);
@@ -29,15 +29,17 @@ export function progress(
     run === undefined ? newest.tookMs > 0 : run.objectives !== undefined && outcome === 'failed';
   const reason = isExplained ? '' : explainOutcome(newest);
   const done = getFinalResults(results).filter(({ isRepetition }) => !isRepetition).length;
-  const tookMs = results.reduce((sum, each) => sum + each.tookMs, 0);
-  const leftMs = ((tookMs / done) * (planned - done)) / parallel;
+  // After a run that could not start, the others may not start either.
   const left =
-    done < planned && tookMs > 0
+    done < planned && run !== undefined
       ? `; about ${leftMs < 100_000 ? '1 min' : formatLongDuration(leftMs)} left`
       : '';
   const variant = nameVariant({ ...newest, set: shortenSettings(newest.set) });
   return `${done} of ${planned}: ${experiment} ${variant} ${outcome}${outages}${reason === '' ? '' : ` (${reason})`}${left}`;
 }
+
+export const describeRevision = ({ experiment, outcome }: Result): string =>
+  `more output of the earlier run of ${experiment} has arrived, so that run was judged again: ${outcome}`;
 
 function describeOutages(run: Run): string {
   if (run.objectives !== undefined && !run.objectives.isComparison) return describeJudgedOutages(run);

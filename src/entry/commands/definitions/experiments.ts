@@ -87,7 +87,7 @@ export const experimentCommands = {
           'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 only if something got worse. On the first night, the folder may be missing',
         ),
         lastFailed: yes(
-          'run only the experiments that did not pass, or got worse, in the newest results in results/ or --since. Repeat any other options that you used then',
+          'run only the experiments that did not pass, did not run, or got worse in the newest results in results/ or --since. Repeat any other options that you used then',
         ),
         acceptWorse: list(
           '<names>',

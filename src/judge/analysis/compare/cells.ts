@@ -86,6 +86,7 @@ function groupIntoCells(sides: readonly (readonly Result[])[]) {
       head: head.map(({ run }) => run!),
       /** The runs of `head` that took place because an earlier one looked worse. */
       repetitions: head.filter(({ isRepetition }) => isRepetition).map(({ run }) => run!),
+      provedChecks: head.flatMap(({ provedChecks = [] }) => provedChecks),
       /** The settings of the runs, each `role:key=value`. */
       set: { base: settingsOf(base), head: settingsOf(head) },
     };

@@ -13,8 +13,15 @@ import { isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
 import { countRuns } from '../run-counts.ts';
 import { type Cell, findDifferences, matchCells } from './cells.ts';
 import { listGaps } from './gaps.ts';
+import { findRateChange, isServiceDuration, selectComparable } from './input-rate.ts';
 import { type Comparison, compareValues, type JudgedComparison, judgeAll, type Threshold } from './judge.ts';
-import { getCommonThresholdMs, listComparedMeasures, listOutages, readValues } from './measures.ts';
+import {
+  type ComparedMeasure,
+  getCommonThresholdMs,
+  listComparedMeasures,
+  listOutages,
+  readValues,
+} from './measures.ts';
 import {
   type BrokenGuarantee,
   findBrokenGuarantees,
@@ -89,6 +96,7 @@ export function compareFolders(base: Results, head: Results, threshold = default
     excluded: (base.excluded ?? []).filter(({ experiment }) =>
       head.results.some((each) => each.experiment === experiment),
     ),
+    rateChange: findRateChange(both, base, head),
     gaps: listGaps(base, head, { common: both.length, missing: onlyBase.length, suspects }),
   };
 }
@@ -134,23 +142,28 @@ function compareMetrics(
     base[0]!.kafkaVersion !== head[0]!.kafkaVersion ||
     set.base.join() !== set.head.join() ||
     listSetup(base.at(-1)!).join() !== listSetup(head[0]!).join();
-  const longerOutages = outages.flatMap(
-    (metric) => findLongerOutage(metric, { base, head, hasChanged }, threshold) ?? [],
-  );
-  const shorterOutages = outages.flatMap(
-    (metric) => findLongerOutage(metric, { base: head, head: base, hasChanged }, threshold) ?? [],
-  );
+  const select = (runs: readonly Run[], measure: ComparedMeasure): readonly Run[] =>
+    selectComparable(runs, head[0]!, measure);
+  const listLonger = (earlier: readonly Run[], later: readonly Run[]): LongerOutage[] =>
+    outages.flatMap((metric) => {
+      const sides = { base: select(earlier, metric), head: select(later, metric), hasChanged };
+      return findLongerOutage(metric, sides, threshold) ?? [];
+    });
+  const [longerOutages, shorterOutages] = [listLonger(base, head), listLonger(head, base)];
   const certain = [...longerOutages, ...shorterOutages].filter(({ state }) => state === 'worse');
   // Only bad runs are repeated, which would bias the statistical tests.
   const planned = head.filter((run) => !repetitions.includes(run));
   const comparisons = listComparedMeasures(head).flatMap((measure) => {
     const thresholdMs = getCommonThresholdMs([...base, ...head], measure);
-    const before = readValues(base, measure, thresholdMs);
-    const after = readValues(planned, measure, thresholdMs);
+    const before = readValues(select(base, measure), measure, thresholdMs);
+    const after = readValues(select(planned, measure), measure, thresholdMs);
     if (before.length === 0 || after.length === 0) return [];
     const proof = certain.find(({ metric }) => metric.measure === measure.measure);
     const byRange = proof && (longerOutages.includes(proof) ? 'worse' : 'better');
-    return compareValues(measure, before, after, threshold, byRange);
+    const compared = compareValues(measure, before, after, threshold, byRange);
+    // The steps decide how long such a stall lasts, so a shorter one says nothing about the service.
+    const isForced = head[0]!.objectives?.forcesOutage && isServiceDuration(measure);
+    return isForced && compared.difference.value <= -compared.margin ? [] : compared;
   });
   return { comparisons, longerOutages };
 }
@@ -181,15 +194,21 @@ export function mapWorseRuns(compared: ComparedFolders | undefined, list = listW
   return new Map(worse.flatMap((each) => each.cell.head.map((run) => [run, list(each)])));
 }
 
-/** A rare failure may be chance. It has to occur in half of the runs, and twice if it can be repeated. */
+/**
+ * A rare failure may be chance. Unless one run has proved it, it has to occur in half of the runs, and twice
+ * if it can be repeated.
+ */
 export function listCertainFailures(compared: ComparedCell): NewFailure[] {
   const { cell, newFailures, comparisons, isRepeatable } = compared;
   const failMoreOften = comparisons.some(
     ({ measure, verdict }) => measure.measure === 'outcome' && verdict === 'worse',
   );
   const neededRuns = Math.max(isRepeatable ? 2 : 1, cell.head.length / 2);
-  return newFailures.filter(({ runs }) => failMoreOften || runs >= neededRuns);
+  return newFailures.filter((each) => failMoreOften || each.runs >= neededRuns || isProved(each, cell));
 }
+
+export const isProved = ({ id }: NewFailure, { provedChecks }: Cell): boolean =>
+  id !== undefined && provedChecks.includes(id);
 
 /** Outages that are longer in most experiments. Other durations change in that way on any slower machine. */
 export const listOverallWorse = ({ overall }: Pick<ComparedFolders, 'overall'>): JudgedOverall[] =>

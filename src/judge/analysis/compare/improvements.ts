@@ -4,6 +4,7 @@ import type { Run } from '../../formats/run-json.ts';
 import { getValue } from '../../numbers/measures.ts';
 import type { Cell } from './cells.ts';
 import { type ComparedFolders, defaultThreshold } from './compare.ts';
+import { selectComparable } from './input-rate.ts';
 import { listOutages } from './measures.ts';
 import { listViolated } from './new-damage.ts';
 import { findLongerOutage, type LongerOutage, missesLimit } from './usual-range.ts';
@@ -39,7 +40,11 @@ export function findImprovements(compared: ComparedFolders, cell: Cell): Improve
   if (last === undefined) return { repaired: [], shorter: [], isPassingAgain: false };
   const shorter = listOutages(later).flatMap((metric) => {
     const findLonger = (head: readonly Run[]): LongerOutage | undefined =>
-      findLongerOutage(metric, { base: later, head, hasChanged: false }, defaultThreshold);
+      findLongerOutage(
+        metric,
+        { base: later, head: selectComparable(head, later[0]!, metric), hasChanged: false },
+        defaultThreshold,
+      );
     // An improvement is news only on its first night.
     const longer = findLonger([last]) && findLonger(earlier);
     const isFixed = missesLimit(last, metric) && !later.some((run) => missesLimit(run, metric));

@@ -6,7 +6,7 @@ import type { Outcome } from '../../../model/history/checkers/checker.ts';
 import { listMissedRisks } from '../../formats/risks.ts';
 import type { Result, Results } from '../../formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome, isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
-import { type ComparedFolders, compareFolders, isWorse, mapWorseRuns } from '../compare/compare.ts';
+import { type ComparedFolders, compareFolders, isProved, isWorse, mapWorseRuns } from '../compare/compare.ts';
 import { againstChance } from '../compare/usual-range.ts';
 
 export function getGateOutcome(compared: ComparedFolders): Outcome {
@@ -34,6 +34,7 @@ export function needsRepetition(baseline: Results, night: Results, newest: Resul
   const own = [...cells, ...newCells].find(({ cell }) => cell.head.some((run) => run === newest.run));
   // Damaged records are proof, even if the next run damages none.
   if (own === undefined || own.isAccepted || own.brokenGuarantees.length > 0) return false;
+  if (own.newFailures.some((each) => isProved(each, own.cell))) return false;
   const { head } = own.cell;
   const states = own.longerOutages.map(({ state }) => state);
   if (head.length === 1) return own.newFailures.length > 0 || states.some((state) => state !== 'erratic');

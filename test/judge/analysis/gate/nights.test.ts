@@ -70,6 +70,7 @@ async function night(runs: (number | Run)[], { acceptWorse, set, shard }: Option
   const driver = { kafkaVersion: '3.9.2', findOtherClusters: async () => [] };
   const { status, compared } = await session.run([whole[(shard ?? 1) - 1]!], driver as never, {
     gate,
+    wholePlan: whole,
     shard: shard === undefined ? undefined : { index: shard, of: 2 },
     begin: () => ({ say: quiet, progress: quiet, end: quiet }) as never,
   });

@@ -1,0 +1,75 @@
+/** A service that became slow during the night, and stayed slow for as long as it ran. */
+import type { MeasuredService } from '../../features/service/measure/index.ts';
+import type { Run } from '../formats/run-json.ts';
+import type { Result } from '../formats/suite-json.ts';
+import { isTooSlowForBaseline } from '../verdicts/outcomes.ts';
+
+export interface Slowdown {
+  /** The failure after which it began. */
+  experiment: string;
+  /** The median time from an input to its output, before and since. */
+  usualMs: number;
+  slowMs: number;
+}
+
+type ServiceRun = Run & { service: MeasuredService };
+
+/**
+ * A run measures only about 4 s before its fault. In that time, a service that handles half of its inputs
+ * reaches a median of 2 s, and polling its output adds up to 1 s by chance.
+ */
+const noticeable = { ratio: 2, ms: 1_500 };
+
+/** @param results all attempts, because a slow service can make a run inconclusive */
+export function findSlowdowns(results: readonly Result[]): Slowdown[] {
+  const all = groupByService(results).flatMap((runs) => findSlowdown(runs) ?? []);
+  return Array.from(Map.groupBy(all, ({ experiment }) => experiment).values(), ([first]) => first!);
+}
+
+/** The runs of each service, in the order of their execution. */
+function groupByService(results: readonly Result[]): ServiceRun[][] {
+  const runs = results.map(({ run }) => run).filter((run): run is ServiceRun => Boolean(run?.service));
+  const groups: ServiceRun[][] = [];
+  for (const run of runs.sort((a, b) => a.startedAt.localeCompare(b.startedAt))) {
+    const own = groups.findLast((group) => isNext(run, group.at(-1)!));
+    if (own) own.push(run);
+    else groups.push([run]);
+  }
+  return groups;
+}
+
+const isNext = (run: ServiceRun, { mode, experiment, service }: ServiceRun): boolean =>
+  run.mode === mode &&
+  run.service.earlierFailures?.join() === [...(service.earlierFailures ?? []), experiment].join();
+
+function findSlowdown(runs: readonly ServiceRun[]): Slowdown | undefined {
+  let usualMs = Infinity;
+  for (const [i, run] of runs.entries()) {
+    const { experiment, service } = run;
+    // A service that has only just started is often faster after its first fault than before it.
+    usualMs = Math.min(usualMs, service.before.medianMs ?? Infinity, service.after.medianMs ?? Infinity);
+    const later = runs.slice(i + 1);
+    if (!later.every((each) => isSlowThroughout(each.service, usualMs))) continue;
+    const witness = later.find((each) => !isTooSlowForBaseline(each));
+    if (witness) return { experiment, usualMs, slowMs: witness.service.before.medianMs! };
+    if (usualMs < getNoiseMs(service) && !isTooSlowForBaseline(run) && isFallingBehind(service))
+      return { experiment, usualMs, slowMs: service.after.medianMs! };
+  }
+  return undefined;
+}
+
+const getNoiseMs = ({ queries }: MeasuredService): number =>
+  Math.max(noticeable.ms, 1.5 * (queries?.resolutionMs ?? 0));
+
+function isSlowThroughout(service: MeasuredService, usualMs: number): boolean {
+  const leastMs = Math.min(service.before.medianMs ?? 0, service.after.medianMs ?? Infinity);
+  return leastMs >= Math.max(noticeable.ratio * usualMs, usualMs + getNoiseMs(service));
+}
+
+/** While a service works off a backlog, each input waits less than the inputs before it did. */
+function isFallingBehind(service: MeasuredService): boolean {
+  const { before, during, after, silenceMs, partitions } = service;
+  const stalledMs = partitions.map(({ totalMs }) => totalMs);
+  const backlogMs = Math.max(before.maxMs ?? 0, during.maxMs ?? 0, silenceMs, ...stalledMs);
+  return (after.medianMs ?? 0) >= backlogMs + getNoiseMs(service);
+}
