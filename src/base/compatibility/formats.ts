@@ -24,7 +24,10 @@ const steps: Readonly<Record<string, (stored: Stored) => Stored>> = {
 /** Translates a stored file to the present version of its format. */
 export function translate(stored: Stored): Stored {
   const step = steps[stored?.schema];
-  return step === undefined ? stored : translate(step(stored));
+  if (step !== undefined) return translate(step(stored));
+  // The first files of suite/5 have no selection either.
+  const isSuite = stored?.schema === 'kafka-chaos/suite/5';
+  return isSuite ? { ...readSelection(stored.what, stored.runs), ...stored } : stored;
 }
 
 // A damaged file may lack any field. The schema of the present version reports the first one.
@@ -120,7 +123,6 @@ function translateSuite4({ runs, ...suite }: Stored): Stored {
     ...readSentences(renameService(suite)),
     schema: 'kafka-chaos/suite/5',
     what,
-    ...readSelection(what, runs),
     // A packed run has a version of its own.
     runs: runs?.map?.((each: Stored) => ({ ...each, experiment: renameExperiment(each?.experiment) })),
   };

@@ -39,7 +39,7 @@ export function progress(
 }
 
 export const describeRevision = ({ experiment, outcome }: Result): string =>
-  `more output of the earlier run of ${experiment} has arrived, so that run was judged again: ${outcome}`;
+  `${experiment} was judged again, because of what happened after its run: ${outcome}`;
 
 function describeOutages(run: Run): string {
   if (run.objectives !== undefined && !run.objectives.isComparison) return describeJudgedOutages(run);

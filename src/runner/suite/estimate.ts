@@ -1,4 +1,5 @@
 /** Estimates how long runs take. The constants are typical for a machine with two CPUs. */
+import { shareOfStragglers } from '../../features/service/run/late-outputs.ts';
 import { createTopology, findNodes } from '../../model/cluster/topology.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { getGuarantee } from '../experiment/service.ts';
@@ -12,8 +13,8 @@ const bootMs = 17_000;
 const serviceStartMs = 13_000;
 /** What a run takes besides its steps: the warm-up, the recovery and the final read. */
 const overheadMs = { light: 12_000, full: 25_000 };
-/** The wait for late duplicates. Its beginning overlaps with other work. */
-const lateDuplicates = { shareOfPatience: 1 / 4, overlapMs: 8_000 };
+/** So much of the wait for late duplicates overlaps with other work. */
+const overlapMs = 8_000;
 const stepMs = 2_000;
 /** The time of `restart-brokers` is for each broker. */
 const slowStepsMs: Partial<Record<Step['do'], number>> = {
@@ -75,7 +76,7 @@ function estimateClusterMs(planned: Planned): number {
 function estimateDuplicatesMs({ experiment }: Planned): number {
   const { service } = experiment.workload;
   if (service === undefined || getGuarantee(service) !== 'exactly-once') return 0;
-  return Math.max(0, lateDuplicates.shareOfPatience * service.patienceMs - lateDuplicates.overlapMs);
+  return Math.max(0, shareOfStragglers * service.patienceMs - overlapMs);
 }
 
 const killsService = ({ experiment }: Planned): boolean =>

@@ -1,6 +1,7 @@
 /** The example shop lives through several failures. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { evaluate } from '../../../src/judge/verdicts/evaluate.ts';
 import { listResources } from '../engine.ts';
@@ -32,6 +33,21 @@ test('a duplicate that comes during the next failure counts for the failure that
   ]);
   const again = await evaluate(join(out, results[0]!.folder, 'history.ndjson.gz'));
   expect(again.service).toEqual(results[0]!.run!.service);
+});
+
+test('a service that becomes slow is reported, and so is a loss that needs an earlier failure', async () => {
+  const edits: Edit[] = [
+    ['worker.py', 'class Invoices:', '$&\n    pause = 0'],
+    ['worker.py', 'time.sleep(1)', '$&\n                if self.pause: return'],
+    onOrder('time.sleep(invoices.pause)'),
+    onInvalidOrder('invoices.pause = 0.1'),
+  ];
+  const night = await runShop(edits, ['record-is-invalid', 'store-is-away'], 1);
+  expect(diagnose(night)).toMatchObject({
+    slowdowns: [{ experiment: 'record-is-invalid' }],
+    dependentMisses: [{ experiment: 'store-is-away', earlierFailures: ['record-is-invalid'] }],
+  });
+  expect(night.printed).toContain('run record-is-invalid store-is-away');
 });
 
 test('a service that stores 3 orders a second passes without a setting', async () => {

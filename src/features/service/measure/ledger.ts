@@ -16,6 +16,8 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
    * Whether it was sent over HTTP, and `source`, `key` and `offset` are those in the topic behind the API.
    */
   isRelayed?: boolean;
+  /** Whether its partition can have been idle before it: behind an API, or at a rate that was lowered. */
+  isSparse?: boolean;
   /** Whether it appeared in a dead-letter topic. */
   isDeadLetter?: boolean;
   /**
@@ -90,8 +92,10 @@ export function createServiceLedger() {
       // The others need not come out, but none may come out twice.
       const isJudged = ({ role, copies }: TrackedInput) =>
         role === 'judged' || ((role === 'trailing' || role === 'left-out') && copies > 1);
+      const isLowered = began?.capacity !== undefined;
       return [...rows]
         .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
+        .map((row) => (row.isRelayed || isLowered ? { ...row, isSparse: true } : row))
         .sort((a, b) => a.sentNs - b.sentNs);
     },
     countAcknowledged: (numbers: readonly number[]): number =>
@@ -122,8 +126,7 @@ export function listGaps(inputs: readonly JudgedInput[], openUntilNs: number | u
       .sort((a, b) => a.toNs - b.toNs);
     return ends.map(({ input, toNs }, index) => {
       const previousNs = ends[index - 1]?.toNs ?? own[0]!.sentNs;
-      // An API need not write to its partitions in turn, so a partition can be idle.
-      const fromNs = input.isRelayed ? Math.max(previousNs, input.sentNs) : previousNs;
+      const fromNs = input.isSparse ? Math.max(previousNs, input.sentNs) : previousNs;
       return { source, fromNs, toNs, certainToNs: input.first?.sinceNs };
     });
   });

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
+import { shareOfStragglers } from './late-outputs.ts';
 import type { ServiceParts } from './parts.ts';
 import type { ServiceRecord } from './records.ts';
 import { toServiceRecord } from './topics.ts';
@@ -13,11 +14,6 @@ type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
 
 /** A service that still works after this many times the patience is behind. */
 const maxPatiences = 15;
-/**
- * A retry can bring a missing record, or a duplicate, long after later records. It gets this share of the
- * patience.
- */
-export const shareOfStragglers = 1 / 4;
 /** So many inputs in a row take every way through a service that repartitions them. */
 const inputsInRow = 100;
 /** Counts from the last output that was late or a duplicate. */

@@ -5,9 +5,14 @@
  */
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { BodyOf, EventBody } from '../../../model/history/entry.ts';
-import { shareOfStragglers } from './catch-up.ts';
 
 type Output = BodyOf<'output'>;
+
+/**
+ * A retry can bring a missing record, or a duplicate, long after later records. It gets this share of the
+ * patience.
+ */
+export const shareOfStragglers = 1 / 4;
 
 /** Adds events to the history of a run that has ended, and judges the run again. */
 export type Revise = (events: readonly EventBody[]) => Promise<void>;

@@ -133,7 +133,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   await started?.startOthers();
   const abortedInputs = options.abortedInput && !isHttp ? partitions : 0;
   await unlessAborted(inputs.writeAborted(abortedInputs, signal), signal);
-  await requireFlowing(parts);
+  if (options.instances > 1 || abortedInputs > 0) await requireFlowing(parts);
   inputs.write('judged', rate);
   // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
   const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
