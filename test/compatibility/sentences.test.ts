@@ -16,7 +16,15 @@ test.each([
     { kind: 'finding', statement: 'topic-records', text: 'the records of a-0, b.c-12' },
     { partitions: ['a-0', 'b.c-12'] },
   ],
-  [{ kind: 'trouble', what: 'roll: broker-2 did not start' }, { task: 'roll' }],
+  [
+    { kind: 'trouble', what: 'roll: broker-2 did not start' },
+    { task: 'roll', node: 'broker-2' },
+  ],
+  [
+    { kind: 'trouble', what: 'roll: cannot restart node-3 while node-1 is down' },
+    { task: 'roll', node: 'node-3' },
+  ],
+  [{ kind: 'trouble', what: 'revert: my-broker-0 has no leader' }, { task: 'revert' }],
   [{ kind: 'trouble', what: 'roll: the engine is gone', task: 'environment' }, {}],
   [
     { kind: 'note', what: 'the service exited (1) after "Closed connection" and was restarted' },

@@ -29,7 +29,9 @@ const readers = {
   },
   trouble({ what }) {
     const task = /^(roll|finalize|raise-protocol|migrate|revert)\b/.exec(what)?.[0];
-    return task && { task };
+    // The restarted node comes first: "cannot restart broker-2 while broker-1 is down".
+    const node = /(?<![\w-])(broker|controller|node)-\d+(?![\w-])/.exec(what)?.[0];
+    return task && { task, ...(node && { node }) };
   },
   note: ({ what }) => / after "Closed connection"/.test(what) && { hasProxyError: true },
 } satisfies Record<string, Reader>;

@@ -189,6 +189,8 @@ export type EventBody =
       task?: string;
       /** The phase of a migration that failed. */
       phase?: MigrationPhase;
+      /** The node at which a rolling restart failed. */
+      node?: string;
       error?: string;
     }
   /** The cluster was healthy again: all nodes up, all links clean, all replicas in sync. */

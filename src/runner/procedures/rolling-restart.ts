@@ -19,6 +19,11 @@ const restartDelayMs = 1_000;
 /** Longer than a ZooKeeper session survives its broker. */
 const brokerIdTakenForMs = 60_000;
 
+/** An error of `restartOneByOne`. It keeps its class, which tells whether Kafka or kafka-chaos failed. */
+export interface RestartFailure extends Error {
+  failedNode?: string;
+}
+
 interface RestartOptions {
   /**
    * Restart the next node after this time even if replicas are out of sync. The last node always waits in
@@ -48,8 +53,7 @@ export async function restartOneByOne(
   const downNodes = downNodesFirst ? await findDownNodes(cluster, nodes) : [];
   const others = nodes.filter((node) => !downNodes.includes(node));
   const order = [...downNodes, ...(await putActiveControllerLast(context, others))];
-  for (const node of order) {
-    signal.throwIfAborted();
+  const restart = async (node: Node): Promise<void> => {
     if (!downNodes.includes(node)) await waitForPeers(context, node);
     await cluster.replacement.exchange(node, change);
     await restartUntilServing(context, node);
@@ -62,6 +66,14 @@ export async function restartOneByOne(
       node: node.name,
       detail: `${node.name} ${result}, and ${outOfSync ?? 'all replicas are in sync'}`,
       ...(outOfSync !== undefined && { outOfSync }),
+    });
+  };
+  for (const node of order) {
+    signal.throwIfAborted();
+    await restart(node).catch((error: RestartFailure) => {
+      signal.throwIfAborted();
+      error.failedNode = node.name;
+      throw error;
     });
   }
 }

@@ -16,6 +16,7 @@ import type { RunClock } from '../../model/history/clock.ts';
 import type { BodyOf, EventBody, PhaseName } from '../../model/history/entry.ts';
 import type { ActiveFaults } from '../active-faults.ts';
 import type { CheckedUse } from '../fault-use.ts';
+import type { RestartFailure } from '../procedures/rolling-restart.ts';
 import type { Random } from '../random.ts';
 import type { ClusterView } from '../targets/cluster-view.ts';
 
@@ -132,9 +133,9 @@ interface Task {
 }
 
 /** The trouble that a task of the method failed. */
-export function createTrouble({ task, phase }: Task, error: string): BodyOf<'trouble'> {
+export function createTrouble({ task, phase }: Task, error: string, node?: string): BodyOf<'trouble'> {
   const name = phase === undefined ? task : `${task} ${phase}`;
-  const data = { task, error, ...(phase !== undefined && { phase }) };
+  const data = { task, error, ...(phase !== undefined && { phase }), ...(node !== undefined && { node }) };
   return { kind: 'trouble', what: `${name}: ${error}`, ofMethod: true, ...data };
 }
 
@@ -154,7 +155,8 @@ export async function attempt(
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof UsageError) throw error;
-    const trouble = createTrouble(task, (error as Error).message);
+    const { message, failedNode } = error as RestartFailure;
+    const trouble = createTrouble(task, message, failedNode);
     if (isOwnFailure(error as Error)) emit({ ...trouble, task: 'environment' });
     else emit(isFailureExpected ? { kind: 'note', what: trouble.what } : trouble);
     return false;

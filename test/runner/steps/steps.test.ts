@@ -159,7 +159,8 @@ describe('roll', () => {
     expect(await stage.step(step)).toBe(false);
     expect(stage.events.at(-1)).toMatchObject({
       kind: 'trouble',
-      what: 'roll: broker-2 exited before it was ready',
+      task: 'roll',
+      node: 'broker-2',
     });
   });
 });

@@ -21,7 +21,7 @@ export const findOwnTroubles = ({ harness }: MeasuredRun): Trouble[] =>
 export interface FailedStep {
   /** Index of its group. */
   group: number;
-  /** Several if the error does not name the node. */
+  /** Several if the trouble has no node. */
   candidates: PlannedStep[];
   error: string;
 }
@@ -31,7 +31,7 @@ export function findFailedStep(execution: Execution): FailedStep | undefined {
   const { groups, run } = execution;
   const [trouble] = findTroubles(run);
   if (trouble === undefined) return undefined;
-  const { what, task, phase } = trouble;
+  const { what, task, phase, node } = trouble;
   const cause = groups
     .flatMap(({ missing }) => missing)
     .find((step) => step.what === task && (step.what !== 'migrate' || step.phase === phase));
@@ -41,8 +41,7 @@ export function findFailedStep(execution: Execution): FailedStep | undefined {
   if (group < 0) return undefined;
   const { missing } = groups[group]!;
   const error = (cause && trouble.error) ?? what;
-  const words = error.split(/[^\w-]+/);
-  const named = missing.filter((step) => step.node !== undefined && words.includes(step.node));
+  const named = missing.filter((step) => node !== undefined && step.node === node);
   return { group, candidates: named.length === 1 ? named : missing, error };
 }
 

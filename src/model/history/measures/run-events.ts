@@ -131,6 +131,7 @@ const trouble = remark.extend({
       'What failed: a step of the experiment, "recovery" (the cluster did not become healthy in time), "effect" (a fault matched no request) or "environment" (a helper process of kafka-chaos or the disk failed)',
     ),
   phase: z.enum(migrationPhases).optional().describe('The phase of a migration that failed'),
+  node: z.string().optional().describe('The node at which a rolling restart failed'),
   error: z.string().optional().describe('Why it failed'),
 });
 const note = remark.extend({
@@ -196,8 +197,8 @@ export function collectRemarks(): Fold<Remarks> {
       lastNs = entry.timeNs;
       if (entry.kind === 'phase') hasEnded = entry.name === 'end';
       if (entry.kind === 'trouble') {
-        const { what, task, phase, error, ofMethod } = entry;
-        found.troubles.push({ atMs, what, task, phase, error });
+        const { what, task, phase, node, error, ofMethod } = entry;
+        found.troubles.push({ atMs, what, task, phase, node, error });
         if (ofMethod) found.isComplete = false;
       }
       if (entry.kind === 'note') {

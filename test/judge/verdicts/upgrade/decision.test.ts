@@ -213,19 +213,19 @@ describe('no-go', () => {
     const harness = withTrouble(
       'replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0',
       60_000,
-      { task: 'roll' },
+      { task: 'roll', node: 'broker-3' },
     );
     expect(headlineOf(request, literalUpgrade({ actions, harness, outcome: 'inconclusive' }))).toBe(
       'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: broker-3 to 4.3.1 failed: replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0; broker-2 ended on Kafka 3.9.2 instead of 4.3.1; features not upgraded',
     );
   });
 
-  it('if a step failed, with all candidates if the error names no node', () => {
+  it('if a step failed, with all candidates if the trouble has no node', () => {
     const actions = actionsOf([controllers, '4.3.1'], [['broker-1'], '4.3.1']);
     expect(
       outlineDecision(
         request,
-        literalUpgrade({ actions, harness: withTrouble('no leader', 60_000, { task: 'roll' }) }),
+        literalUpgrade({ actions, harness: withTrouble('broker-3 is no leader', 60_000, { task: 'roll' }) }),
       ),
     ).toBe('no-go | steps, versions, features | 2 reasons | broker-2, broker-3');
   });

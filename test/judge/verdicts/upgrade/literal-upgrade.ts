@@ -109,7 +109,7 @@ export function literalUpgrade(changes: Partial<Run> = {}): Run {
 export function withTrouble(
   error: string,
   atMs = 60_000,
-  task?: Pick<Run['harness']['troubles'][number], 'task' | 'phase'>,
+  task?: Pick<Run['harness']['troubles'][number], 'task' | 'phase' | 'node'>,
 ): Run['harness'] {
   const failed = { ...task, what: `${task?.task}: ${error}`, error };
   const trouble = task === undefined ? { what: error } : failed;

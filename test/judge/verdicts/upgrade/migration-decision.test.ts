@@ -118,6 +118,7 @@ describe('a rollback to ZooKeeper', () => {
     );
     const harness = withTrouble('broker-2 does not serve', 78_000, {
       task: 'migrate',
+      node: 'broker-2',
       phase: 'kraft-brokers',
     });
     const run = literalMigration({ actions: timed([...started, ...rollback]), harness });
@@ -195,8 +196,11 @@ describe('a migration is a no-go', () => {
 
   it('if a restart failed, with the broker and the missing steps', () => {
     const actions = timed(migrateUntil('migration-mode').slice(0, 2));
-    const error = 'replicas still out of sync 120 s after broker-3 restarted';
-    const harness = withTrouble(error, 40_000, { task: 'migrate', phase: 'migration-mode' });
+    const harness = withTrouble('no leader', 40_000, {
+      task: 'migrate',
+      phase: 'migration-mode',
+      node: 'broker-3',
+    });
     const { reasons, report } = evaluateRehearsal(request, literalMigration({ actions, harness }));
     expect(reasons[0]).not.toContain('broker-2');
     expect(report!.missing).toHaveLength(7);
