@@ -35,10 +35,11 @@ export function compareVersions(before: ClusterSurvey, after: ClusterSurvey): st
 }
 
 /** Such as after a script that has skipped a broker. */
-export function findMixedVersions(before: ClusterSurvey, after: ClusterSurvey): string[] {
+export function findMixedVersions(before: ClusterSurvey, after: ClusterSurvey): Difference[] {
   const { text, isMixed } = describeVersions(after);
+  const brokers = [...after.brokers].flatMap(([id, { release }]) => [nameBroker(id), release]);
   return isMixed && text !== describeVersions(before).text
-    ? [`the brokers have different versions: ${text}`]
+    ? [{ text: `the brokers have different versions: ${text}`, terms: ['versions', ...brokers] }]
     : [];
 }
 

@@ -22,8 +22,8 @@ import {
 /**
  * What is gone, has gone back, or has another setting, counts against the change. New topics, groups and
  * permissions are only listed.
- * @param allowed a difference that has one of these words, or whose subject matches one of these patterns, is
- *   only listed, too
+ * @param allowed a difference whose terms have one of these words, or whose subject matches one of these
+ *   patterns, is only listed, too
  * @param expired groups whose missing offsets Kafka may have expired
  * @param isRequested whether an operator was asked for this setting of the brokers, which is then only listed
  */
@@ -50,9 +50,9 @@ export function compareSurveys(
   const losses = [
     ...after.denied
       .filter((part) => !before.denied.includes(part))
-      .map((part): Difference => ({ text: `${part} can no longer be read` })),
+      .map((part): Difference => ({ text: `${part} can no longer be read`, terms: [part] })),
     ...listDifferences(without(expected, isSetByKafka), without(removeGains(was, restored), isSetByKafka)),
-    ...findMixedVersions(before, after).map((text) => ({ text, kind: 'versions' })),
+    ...findMixedVersions(before, after),
     ...(enablesElr(before, after) ? findLoweredMinIsr(before, after) : []),
   ].map(explainNewId);
   const ofBrokers = [compareVersions, compareFeatures, compareBrokers].flatMap((compare) =>
@@ -64,12 +64,9 @@ export function compareSurveys(
     ...countMoves(before, after),
   ].map(explainNewId);
   const isAllowed = (difference: Difference) =>
-    (difference.kind === 'versions' && allowed.includes('versions')) ||
-    // Users also copy a name from the message, such as the principal of an ACL.
-    difference.text.split(/[\s:,]+/).some((word) => allowed.includes(word)) ||
-    listSubjects(difference).some(matches);
+    listWords(difference).some((word) => allowed.includes(word)) || listSubjects(difference).some(matches);
   const isIntended = ({ kind, name = '', property = '' }: Difference): boolean =>
-    kind === 'the configuration of' && isRequested(property, is.brokerConfigs[name]?.[property]);
+    kind === 'configuration' && isRequested(property, is.brokerConfigs[name]?.[property]);
   const differences = listTexts(losses.filter((each) => !isAllowed(each) && !isIntended(each)));
   const judged = new Set(differences);
   const listed = [...all, ...losses].filter(({ text }) => !judged.has(text));
@@ -91,13 +88,17 @@ const listTexts = (differences: readonly Difference[]) => [...new Set(difference
 
 /** Topics and groups come and go, groups commit offsets, and reassignments end. */
 const isEverydayUse = ({ kind, property }: Difference) =>
-  kind === 'group' || kind === 'earlier reassignment' || (kind === 'topic' && property === undefined);
+  kind === 'group' || kind === 'earlier-reassignment' || (kind === 'topic' && property === undefined);
 
 function explainNewId(difference: Difference): Difference {
-  const { kind, name, property } = difference;
-  const isRecreated = kind === 'topic' && property === 'id';
-  return isRecreated ? { ...difference, text: `topic ${name} was deleted and created again` } : difference;
+  const { kind, name = '', property } = difference;
+  if (kind !== 'topic' || property !== 'id') return difference;
+  const terms = [kind, name, 'deleted', 'created'];
+  return { ...difference, text: `topic ${name} was deleted and created again`, terms };
 }
+
+/** Kafka's names have parts, such as "User:alice" and "client-id shop, user alice". */
+const listWords = ({ terms = [] }: Difference): string[] => terms.flatMap((term) => term.split(/[\s:,]+/));
 
 const namedKinds: readonly Difference['kind'][] = ['topic', 'group', 'SCRAM user', 'ACL'];
 
@@ -248,7 +249,7 @@ function countMoves(
       : [
           {
             text: `a reassignment of ${pluralize(earlier, 'partition')} that began before the watch has ended`,
-            kind: 'earlier reassignment',
+            kind: 'earlier-reassignment',
           },
         ]),
   ];

@@ -13,6 +13,8 @@ export interface Difference {
   name?: string | undefined;
   /** Undefined if the whole item was added or is missing. */
   property?: string;
+  /** Names, values and keywords. Users pass their words to `--allow`, so they do not change with `text`. */
+  terms?: readonly string[];
 }
 
 export const compareInventories = (before: Inventory, after: Inventory): string[] =>
@@ -22,10 +24,10 @@ export function listDifferences(before: Inventory, after: Inventory): Difference
   return [
     ...compareItems('topic', before.topics, after.topics),
     // A resource without a configuration or a quota is the same as one without any values.
-    ...compareItems('the configuration of', before.brokerConfigs, after.brokerConfigs, {}),
+    ...compareItems('configuration', before.brokerConfigs, after.brokerConfigs, {}),
     ...compareItems('group', before.groups, after.groups),
     ...compareAcls(before.acls, after.acls),
-    ...compareItems('the quota of', before.quotas, after.quotas, {}),
+    ...compareItems('quota', before.quotas, after.quotas, {}),
     ...compareItems('SCRAM user', before.scramUsers, after.scramUsers),
     ...comparePermissions(before.permissions, after.permissions),
   ];
@@ -56,19 +58,27 @@ export function countPartitions(topic: Properties): number {
 const entriesWithin = (byName: ByName<Properties>): number =>
   Object.values(byName).reduce((sum, each) => sum + Object.keys(each).length, 0);
 
+const presenceWords = { added: 'was added', missing: 'is missing' };
+type Presence = keyof typeof presenceWords;
+
 function compareAcls(was: Inventory['acls'], is: Inventory['acls']): Difference[] {
   const missingIn = (other: Inventory['acls'], acls: Inventory['acls']) =>
     [...new Set(acls).difference(new Set(other))].sort();
-  const describe = (acl: string, change: string) => ({
-    text: `ACL ${acl} ${change}`,
+  const describe = (acl: string, change: Presence): Difference => ({
+    text: `ACL ${acl} ${presenceWords[change]}`,
     kind: 'ACL',
     name: getAclResource(acl),
+    terms: ['ACL', acl, change],
   });
   return [
-    ...(was !== null && is === null ? [{ text: 'the authorizer is missing' }] : []),
-    ...(was === null && is !== null ? [{ text: 'an authorizer was added' }] : []),
-    ...missingIn(is, was).map((acl) => describe(acl, 'is missing')),
-    ...missingIn(was, is).map((acl) => describe(acl, 'was added')),
+    ...(was !== null && is === null
+      ? [{ text: 'the authorizer is missing', terms: ['authorizer', 'missing'] }]
+      : []),
+    ...(was === null && is !== null
+      ? [{ text: 'an authorizer was added', terms: ['authorizer', 'added'] }]
+      : []),
+    ...missingIn(is, was).map((acl) => describe(acl, 'missing')),
+    ...missingIn(was, is).map((acl) => describe(acl, 'added')),
   ];
 }
 
@@ -105,9 +115,11 @@ export function compareItems(
   absent?: Properties,
 ): Difference[] {
   return findDifferences(before, after).flatMap(([name, was = absent, is = absent]) => {
-    const item = `${kind} ${name}`;
-    if (was === undefined) return [{ text: `${item} was added`, kind, name }];
-    if (is === undefined) return [{ text: `${item} is missing`, kind, name }];
+    const item = ['configuration', 'quota'].includes(kind) ? `the ${kind} of ${name}` : `${kind} ${name}`;
+    if (was === undefined || is === undefined) {
+      const change = was === undefined ? 'added' : 'missing';
+      return [{ text: `${item} ${presenceWords[change]}`, kind, name, terms: [kind, name, change] }];
+    }
     return findDifferences(was, is)
       .filter((change) => kind !== 'topic' || !comesWithUpgrade(change))
       .map(([property, old, now]) => ({
@@ -115,6 +127,7 @@ export function compareItems(
         kind,
         name,
         property,
+        terms: [kind, name, property, formatValue(old), formatValue(now)],
       }));
   });
 }

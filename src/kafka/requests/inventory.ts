@@ -207,7 +207,7 @@ export async function fetchAcls(connection: Connection): Promise<Inventory['acls
   }
 }
 
-/** "User:a from host * ALLOW READ on TOPIC orders (LITERAL)". */
+/** The key of an ACL, which other code parses: "User:a from host * ALLOW READ on TOPIC orders (LITERAL)". */
 export function describeAcl(acl: Acl): string {
   const right = `${nameIn(AclPermissionTypes, acl.permissionType)} ${nameIn(AclOperations, acl.operation)}`;
   const resource = `${nameIn(ResourceTypes, acl.resourceType)} ${acl.resourceName}`;

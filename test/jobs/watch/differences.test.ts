@@ -82,6 +82,25 @@ describe('counts against a change', () => {
     expect(compare({ topics }, {}, ['retention.*']).differences).toEqual([]);
   });
 
+  test.each<[string, Partial<Inventory>, Partial<ClusterSurvey>?]>([
+    ['a', { acls: [] }],
+    ['ACL', { acls: [] }],
+    ['authorizer', { acls: null }],
+    ['shop', { quotas: { 'client-id shop, user a': { producer_byte_rate: 1 } } }],
+    ['quota', { quotas: { 'user a': { producer_byte_rate: 1 } } }],
+    ['orders-0', { groups: { billing: { 'offset of orders-0': 7 } } }],
+    ['replication', { topics: { orders: { ...orders, 'partition 0': 'on 1,2' } } }],
+    ['compact', { topics: { orders: { ...orders, 'cleanup.policy': 'compact' } } }],
+    ['deleted', { topics: { orders: { ...orders, id: 'b' } } }],
+    ['missing', { groups: {} }],
+    ['quotas', {}, { denied: ['quotas'] }],
+    ['broker-1', {}, { brokers: brokers('4.3', '3.9') }],
+  ])('--allow takes the term %s, but no other word of the message', (term, content, others = {}) => {
+    const count = (...allowed: string[]) => compare(content, others, allowed).differences.length;
+    expect(count(term)).toBe(count() - 1);
+    expect(count('the', 'is', 'was', 'longer')).toBe(count());
+  });
+
   test('--allow takes whole names', () => {
     expect(compare({ topics: {} }, {}, ['order']).differences).toHaveLength(1);
     expect(compare({ topics: {} }, {}, ['orders']).differences).toEqual([]);
