@@ -8,6 +8,7 @@ import { findOtherService } from '../../kafka/requests/other-services.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { hasFixedBrokerSession } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { defaultPauseMs } from '../../model/cluster/failover.ts';
+import type { Provider } from '../../model/cluster/provider.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
 import type { Project } from '../config/project/project.ts';
 import { listRealTopics } from '../risks/real-topics.ts';
@@ -107,8 +108,9 @@ function findProvider(
     findOtherService({ brokers }) ??
     Object.entries(managedHosts).find(([, host]) => host.test(addresses))?.[0];
   if (named !== undefined) return named;
-  if (brokerConfig?.isManaged || read('sasl.mechanism') === 'AWS_MSK_IAM') return 'Amazon MSK';
+  if (brokerConfig?.isManaged || read('sasl.mechanism') === 'AWS_MSK_IAM')
+    return 'Amazon MSK' satisfies Provider;
   // Only Event Hubs has this user name. The login cannot be read as a value if its password is a placeholder.
   const hasConnectionString = file?.sources.some(({ text }) => /^[^#\n]*\$ConnectionString\b/m.test(text));
-  return hasConnectionString ? 'Azure Event Hubs' : undefined;
+  return hasConnectionString ? ('Azure Event Hubs' satisfies Provider) : undefined;
 }

@@ -43,7 +43,7 @@ export function findCommonGround(
       ...(reasons.has('SCRAM users') && { scramUsers: {} }),
     },
   });
-  const unsupported = Array.from(reasons, ([subject, reason]) => ({ subject, reason }));
+  const unsupported: Gap[] = Array.from(reasons, ([subject, reason]) => ({ subject, reason }));
   if (Object.keys(before.inventory.topics).some((name) => withoutId.has(name)))
     unsupported.push({
       subject: 'whether a topic was deleted and created again',

@@ -41,7 +41,7 @@ export async function writeAborted(
   await pRetry(attempt, {
     ...retries,
     signal,
-    shouldRetry: ({ error }) => !permanentError.test(error.message),
+    shouldRetry: ({ error }) => !permanentError.test(kafkajsError(error.cause).name),
   });
 }
 

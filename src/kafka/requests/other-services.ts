@@ -1,12 +1,14 @@
 /** Recognizes services that speak Kafka's protocol, but do not run a release of Apache Kafka. */
 
+import type { Provider } from '../../model/cluster/provider.ts';
+
 interface Identity {
   clusterId?: string | null | undefined;
   /** Their advertised hosts, which also identify a service behind an alias for the bootstrap server. */
   brokers: readonly { host: string }[];
 }
 
-const services: readonly { name: string; id?: RegExp; host?: RegExp }[] = [
+const services: readonly { name: Provider; id?: RegExp; host?: RegExp }[] = [
   { name: 'Redpanda', id: /^redpanda\./ },
   { name: 'Azure Event Hubs', host: /\.servicebus\.(windows\.net|usgovcloudapi\.net|chinacloudapi\.cn)$/i },
   { name: 'Amazon MSK Serverless', host: /\.kafka-serverless\.[\w-]+\.amazonaws\.com$/i },

@@ -35,13 +35,22 @@ import {
   sendWithRetries,
 } from './request.ts';
 
+/** Results store these names, and code compares them, so they cannot be reworded. */
+type SurveyPart =
+  | 'settings of topics'
+  | 'settings of brokers'
+  | 'committed offsets'
+  | 'ACLs'
+  | 'quotas'
+  | 'SCRAM users';
+
 export interface ClusterSurvey {
   /** A part that may not be read is empty. */
   inventory: Inventory;
   /** These parts, such as "ACLs". */
-  denied: string[];
+  denied: SurveyPart[];
   /** The parts that the brokers cannot report, each with the reason. They are empty, too. */
-  unsupported: ReadonlyMap<string, string>;
+  unsupported: ReadonlyMap<SurveyPart, string>;
   /** The groups without a member. */
   idleGroups: readonly string[];
   /** The replication factor of each partition that is being reassigned, by its name. */
@@ -53,9 +62,9 @@ export interface ClusterSurvey {
 
 /** @throws EnvironmentError if brokers do not respond for a minute */
 export async function surveyCluster(admin: Admin): Promise<ClusterSurvey> {
-  const denied: string[] = [];
-  const unsupported = new Map<string, string>();
-  const read = async <T>(part: string, empty: T, request: Promise<T>): Promise<T> => {
+  const denied: SurveyPart[] = [];
+  const unsupported = new Map<SurveyPart, string>();
+  const read = async <T>(part: SurveyPart, empty: T, request: Promise<T>): Promise<T> => {
     try {
       const found = await ifAllowed(request);
       if (found !== undefined) return found;
@@ -65,7 +74,7 @@ export async function surveyCluster(admin: Admin): Promise<ClusterSurvey> {
     }
     return empty;
   };
-  const isRead = (part: string) => !denied.includes(part) && !unsupported.has(part);
+  const isRead = (part: SurveyPart) => !denied.includes(part) && !unsupported.has(part);
   const ask = <T>(subject: string, request: Request<T>) =>
     sendWithRetries(admin.connections, 'any', `${subject} cannot be listed`, request);
   // The first consumer of a cluster makes Kafka create this topic.

@@ -1,4 +1,5 @@
 /** The lowest values that managed services document for the timeouts of their clients. */
+import type { Provider } from '../../../model/cluster/provider.ts';
 import type { Setting, Situation } from './situation.ts';
 
 interface Minimum {
@@ -25,7 +26,7 @@ const msk: Minimums = {
   'delivery.timeout.ms': { recommended: 60_000 },
 };
 
-const providers = new Map<string | undefined, Minimums>([
+const providers: ReadonlyMap<string | undefined, Minimums> = new Map<Provider, Minimums>([
   ['Azure Event Hubs', eventHubs],
   ['Amazon MSK', msk],
   ['Amazon MSK Serverless', msk],
