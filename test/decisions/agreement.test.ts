@@ -123,7 +123,9 @@ test.each([0, 1])('all outputs agree on a watch whose command exited with %i', a
 test('the history alone decides an upgrade', async () => {
   const folder = join(root, 'upgrade');
   await storeChangedRun(folder, { upgrade: request });
-  expect(readResults(folder).results[0]!.run!.decision!.reasons).toContain('features not upgraded');
+  expect(readResults(folder).results[0]!.run!.decision!.checklist).toContainEqual(
+    expect.objectContaining({ id: 'features', passed: false }),
+  );
   expect(await expectAgreement(folder)).toBe(1);
 });
 

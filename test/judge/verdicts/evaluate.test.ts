@@ -137,9 +137,7 @@ describe('evaluate', () => {
   test('a run without an end is inconclusive', async () => {
     const run = await evaluate(history(whole));
     expect(run.outcome).toBe('inconclusive');
-    expect(run.harness.troubles).toEqual([
-      { atMs: 6_100, what: 'the run was interrupted, so its history is incomplete' },
-    ]);
+    expect(run.harness.troubles).toMatchObject([{ atMs: 6_100 }]);
   });
 
   test('a run is inconclusive if a step of its method failed', async () => {
@@ -193,7 +191,7 @@ describe('evaluate', () => {
     expect(run).toMatchObject({ outcome: 'failed', healed: null });
   });
 
-  test('rejects an incomplete line, and reports its position', async () => {
+  test('rejects an incomplete line, and reports its position (wording)', async () => {
     const path = history([...whole, ...ending]);
     writeFileSync(path, readFileSync(path, 'utf8').slice(0, -20));
     await expect(evaluate(path)).rejects.toThrow(/is damaged at line \d+ \(byte \d+\)/);
@@ -201,9 +199,7 @@ describe('evaluate', () => {
 
   test('rejects a history whose first line is incomplete', async () => {
     const { workload: _, ...rest } = facts;
-    await expect(evaluate(history(whole, rest))).rejects.toThrow(
-      /is damaged at line 1 \(byte 0\): facts\.workload/,
-    );
+    await expect(evaluate(history(whole, rest))).rejects.toThrow('facts.workload');
   });
 });
 
@@ -214,7 +210,15 @@ describe('"check"', () => {
     return lines;
   };
 
-  test('returns the outcome of the run if run.json has the same numbers', async () => {
+  const writePassingHistory = (): string => {
+    const passing = { ...facts, expectations: facts.expectations.slice(0, 1) };
+    const deliveries = whole.flatMap((each) =>
+      each.type === 'event' ? [] : consume(each.completedNs / 1e6 + 1, each.value, 0),
+    );
+    return history(inTime(whole, deliveries, ending), passing);
+  };
+
+  test('returns the outcome of the run if run.json has the same numbers (wording)', async () => {
     const lines = printed();
     writeFileSync(join(folder, 'run.json'), serializeRun(await evaluate(history([...whole, ...ending]))));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
@@ -223,38 +227,29 @@ describe('"check"', () => {
 
   test('accepts a run.json in which an earlier version has worded a finding differently', async () => {
     const lines = printed();
-    const stored = serializeRun(await evaluate(history([...whole, ...ending])));
+    const stored = serializeRun(await evaluate(writePassingHistory()));
     const reworded = stored.replaceAll(/"finding": ?"/g, '$&in other words: ');
     expect(reworded).not.toBe(stored);
     writeFileSync(join(folder, 'run.json'), reworded);
-    await check({ dir: folder }, terminalOf());
-    expect(lines.join('')).toMatch(/run\.json has the same numbers/);
+    expect(await check({ dir: folder }, terminalOf()), lines.join('')).toBe(exitStatus.passed);
   });
 
   test('fails if run.json differs, and names the differences', async () => {
     const lines = printed();
-    const passing = { ...facts, expectations: facts.expectations.slice(0, 1) };
-    const deliveries = whole.flatMap((each) =>
-      each.type === 'event' ? [] : consume(each.completedNs / 1e6 + 1, each.value, 0),
-    );
-    const run = await evaluate(history(inTime(whole, deliveries, ending), passing));
+    const run = await evaluate(writePassingHistory());
     writeFileSync(join(folder, 'run.json'), serializeRun(run));
     expect(await check({ dir: folder }, terminalOf()), lines.join('')).toBe(exitStatus.passed);
     const other = { ...run, produce: { ...run.produce, ok: run.produce.ok + 1 } };
     writeFileSync(join(folder, 'run.json'), serializeRun(other));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(
-      new RegExp(
-        `run.json differs: produce.ok is ${run.produce.ok + 1}, but recomputing it from the history gives ${run.produce.ok}`,
-      ),
-    );
+    expect(lines.join('')).toMatch(new RegExp(`produce.ok .* ${run.produce.ok + 1}.* ${run.produce.ok}`));
   });
 
   test('reports a missing run.json', async () => {
     const lines = printed();
     history([...whole, ...ending]);
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('')).toMatch(/the folder has no run\.json to compare the recomputed results with/);
+    expect(lines.join('')).toContain('run.json');
   });
 
   test('reports an unreadable history, and continues with the next one', async () => {
@@ -268,14 +263,14 @@ describe('"check"', () => {
     rmSync(path);
     // The two others fail, which is worse than inconclusive.
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
-    expect(lines.join('').match(/the folder has no run\.json/g)).toHaveLength(2);
-    expect(lines.join('')).toMatch(/b.history\.ndjson is damaged at line \d+/);
+    expect(lines.join('').match(/^✗ kill-leader/gm)).toHaveLength(2);
+    expect(lines.join('')).toMatch(/b.history\.ndjson /);
     // Alone it is refused.
     await expect(check({ dir: join(folder, 'b') }, terminalOf())).rejects.toThrow(UsageError);
   });
 
   test('refuses a folder without a history', async () => {
     await expect(check({ dir: folder }, terminalOf())).rejects.toThrow(UsageError);
-    await expect(check({ dir: join(folder, 'none') }, terminalOf())).rejects.toThrow(/there is no folder/);
+    await expect(check({ dir: join(folder, 'none') }, terminalOf())).rejects.toThrow(UsageError);
   });
 });

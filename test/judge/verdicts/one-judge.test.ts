@@ -137,7 +137,7 @@ test('the sound run has every feature with metrics, and passes', () => {
   expectEverywhere('passed', switched);
 });
 
-test("a watch does not claim for the user's topics that there was no outage", () => {
+test("a watch does not claim for the user's topics that there was no outage (wording)", () => {
   const { watch } = judge(sound);
   const rows = summarizeRun({ ...watch, produce: { ...watch.produce, longestMs: 0 } });
   expect(Object.fromEntries(rows)['Writes unavailable']).toMatch(/^none over .* \(test topic\)$/);
@@ -217,7 +217,7 @@ test('a topic with one replica fails unless it is accepted', () => {
   expectEverywhere('passed', run, accept({ topics: ['ord*'] }));
 });
 
-test('a go names the stall that it accepts', () => {
+test('a go names the stall that it accepts (wording)', () => {
   const stalled = { ...sound, service: { ...sound.service!, silenceMs: 25_100 } };
   const { watch, upgrade } = judge(stalled, accept({ maxOutageMs: 30_000 }));
   expect(watch.decision!.proved).toContain(

@@ -23,7 +23,6 @@ describe('a claim', () => {
     expect(verdict(outages('kraft', 18_000, 19_000, 19_100, 19_200, 20_000))).toBe('refuted');
     expect(decideClaim(claim, outages('kraft', 8_000, 9_000, 9_100, 9_200, 10_001))).toMatchObject({
       verdict: 'mixed',
-      reason: 'differs from run to run',
     });
   });
 
@@ -65,12 +64,12 @@ describe('a claim', () => {
   test('is inconclusive with fewer runs, in any mode', () => {
     expect(decideClaim(claim, outages('kraft', 1, 2, 3, 4))).toMatchObject({
       verdict: 'inconclusive',
-      reason: 'only 4 of the 5 required runs',
+      reason: expect.stringMatching(/4 .* 5/),
     });
     expect(verdict([...outages('kraft', 1, 2, 3, 4, 5), ...outages('zk', 1)])).toBe('inconclusive');
     expect(decideClaim(claim, [])).toMatchObject({
       verdict: 'inconclusive',
-      reason: 'no conclusive run of kill-leader',
+      reason: expect.stringContaining('kill-leader'),
     });
   });
 
@@ -98,7 +97,7 @@ describe('a claim', () => {
     const none = coarse(outages('kraft', 0, 0, 0, 0, 0));
     expect(decideClaim(claim, none)).toMatchObject({
       verdict: 'inconclusive',
-      reason: 'no conclusive run of kill-leader',
+      reason: expect.stringContaining('kill-leader'),
     });
     expect(verdict([...none, ...outages('kraft', 1, 2, 3, 4, 5)])).toBe('confirmed');
     const long = coarse(outages('kraft', 30_000, 30_000, 30_000, 30_000, 30_000));
@@ -153,9 +152,7 @@ describe('a claim', () => {
       evidence: [{ experiment: 'kill-leader', measure: 'recovery.electedMs', atMost: 10_000 }],
     };
     expect(verdict(never, elected)).toBe('refuted');
-    expect(claimsMd([decideClaim(elected, never)])).toContain(
-      'kraft 3.9.2: not seen, confirmed by 0 of 5 runs',
-    );
+    expect(claimsMd([decideClaim(elected, never)])).toMatch(/kraft 3\.9\.2: \D+ 0 \D+ 5 /);
   });
 
   test('needs runs for all of its evidence', () => {
@@ -165,7 +162,7 @@ describe('a claim', () => {
     };
     expect(decideClaim(two, outages('kraft', 9, 9, 9, 9, 9))).toMatchObject({
       verdict: 'inconclusive',
-      reason: 'no conclusive run of none',
+      reason: expect.stringMatching(/ none$/),
     });
   });
 

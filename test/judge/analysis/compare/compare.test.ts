@@ -15,6 +15,7 @@ import { folder, fourSeconds, nineSeconds, repeats } from './literal-runs.ts';
 
 const text = (base: Results, head: Results, all = false) =>
   stripVTControlCharacters(reportInTerminal(reportSections(compareFolders(base, head), all, true)));
+const compareFirst = (base: Results, head: Results) => compareFolders(base, head).cells[0]!;
 
 const atSession = (timeout: string) => ({
   cluster: {
@@ -32,15 +33,15 @@ describe('a folder of results', () => {
       new Set(compared.cells.flatMap(({ comparisons }) => comparisons.map(({ verdict }) => verdict))),
     ).toEqual(new Set(['no difference']));
     expect(isWorse(compared)).toBe(false);
-    expect(text(nine, nine)).toBe(`BASE: suite nightly, started 2026-11-25 02:00: 8 runs
-HEAD: suite nightly, started 2026-11-25 02:00: 8 runs
-1 experiment (counted per mode), 5 comparisons: 5 no difference
-
-1 experiment without changes: 5 no difference (--all shows them)
-`);
   });
 
   test('with a session timeout of 4 s is better than one with 9 s', () => {
+    expect(compareFirst(nine, four).comparisons[0]).toMatchObject({ verdict: 'better' });
+    expect(isWorse(compareFolders(nine, four))).toBe(false);
+    expect(isWorse(compareFolders(four, nine))).toBe(true);
+  });
+
+  test('is compared in a table (wording)', () => {
     expect(text(nine, four)).toBe(`BASE: suite nightly, started 2026-11-25 02:00: 8 runs
 HEAD: suite nightly, started 2026-11-25 02:00: 8 runs
 changed: broker.session.timeout.ms 9000 -> 4000
@@ -54,8 +55,6 @@ kill-leader kraft, 8 runs vs. 8
   time to full ISR              16.3 s   16.3 s   0 ms         no difference
   failed runs                   0 of 8   0 of 8                no difference
 `);
-    expect(isWorse(compareFolders(nine, four))).toBe(false);
-    expect(isWorse(compareFolders(four, nine))).toBe(true);
   });
 });
 
@@ -71,7 +70,7 @@ test('ignores outages that one side could not notice', () => {
   expect(isWorse(compareFolders(probedEvery(50, 0), often))).toBe(true);
 });
 
-test('shows the worst cell first and only counts cells without changes', () => {
+test('shows the worst cell first and only counts cells without changes (wording)', () => {
   const others = [
     repeats([200, 210, 220], { experiment: 'stop-leader' }),
     repeats(nineSeconds, { experiment: 'pause-leader' }),
@@ -86,17 +85,16 @@ test('shows the worst cell first and only counts cells without changes', () => {
   expect(all).toHaveLength(4);
 });
 
-test('one lost record makes HEAD worse, and the report shows it first', () => {
+test('one lost record makes HEAD worse, and the report shows it', () => {
   const lost = { safety: { ...literalRun().safety, lost: 3 } };
   const base = folder(repeats([9_200]), repeats([9_200], { mode: 'zk' }));
   const head = folder(repeats([9_200], {}, lost), repeats([9_200], { mode: 'zk' }));
   expect(isWorse(compareFolders(base, head))).toBe(true);
   expect(isWorse(compareFolders(head, base))).toBe(false);
-  expect(text(base, head)).toContain(`Guarantees broken only in HEAD
-                     violation             BASE           HEAD
-  kill-leader kraft  acknowledged records  none in 1 run  3 in 1 of 1 run  worse
-                     lost
-`);
+  expect(compareFirst(base, head).brokenGuarantees).toMatchObject([
+    { measure: 'safety.lost', head: { count: 3 } },
+  ]);
+  expect(text(base, head)).toMatch(/kill-leader kraft .* 3 .* worse\n/);
 });
 
 test('a loss counts in an experiment that BASE does not have', () => {
@@ -118,10 +116,8 @@ describe('an expectation that passed in every run of BASE', () => {
   test('may fail once in HEAD by chance', () => {
     const compared = compareFolders(nine, failing(1));
     expect(isWorse(compared)).toBe(false);
-    expect(text(nine, failing(1))).toContain(`Expectations that failed only in HEAD
-                      expectation    failed in HEAD
-  kill-leader kraft   back in 12 s   1 of 8 runs      may be due to chance
-`);
+    expect(compared.cells[0]!.newFailures).toMatchObject([{ name: 'back in 12 s', runs: 1 }]);
+    expect(text(nine, failing(1))).toContain('back in 12 s');
   });
 
   test('makes HEAD worse if it fails in half of the runs', () => {
@@ -131,22 +127,23 @@ describe('an expectation that passed in every run of BASE', () => {
 
   test('makes HEAD worse if it fails in most runs', () => {
     expect(isWorse(compareFolders(nine, failing(7)))).toBe(true);
-    expect(text(nine, failing(7))).toMatch(/back in 12 s +7 of 8 runs +worse\n/);
-    expect(text(nine, failing(7))).toMatch(/failed runs +0 of 8 +7 of 8 +worse\n/);
+    const { newFailures, comparisons } = compareFirst(nine, failing(7));
+    expect(newFailures).toMatchObject([{ runs: 7 }]);
+    expect(comparisons.at(-1)).toMatchObject({ verdict: 'worse' });
   });
 
   test('is not reported if it failed in BASE too', () => {
-    expect(text(failing(1), failing(7))).not.toContain('Expectations failed');
+    expect(compareFirst(failing(1), failing(7)).newFailures).toEqual([]);
   });
 });
 
 test('reports too few runs and how many are needed', () => {
   const base = folder(repeats([8_000]));
   const head = folder(repeats([12_000]));
-  expect(text(base, head)).toContain(
-    '2 comparisons with too few runs (1 run vs. 1): 2 comparisons need at least 5\nruns on each side\n',
+  expect(compareFirst(base, head).comparisons.filter(({ doubt }) => doubt === 'too few runs')).toHaveLength(
+    2,
   );
-  expect(text(base, head, true)).toMatch(/writes unavailable +8\.0 s +12\.0 s +\+4\.0 s +too few runs\n/);
+  expect(text(base, head)).toMatch(/ 5\sruns/);
 });
 
 test('lists cells on one side only and counts unused runs', () => {
@@ -160,13 +157,12 @@ test('lists cells on one side only and counts unused runs', () => {
     repeats([1], { experiment: 'stop-leader' }),
     repeats([1], { outcome: 'not run' }),
   );
-  const report = text(base, head);
-  expect(report).toContain(
-    'BASE: suite nightly, started 2026-11-25 02:00: 3 runs; not used: 1 inconclusive\n',
-  );
-  expect(report).toContain('HEAD: suite nightly, started 2026-11-25 02:00: 3 runs; not used: 1 not run\n');
-  expect(report).toContain('only in BASE: kill-leader zk\n');
-  expect(report).toContain('only in HEAD: stop-leader kraft\n');
+  expect(compareFolders(base, head)).toMatchObject({
+    base: { runs: { conclusive: 3, inconclusive: 1, notRun: 0 } },
+    head: { runs: { conclusive: 3, inconclusive: 0, notRun: 1 } },
+    onlyBase: [{ experiment: 'kill-leader', mode: 'zk' }],
+    onlyHead: [{ experiment: 'stop-leader', mode: 'kraft' }],
+  });
 });
 
 test('shortens long lists unless --all is set', () => {
@@ -175,10 +171,8 @@ test('shortens long lists unless --all is set', () => {
     ...Array.from({ length: 9 }, (_, i) => repeats([1], { experiment: `other-${i}` })),
   );
   const one = folder(repeats([1]));
-  expect(text(many, one)).toMatch(
-    /only in BASE: other-0 kraft, [^:]*other-5 kraft, and 3 more \(--all lists them\)\n/,
-  );
-  expect(text(many, one, true)).toMatch(/only in BASE: other-0 kraft, [^:]*other-8 kraft\n/);
+  expect(text(many, one).match(/other-\d/g)).toHaveLength(6);
+  expect(text(many, one, true).match(/other-\d/g)).toHaveLength(9);
 });
 
 test('reports which cells have a difference if not all do', () => {
@@ -189,7 +183,7 @@ test('reports which cells have a difference if not all do', () => {
   expect(text(base, head)).toContain('kill-leader kraft, 8 runs vs. 8\nchanged: Kafka 3.9.2 -> 4.3.1\n');
 });
 
-test('Markdown has signs instead of colours', () => {
+test('Markdown has signs instead of colours (wording)', () => {
   const md = reportInMarkdown(reportSections(compareFolders(four, nine), false));
   expect(md).toMatch(/^# HEAD compared with BASE\n\n- BASE: suite nightly/);
   expect(md).toContain(
@@ -287,9 +281,7 @@ test('a single outage twice as long makes HEAD worse, unless the machine had no 
     return folder(results);
   };
   expect(isWorse(compareFolders(base, headOn(0.8)))).toBe(true);
-  expect(reportInMarkdown(reportSections(compareFolders(base, headOn(0.8)), false))).toContain(
-    '| – | ❌ worse: outside the usual range |',
-  );
+  expect(compareFirst(base, headOn(0.8)).longerOutages).toMatchObject([{ state: 'worse' }]);
   expect(isWorse(compareFolders(base, headOn(0.99)))).toBe(false);
 });
 

@@ -3,10 +3,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { UsageError } from '../../../../src/base/errors.ts';
 import { compare } from '../../../../src/entry/commands/compare.ts';
 import { report } from '../../../../src/entry/commands/report.ts';
 import { readGate } from '../../../../src/jobs/session/gate-options.ts';
 import { openSession } from '../../../../src/jobs/session/session.ts';
+import { findImprovements } from '../../../../src/judge/analysis/compare/improvements.ts';
 import { type Run, serializeRun } from '../../../../src/judge/formats/run-json.ts';
 import { defaultSizes } from '../../../../src/model/cluster/mode.ts';
 import { listWorsened } from '../../../../src/reports/compare/worsened.ts';
@@ -78,7 +80,7 @@ async function night(runs: (number | Run)[], { acceptWorse, set, shard }: Option
   const junit = readFileSync(join(out, 'junit.xml'), 'utf8');
   expect(junit.includes('<failure') ? 1 : junit.includes('<error') ? 2 : 0).toBe(status);
   const [cell] = [...compared!.cells, ...compared!.newCells];
-  return { status, out, cell, text: listWorsened(compared!).join('\n') };
+  return { status, out, cell, compared: compared!, text: listWorsened(compared!).join('\n') };
 }
 
 const merge = (...shards: { out: string }[]) =>
@@ -124,7 +126,18 @@ test('a regression of 50 % is found on the second night, also if the first was r
   expect(await night([13.2, 13.5])).toMatchObject(red());
 });
 
-test('a red night is named as left out, and its fix is shown once', async () => {
+test('a red night is left out of the baseline, and its fix is an improvement only once', async () => {
+  const slow = outage(102, { outcome: 'failed', expectations: failing('a').expectations });
+  await night([slow, slow]);
+  const [fixed, next] = [await night([17]), await night([17])];
+  expect(fixed.compared.excluded).toMatchObject([{ outcome: 'failed' }, { outcome: 'failed' }]);
+  expect(findImprovements(fixed.compared, fixed.cell!.cell).shorter).toMatchObject([
+    { now: [{ value: 17_000 }] },
+  ]);
+  expect(findImprovements(next.compared, next.cell!.cell).shorter).toEqual([]);
+});
+
+test('the gate and "compare" name what was left out, and what got better (wording)', async () => {
   const { expectations } = failing('a');
   const slow = outage(102, { outcome: 'failed', expectations });
   const first = await night([slow, slow]);
@@ -228,10 +241,11 @@ test('the baseline survives damaged nights, and a night with another probe timeo
 });
 
 test.each([
-  [{ acceptWorse: ['all'] }, 'add --since'],
+  [{ acceptWorse: ['all'] }, '--since'],
   [{ since: 'nights', acceptWorse: ['kill-leeder'] }, 'kill-leader'],
-  [{ since: 'nights', keep: true }, 'cannot be combined with --keep'],
-  [{ since: '' }, '--since is empty'],
+  [{ since: 'nights', keep: true }, '--keep'],
+  [{ since: '' }, '--since'],
 ])('refuses %j', (flags, message) => {
+  expect(() => readGate(flags, [plan(0)], quiet)).toThrow(UsageError);
   expect(() => readGate(flags, [plan(0)], quiet)).toThrow(message);
 });

@@ -39,7 +39,7 @@ test.each(['java', 'librdkafka'])('with its defaults, %s has no outage above its
   const outages = estimate({ dir: [], client });
   // The only service for librdkafka has transactions, so it can always crash inside one.
   const checked = outages.filter(
-    ({ failure }) => client === 'java' || failure.title !== 'a consumer crashes',
+    ({ failure }) => client === 'java' || !failure.experiments.includes('consumer-crashes'),
   );
   for (const { failure, currentMs } of checked)
     for (const name of failure.experiments)
@@ -72,7 +72,7 @@ test("a transaction waits for the brokers' request timeout, and then for that of
     'producer:metadata.max.age.ms=5000',
   ];
   const outages = estimate({ dir: [], expect: 'exactly-once', set });
-  expect(
-    outages.find(({ failure }) => failure.title.endsWith('hangs in a transaction'))!.currentMs,
-  ).toBeGreaterThan(30_000 + 10_000 + 12_000);
+  expect(outages.find(({ failure }) => failure.id === 'transaction-hang')!.currentMs).toBeGreaterThan(
+    30_000 + 10_000 + 12_000,
+  );
 });

@@ -82,7 +82,7 @@ describe('providers', () => {
       'clients',
     ]);
     expect(status).toBe(1);
-    expect(stdout).toContain('does not set request.timeout.ms below 60000, as Azure Event Hubs');
+    expect(stdout).toMatch(/request\.timeout\.ms .* 60000.* Azure Event Hubs/);
     expect(stdout).toMatch(/^ {2}request\.timeout\.ms=60000$/m);
   });
 

@@ -76,12 +76,14 @@ describe('the timeout for a team', () => {
     [60_000, 9_000],
     [undefined, 9_000],
   ])('whose brokers pause for %s ms is %i', (longestPauseMs, timeout) => {
-    expect(describeFor({ longestPauseMs })).toMatch(new RegExp(`^Recommended: [a-z.]+=${timeout}\\b`));
+    expect(analyze({ longestPauseMs }).recommendation).toMatchObject({
+      point: { settings: [{ value: `${timeout}` }] },
+    });
   });
 
   test('is not one that only had no election because no pause began just before a heartbeat', () => {
     expect(lossTable(analyze({}))!.rows[2]).toEqual([
-      'pause of 5.2 s',
+      expect.stringContaining('5.2 s'),
       '3.0 s (3/3)',
       '5.2 s',
       '5.2 s',

@@ -21,9 +21,18 @@ const study = (points: Record<string, Numbers>, sweep: Parameters<typeof sweepOf
   return sweepOf(runs, { axes, ...sweep });
 };
 const texts = (...parameters: Parameters<typeof tradeoff>) => describeRecommendation(tradeoff(...parameters));
+/** The recommended value and the reason for it, or why there is none. */
+function choose(...parameters: Parameters<typeof tradeoff>): string {
+  const { recommendation: found } = tradeoff(...parameters);
+  return found.kind === 'recommended' ? `${found.point.settings[0]!.value} ${found.reason}` : found.kind;
+}
 
 describe('the recommendation', () => {
   it('is the shortest outage without false failovers', () => {
+    expect(choose()).toBe('18000 shortest');
+  });
+
+  it('names the alternatives (wording)', () => {
     expect(texts()).toEqual([
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). It is the only setting with no false failover. Its outage lasts 15.5 s (15.0 to 16.4 s).",
       'Other settings have shorter outages: 6000 has an outage of 5.5 s and 2 false failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per round; 15000 has an outage of 13.0 s and 0.2 false failovers per round. The best choice depends on how long your brokers pause. To choose by the longest outage that you accept, use "recommend --max-outage".',
@@ -33,14 +42,14 @@ describe('the recommendation', () => {
 
   it('is the shortest outage with the fewest false failovers if every setting has some', () => {
     const { 18000: _, ...rest } = measured;
-    expect(texts({}, study(rest))).toEqual([
-      'Recommended: zookeeper.session.timeout.ms=15000. It is the only setting with at most 0.2 false failovers per round. Its outage lasts 13.0 s (12.6 to 13.9 s).',
-      'Other settings have shorter outages: 6000 has an outage of 5.5 s and 2 false failovers per round; 12000 has an outage of 10.5 s and 0.4 false failovers per round. The best choice depends on how long your brokers pause. To choose by the longest outage that you accept, use "recommend --max-outage".',
-      "Not compared with Kafka's default (18000): it was not tested.",
-    ]);
+    expect(choose({}, study(rest))).toBe('15000 shortest');
   });
 
-  it('meets the limits and is compared with the default', () => {
+  it('meets the limits', () => {
+    expect(choose({ maxOutageMs: 14_000, maxFalseFailovers: 0.5 })).toBe('12000 shortest');
+  });
+
+  it('is compared with the default (wording)', () => {
     expect(texts({ maxOutageMs: 14_000, maxFalseFailovers: 0.5 })).toEqual([
       'Recommended: zookeeper.session.timeout.ms=12000. It has the shortest outage of the settings with at most 0.5 false failovers per round and an outage of at most 14.0 s: 10.5 s (10.1 to 11.2 s).',
       "Compared with Kafka's default (18000): outage 5.0 s shorter (4.1 to 5.9 s); false failovers per round 0.4 higher (0 to 0.8, inconclusive).",
@@ -53,10 +62,9 @@ describe('the recommendation', () => {
   it('has inconclusive differences with fewer than five runs', () => {
     const [outages, failovers] = measured[12000]!;
     const few = study({ ...measured, 12000: [outages.slice(0, 4), failovers] });
-    expect(texts({ maxFalseFailovers: 0.5 }, few).slice(1)).toEqual([
-      'Some settings have only 4 runs of an experiment. A comparison needs at least 5 runs.',
-      "Compared with Kafka's default (18000): outage 5.1 s shorter (4.5 to 6.1 s, inconclusive); false failovers per round 0.4 higher (0 to 0.8, inconclusive).",
-    ]);
+    expect(tradeoff({ maxFalseFailovers: 0.5 }, few).recommendation).toMatchObject({
+      comparedWithDefault: { outageMs: { isConclusive: false }, falseFailovers: { isConclusive: false } },
+    });
   });
 
   it('is the default if its outage is not clearly longer than the shortest', () => {
@@ -67,10 +75,7 @@ describe('the recommendation', () => {
       ],
       18000: measured[18000]!,
     });
-    expect(texts({}, alike)).toEqual([
-      "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default). Among the settings with no false failover, 17000 has the shortest outage: 15.1 s (14.8 to 15.9 s). The difference from 18000 (15.5 s (15.0 to 16.4 s)) may be due to chance, and 18000 is preferred because it is Kafka's default.",
-      'The recommended setting had no false failover in 5 rounds. Still, the probability of a false failover in a round may be up to 45 % (95 % confidence). A round is one run of each experiment in which no node dies.',
-    ]);
+    expect(choose({}, alike)).toBe('18000 default');
   });
 
   const near: Numbers = [
@@ -80,29 +85,25 @@ describe('the recommendation', () => {
 
   it('is the steadiest of the settings with similar outages', () => {
     const alike = study({ 12000: measured[12000]!, 13000: near, 18000: measured[18000]! });
-    expect(texts({ maxFalseFailovers: 1 }, alike)[0]).toBe(
-      'Recommended: zookeeper.session.timeout.ms=13000. Among the settings with at most 1 false failover per round, 12000 has the shortest outage: 10.5 s (10.1 to 11.2 s). The difference from 13000 (10.9 s (10.4 to 11.4 s)) may be due to chance, and 13000 is preferred because it has fewer false failovers (0.2 per round instead of 0.4).',
-    );
+    expect(choose({ maxFalseFailovers: 1 }, alike)).toBe('13000 steadier');
   });
 
   it('is the longer timeout if the settings are equally steady', () => {
     const steady = [0, 0, 0, 0, 0];
     const alike = study({ 9000: [near[0], steady], 10000: [near[0].map((s) => s + 0.2), steady] });
-    expect(texts({}, alike)[0]).toMatch(
-      /^Recommended: zookeeper\.session\.timeout\.ms=10000\. .* because its timeout is longer and its rate of false failovers is not higher\.$/,
-    );
+    expect(choose({}, alike)).toBe('10000 longer timeout');
   });
 
   it("is as steady as Kafka's default, or as steady as the longest acceptable outage allows", () => {
     const [outages] = measured[12000]!;
     const restless = study({ ...measured, 12000: [outages, [1, 1, 1, 1, 1]] }, { defaults: at(12_000) });
-    expect(texts({}, restless)[0]).toMatch(/^Recommended: zookeeper\.session\.timeout\.ms=12000/);
+    expect(choose({}, restless)).toBe('12000 shortest');
     // All runs count, not only their median of 13 s.
-    expect(texts({ maxOutageMs: 13_899 })[0]).toMatch(/^Recommended: zookeeper\.session\.timeout\.ms=12000/);
-    expect(texts({ maxOutageMs: 13_900 })[0]).toMatch(/^Recommended: zookeeper\.session\.timeout\.ms=15000/);
+    expect(choose({ maxOutageMs: 13_899 })).toBe('12000 shortest');
+    expect(choose({ maxOutageMs: 13_900 })).toBe('15000 shortest');
   });
 
-  it('names the closest settings if none meets the limits', () => {
+  it('names the closest settings if none meets the limits (wording)', () => {
     expect(tradeoff({ maxOutageMs: 1_000 }).recommendation.kind).toBe('limits not met');
     expect(texts({ maxOutageMs: 1_000 })).toEqual([
       'No setting meets the limits: an outage of at most 1.0 s. Closest: 6000 (outage up to 5.9 s, 2 false failovers per round).',
@@ -120,9 +121,7 @@ describe('the recommendation', () => {
     for (const { experiment, run } of results.results) {
       if (experiment === 'kill-leader') run!.produce.partitions[0]!.windows[0]!.ongoing = true;
     }
-    expect(texts({ maxOutageMs: 20_000 }, results)[0]).toMatch(
-      /^No setting meets the limits: .* Closest: 18000 \(outage ≥ 15\.5 s, no false failover\)\.$/,
-    );
+    expect(choose({ maxOutageMs: 20_000 }, results)).toBe('limits not met');
   });
 
   it('can be an ongoing outage if there is no limit', () => {
@@ -130,7 +129,8 @@ describe('the recommendation', () => {
     for (const { experiment, run } of results.results) {
       if (experiment === 'kill-leader') run!.produce.partitions[0]!.windows[0]!.ongoing = true;
     }
-    expect(texts({}, results)[0]).toMatch(/^Recommended: .* Its outage lasts ≥ 15\.5 s/);
+    expect(choose({}, results)).toBe('18000 shortest');
+    expect(texts({}, results)[0]).toContain('≥ 15.5 s');
   });
 
   it('prefers an outage that ended to an ongoing one', () => {
@@ -139,10 +139,8 @@ describe('the recommendation', () => {
       if (experiment !== 'kill-leader' || set?.[0] !== at(6000)[0]) continue;
       run!.produce.partitions[0]!.windows[0]!.ongoing = true;
     }
-    expect(texts({}, results)[0]).toMatch(/^Recommended: zookeeper\.session\.timeout\.ms=18000/);
-    expect(JSON.stringify(tradeoffTable(tradeoff({}, results), 'page').rows)).toContain(
-      'the outage lasted until the end of the run; with 18000, it ended earlier',
-    );
+    expect(choose({}, results)).toBe('18000 shortest');
+    expect(tradeoff({}, results).front).toMatchObject([{ set: at(18_000) }]);
   });
 
   it('compares the longest of several outages, which is an ongoing one', () => {
@@ -157,7 +155,7 @@ describe('the recommendation', () => {
       ...results,
       results: [...results.results, ...others.map((each, i) => ({ ...each, index: 100 + i }))],
     };
-    expect(texts({ maxOutageMs: 20_000 }, both)[0]).toMatch(/^No setting meets the limits/);
+    expect(choose({ maxOutageMs: 20_000 }, both)).toBe('limits not met');
     expect(tradeoff({}, both).points[0]!.outage).toMatchObject({
       experiment: 'leader-pauses',
       median: { ms: 3_000, ongoing: true },
@@ -165,35 +163,29 @@ describe('the recommendation', () => {
   });
 
   it('needs experiments with and without faults', () => {
-    expect(texts({}, timeoutStudy({ steadiness: [] }))).toEqual([
-      'No recommendation: the sweep measured only outages. To measure false failovers too, use --against with an experiment in which no node dies.',
-    ]);
+    expect(choose({}, timeoutStudy({ steadiness: [] }))).toBe('one side only');
     expect(tradeoff({}, timeoutStudy({ speed: [] })).recommendation).toEqual({
       kind: 'one side only',
       measured: 'steadiness',
     });
     const [outages] = measured[6000]!;
-    expect(texts({}, study({ 6000: [outages, []] }))).toEqual([
-      'No recommendation: for every setting, at least one experiment has no conclusive run.',
-    ]);
+    expect(choose({}, study({ 6000: [outages, []] }))).toBe('nothing measured');
   });
 
   it('recommends no fault', () => {
     const { sweep, ...results } = timeoutStudy({});
     const axes = [{ setting: 'fault:delayMs', values: ['20', '2000'] }];
-    expect(texts({}, { ...results, sweep: { ...sweep!, axes } })).toEqual([
-      'No recommendation: the sweep compares faults, not settings.',
-    ]);
+    expect(choose({}, { ...results, sweep: { ...sweep!, axes } })).toBe('no settings');
   });
 
-  it('says that the default is unknown', () => {
+  it('says that the default is unknown (wording)', () => {
     expect(texts({}, timeoutStudy({ defaults: undefined })).at(-1)).toBe(
       "Not compared with Kafka's default: the default value is not recorded in the results of this sweep.",
     );
   });
 });
 
-it('names the measures of a sweep if they are not the usual ones', () => {
+it('names the measures of a sweep if they are not the usual ones (wording)', () => {
   const other = tradeoff({}, timeoutStudy({ alarms: ['produce.fail'], gridSize: 9 }));
   expect(describeSweep(other)).toEqual([
     'The sweep tested a sample of 4 of the 9 possible combinations.',

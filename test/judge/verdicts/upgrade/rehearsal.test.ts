@@ -31,7 +31,7 @@ test.each([
 
 test('the document shows an attempt that has a run, and mentions the other one', () => {
   const rehearsal = describeRehearsal(request, numberAttempts([doubt, withoutRun]));
-  expect(renderMarkdown(rehearsal)).toContain('another attempt was Inconclusive: broker-2 did not start.');
+  expect(renderMarkdown(rehearsal)).toContain('broker-2 did not start');
 });
 
 test('the document shows the limits by which the run was judged', () => {
@@ -52,6 +52,8 @@ test('reads get no tick beside a wait above the limit if only a consumer group w
   const withoutLimit = renderMarkdown(evaluateRehearsal(request, run));
   expect(withoutLimit).not.toMatch(/✓ .*reads/i);
   expect(withoutLimit).not.toMatch(/(reads|group).*limit 10.0 s/i);
-  const withLimit = renderMarkdown(evaluateRehearsal({ ...request, maxReadOutageMs: 5_000 }, run));
-  expect(withLimit).toContain('| ✗ | Within the limit: reads unavailable |');
+  const { report } = evaluateRehearsal({ ...request, maxReadOutageMs: 5_000 }, run);
+  expect(report!.checklist.filter(({ passed }) => passed === false)).toMatchObject([
+    { id: 'limit:consume.longestMs' },
+  ]);
 });

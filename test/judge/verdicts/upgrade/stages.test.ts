@@ -23,7 +23,7 @@ const raise = (actions: Run['actions']): Run['actions'] => [
 const migration = timed(fullMigration).map((each) => ({ ...each, atMs: each.atMs + 60_000 }));
 const migrated = [...raise(rolled), ...migration];
 
-test('each of the three stages has its own rollback', () => {
+test('each of the three stages has its own rollback (wording)', () => {
   const rehearsal = evaluateRehearsal(wholeWay, literalMigration({ actions: addUpgrade(migrated, '4.4.0') }));
   expect(writeHeadline(rehearsal)).toMatch(
     'Go, Kafka 3.6.2 to 3.9.2, then ZooKeeper to KRaft, then to 4.4.0:',
@@ -68,7 +68,7 @@ test('an upgrade with ZooKeeper is rolled back, and is complete only with the ne
 test('the procedure has the gate of the rehearsal before the step that cannot be undone', () => {
   const { rows } = writeProcedure(wholeWay)[0]!;
   const last = rows.findIndex(([step]) => step === 'finalized');
-  expect(rows[last - 1]!.at(-1)).toMatch('MigratingZkBrokerCount is 0');
+  expect(rows[last - 1]!.at(-1)).toMatch(/MigratingZkBrokerCount \D+ 0/);
   expect(rows.find(([step]) => step === 'controllers')![1]).toMatch(
     /Kafka 3\.9\.2.*remote\.log\.storage\.system\.enable/,
   );

@@ -19,14 +19,14 @@ function brokerSteps(...given: Given): [Step, Step] {
 describe('the steps', () => {
   it('are in order, with start and end', () => {
     const { steps } = createReport({});
-    expect(steps.map(({ name, fromMs, toMs }) => [name, fromMs, toMs])).toEqual([
-      ['controller-1 to 4.3.1', 10_000, 20_000],
-      ['controller-2 to 4.3.1', 20_000, 30_000],
-      ['controller-3 to 4.3.1', 30_000, 40_000],
-      ['broker-1 to 4.3.1', 40_000, 50_000],
-      ['broker-2 to 4.3.1', 50_000, 60_000],
-      ['broker-3 to 4.3.1', 60_000, 70_000],
-      ['feature upgrade', 70_000, 71_000],
+    expect(steps.map(({ node, what, fromMs, toMs }) => [node ?? what, fromMs, toMs])).toEqual([
+      ['controller-1', 10_000, 20_000],
+      ['controller-2', 20_000, 30_000],
+      ['controller-3', 30_000, 40_000],
+      ['broker-1', 40_000, 50_000],
+      ['broker-2', 50_000, 60_000],
+      ['broker-3', 60_000, 70_000],
+      ['finalize', 70_000, 71_000],
     ]);
   });
 });
