@@ -14,6 +14,10 @@ test.each([
 ])('the members of the group %s', async (_, changes, cluster, requests) => {
   vi.mocked(sendToCoordinator).mockClear();
   const service = { group: 'billing', instances: [dead], ...changes };
-  await endSession.execute({ do: 'end-session' }, { service, cluster, admin: {}, emit() {} } as never);
+  await endSession.execute!(
+    { do: 'end-session' },
+    { service, cluster, admin: {}, emit() {} } as never,
+    undefined as never,
+  );
   expect(sendToCoordinator).toHaveBeenCalledTimes(requests);
 });

@@ -166,3 +166,9 @@ test.each([
   const { workload } = change(checkExperiment(brokerCrashes, 'broker-crashes'));
   expect(workload).toMatchObject({ intervalMs, applications: [{ intervalMs }] });
 });
+
+test('the night attacks the service before the brokers', async () => {
+  const { names } = await dryRun('run', '--suite', 'essentials', ...service);
+  expect(names[0]).toBe('service-dies-before-output');
+  expect(names.slice(5).filter((name) => /^(service|record)-/.test(name))).toEqual([]);
+});
