@@ -1,4 +1,7 @@
-/** Reads the evidence of a fault that took only one log directory of each broker offline. */
+/**
+ * Reads the evidence of a fault that took only one log directory of each broker offline. Its keys are fields
+ * of stored histories, so they cannot be reworded.
+ */
 import type { Evidence } from './entry.ts';
 
 export interface FailedDirectory {
