@@ -125,5 +125,13 @@ export function literalResult(changes: Partial<Result> = {}, longestMs?: number)
 
 export function literalResults(results: Result[], changes: Partial<Results> = {}): Results {
   const startedAt = '2026-11-25T02:00:00.000Z';
-  return { what: 'suite nightly', startedAt, seed: 7, parallel: 1, results, ...changes };
+  return {
+    what: 'suite nightly',
+    selection: { suite: 'nightly' },
+    startedAt,
+    seed: 7,
+    parallel: 1,
+    results,
+    ...changes,
+  };
 }

@@ -74,7 +74,7 @@ export type Sweep = z.output<typeof sweep>;
 const suite = z.object({
   /** The name of the suite: `kill-leader`, `suite nightly`. */
   what: z.string(),
-  /** What `run` was asked for: a suite, or else experiments by name. `--last-failed` continues such results. */
+  /** What `run` was asked for: a suite, or else experiments by name. `--last-failed` needs it. */
   selection: z.object({ suite: z.string().optional() }).optional(),
   startedAt: z.iso.datetime(),
   seed: z.int(),

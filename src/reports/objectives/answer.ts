@@ -14,7 +14,7 @@ import { listRiskNotes } from '../risks.ts';
 import { partyNames } from '../run/names.ts';
 import { describeCauses, type WordedCause } from './causes.ts';
 import { describeToleratedDamage, listUnchecked } from './caveats.ts';
-import { howToContinue, listNextSteps } from './next-steps.ts';
+import { listNextSteps } from './next-steps.ts';
 import { type AnswerRow, listRows } from './rows.ts';
 import { describeLoweredRate, describeSlowdown } from './service-life.ts';
 
@@ -176,8 +176,8 @@ function listNotes(diagnosis: Diagnosis, suite: Results, runs: readonly Run[]): 
       causes.filter(({ harm }) => harm !== 'unjudged'),
       patched,
       unpatched,
+      interrupted.length > 0,
     ),
-    ...(interrupted.length > 0 ? [howToContinue] : []),
   ];
 }
 

@@ -9,14 +9,15 @@ import { patchName } from '../../judge/formats/patch.ts';
 import { explainUnpatched } from './explain-unpatched.ts';
 import { findPatchedPath } from './setting-lines.ts';
 
-export const howToContinue = `The runs were interrupted. To continue: ${programName} run --last-failed`;
+const howToContinue = `The runs were interrupted. To continue: ${programName} run --last-failed`;
 
 export function listNextSteps(
   causes: readonly Cause[],
   patched: readonly PatchedFile[] = [],
   unpatched: readonly UnpatchedPart[] = [],
+  isInterrupted = false,
 ): string[] {
-  if (causes.length === 0) return [];
+  if (causes.length === 0) return isInterrupted ? [howToContinue] : [];
   const changes = causes.flatMap(({ changes }) => changes);
   const copies = patched.filter(({ isCopy }) => isCopy);
   const [ofService] = changes.flatMap(
@@ -49,7 +50,7 @@ export function listNextSteps(
     causes.some(({ harm }) => harm === 'outage') &&
       `To see what shorter timeouts cost: ${programName} recommend`,
     'To live with a weakness, add it to "accept" in the project file.',
-    `After your changes: ${programName} run --last-failed`,
+    isInterrupted ? howToContinue : `After your changes: ${programName} run --last-failed`,
   ].filter((line) => typeof line === 'string');
 }
 

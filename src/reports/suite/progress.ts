@@ -39,7 +39,7 @@ export function progress(
 }
 
 export const describeRevision = ({ experiment, outcome }: Result): string =>
-  `${experiment} was judged again, because of what happened after its run: ${outcome}`;
+  `the earlier run of ${experiment} was judged again: ${outcome}`;
 
 function describeOutages(run: Run): string {
   if (run.objectives !== undefined && !run.objectives.isComparison) return describeJudgedOutages(run);

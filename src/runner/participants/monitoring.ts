@@ -4,6 +4,7 @@
  */
 
 import { allSettledOrThrow } from '../../base/promises.ts';
+import { pushExporterMetrics } from '../../features/alerts/run/exporter-metrics.ts';
 import { readAlerts } from '../../features/alerts/run/read-alerts.ts';
 import { readMetrics } from '../../features/alerts/run/read-metrics.ts';
 import type { Prometheus } from '../../model/cluster/abilities/prometheus.ts';
@@ -16,8 +17,6 @@ export const monitoring: ParticipantKind = {
   async start(scene, join) {
     const { cluster, admin, topic, group } = scene;
     if (cluster.prometheus === undefined) return;
-    // Only a run with alerts waits for the Protobuf library.
-    const { pushExporterMetrics } = await import('../../features/alerts/run/exporter-metrics.ts');
     const prometheus = await cluster.prometheus.start(scene.signal);
     const end = new AbortController();
     // Nobody waits for its end: requests to a broken cluster take long, and their errors are ignored.

@@ -94,7 +94,7 @@ test('a suite skips what has no room for a load', async () => {
 test('a bare run chooses the essentials that fit the project', async () => {
   const few = await dryRun('run', ...project('mode: kraft'));
   expect(few.names).toEqual([
-    ...['broker-crashes', 'broker-hangs', 'broker-is-cut-off', 'brokers-restart', 'controller-crashes'],
+    ...['broker-hangs', 'broker-crashes', 'broker-is-cut-off', 'brokers-restart', 'controller-crashes'],
     ...['disk-is-full', 'disk-is-slow'],
   ]);
   expect(few.plan).not.toContain('kafkajs');

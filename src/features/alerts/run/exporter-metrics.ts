@@ -2,7 +2,7 @@
  * The metrics of kafka_exporter, which most teams run beside their cluster: the lag of consumers, and the
  * replicas of each partition. Prometheus gets the same numbers under the same names.
  */
-import { pushTimeseries, type Timeseries } from 'prometheus-remote-write';
+import type { Timeseries } from 'prometheus-remote-write';
 import type { Admin, TopicState } from '../../../kafka/requests/admin.ts';
 import { countMembers, fetchOffsets, findCoordinator } from '../../../kafka/requests/group-offsets.ts';
 import { fetchEndOffset, findServer } from '../../../kafka/requests/log-requests.ts';
@@ -25,6 +25,8 @@ export async function pushExporterMetrics(
   consumption: Consumption,
   signal: AbortSignal,
 ): Promise<void> {
+  // Only a run with alerts waits for the Protobuf library.
+  const { pushTimeseries } = await import('prometheus-remote-write');
   const readMetrics = createExporter(consumption);
   while (!signal.aborted) {
     // During an outage, an exporter has no numbers either.
