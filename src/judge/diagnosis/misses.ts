@@ -58,8 +58,14 @@ export function listMisses(run: Run): { unmet: Miss[]; outages: OutageMiss[] } {
   // Outages that only the healing ended have no further cause.
   if (outages.length === 0 || (unmet.length > 0 && listUnavailableUntilHealed(run).length > 0))
     return { unmet, outages: [] };
+  // Neither has the outage of a service that is stuck at an invalid record.
+  const isBlocked =
+    unmet.length > 0 &&
+    run.service?.state === 'stuck' &&
+    run.service.causes.some(({ kind }) => kind === 'invalid-record');
+  const open = outages.filter(({ party }) => !(isBlocked && party === 'service'));
   const advice = adviseRun(run);
-  return { unmet, outages: outages.map((each) => ({ ...each, harm: 'outage', advice })) };
+  return { unmet, outages: open.map((each) => ({ ...each, harm: 'outage', advice })) };
 }
 
 function toMiss(expectation: JudgedExpectation, run: Run): Miss {

@@ -9,7 +9,7 @@ import { patchName } from '../../judge/formats/patch.ts';
 import { explainUnpatched } from './explain-unpatched.ts';
 import { findPatchedPath } from './setting-lines.ts';
 
-const howToContinue = `The runs were interrupted. To continue: ${programName} run --last-failed`;
+export const howToContinue = `The runs were interrupted. To continue: ${programName} run --last-failed`;
 
 export function listNextSteps(
   causes: readonly Cause[],

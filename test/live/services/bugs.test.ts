@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { executeIn } from '../../../src/drivers/docker/execute.ts';
+import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { docker } from '../engine.ts';
 import { type Running, resultsFolder } from '../program.ts';
@@ -48,6 +49,7 @@ test.each(bugs)('finds %s', async (_, edit, run, cause, printed) => {
 
   const { causes, lost, late, duplicated } = readResults(out).results[0]!.run!.service!;
   expect(causes.map(({ kind }) => kind)).toEqual([cause]);
+  expect(diagnose(readResults(out)).causes.map(({ kind }) => kind)).not.toContain('service-wait');
   const counts = listAccepted(out).map((number) => rows[number] ?? 0);
   expect(counts.filter((count) => count === 0).length).toBe(lost ?? late);
   expect(counts.filter((count) => count > 1).length).toBe(duplicated);

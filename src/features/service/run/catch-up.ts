@@ -22,8 +22,13 @@ const briefWaitMs = 3_000;
 /**
  * Writes on, until a new input of each partition has come out: then the service has passed all earlier ones.
  * @param duplicates how long to wait for late ones; `later` leaves that to the next run
+ * @param isInCrashLoop ends the wait, because more patience would not help
  */
-export async function catchUp(parts: ServiceParts, duplicates: 'full' | 'brief' | 'later'): Promise<Ending> {
+export async function catchUp(
+  parts: ServiceParts,
+  duplicates: 'full' | 'brief' | 'later',
+  isInCrashLoop: () => boolean,
+): Promise<Ending> {
   const { inputs, outputs, progress, isHttp, patienceMs, signal } = parts;
   await outputs.followNewPartitions();
   const [first, beganMs] = [progress.next(), performance.now()];
@@ -32,9 +37,10 @@ export async function catchUp(parts: ServiceParts, duplicates: 'full' | 'brief' 
     const behind = progress.listBehind(first);
     if (behind.length === 0) return 'caught-up';
     const silenceMs = Math.min(progress.getSilenceMs(behind), performance.now() - beganMs);
-    return silenceMs > patienceMs ? 'stuck' : undefined;
+    return silenceMs > patienceMs || isInCrashLoop() ? 'stuck' : undefined;
   };
-  const state = (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
+  let state: Ending['state'] =
+    (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
   const behind = progress.listBehind(first);
   if (state === 'stuck' && !isHttp && !progress.hasAcknowledged(behind))
     throw new EnvironmentError(
@@ -46,7 +52,8 @@ export async function catchUp(parts: ServiceParts, duplicates: 'full' | 'brief' 
     const isWhole = async () =>
       progress.listMissing().every((number) => hopeless.has(number)) || progress.hasRow(first, inputsInRow);
     const rowMs = isHttp ? (1_000 * inputsInRow) / parts.rate : 0;
-    await waitUntil(isWhole, { atMostMs: patienceMs + rowMs, pollMs: 250, signal });
+    const findEnd = async () => ((await isWhole()) ? 'caught-up' : isInCrashLoop() && 'stuck');
+    state = (await waitUntil(findEnd, { atMostMs: patienceMs + rowMs, pollMs: 250, signal })) || state;
   }
   await inputs.pause();
 

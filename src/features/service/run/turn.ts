@@ -59,8 +59,8 @@ export interface RunningService extends ServiceControl, AsyncDisposable {
 const settleMs = 5_500;
 /** The output command prints all results twice a second. More of them would slow down the measurement. */
 const maxQueriedInputs = 30_000;
-/** A service that has exited so often at an invalid record, and still does, will not get past it. */
-const crashLoop = { exits: 10, patienceMs: 10_000 };
+/** A service that has exited so often at an invalid record, and has just done so again, is stuck. */
+const crashLoop = { exits: 5, lastWithinMs: 1_000 };
 
 /** Begins the first turn. */
 export async function takeTurns(warm: WarmService): Promise<RunningService> {
@@ -87,7 +87,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
   const isInCrashLoop = (): boolean =>
     started !== undefined &&
     started.countExits(invalidAtMs) >= crashLoop.exits &&
-    started.countExits(performance.now() - crashLoop.patienceMs) > 0;
+    started.countExits(performance.now() - crashLoop.lastWithinMs) > 0;
   const requireStillWorking = async (): Promise<void> => {
     const atMostMs = Math.max(patienceMs, defaultStartMs);
     if (await untilFlowing(service, atMostMs)) return;
@@ -141,12 +141,9 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     async finish(revise) {
       const hasRoom = !outputs.shapes.has(commandOutlet) || progress.next() < maxQueriedInputs;
       const duplicates = warm.isBrief ? 'brief' : revise && hasRoom ? 'later' : 'full';
-      const parts = isInCrashLoop()
-        ? { ...service, patienceMs: Math.min(patienceMs, crashLoop.patienceMs) }
-        : service;
       const ending = await (format.check === undefined
-        ? catchUp(parts, duplicates)
-        : catchUpWithCheck(parts));
+        ? catchUp(service, duplicates, isInCrashLoop)
+        : catchUpWithCheck(service));
       const untilMs = performance.now() + shareOfStragglers * patienceMs;
       if (service.relay !== undefined) await recordRelay(service.relay, format, emit);
       emit({ kind: 'pipeline-ended', ...ending });
