@@ -6,6 +6,7 @@
  * Kubernetes, and of a watch. run-3-objectives has two nights of a team with objectives, their trend
  * database, and the history of a run with a mirror. run-3-compose has a night of 0.2.0 with a service in
  * Compose, and its project file. run-3-service has the trend database of 0.2.0 for the built-in services.
+ * run-4 has a run of a slow service that had been through an earlier failure.
  */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -52,6 +53,7 @@ beforeAll(async () => {
     'run-3-objectives',
     'run-3-compose',
     'run-3-service',
+    'run-4',
   ]) {
     const archive = gunzipSync(readFileSync(join(import.meta.dirname, `${version}.tar.gz`)));
     for (const { header, content } of await readArchive(Readable.from([archive]))) {
@@ -202,6 +204,12 @@ test('a night of 0.2.0 has the present names in its runs, timelines and historie
       faults: [{ kind: 'kill-service' }],
     });
   }
+});
+
+test('a run/4 of a lasting service has the numbers that its history gives', async () => {
+  const { service } = readRunFile(join(root, 'run-4'));
+  expect(service).toMatchObject({ earlierFailures: ['service-crashes'], capacity: 3.3, lost: 0 });
+  expect((await evaluate(join(root, 'run-4/history.ndjson.gz'))).service).toMatchObject(service!);
 });
 
 test('programs find the earlier fields in a run.json of 0.2.0 and of this version', () => {
