@@ -1,4 +1,4 @@
-/** A service that became slow during the night, and stayed slow for as long as it ran. */
+/** A service that became slow during the night, and stayed slow until it ended or was restarted. */
 import type { MeasuredService } from '../../features/service/measure/index.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';
@@ -48,8 +48,9 @@ function findSlowdown(runs: readonly ServiceRun[]): Slowdown | undefined {
     const { experiment, service } = run;
     // A service that has only just started is often faster after its first fault than before it.
     usualMs = Math.min(usualMs, service.before.medianMs ?? Infinity, service.after.medianMs ?? Infinity);
-    const later = runs.slice(i + 1);
-    if (!later.every((each) => isSlowThroughout(each.service, usualMs))) continue;
+    const restart = runs.findIndex((each, at) => at > i && isRestarted(each));
+    const later = runs.slice(i + 1, restart < 0 ? undefined : restart + 1);
+    if (!later.every((each) => isSlowThroughout(each, usualMs))) continue;
     const witness = later.find((each) => !isTooSlowForBaseline(each));
     if (witness) return { experiment, usualMs, slowMs: witness.service.before.medianMs! };
     if (usualMs < getNoiseMs(service) && !isTooSlowForBaseline(run) && isFallingBehind(service))
@@ -61,8 +62,13 @@ function findSlowdown(runs: readonly ServiceRun[]): Slowdown | undefined {
 const getNoiseMs = ({ queries }: MeasuredService): number =>
   Math.max(noticeable.ms, 1.5 * (queries?.resolutionMs ?? 0));
 
-function isSlowThroughout(service: MeasuredService, usualMs: number): boolean {
-  const leastMs = Math.min(service.before.medianMs ?? 0, service.after.medianMs ?? Infinity);
+const isRestarted = ({ service, faults }: ServiceRun): boolean =>
+  service.restarts > 0 || faults.some(({ kind }) => kind === 'kill-service' || kind === 'stop-service');
+
+function isSlowThroughout(run: ServiceRun, usualMs: number): boolean {
+  const { service } = run;
+  const afterMs = isRestarted(run) ? null : service.after.medianMs;
+  const leastMs = Math.min(service.before.medianMs ?? 0, afterMs ?? Infinity);
   return leastMs >= Math.max(noticeable.ratio * usualMs, usualMs + getNoiseMs(service));
 }
 

@@ -96,6 +96,15 @@ test.each([
   expect([outcome, headline.includes('failure-1')]).toEqual(['passed', expected.length > 0]);
 });
 
+test('a slowdown counts although the next failure cures it with a restart', () => {
+  const [fast, slow] = [400, 9_000].map((medianMs) => ({ medianMs, maxMs: null }));
+  const { results } = onOneService([
+    shopRun('record-is-invalid', { before: fast!, after: fast! }),
+    shopRun('service-crashes', { before: slow!, after: fast! }),
+  ]);
+  expect(findSlowdowns(results)).toEqual([{ experiment: 'record-is-invalid', usualMs: 400, slowMs: 9_000 }]);
+});
+
 test.each(['essentials', 'teams/shop/red', 'teams/payments/red', 'teams/logistics/red'])(
   'the latencies of %s are no slowdown, wherever the night ends',
   (name) => {

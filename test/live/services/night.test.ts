@@ -47,6 +47,7 @@ test('a service that becomes slow is reported, and so is a loss that needs an ea
     slowdowns: [{ experiment: 'record-is-invalid' }],
     dependentMisses: [{ experiment: 'store-is-away', earlierFailures: ['record-is-invalid'] }],
   });
+  expect(night.results[1]!.run!.service!.causes).toMatchObject([{ kind: 'swallowed-error' }]);
   expect(night.printed).toContain('run record-is-invalid store-is-away');
 });
 

@@ -5,7 +5,7 @@
  */
 import { waitUntil } from '../../../base/promises.ts';
 import type { ServiceParts } from './parts.ts';
-import { requireFirstOutput } from './warm-up.ts';
+import { requireFirstOutput, untilDrained } from './warm-up.ts';
 
 interface Burst {
   inputs: number;
@@ -68,10 +68,6 @@ async function sendBurst(
   inputs.write('warm-up', burstRate);
   await waitUntil(async () => progress.next() >= first + size, { atMostMs: silentForMs, pollMs: 10, signal });
   await inputs.pause();
-  while (progress.countWaiting(first) > 0) {
-    const waiting = progress.countWaiting(0);
-    const hasAdvanced = async (): Promise<boolean> => progress.countWaiting(0) < waiting;
-    if (!(await waitUntil(hasAdvanced, { atMostMs: silentForMs, signal }))) return undefined;
-  }
+  if (!(await untilDrained({ progress, signal }, first, silentForMs))) return undefined;
   return { inputs: progress.next() - first, tookMs: performance.now() - beganMs };
 }

@@ -19,7 +19,7 @@ import type { ServiceParts } from './parts.ts';
 import { recordRelay } from './relay.ts';
 import type { ServiceRun, Stage } from './stage.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
-import { defaultStartMs, hasOutput, untilDelivered, untilFlowing } from './warm-up.ts';
+import { defaultStartMs, hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
 
 /** What the warm-up has started and learned. */
 export interface WarmService
@@ -57,6 +57,8 @@ export interface RunningService extends ServiceControl, AsyncDisposable {
  * that was moved between two runs, and has committed the inputs of the earlier run.
  */
 const settleMs = 5_500;
+/** A service without output for so long has no backlog. It may be waiting for a full batch. */
+const idleMs = 2_000;
 /** The output command prints all results twice a second. More of them would slow down the measurement. */
 const maxQueriedInputs = 30_000;
 /** A service that has exited so often at an invalid record, and has just done so again, is stuck. */
@@ -75,6 +77,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
   let invalidAtMs = Infinity;
   let settledAtMs = 0;
   let firstJudged = 0;
+  let firstTrailing = 0;
   /** The previous run, and until when it would have waited for late duplicates. */
   let previous: { revise?: Revise | undefined; untilMs: number } = { untilMs: 0 };
 
@@ -139,6 +142,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       late.beginFault();
     },
     async finish(revise) {
+      firstTrailing = progress.next();
       const hasRoom = !outputs.shapes.has(commandOutlet) || progress.next() < maxQueriedInputs;
       const duplicates = warm.isBrief ? 'brief' : revise && hasRoom ? 'later' : 'full';
       const ending = await (format.check === undefined
@@ -164,6 +168,8 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       const reopen = ({ name }: ServiceTopic): Promise<ServiceTopic> => openTopic(admin, name);
       const inputTopics = await Promise.all(warm.inputTopics.map(reopen));
       service = { ...warm, inputTopics, relay: warm.relay && (await reopen(warm.relay)) };
+      // With a backlog, the fault would hit inputs that this run does not judge.
+      await untilDrained(service, firstTrailing, idleMs + outputs.getLagMs());
       progress.forgetAll();
       // Leaders were moved between the runs. What that does to the first inputs is no effect of the fault.
       inputs.write('warm-up', warm.rate);

@@ -67,6 +67,20 @@ export async function untilDelivered(parts: ServiceParts, atMostMs: number): Pro
   await waitUntil(areDelivered, { atMostMs, pollMs: 250, signal });
 }
 
+/** Waits for the inputs from this number on. @returns false if no input comes out for `silentForMs` */
+export async function untilDrained(
+  { progress, signal }: Pick<ServiceParts, 'progress' | 'signal'>,
+  first: number,
+  silentForMs: number,
+): Promise<boolean> {
+  while (progress.countWaiting(first) > 0) {
+    const waiting = progress.countWaiting(0);
+    const hasAdvanced = async (): Promise<boolean> => progress.countWaiting(0) < waiting;
+    if (!(await waitUntil(hasAdvanced, { atMostMs: silentForMs, signal }))) return false;
+  }
+  return true;
+}
+
 /** @throws EnvironmentError with the last output of the service if no new inputs come out */
 export const requireFlowing = (parts: ServiceParts): Promise<void> => requireOutput(parts, untilFlowing);
 
