@@ -50,7 +50,9 @@ function findSlowdown(runs: readonly ServiceRun[]): Slowdown | undefined {
     usualMs = Math.min(usualMs, service.before.medianMs ?? Infinity, service.after.medianMs ?? Infinity);
     const restart = runs.findIndex((each, at) => at > i && isRestarted(each));
     const later = runs.slice(i + 1, restart < 0 ? undefined : restart + 1);
-    if (!later.every((each) => isSlowThroughout(each, usualMs))) continue;
+    // If the next fault restarts the service, the seconds before it are the only evidence.
+    const margin = restart === i + 1 ? 2 : 1;
+    if (!later.every((each) => isSlowThroughout(each, usualMs, margin))) continue;
     const witness = later.find((each) => !isTooSlowForBaseline(each));
     if (witness) return { experiment, usualMs, slowMs: witness.service.before.medianMs! };
     if (usualMs < getNoiseMs(service) && !isTooSlowForBaseline(run) && isFallingBehind(service))
@@ -65,11 +67,11 @@ const getNoiseMs = ({ queries }: MeasuredService): number =>
 const isRestarted = ({ service, faults }: ServiceRun): boolean =>
   service.restarts > 0 || faults.some(({ kind }) => kind === 'kill-service' || kind === 'stop-service');
 
-function isSlowThroughout(run: ServiceRun, usualMs: number): boolean {
+function isSlowThroughout(run: ServiceRun, usualMs: number, margin: number): boolean {
   const { service } = run;
   const afterMs = isRestarted(run) ? null : service.after.medianMs;
   const leastMs = Math.min(service.before.medianMs ?? 0, afterMs ?? Infinity);
-  return leastMs >= Math.max(noticeable.ratio * usualMs, usualMs + getNoiseMs(service));
+  return leastMs >= Math.max(noticeable.ratio * usualMs, usualMs + margin * getNoiseMs(service));
 }
 
 /** While a service works off a backlog, each input waits less than the inputs before it did. */
