@@ -7,8 +7,6 @@ export default defineEssential({
     'Kills your service after it has written its output, but before it commits. Without transactions, it writes that output again.',
   priority: 35,
   workload: { service: { known: 'java-loop' } },
-  method: original.method.flatMap((step) =>
-    step.do === 'inject' && step.fault === 'kill-service' ? [step, { do: 'end-session' }] : [step],
-  ),
+  method: original.method.toSpliced(-1, 0, { do: 'end-session' }),
   forcesOutage: true,
 });

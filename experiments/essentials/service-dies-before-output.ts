@@ -7,8 +7,6 @@ export default defineEssential({
     'Kills your service before its output has reached Kafka. If it has already committed the offsets, the records are lost.',
   priority: 40,
   workload: { service: { known: 'java-loop' } },
-  method: original.method.flatMap((step) =>
-    step.do === 'inject' && step.fault === 'kill-service' ? [step, { do: 'end-session' }] : [step],
-  ),
+  method: original.method.toSpliced(-1, 0, { do: 'end-session' }),
   forcesOutage: true,
 });

@@ -16,9 +16,9 @@ export default defineEssential({
     // Longer than the interval of automatic commits.
     { do: 'wait', durationMs: 6_000 },
     { do: 'inject', fault: 'kill-service' },
-    { do: 'end-session' },
     { do: 'heal', only: 'stop-store' },
     { do: 'heal' },
+    { do: 'end-session' },
     { do: 'await-output', atMostMs: 120_000 },
   ],
   forcesOutage: true,

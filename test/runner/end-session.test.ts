@@ -1,23 +1,25 @@
 import { expect, test, vi } from 'vitest';
-import { sendToCoordinator } from '../../src/kafka/requests/group-offsets.ts';
+import { describeGroups } from '../../src/kafka/requests/group-members.ts';
+import { removeMembers, sendToCoordinator } from '../../src/kafka/requests/group-offsets.ts';
 import { endSession } from '../../src/runner/steps/end-session.ts';
 
+vi.mock('../../src/kafka/requests/group-members.ts');
 vi.mock('../../src/kafka/requests/group-offsets.ts');
 
-const [dead, alive] = [{ pid: () => undefined }, { pid: () => 7 }];
+const groupOf = (...ids: string[]) => [{ members: ids.map((id) => ({ id })) }] as never;
 
 test.each([
-  ['are removed if the only instance is dead', {}, {}, 1],
-  ['stay if another instance runs', { instances: [dead, alive] }, {}, 0],
-  ['stay if they may belong to another container', { hasOtherClients: async () => true }, {}, 0],
-  ['stay in an existing cluster', {}, { journal: {} }, 0],
-])('the members of the group %s', async (_, changes, cluster, requests) => {
-  vi.mocked(sendToCoordinator).mockClear();
-  const service = { group: 'billing', instances: [dead], ...changes };
-  await endSession.execute!(
-    { do: 'end-session' },
-    { service, cluster, admin: {}, emit() {} } as never,
-    undefined as never,
-  );
-  expect(sendToCoordinator).toHaveBeenCalledTimes(requests);
+  ['is removed when the only instance has joined again', {}, {}, ['old']],
+  ['stays if another instance runs', { instances: [{}, {}] }, {}, []],
+  ['stays if it may belong to another container', { hasOtherClients: async () => true }, {}, []],
+  ['stays in an existing cluster', {}, { journal: {} }, []],
+])('the old member %s', async (_, changes, cluster, removed) => {
+  vi.resetAllMocks();
+  vi.mocked(sendToCoordinator).mockImplementation((_connections, _group, send) => send({} as never));
+  vi.mocked(describeGroups).mockResolvedValueOnce(groupOf('old')).mockResolvedValue(groupOf('old', 'new'));
+  const service = { group: 'billing', instances: [{}], listMembersBeforeFault: () => ['old'], ...changes };
+  const context = { service, cluster, admin: {}, emit() {} };
+  await endSession.execute!({ do: 'end-session' }, context as never, undefined as never);
+  expect(vi.mocked(removeMembers).mock.calls.flatMap(([, , ids]) => ids)).toEqual(removed);
+  expect(describeGroups).toHaveBeenCalledTimes(2 * removed.length);
 });

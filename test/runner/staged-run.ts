@@ -335,6 +335,7 @@ function replaceWorkloads(
     output: [],
     sendOddInput: async () => undefined,
     rate: 20,
+    listMembersBeforeFault: () => [],
     hasOutput: async () => false,
     prepareForFault: async () => {},
     canContinue: () => false,

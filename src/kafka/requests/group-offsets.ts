@@ -131,12 +131,12 @@ export async function countMembers(connection: Connection, group: string): Promi
 /**
  * Ends the membership of clients that did not leave.
  * @param connection to the group's coordinator
+ * @param only the ids of some members; by default, all are removed
  */
-export async function removeMembers(connection: Connection, group: string): Promise<void> {
+export async function removeMembers(connection: Connection, group: string, only?: string[]): Promise<void> {
   const { groups } = await sendRequest(connection, 'DescribeGroups', [group], false);
-  await Promise.all(
-    groups[0]!.members.map(({ memberId }) => sendRequest(connection, 'LeaveGroup', group, [{ memberId }])),
-  );
+  const ids = groups[0]!.members.map(({ memberId }) => memberId).filter((id) => only?.includes(id) ?? true);
+  await Promise.all(ids.map((memberId) => sendRequest(connection, 'LeaveGroup', group, [{ memberId }])));
 }
 
 /**

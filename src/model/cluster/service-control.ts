@@ -39,6 +39,8 @@ export interface ServiceControl {
   rate: number;
   /** Its consumer group; undefined if it has none, or if that is unknown. */
   group: string | undefined;
+  /** The ids of the members that its group had before the first fault. */
+  listMembersBeforeFault(): readonly string[];
   /** None for a service that kafka-chaos has not started. */
   instances: readonly ControlledProcess[];
   /** The container that has its results, in a Compose project. */

@@ -21,6 +21,7 @@ const slowStepsMs: Partial<Record<Step['do'], number>> = {
   'await-writable': 8_000,
   'await-output': 10_000,
   'await-clients': 16_000,
+  'end-session': 0,
   'await-load': 60_000,
   'restart-brokers': 20_000,
   roll: 50_000,

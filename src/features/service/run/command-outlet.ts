@@ -36,6 +36,8 @@ const printAll = 'it must print all results each time, without a limit';
 export function openCommandOutlet(command: string, scene: CommandScene, onResult: OnResult): Outlet {
   const { format, reach, clock, emit, late } = scene;
   const stop = new AbortController();
+  /** Skips the pause before the next query. */
+  let hurry: AbortController;
   /** How many rows were reported, by the inputs that they name. The rest of a row may change. */
   const reported = new Map<string, number>();
   /** The last query that printed everything. */
@@ -74,6 +76,7 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
   const polling = (async () => {
     while (!stop.signal.aborted) {
       const startedMs = performance.now();
+      hurry = new AbortController();
       problem = await query(startedMs).then(
         () => undefined,
         ({ message }: Error) => shortenText(maskText(message), shownCharacters),
@@ -81,12 +84,13 @@ export function openCommandOutlet(command: string, scene: CommandScene, onResult
       if (stop.signal.aborted) return;
       const startedNs = toRunNs(startedMs);
       emit({ kind: 'output-queried', startedNs, ...(problem !== undefined && { error: problem }) });
-      await pause(pauseMs, stop.signal);
+      await pause(pauseMs, AbortSignal.any([stop.signal, hurry.signal]));
     }
   })();
   return {
     async reachEnd(atMostMs, signal) {
       const nowMs = performance.now();
+      hurry.abort();
       if (await waitUntil(async () => complete.startedMs > nowMs, { atMostMs, signal })) return true;
       throw new EnvironmentError(problem ?? describeTimeout(atMostMs));
     },

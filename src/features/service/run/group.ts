@@ -38,8 +38,8 @@ export async function expectGroups(admin: Admin): Promise<NewGroups> {
 }
 
 export interface GroupObserver extends AsyncDisposable {
-  /** At the last poll. */
-  countMembers(): number;
+  /** Their ids at the last poll. */
+  listMembers(): string[];
 }
 
 /**
@@ -85,7 +85,7 @@ export async function observeGroup(
     }
   })();
   return {
-    countMembers: () => previous?.members.length ?? 0,
+    listMembers: () => previous?.members.map(({ id }) => id) ?? [],
     async [Symbol.asyncDispose]() {
       stop.abort();
       await observing;

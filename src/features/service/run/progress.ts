@@ -98,6 +98,8 @@ export function trackProgress() {
       foreign.atMs = performance.now();
     },
     hasAny: () => received.size > 0,
+    /** For how long no new input has come out at all, in ms. */
+    getIdleMs: (): number => performance.now() - Math.max(...sources.values().map(({ atMs }) => atMs)),
     /** For how long no input has come out late or again, in ms. */
     getCalmMs: (): number => performance.now() - disturbedAtMs,
     /** The number of the next input. */

@@ -110,8 +110,9 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
   };
 
   await begin();
-  const countMembers = (): number => groupObserver?.countMembers() ?? 0;
-  const warmMembers = countMembers();
+  const listMembers = (): string[] => groupObserver?.listMembers() ?? [];
+  let membersBeforeFault = listMembers();
+  const warmMembers = membersBeforeFault.length;
   return {
     ...{
       input,
@@ -123,6 +124,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     },
     instances: started?.instances ?? [],
     ...(warm.isHttp && { countAccepted: () => progress.listAcknowledged().length }),
+    listMembersBeforeFault: () => membersBeforeFault,
     canSignal: async (instance) => (await started?.canSignal(instance)) ?? false,
     join: async (instance) => await started?.join(instance),
     untilFlowing: (atMostMs) => untilFlowing(service, atMostMs),
@@ -139,6 +141,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       const hasJudged = async (): Promise<boolean> => progress.listBehind(firstJudged).length === 0;
       if (firstJudged > 0) await waitUntil(hasJudged, { atMostMs: patienceMs, signal });
       signal.throwIfAborted();
+      membersBeforeFault = listMembers();
       late.beginFault();
     },
     async finish(revise) {
@@ -161,7 +164,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       if (isIntact) late.endRun(inputs.takeNumber(), revise);
     },
     // A fault of an instance whose consumer has stopped would prove nothing.
-    canContinue: () => isIntact && !signal.aborted && countMembers() >= warmMembers,
+    canContinue: () => isIntact && !signal.aborted && listMembers().length >= warmMembers,
     async continueIn(run, earlierFailures) {
       [isIntact, invalidAtMs] = [false, Infinity];
       stage.enter(run);

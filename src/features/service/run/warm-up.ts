@@ -19,6 +19,8 @@ const sampleWithinMs = 10_000;
  * before its first commit may skip to the end of the log, which it would not do in production.
  */
 const sampleAtLeastMs = 2_500;
+/** Without output for so long, an earlier fault has stopped the service already. */
+const stoppedAfterMs = 5_000;
 /** An API chooses the partitions itself. So many inputs in a row have very likely reached each consumer. */
 const maxRequestsInRow = 20;
 /** At a low rate, a long row would make each wait take many seconds. */
@@ -51,6 +53,7 @@ export async function untilFlowing(
 /** Like `untilFlowing`, but any new input is enough if not all partitions get one in that time. */
 export async function hasOutput(parts: ServiceParts, atMostMs: number): Promise<boolean> {
   const { outputs, inputTopics, progress, format, isHttp, rate, signal } = parts;
+  if (!format.check && progress.getIdleMs() > stoppedAfterMs) return false;
   const needed = isHttp ? getRequestsInRow(rate) : inputsInRow * countPartitions(inputTopics);
   if ((1_000 * needed) / rate < atMostMs || format.check) return await untilFlowing(parts, atMostMs);
   const first = progress.next();
