@@ -52,7 +52,10 @@ def main() -> None:
         "group.id": "invoices",
         "auto.offset.reset": "earliest",
         "allow.auto.create.topics": True,
-        "session.timeout.ms": 10000,
+        # The session outlasts the failover of a dead coordinator, which the consumer looks up often.
+        "session.timeout.ms": 20000,
+        "coordinator.query.interval.ms": 1000,
+        "socket.connection.setup.timeout.ms": 3000,
         "socket.timeout.ms": 5000,
         "topic.metadata.refresh.interval.ms": 5000,
         # Offsets are committed in the background, but only those that the loop below has stored.
