@@ -5,6 +5,7 @@
 
 import type { GroupMember } from '../../model/cluster/group-member.ts';
 import { type Oddity, oddities } from '../../model/cluster/service-control.ts';
+import type { WireEventBody } from '../../model/cluster/wire.ts';
 import { type OperationOutcome, outcomes } from '../../model/history/entry.ts';
 import type { EventFields } from '../../model/history/validate.ts';
 
@@ -25,6 +26,7 @@ export const outputDefects = ['empty-value', 'no-id-in-value', 'no-id-in-key'] a
 export type OutputDefect = (typeof outputDefects)[number];
 
 export type ServiceEventBody =
+  | WireEventBody
   /**
    * An input of a service was sent at `sentNs`, and has its result now. `source` is its topic and partition,
    * and `key` a checksum of its key.
@@ -114,6 +116,14 @@ declare module '../../model/history/entry.ts' {
 }
 
 export const events: EventFields<ServiceEventBody> = {
+  'wire-client': { clientId: 'string' },
+  'wire-requests': { broker: 'string', api: 'string', outcome: 'string', count: 'number', toNs: 'number' },
+  'wire-told': { about: 'string', broker: 'string', atNs: 'number' },
+  'wire-commit': { source: 'string', offset: 'number', outcome: 'string', toNs: 'number' },
+  'wire-offset': { source: 'string', offset: 'number', atNs: 'number' },
+  'wire-fetch': { source: 'string', offset: 'number', atNs: 'number', highest: 'number' },
+  'wire-connections': { broker: 'string', opened: 'number', failed: 'number', open: 'number' },
+  'wire-producers': { created: 'number' },
   input: {
     number: 'number',
     role: inputRoles,

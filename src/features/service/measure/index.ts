@@ -9,6 +9,7 @@ import { count, countOrNull, findings, ms, msOrNull } from '../../../model/histo
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { guarantees, outputDefects, serviceStates } from '../events.ts';
 import { cause } from './cause.ts';
+import { serviceClient, trackClients } from './clients.ts';
 import { findDuplicatingOutlets, findLosingOutlets } from './damaged-outlets.ts';
 import { selectErrors, serviceError } from './errors.ts';
 import { findCauses, trackOtherFaults } from './find-causes.ts';
@@ -78,6 +79,10 @@ export const service = z
       .describe(
         'Inputs per second that the service handled in the warm-up; missing unless that lowered the rate',
       ),
+    clients: z
+      .array(serviceClient)
+      .optional()
+      .describe('Its Kafka clients, as their requests show them; missing if kafka-chaos saw no requests'),
     expect: z.enum(guarantees).describe('The delivery guarantee that the service must meet'),
     anyOrder: z.boolean().describe('Whether the service may reorder records with the same key'),
     state: z
@@ -154,6 +159,7 @@ export function checkService(): Fold<MeasuredService | null> {
   const injection = trackInjection();
   const group = trackGroupHistory();
   const handler = trackHandlerHistory();
+  const clients = trackClients();
   const printed: EventOf<'pipeline-error'>[] = [];
   const otherFaults = trackOtherFaults();
   const [answers, polls] = [measureRequests(), measureQueries()];
@@ -169,6 +175,7 @@ export function checkService(): Fold<MeasuredService | null> {
       injection.add(entry);
       otherFaults.add(entry);
       handler.add(entry);
+      clients.add(entry);
       if (began !== undefined && ended === undefined) group.add(entry);
       if (entry.type !== 'event') return;
       for (const fold of [ledger, answers, polls]) fold.add(entry);
@@ -246,6 +253,7 @@ export function checkService(): Fold<MeasuredService | null> {
         }),
         ...(earlierFailures && { earlierFailures }),
         ...(capacity !== undefined && { capacity }),
+        ...(clients.result().length > 0 && { clients: clients.result() }),
         ...(http && { requests: answers.result() }),
         ...(queried && { queries: queried }),
         ...(deadLetters && { deadLettered }),

@@ -1,0 +1,36 @@
+/** The libraries and settings that the requests of a service show. */
+import { z } from 'zod';
+import type { Fold } from '../../../model/history/measures/fold.ts';
+
+export const serviceClient = z.object({
+  clientId: z.string().describe('Its client id'),
+  software: z.string().optional().describe('The name that its library told the brokers'),
+  version: z.string().optional().describe('The version that its library told the brokers'),
+  group: z.string().optional().describe('Its consumer group'),
+  groupProtocol: z.enum(['classic', 'consumer']).optional().describe('The protocol of that group'),
+  isStaticMember: z.boolean().optional().describe('Whether it has a group.instance.id'),
+  sessionMs: z.int().optional().describe('Its session timeout'),
+  rebalanceMs: z.int().optional().describe('Its rebalance timeout'),
+  fetchWaitMs: z.int().optional().describe('How long a broker may hold back its fetches'),
+  isReadCommitted: z.boolean().optional().describe('Whether it reads only committed transactions'),
+  acks: z.int().optional().describe('The acks of its writes; -1 is "all"'),
+  produceTimeoutMs: z.int().optional().describe('The timeout in its Produce requests'),
+  isIdempotent: z.boolean().optional().describe('Whether its writes have a producer id'),
+  transactionMs: z.int().optional().describe('Its transaction timeout'),
+});
+export type ServiceClient = z.output<typeof serviceClient>;
+
+/** Clients that differ only in their id count as one. */
+export function trackClients(): Fold<ServiceClient[]> {
+  const byId = new Map<string, ServiceClient>();
+  return {
+    add(entry) {
+      if (entry.kind === 'wire-client') byId.set(entry.clientId, serviceClient.parse(entry));
+    },
+    result: () =>
+      Array.from(
+        Map.groupBy(byId.values(), ({ clientId: _, ...rest }) => JSON.stringify(rest)).values(),
+        ([first]) => first!,
+      ),
+  };
+}

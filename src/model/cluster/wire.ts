@@ -1,0 +1,73 @@
+/**
+ * What the proxy sees of a service's own requests: names, offsets and times, but never the contents of records
+ * or logins. Equal observations within half a second become one event, so that a client which retries in a
+ * tight loop cannot fill the history. `broker` is the name of a node, and `source` one such as "orders-0".
+ */
+
+/**
+ * `ok`, or the name of Kafka's error, or why there was no response: the client `gave-up` and closed the
+ * connection, the broker or the network `closed` it, or the request was still `open` when the run ended.
+ */
+export type WireOutcome = 'ok' | 'gave-up' | 'closed' | 'open' | Uppercase<string>;
+
+/** What the requests of a client show of its library and its settings. */
+export interface WireClient {
+  clientId: string;
+  software?: string;
+  version?: string;
+  group?: string;
+  /** `consumer` is that of KIP-848, in which the brokers choose the session timeout. */
+  groupProtocol?: 'classic' | 'consumer';
+  isStaticMember?: boolean;
+  sessionMs?: number;
+  rebalanceMs?: number;
+  fetchWaitMs?: number;
+  isReadCommitted?: boolean;
+  acks?: number;
+  /** The timeout in its Produce requests. */
+  produceTimeoutMs?: number;
+  isIdempotent?: boolean;
+  transactionMs?: number;
+}
+
+export type WireEventBody =
+  /** Recorded when it changes, and at the start of each run that a running service continues into. */
+  | ({ kind: 'wire-client' } & WireClient)
+  /** `count` requests have ended in the same way. The slowest lasted from `fromNs` to `toNs`. */
+  | {
+      kind: 'wire-requests';
+      broker: string;
+      /** Such as "Produce". */
+      api: string;
+      outcome: WireOutcome;
+      count: number;
+      fromNs: number;
+      toNs: number;
+      /** For Produce. */
+      topics?: string[];
+    }
+  /** A response named another broker than before for a source, or for the `group` or the `transaction`. */
+  | { kind: 'wire-told'; about: string; broker: string; atNs: number }
+  /** The last commit with this outcome. It was sent at `fromNs`, while `openWrites` had no response. */
+  | {
+      kind: 'wire-commit';
+      group: string;
+      source: string;
+      offset: number;
+      outcome: WireOutcome;
+      fromNs: number;
+      toNs: number;
+      openWrites: number;
+      isTransactional?: true;
+    }
+  /** The response to OffsetFetch. The offset is -1 if the group has none. */
+  | { kind: 'wire-offset'; group: string; source: string; offset: number; atNs: number }
+  /** The lowest offset from which the service fetched, when it did so, and the highest. */
+  | { kind: 'wire-fetch'; source: string; offset: number; atNs: number; highest: number }
+  /**
+   * `opened` new connections, of which `failed` did not reach the broker. `open` exist now. Recorded when they
+   * change, and at the start of each run.
+   */
+  | { kind: 'wire-connections'; broker: string; opened: number; failed: number; open: number }
+  /** Brokers have handed out `created` new producer ids. A new epoch of a known id does not count. */
+  | { kind: 'wire-producers'; created: number };
