@@ -20,11 +20,19 @@ export function getNaturalSpreadMs(metric: Metric, sides: Sides): number {
   if (sides.head.some(({ objectives }) => objectives?.forcesOutage)) return Infinity;
   return (
     (metric.chanceMs ?? 0) +
+    allowForPolling(metric, sides) +
     allowForLeadership(metric, sides) +
     allowForSecondWait(metric, sides) +
     // Either a session timeout or the healing ends an outage, but not both.
     Math.max(allowForHeartbeat(metric, sides), allowForHealing(metric, sides))
   );
+}
+
+/** The output command sees both ends of a stall late, so one run can measure it too short, and one too long. */
+function allowForPolling({ party }: Metric, { base, head }: Sides): number {
+  const getResolutionMs = (runs: readonly Run[]): number =>
+    Math.min(...runs.map(({ service }) => service?.queries?.resolutionMs ?? 0));
+  return party === 'service' ? getResolutionMs(base) + getResolutionMs(head) : 0;
 }
 
 const luckyBaseline = { mostRuns: 2, share: 0.15 };

@@ -12,3 +12,14 @@ test('a slower start of the controllers excuses only the outage that waited for 
   expect(getNaturalSpreadMs({ measure: 'admin.longestMs', label: '', unit: 'ms' }, sides)).toBe(7_000);
   expect(getNaturalSpreadMs({ measure: 'produce.longestMs', label: '', unit: 'ms' }, sides)).toBe(0);
 });
+
+test('the polling error of an output command excuses only the stalls of the service', () => {
+  const run = (resolutionMs: number) => ({
+    ...literalRun(),
+    service: { queries: { resolutionMs } } as never,
+  });
+  const sides = { base: [run(1_050)], head: [run(1_000), run(1_150)], hasChanged: false };
+  const stall = { measure: 'service.silenceMs', label: '', unit: 'ms', party: 'service' } as const;
+  expect(getNaturalSpreadMs(stall, sides)).toBe(2_050);
+  expect(getNaturalSpreadMs({ ...stall, measure: 'produce.longestMs', party: 'kafka' }, sides)).toBe(0);
+});
