@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Answer } from '../view.ts';
-import { describeLostInputs } from './failure.ts';
+import { describeLostInputs, describeRewind } from './failure.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 export function answerService(service: MeasuredService): Omit<Answer, 'subject'> {
@@ -16,6 +16,7 @@ export function answerService(service: MeasuredService): Omit<Answer, 'subject'>
   const findings = [
     ...(state === 'caught-up' ? [] : [state === 'stuck' ? 'stuck' : 'not caught up']),
     ...(lost ? [describeLostInputs(service)] : []),
+    ...(service.rewound ? [describeRewind(service)] : []),
     ...counts
       .filter(([count]) => count)
       .map(
@@ -33,7 +34,7 @@ export function answerService(service: MeasuredService): Omit<Answer, 'subject'>
       ? `${pluralize(inputs, 'input')} processed exactly once`
       : `your check accepted the output of ${pluralize(inputs, 'input')}`;
   const allowed =
-    duplicated > 0 && service.expect === 'at-least-once'
+    duplicated > 0 && !service.rewound && service.expect === 'at-least-once'
       ? 'At-least-once processing allows duplicates. '
       : '';
   return {

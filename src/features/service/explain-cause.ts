@@ -1,18 +1,26 @@
-/** What the evidence about a service shows, and what usually fixes it. */
+/**
+ * The words for each cause of a service. What happened and what to do are the same for every library; the
+ * tables in model/cluster/libraries add how the service's own library spells that.
+ */
 
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
+import { type CodeRemedy, type identifyLibraries, spellRemedy } from '../../model/cluster/libraries/index.ts';
 import type { Guarantee } from './events.ts';
 import type { Cause } from './measure/cause.ts';
 
+export type UsedLibraries = ReturnType<typeof identifyLibraries>;
+
 export interface Explanation {
-  /** For a table. */
-  summary: string;
+  /** A short imperative. */
+  action: string;
   evidence: string;
   advice: string;
 }
 
+type Wording = Explanation & { remedies?: CodeRemedy[] };
+
 const useTransactions =
-  'Exactly-once needs transactions: commit the output and the offsets in one transaction. Set enable.auto.commit=false and isolation.level=read_committed in the consumer. Give each instance (in kafkajs, each input partition) its own transactional.id, which stays the same after a restart. If duplicates are acceptable, use --expect at-least-once';
+  'Exactly-once needs transactions: commit the output and the offsets in one transaction, and read with isolation.level=read_committed. Give each instance (in kafkajs, each input partition) its own transactional.id, which stays the same after a restart. If duplicates are acceptable, use --expect at-least-once';
 
 const askForValues =
   'Timeouts depend on each other, so "recommend" computes them together for your --max-outage.';
@@ -24,122 +32,226 @@ const ofCommits: readonly Cause['kind'][] = [
   'no-commit-on-rebalance',
 ];
 
-export function explainCause(cause: Cause, expect: Guarantee = 'at-least-once'): Explanation {
-  const explanation = explainKind(cause);
-  if (expect === 'at-least-once' || !ofCommits.includes(cause.kind)) return explanation;
+export function explainCause(
+  cause: Cause,
+  expect: Guarantee = 'at-least-once',
+  libraries: UsedLibraries = [],
+): Explanation {
+  const {
+    action,
+    evidence,
+    advice: general,
+    remedies = [],
+  } = wording[cause.kind](cause, nameLibrary(libraries));
+  const advice = [general, ...spellRemedies(remedies, libraries)].join(' ');
+  if (expect === 'at-least-once' || !ofCommits.includes(cause.kind)) return { action, evidence, advice };
   return {
-    ...explanation,
-    summary: `${explanation.summary}; exactly-once also needs transactions`,
-    advice: `${useTransactions}, and do the following instead. ${explanation.advice}`,
+    action: 'Use transactions',
+    evidence,
+    advice: `${useTransactions}, and do the following instead. ${advice}`,
   };
 }
 
-function explainKind(cause: Cause): Explanation {
-  const { kind, source, instance, waitedMs = 0, committedOffset = 0, outputOffset = 0 } = cause;
-  const offsets = `the group had committed offset ${formatCount(committedOffset)} of ${source}, and the output had reached offset ${formatCount(outputOffset)}`;
-  const waited = `stayed in the group for ${formatDuration(waitedMs)}, and its partitions waited for that long`;
-  const inputs = pluralize(cause.inputs ?? 0, 'input');
-  switch (kind) {
-    case 'early-answer':
-      return {
-        summary: 'the API answers before Kafka has safely stored the record',
-        evidence: `the API answers before Kafka has safely stored the record: ${source} lacks ${inputs} that got a 2xx status`,
-        advice:
-          'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox. If you have one, its publisher must not skip a row that it could not send. If your API already waits, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
-      };
-    case 'invalid-record': {
-      const record = `the invalid record at offset ${cause.offset} of ${source}`;
-      const summary = cause.exits
-        ? `the service crashed ${pluralize(cause.exits, 'time')} on ${record}`
-        : `valid records are blocked or dropped together with ${record}`;
-      return {
-        summary,
-        evidence: summary,
-        advice:
-          'Catch errors of parsing for each record, send the record to a dead-letter topic (--dead-letters) or skip it, and continue. In Spring Kafka, use ErrorHandlingDeserializer.',
-      };
-    }
-    case 'swallowed-error':
-      return {
-        summary: 'the service skips a record when the write to its store fails',
-        evidence: `the service skips a record when the write to its store fails: it kept running while the store was away, and lost ${inputs} of that time`,
-        advice: 'Retry the write until it succeeds, or exit without committing the offset.',
-      };
-    case 'commit-before-store':
-      return {
-        summary: 'offsets are committed before the result is in the store',
-        evidence: `offsets are committed before the result is in the store: when an instance ended, ${source === undefined ? `the store was away, and the next instance skipped ${inputs}` : offsets}`,
-        advice:
-          'Commit an offset only after the store has confirmed the write. Set enable.auto.commit=false, or in librdkafka enable.auto.offset.store=false.',
-      };
-    case 'not-idempotent':
-      return {
-        summary: 'the write is not idempotent, so a record that is delivered again is stored twice',
-        evidence: `the write is not idempotent: ${inputs} had more than one result`,
-        advice:
-          'Recognize the id of a record that was already handled, for example with a unique key and INSERT … ON CONFLICT DO NOTHING. If duplicates are acceptable, use --expect at-least-once.',
-      };
-    case 'early-commit':
-      return {
-        summary: 'offsets are committed before the output is written, as with enable.auto.commit=true',
-        evidence: `offsets are committed before the output is written: when an instance ended, ${offsets}`,
-        advice:
-          'Commit only after Kafka has acknowledged the output, and check every send for errors. With an asynchronous producer, set enable.auto.commit=false in the consumer.',
-      };
-    case 'no-commit-on-shutdown':
-      return {
-        summary: 'offsets are not committed on shutdown',
-        evidence: `offsets are not committed on shutdown: after an instance had received SIGTERM, ${offsets}`,
-        advice: 'On SIGTERM, finish the current records, flush the producer, commit, and close the consumer.',
-      };
-    case 'no-commit-on-rebalance':
-      return {
-        summary: 'offsets are not committed when a rebalance revokes a partition',
-        evidence: `offsets are not committed when a rebalance revokes a partition: ${offsets}`,
-        advice:
-          'Flush the producer and commit in the callback for revoked partitions (onPartitionsRevoked in Java). In franz-go, use BlockRebalanceOnPoll. If your library has no such callback (kafka-go), commit more often.',
-      };
-    case 'crash-before-commit':
-      return {
-        summary: 'exactly-once needs transactions; if duplicates are acceptable, use --expect at-least-once',
-        evidence: `an instance crashed between its output and its commit: ${offsets}`,
-        advice: `${useTransactions}.`,
-      };
-    case 'slow-handler':
-      return {
-        summary: 'a running consumer dropped out of its group (max.poll.interval.ms or session.timeout.ms)',
-        evidence:
-          'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms, or of a process that gets too little CPU time',
-        advice:
-          'Handle fewer records between two polls (in Java, lower max.poll.records), or raise max.poll.interval.ms. If your library sends no heartbeats while the handler runs (kafkajs), call heartbeat() in the handler. But if the log shows that the service closed its consumer after an error, fix that error instead.',
-      };
-    case 'consumer-stopped':
-      return {
-        summary: 'the consumer left its group and did not return',
-        evidence:
-          'the consumer has left its group and has not returned, although the service is still running',
-        advice:
-          "Find the error that stopped the consumer in the service's log, and retry after it, or exit. Spring Kafka stops a listener after an authentication or authorization error, unless authExceptionRetryInterval is set. If the log has no such error, the handler may be blocked.",
-      };
-    case 'open-transaction':
-      return {
-        summary:
-          'waiting for the open transaction of the failed instance to be aborted (transaction.timeout.ms)',
-        evidence: `the transaction timeout is long: after instance ${instance} had stopped, a transaction stayed open for ${formatDuration(waitedMs)}, and read_committed consumers could not read the output behind it, even that of other instances`,
-        advice: `Shorten transaction.timeout.ms only if your transactions are much shorter, because an expired transaction is aborted. ${askForValues}`,
-      };
-    case 'long-session':
-      return {
-        summary: 'waiting for the session of the failed consumer to expire (session.timeout.ms)',
-        evidence: `the session timeout is long: after instance ${instance} had failed, its consumer ${waited}`,
-        advice: `Shorten the session timeout, but keep it longer than the failover of the group coordinator. ${askForValues}`,
-      };
-    case 'no-leave':
-      return {
-        summary: 'the consumer does not leave its group on shutdown (session.timeout.ms)',
-        evidence: `the consumer does not leave its group on shutdown: after instance ${instance} had exited, its consumer ${waited}`,
-        advice:
-          'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so give each instance its own group.instance.id, and restart it with the same id before its session expires.',
-      };
-  }
+export const spellRemedies = (remedies: readonly CodeRemedy[], libraries: UsedLibraries): string[] => [
+  ...new Set(
+    libraries.flatMap(({ library }) =>
+      library ? remedies.flatMap((each) => spellRemedy(each, library)) : [],
+    ),
+  ),
+];
+
+function nameLibrary([only, other]: UsedLibraries): string {
+  if (only === undefined || other !== undefined) return 'your client library';
+  return only.version ? `${only.name} (you have ${only.version})` : only.name;
 }
+
+const describeOffsets = ({ source, committedOffset = 0, outputOffset = 0 }: Cause): string =>
+  `the group had committed offset ${formatCount(committedOffset)} of ${source}, and the output had reached offset ${formatCount(outputOffset)}`;
+
+const describeRecord = ({ source, offset = 0 }: Cause): string =>
+  `offset ${formatCount(offset)} of ${source}`;
+
+const describeStay = ({ waitedMs = 0 }: Cause): string =>
+  `stayed in the group for ${formatDuration(waitedMs)}, and its partitions waited for that long`;
+
+const describeSession = ({ sessionMs }: Cause): string =>
+  `the session timeout is ${sessionMs === undefined ? 'long' : formatDuration(sessionMs)}`;
+
+const countInputs = ({ inputs = 0 }: Cause): string => pluralize(inputs, 'input');
+
+const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording> = {
+  'early-answer': (cause) => ({
+    action: 'Answer a request only after Kafka has acknowledged its record',
+    evidence: `the API answers before Kafka has safely stored the record: ${cause.source} lacks ${countInputs(cause)} that got a 2xx status`,
+    advice:
+      'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox. If you have one, its publisher must not skip a row that it could not send. If your API already waits, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
+  }),
+  'invalid-record': (cause) => ({
+    action: 'Skip a record that cannot be parsed',
+    evidence: cause.exits
+      ? `the service crashed ${pluralize(cause.exits, 'time')} on the invalid record at ${describeRecord(cause)}`
+      : `valid records are blocked or dropped together with the invalid record at ${describeRecord(cause)}`,
+    advice:
+      'Catch errors of parsing for each record, send the record to a dead-letter topic (--dead-letters) or skip it, and continue.',
+    remedies: ['skip-invalid'],
+  }),
+  'swallowed-error': (cause) => ({
+    action: 'Do not ignore a failed write to the store',
+    evidence: `the service skips a record when the write to its store fails: it kept running while the store was away, and lost ${countInputs(cause)} of that time`,
+    advice: 'Retry the write until it succeeds, or exit without committing the offset.',
+  }),
+  'commit-before-store': (cause) => ({
+    action: 'Store the result first, and then commit its offset',
+    evidence: `offsets are committed before the result is in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
+    advice: 'Commit an offset only after the store has confirmed the write.',
+    remedies: ['commit-after-handling'],
+  }),
+  'early-commit': (cause) => ({
+    action: 'Wait for each send before its offset is committed',
+    evidence: cause.hasOpenWrite
+      ? `the service committed offset ${formatCount(cause.committedOffset!)} of ${cause.source} before Kafka had acknowledged the output for offset ${formatCount(cause.outputOffset!)}, and then an instance ended`
+      : `offsets are committed before the output is written: when an instance ended, ${describeOffsets(cause)}`,
+    advice: 'Commit only after Kafka has acknowledged the output, and check every send for errors.',
+    remedies: ['await-send', 'commit-after-handling'],
+  }),
+  'weak-acks': ({ acks }) => ({
+    action: 'Write the output with acks=all',
+    evidence: `the service writes with acks=${acks}, and a leader of its output was replaced after it had taken writes at the time of the loss`,
+    advice: 'Only acks=all waits until the next leader has the record too.',
+    remedies: ['acks-all'],
+  }),
+  'dropped-send': ({ broker, source, committedOffset = 0, outputOffset = 0 }) => ({
+    action: 'Do not continue after a failed send',
+    evidence: `while ${broker ? `writes to ${broker} failed` : 'Kafka was unavailable'}, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service kept running and committed offset ${formatCount(committedOffset)}`,
+    advice: 'Check the result of every send. Retry a failed one, or exit without committing its offset.',
+    remedies: ['await-send', 'retry-send'],
+  }),
+  'skipped-after-commit-error': (cause) => ({
+    action: 'Handle a record even if its commit fails',
+    evidence: `the commit of the record at ${describeRecord(cause)} failed, and the service continued with the next record`,
+    advice: 'Handle each record first, and commit it afterwards.',
+    remedies: ['survive-failed-commit'],
+  }),
+  'skipped-offsets': (cause) =>
+    cause.committedOffset! < 0
+      ? {
+          action: 'Start at the earliest offset if the group has none',
+          evidence: `the group had no committed offset, and the consumer began at ${describeRecord(cause)}, after ${countInputs(cause)} that nobody had handled`,
+          advice: 'Also check that the service commits its offsets.',
+          remedies: ['start-at-earliest'],
+        }
+      : {
+          action: 'Resume at the committed offset',
+          evidence: `the group had committed offset ${formatCount(cause.committedOffset!)}, but the consumer resumed at ${describeRecord(cause)}`,
+          advice: 'Look for code or a setting that seeks to the end when a partition is assigned.',
+        },
+  'skipped-record': (cause) => ({
+    action: 'Find where the service drops a record',
+    evidence: `the service kept running, and committed past ${describeRecord(cause)}, which has no result`,
+    advice: 'Search its log for the lost ids, and its code for an error that is only logged.',
+  }),
+  rewind: (cause, library) => ({
+    action: 'Resume at the committed offset',
+    evidence: `the group had committed offset ${formatCount(cause.committedOffset!)}, but the service went back to ${describeRecord(cause)}`,
+    advice: `In production, that can repeat the whole topic. If your code does not seek, try a newer version of ${library}. If it is intended, give service.rewound a limit.`,
+  }),
+  'not-idempotent': (cause) => ({
+    action: 'Make the write idempotent',
+    evidence: `the write is not idempotent: ${countInputs(cause)} had more than one result`,
+    advice:
+      'Recognize the id of a record that was already handled, for example with a unique key and INSERT … ON CONFLICT DO NOTHING. If duplicates are acceptable, use --expect at-least-once.',
+  }),
+  'no-commit-on-shutdown': (cause) => ({
+    action: 'Commit on shutdown',
+    evidence: `offsets are not committed on shutdown: after an instance had received SIGTERM, ${describeOffsets(cause)}`,
+    advice: 'On SIGTERM, finish the current records, flush the producer, commit, and close the consumer.',
+    remedies: ['close-on-shutdown'],
+  }),
+  'no-commit-on-rebalance': (cause) => ({
+    action: 'Commit when a partition is revoked',
+    evidence: `offsets are not committed when a rebalance revokes a partition: ${describeOffsets(cause)}`,
+    advice:
+      'Flush the producer and commit in the callback for revoked partitions. Without such a callback, commit more often.',
+    remedies: ['commit-on-revoke'],
+  }),
+  'crash-before-commit': (cause) => ({
+    action: 'Use transactions',
+    evidence: `an instance crashed between its output and its commit: ${describeOffsets(cause)}`,
+    advice: `${useTransactions}.`,
+  }),
+  'retried-out-of-order': () => ({
+    action: 'Keep retried writes in order',
+    evidence:
+      'writes of the output failed, and the producer is not idempotent, so later writes could overtake them',
+    advice:
+      'Use an idempotent producer, or send a record only after the previous one with its key was acknowledged. If the order does not matter, use --any-order.',
+    remedies: ['keep-order'],
+  }),
+  crashed: ({ exits = 0, api }) => ({
+    action: 'Handle the error that ends the service',
+    evidence: `the service exited by itself ${pluralize(exits, 'time')}${api ? `, just after a failed ${api} request` : ''}`,
+    advice: 'Requests fail in every failover and restart of a broker, so retry them until Kafka is back.',
+    remedies: api === 'Produce' ? ['retry-send'] : [],
+  }),
+  'slow-handler': () => ({
+    action: 'Keep the consumer in its group while it handles records',
+    evidence:
+      'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms, or of a process that gets too little CPU time',
+    advice:
+      'Handle fewer records between two polls, or allow more time between them. But if the log shows that the service closed its consumer after an error, fix that error instead.',
+    remedies: ['slow-handler'],
+  }),
+  'consumer-stopped': ({ waitedMs }, library) => ({
+    action: 'Restart the consumer when it stops, or exit',
+    evidence:
+      waitedMs === undefined
+        ? 'the consumer has left its group and has not returned, although the service is still running'
+        : `the service is still running, but sent no request for ${formatDuration(waitedMs)} although Kafka was available`,
+    advice: `Find the error that stopped the consumer in the service's log. If there is none, the handler may be blocked. If it is an error of Kafka, also try a newer version of ${library}.`,
+    remedies: ['restart-consumer'],
+  }),
+  'needs-broker': ({ broker, attempts = 0, waitedMs = 0 }, library) => ({
+    action: `Try a newer version of ${library}`,
+    evidence: `the output resumed only when ${broker} was back, ${formatDuration(waitedMs)} after the other brokers had taken over${attempts > 1 ? `; the service tried ${broker} ${pluralize(attempts, 'time')} meanwhile` : ''}`,
+    advice:
+      'No timeout explains this wait, so it can last for as long as a broker is down. Also check that the service uses all bootstrap servers, and let it exit when it makes no progress.',
+  }),
+  'stale-broker': ({ broker, source, attempts = 0, waitedMs = 0 }, library) => ({
+    action: 'Look for the new leader or coordinator after an error',
+    evidence: `the service tried ${broker} ${pluralize(attempts, 'time')} in the ${formatDuration(waitedMs)} after the failover, and ${source ? 'only then asked' : 'never asked'} which broker had taken over`,
+    advice: `That is the task of the library, so try a newer version of ${library}.`,
+    remedies: source === 'group' || source === 'transaction' ? [] : ['refresh-metadata'],
+  }),
+  'open-transaction': ({ instance, waitedMs = 0 }) => ({
+    action: 'Shorten the transaction timeout',
+    evidence: `the transaction timeout is long: after instance ${instance} had stopped, a transaction stayed open for ${formatDuration(waitedMs)}, and read_committed consumers could not read the output behind it, even that of other instances`,
+    advice: `Shorten transaction.timeout.ms only if your transactions are much shorter, because an expired transaction is aborted. ${askForValues}`,
+  }),
+  'long-session': (cause) => ({
+    action: "Shorten the consumer's session timeout",
+    evidence: `${describeSession(cause)}: after instance ${cause.instance} had failed, its consumer ${describeStay(cause)}`,
+    advice: `Shorten the session timeout, but keep it longer than the failover of the group coordinator. ${askForValues}`,
+  }),
+  'no-leave': (cause) => ({
+    action: 'Leave the group on shutdown',
+    evidence: `the consumer does not leave its group on shutdown: after instance ${cause.instance} had exited, its consumer ${describeStay(cause)}`,
+    advice:
+      'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so give each instance its own group.instance.id, and restart it with the same id before its session expires.',
+    remedies: ['close-on-shutdown'],
+  }),
+  'silent-broker': ({ broker, api, waitedMs = 0, attempts = 1 }) => ({
+    action: 'Give up on a silent broker sooner',
+    evidence: `the service waited ${formatDuration(waitedMs)} for ${broker} to answer its ${api} request${attempts > 1 ? `, and also waited for ${pluralize(attempts - 1, 'other request')}` : ''}`,
+    advice: `Shorten the timeouts for requests and connections. ${askForValues}`,
+  }),
+  'slow-rebalance': (cause) => ({
+    action: "Fit the consumer's session timeout to Kafka's failover",
+    evidence: `the consumer joined its group again, and the coordinator waited ${formatDuration(cause.waitedMs!)} for the previous members${cause.sessionMs ? `; ${describeSession(cause)}` : ''}`,
+    advice: `A consumer that joins as a new member has to wait until its own earlier session has expired. ${askForValues}`,
+  }),
+  backoff: ({ waitedMs = 0 }) => ({
+    action: 'Retry sooner after an error',
+    evidence: `the service neither fetched nor wrote for ${formatDuration(waitedMs)}, although Kafka was available`,
+    advice: 'Limit the pause between retries, in the library and in your own code.',
+  }),
+};

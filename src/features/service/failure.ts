@@ -1,9 +1,10 @@
 import type { Gap } from '../../base/gap.ts';
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
+import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
 import { errorBehindProxy, suspectProxy } from '../proxy-gap.ts';
-import { explainCause } from './explain-cause.ts';
-import type { Cause } from './measure/cause.ts';
+import { explainCause, spellRemedies, type UsedLibraries } from './explain-cause.ts';
+import { type Cause, isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 /** What shows how the service broke its guarantee, and why. */
@@ -13,11 +14,12 @@ export interface ServiceDamage
   lostIn: string[];
   duplicatedIn: string[];
   isReordered: boolean;
+  isIdempotent: boolean;
+  libraries: UsedLibraries;
 }
 
 /** What shows why the service had no output. */
-export interface ServiceWaits {
-  causes: Cause[];
+export interface ServiceWaits extends Pick<ServiceDamage, 'causes' | 'errors' | 'libraries'> {
   /** How long the output command gave no result, if that can explain much of the delay. */
   blindMs: number | undefined;
   /** Nothing else is known, and the output resumed when a consumer joined the group. */
@@ -27,6 +29,7 @@ export interface ServiceWaits {
 /** The worst first. A violation hides those of the later groups. */
 const violationGroups = [
   ['lost', 'duplicated'],
+  ['rewound'],
   ['stuck'],
   ['rejected'],
   ['malformed', 'aborted', 'reordered'],
@@ -38,6 +41,7 @@ function listWorstViolations(service: MeasuredService): Violation[] {
   const found: Record<Violation, unknown> = {
     lost,
     duplicated: expect === 'exactly-once' && duplicated,
+    rewound: service.rewound,
     stuck: state === 'stuck',
     rejected: problems?.length,
     malformed,
@@ -53,6 +57,9 @@ function listWorstViolations(service: MeasuredService): Violation[] {
 export const describeLostInputs = ({ lost, inputs }: MeasuredService): string =>
   `lost ${formatCount(lost ?? 0)} of ${pluralize(inputs, 'input')}`;
 
+export const describeRewind = ({ rewound = 0 }: MeasuredService): string =>
+  `went back ${pluralize(rewound, 'record')} behind its committed offsets`;
+
 /** @returns undefined if the service kept its guarantee */
 export function describeServiceFailure(service: MeasuredService): string | undefined {
   const { inputs, lost, duplicated, expect, problems, malformed, aborted, reordered } = service;
@@ -62,6 +69,7 @@ export function describeServiceFailure(service: MeasuredService): string | undef
   const phrases: Partial<Record<Violation, string>> = {
     lost: describeLostInputs(service),
     duplicated: `duplicated ${formatCount(duplicated)}${lost ? '' : ` of ${pluralize(inputs, 'input')}`}`,
+    rewound: describeRewind(service),
     stuck: 'stopped producing output',
     malformed: `wrote malformed output for ${pluralize(malformed, 'input')}`,
     aborted: `processed ${pluralize(aborted ?? 0, 'input')} of an aborted transaction`,
@@ -72,11 +80,9 @@ export function describeServiceFailure(service: MeasuredService): string | undef
   return `the service ${worst.map((each) => phrases[each]).join(' and ')}${promise}`;
 }
 
-const isAboutWaiting = ({ kind }: Cause): boolean =>
-  ['open-transaction', 'long-session', 'no-leave', 'slow-handler', 'consumer-stopped'].includes(kind);
-
-const keepOrder =
-  'Set enable.idempotence=true in the producer, and handle the records of one key one after the other. If the order does not matter, use --any-order.';
+/** A wait damages records only if it never ends. */
+const isOfDamage = (cause: Cause, { state }: MeasuredService): boolean =>
+  !isAboutWaiting(cause) || (state === 'stuck' && !isTimeoutWait(cause));
 
 /** Empty if the results appear in only one place. */
 export const locateDamage = ({
@@ -87,8 +93,18 @@ export const locateDamage = ({
   ...(duplicatedIn.length === 0 ? [] : [`the duplicates are in ${duplicatedIn.join(' and ')}`]),
 ];
 
-export function findDamage(service: MeasuredService): ServiceDamage {
-  const { expect, inputs, lost, duplicated, causes, errors = [], lostIn = [], duplicatedIn = [] } = service;
+export function findDamage(service: MeasuredService, declaredLibrary?: string): ServiceDamage {
+  const {
+    expect,
+    inputs,
+    lost,
+    duplicated,
+    causes,
+    errors = [],
+    lostIn = [],
+    duplicatedIn = [],
+    clients = [],
+  } = service;
   // The isolation level explains this, whatever else the service has printed.
   const isOnlyAborted = Boolean(service.aborted) && service.aborted === service.violations;
   return {
@@ -97,7 +113,9 @@ export function findDamage(service: MeasuredService): ServiceDamage {
     inputs,
     lost,
     duplicated,
-    causes: isOnlyAborted ? [] : causes.filter((each) => !isAboutWaiting(each)),
+    causes: isOnlyAborted ? [] : causes.filter((each) => isOfDamage(each, service)),
+    isIdempotent: clients.some(({ isIdempotent }) => isIdempotent),
+    libraries: identifyLibraries(clients, declaredLibrary),
     lostIn,
     duplicatedIn: expect === 'exactly-once' ? duplicatedIn : [],
     isReordered: Boolean(service.reordered) && !service.anyOrder,
@@ -105,31 +123,64 @@ export function findDamage(service: MeasuredService): ServiceDamage {
   };
 }
 
-export const explainDamage = (damage: ServiceDamage): string[] => [
-  ...damage.causes
-    .map((each) => explainCause(each, damage.expect))
-    .flatMap(({ summary, advice }) => [summary, advice]),
-  ...locateDamage(damage),
-  ...(damage.isReordered ? [keepOrder] : []),
-  ...quoteErrors(damage),
-];
+export interface ServiceExplanation {
+  /** Missing if the cause is unknown. */
+  action: string | undefined;
+  evidence: string[];
+  advice: string[];
+}
 
-export function findWaits({ causes: all, group, silenceMs, queries }: MeasuredService): ServiceWaits {
-  const causes = all.filter(isAboutWaiting);
+export function explainDamage(damage: ServiceDamage): ServiceExplanation {
+  const explained = damage.causes.map((each) => explainCause(each, damage.expect, damage.libraries));
+  return {
+    action: explained[0]?.action,
+    evidence: [...explained.map(({ evidence }) => evidence), ...locateDamage(damage), ...quoteErrors(damage)],
+    advice: [...explained.map(({ advice }) => advice), ...adviseOnOrder(damage)],
+  };
+}
+
+function adviseOnOrder({ isReordered, isIdempotent, causes, libraries }: ServiceDamage): string[] {
+  if (!isReordered || causes.some(({ kind }) => kind === 'retried-out-of-order')) return [];
+  return [
+    `Handle the records of one key one after the other${isIdempotent ? '' : ', and use an idempotent producer'}. If the order does not matter, use --any-order.`,
+    ...(isIdempotent ? [] : spellRemedies(['keep-order'], libraries)),
+  ];
+}
+
+export function findWaits(service: MeasuredService, declaredLibrary?: string): ServiceWaits {
+  const { group, silenceMs, queries, clients = [], errors = [] } = service;
+  const causes = service.causes.filter(isAboutWaiting);
   const blindMs =
     queries && queries.worstResolutionMs > silenceMs / 2 ? queries.worstResolutionMs : undefined;
   const isUnexplained = causes.length === 0 && blindMs === undefined;
-  return { causes, blindMs, hasWaitedForMember: isUnexplained && group?.movedMs === silenceMs };
+  return {
+    causes,
+    blindMs,
+    hasWaitedForMember: isUnexplained && group?.movedMs === silenceMs,
+    libraries: identifyLibraries(clients, declaredLibrary),
+    errors: causes.every(isTimeoutWait) ? [] : errors.slice(0, 1),
+  };
 }
 
-export const explainWaits = ({ causes, blindMs, hasWaitedForMember }: ServiceWaits): string[] =>
-  [
-    ...new Set(causes.map((each) => explainCause(each).summary)),
-    blindMs !== undefined &&
-      `the output command gave no result for up to ${formatDuration(blindMs)}, so the real delay may be shorter`,
-    hasWaitedForMember &&
-      'its partitions waited until a consumer had joined the group again (session.timeout.ms, or a slow start)',
-  ].filter((line) => line !== false);
+export function explainWaits(waits: ServiceWaits): ServiceExplanation {
+  const { causes, blindMs, hasWaitedForMember, libraries } = waits;
+  const explain = (cause: Cause) => explainCause(cause, 'at-least-once', libraries);
+  return {
+    action: causes[0] && explain(causes[0]).action,
+    evidence: [
+      ...causes.map((each) => explain(each).evidence),
+      blindMs !== undefined &&
+        `the output command gave no result for up to ${formatDuration(blindMs)}, so the real delay may be shorter`,
+      hasWaitedForMember &&
+        'its partitions waited until a consumer had joined the group again (session.timeout.ms, or a slow start)',
+      ...quoteErrors(waits),
+    ].filter((line) => line !== false),
+    // For timeouts, the diagnosis has the values.
+    advice: causes.flatMap((each) =>
+      isTimeoutWait(each) && each.kind !== 'no-leave' ? [] : explain(each).advice,
+    ),
+  };
+}
 
 export const quoteErrors = ({ errors = [] }: Pick<MeasuredService, 'errors'>): string[] =>
   errors.map(({ service, line }) => `${service} printed "${line}"`);

@@ -37,7 +37,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   schema: schema.default(null),
   measure: checkService,
   metrics: (
-    { state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered },
+    { state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered, rewound },
     { workload },
   ) => [
     {
@@ -56,6 +56,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
     guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
     violation('malformed', 'inputs with malformed output'),
     violation('aborted', 'aborted inputs in the output'),
+    ...(rewound === undefined ? [] : [violation('rewound', 'committed records that the service read again')]),
     ...(state === 'behind' ? [] : [violation('late', 'inputs stuck in the service')]),
     ...(expect === 'exactly-once' ? [violation('duplicated', 'inputs duplicated by the service')] : []),
     ...(problems === null ? [] : [guarantee('violations', 'problems found by your check')]),

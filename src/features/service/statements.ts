@@ -4,7 +4,7 @@ import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts
 import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
 import type { OutputDefect } from './events.ts';
-import { describeLostInputs } from './failure.ts';
+import { describeLostInputs, describeRewind } from './failure.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 /**
@@ -20,7 +20,7 @@ export function describeService(service: MeasuredService, faultAtMs?: number, fa
 function describeOutputs(service: MeasuredService, faultAtMs: number | undefined, fault: string): string {
   const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
     service;
-  const { malformed, defect, deadLettered } = service;
+  const { malformed, defect, deadLettered, rewound } = service;
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
   if (inputs === 0) return 'not checked: no input record was written';
   if (state === 'caught-up' && problems !== null) {
@@ -46,7 +46,8 @@ function describeOutputs(service: MeasuredService, faultAtMs: number | undefined
     ...(deadLettered
       ? [`${ofAll(deadLettered)} went to the dead-letter topic${lost === 0 ? ', none lost' : ''}`]
       : []),
-    ...(duplicated > 0 ? [lost === 0 && !defect ? `at least once: ${copies}` : copies] : []),
+    ...(rewound ? [describeRewind(service)] : []),
+    ...(duplicated > 0 ? [lost === 0 && !defect && !rewound ? `at least once: ${copies}` : copies] : []),
     ...(reordered && !service.anyOrder
       ? [`out of order: ${ofAll(reordered)} appeared in the output after a later input with the same key`]
       : []),

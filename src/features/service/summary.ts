@@ -1,6 +1,7 @@
 /** The rows of a run's summary about its service. */
 
 import { formatCount, formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
+import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
@@ -31,7 +32,7 @@ export function summarizeService(
       { isEssential: true },
     ),
     ...service.causes
-      .map((cause) => explainCause(cause, service.expect))
+      .map((cause) => explainCause(cause, service.expect, identifyLibraries(service.clients ?? [])))
       .flatMap(({ evidence, advice }) => [
         row('service-cause', 'Cause', evidence),
         row('service-advice', 'What to do', advice),

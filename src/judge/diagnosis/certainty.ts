@@ -2,7 +2,7 @@
  * What one run proves. Two doubts can justify another run: the miss may be due to chance, or it may depend on
  * the earlier failures that the same service had been through.
  */
-import type { Cause as ServiceCause } from '../../features/service/measure/cause.ts';
+import { isTimeoutWait } from '../../features/service/measure/cause.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Result, Results } from '../formats/suite-json.ts';
@@ -19,8 +19,6 @@ type Night = Pick<Results, 'results' | 'assessment'>;
 
 /** Outages that one timeout decides differ by less than this, by the timing of heartbeats and retries. */
 const clearExcess = { ratio: 1.25, ms: 5_000 };
-
-const timeoutWaits: readonly ServiceCause['kind'][] = ['long-session', 'no-leave', 'open-transaction'];
 
 /** Adds the checks that stay failed for the gate, whatever a repetition would show. */
 export function addProvedChecks(night: Night): Result[] {
@@ -45,7 +43,7 @@ function isTimeout({ cause, miss: { run, party } }: ExplainedMiss): boolean {
     case 'client-delay':
       return Boolean(cause.evidence.setting);
     case 'service-wait':
-      return cause.evidence.causes.some(({ kind }) => timeoutWaits.includes(kind));
+      return cause.evidence.causes.some(isTimeoutWait);
     // These causes are only probable, so they do not count if the team's timeouts are known to be too short.
     case 'silent-broker':
     case 'slow-follower':

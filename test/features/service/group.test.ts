@@ -1,77 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { describeGuarantee } from '../../../src/entry/library/matchers.ts';
-import type { Guarantee } from '../../../src/features/service/events.ts';
 import { explainCause } from '../../../src/features/service/explain-cause.ts';
 import { explainDamage, findDamage, findWaits } from '../../../src/features/service/failure.ts';
-import { checkService } from '../../../src/features/service/measure/index.ts';
-import type { EventBody } from '../../../src/model/history/entry.ts';
-
-type Timed = [second: number, body: EventBody];
-
-const group = (second: number, owners: Record<string, number[]>, isStable = true): Timed => [
-  second,
-  {
-    kind: 'pipeline-group',
-    group: 'billing',
-    isStable,
-    // "a/2" is the second incarnation of the static member "a".
-    members: Object.entries(owners).map(([id, indexes]) => ({
-      id,
-      name: id.split('/')[0]!,
-      partitions: indexes.map((index) => `in-${index}`),
-    })),
-  },
-];
-const commit = (second: number, offset: number): Timed => [
-  second,
-  { kind: 'pipeline-committed', source: 'in-0', offset },
-];
-const signal = (second: number, signal: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP'): Timed => [
-  second,
-  { kind: 'pipeline-interrupted', instance: 1, signal, signalledNs: second * 1e9 },
-];
-const fault = (evidence = {}): Timed => [
-  1,
-  { kind: 'fault-injected', fault: 'any', nodes: [], links: [], evidence },
-];
-
-/** When the input that was sent at this second comes out. */
-type Outputs = (second: number) => number[];
-const atOnce: Outputs = (second) => [second];
-const stalled =
-  (from: number, to: number): Outputs =>
-  (second) => [second >= from && second < to ? to : second];
-
-/** Each of two partitions gets ten inputs per second, for a minute. */
-function measure(
-  outputs: [Outputs, Outputs?],
-  events: Timed[],
-  { expect = 'at-least-once' as Guarantee, state = 'caught-up' as 'caught-up' | 'stuck' } = {},
-) {
-  const records = [0, 1].flatMap((partition) =>
-    Array.from({ length: 600 }, (_, offset): Timed[] => {
-      const [number, second] = [partition * 600 + offset, offset / 10];
-      const input = { number, source: `in-${partition}`, key: number, sentNs: second * 1e9, offset };
-      return [
-        [second, { kind: 'input', role: 'judged', outcome: 'ok', ...input }],
-        ...(outputs[partition] ?? atOnce)(second).map(
-          (at): Timed => [at, { kind: 'output', numbers: [number], partition, offset, key: number }],
-        ),
-      ];
-    }).flat(),
-  );
-  const all: Timed[] = [
-    [-1, { kind: 'pipeline-began', input: ['in'], output: 'out', expect, anyOrder: false }],
-    ...events,
-    ...records,
-    [99, { kind: 'pipeline-ended', state, absent: [], problems: null }],
-  ];
-  const checker = checkService();
-  for (const [second, body] of all.sort(([a], [b]) => a - b))
-    checker.add({ type: 'event', timeNs: second * 1e9, ...body });
-  const service = checker.result()!;
-  return { ...service, kinds: service.causes.map(({ kind }) => kind) };
-}
+import { commit, fault, group, measure, type Outputs, signal, stalled, type Timed } from './timed-history.ts';
 
 const start = group(0, { a: [0], b: [1] });
 
@@ -129,7 +60,7 @@ describe('lost inputs', () => {
   ] as const)('get the advice that achieves %s in one round', (guarantee, advice, needsTransactions) => {
     const service = measure([swallowed], events, { expect: guarantee });
     expect(describeGuarantee({ ...service, answer: '' }).message()).toContain(`What to do: ${advice}`);
-    expect(explainDamage(findDamage(service)).join().includes('transactions')).toBe(needsTransactions);
+    expect(explainDamage(findDamage(service)).advice.join().includes('transactions')).toBe(needsTransactions);
   });
 
   test('are not blamed on the application if a broker failed', () => {

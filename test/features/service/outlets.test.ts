@@ -40,7 +40,7 @@ test('one result in each outlet is no duplicate', () => {
 test('a failure names the outlet that lacks results, and the one with duplicates', () => {
   const service = measure([both, ['invoices'], [...both, 'invoices']]);
   expect(service).toMatchObject({ lost: 1, duplicated: 1 });
-  expect(explainDamage(findDamage(service))).toEqual([
+  expect(explainDamage(findDamage(service)).evidence).toEqual([
     'results are missing from receipts',
     'the duplicates are in invoices',
   ]);
@@ -48,7 +48,9 @@ test('a failure names the outlet that lacks results, and the one with duplicates
 
 test('allowed duplicates do not explain a failure', () => {
   const service = measure([[], [...both, 'invoices']], { expect: 'at-least-once' });
-  expect(explainDamage(findDamage(service))).toEqual(['results are missing from invoices and receipts']);
+  expect(explainDamage(findDamage(service)).evidence).toEqual([
+    'results are missing from invoices and receipts',
+  ]);
 });
 
 test('if any outlet is enough, none is blamed for a loss', () => {

@@ -3,7 +3,9 @@
 import { z } from 'zod';
 import type { GroupHistory } from './group-history.ts';
 import type { HandlerHistory } from './handler-history.ts';
+import type { KafkaHistory } from './kafka-history.ts';
 import type { JudgedInput, OutputGap } from './ledger.ts';
+import type { WireHistory } from './wire-history.ts';
 
 export const causeKinds = [
   'early-answer',
@@ -11,34 +13,59 @@ export const causeKinds = [
   'swallowed-error',
   'commit-before-store',
   'early-commit',
+  'weak-acks',
+  'dropped-send',
+  'skipped-after-commit-error',
+  'skipped-offsets',
+  'skipped-record',
+  'rewind',
   'not-idempotent',
   'no-commit-on-shutdown',
   'no-commit-on-rebalance',
   'crash-before-commit',
+  'retried-out-of-order',
+  'crashed',
   'slow-handler',
   'consumer-stopped',
+  'needs-broker',
+  'stale-broker',
   'open-transaction',
   'long-session',
   'no-leave',
+  'silent-broker',
+  'slow-rebalance',
+  'backoff',
 ] as const;
 
 export const cause = z.object({
   kind: z.enum(causeKinds).describe('What the evidence shows; docs/reference/services.md explains each kind'),
   source: z.string().optional().describe('The input partition or topic that shows it most clearly'),
   inputs: z.int().optional().describe('How many inputs it explains'),
-  offset: z.int().optional().describe('The offset of the invalid record'),
-  exits: z.int().optional().describe('How often the service exited after that record'),
+  offset: z.int().optional().describe('The offset of the record, or the one at which the consumer resumed'),
+  exits: z.int().optional().describe('How often the service exited by itself'),
   committedOffset: z.int().optional().describe('The committed offset of that partition at that time'),
   outputOffset: z.int().optional().describe('The offset after the last input that had been output by then'),
   instance: z.int().optional().describe('The instance that was shut down, killed or frozen'),
   waitedMs: z
     .number()
     .optional()
-    .describe('How long its member stayed in the group afterwards, or its transaction stayed open, in ms'),
+    .describe(
+      'How long the service waited, its member stayed in the group, or its transaction stayed open, in ms',
+    ),
+  broker: z.string().optional().describe('The broker that did not respond, or to which writes failed'),
+  api: z.string().optional().describe('The request that had no response or failed, such as "Produce"'),
+  attempts: z.int().optional().describe('How often the service tried that broker in vain'),
+  hasGivenUp: z
+    .boolean()
+    .optional()
+    .describe('Whether the service ended the wait, by closing the connection'),
+  hasOpenWrite: z.boolean().optional().describe('Whether a write of that time was never acknowledged'),
+  sessionMs: z.int().optional().describe('The session timeout with which the consumer joined its group'),
+  acks: z.int().optional().describe('The acks with which the service wrote'),
 });
 export type Cause = z.output<typeof cause>;
 
-export interface CauseEvidence extends GroupHistory, HandlerHistory {
+export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistory {
   /** In the order in which they were sent. */
   inputs: readonly JudgedInput[];
   lost: readonly JudgedInput[];
@@ -48,4 +75,22 @@ export interface CauseEvidence extends GroupHistory, HandlerHistory {
   relay?: string | undefined;
   /** Whether the inputs went to an API. */
   isHttp?: boolean;
+  reordered: number;
+  outputTopics: readonly string[];
+  /** When the first fault began. */
+  faultNs: number;
+  wire: WireHistory | undefined;
 }
+
+export type WireEvidence = CauseEvidence & { wire: WireHistory };
+
+/** Other values of timeouts shorten these waits. */
+export const isTimeoutWait = ({ kind }: Cause): boolean =>
+  ['open-transaction', 'long-session', 'no-leave', 'silent-broker', 'slow-rebalance'].includes(kind);
+
+/** The service would not have recovered by itself. */
+export const isStandstill = ({ kind }: Cause): boolean =>
+  ['consumer-stopped', 'needs-broker', 'stale-broker'].includes(kind);
+
+export const isAboutWaiting = (cause: Cause): boolean =>
+  isTimeoutWait(cause) || isStandstill(cause) || ['crashed', 'slow-handler', 'backoff'].includes(cause.kind);

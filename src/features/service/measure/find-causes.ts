@@ -1,6 +1,7 @@
 /**
- * Why a service lost records, duplicated them, or stalled. A cause is named only if the history of its
- * consumer group or of its output shows it.
+ * Why a service lost records, duplicated them, or stalled. A cause is named only if evidence shows it. The
+ * service's own requests are evidence under any fault. Its consumer group and its output are evidence only
+ * while Kafka is healthy, but they are also known on a cluster whose traffic kafka-chaos cannot see.
  */
 
 import type { Entry } from '../../../model/history/entry.ts';
@@ -8,8 +9,11 @@ import type { Fold } from '../../../model/history/measures/fold.ts';
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
 import { findInvalidRecords, findRepeatedWrites, findStoreLosses } from './handler-causes.ts';
-import { findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
+import { findLossCauses, findRetriesOutOfOrder } from './loss-causes.ts';
+import { findCrashes, findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
 import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';
+import { findRewinds } from './rewinds.ts';
+import { findWaitCauses } from './wait-causes.ts';
 
 /** The faults of a run, by what they can explain besides a mistake of the service. */
 export interface OtherFaults {
@@ -42,40 +46,74 @@ function findEarlyAnswers({ lost, relay }: CauseEvidence): Cause[] {
   return relay === undefined || length === 0 ? [] : [{ kind: 'early-answer', source: relay, inputs: length }];
 }
 
+/** A cause is left out if one of these explains the same evidence better. */
+const betterCauses: Partial<Record<Cause['kind'], readonly Cause['kind'][]>> = {
+  'commit-before-store': ['swallowed-error'],
+  'early-commit': ['swallowed-error', 'commit-before-store'],
+  'skipped-record': ['swallowed-error', 'commit-before-store', 'early-commit'],
+  'no-commit-on-shutdown': ['rewind'],
+  // A consumer that has dropped out of its group cannot commit, and may crash because of that.
+  'no-commit-on-rebalance': ['rewind', 'slow-handler'],
+  'crash-before-commit': ['rewind', 'slow-handler', 'not-idempotent'],
+  'stale-broker': ['consumer-stopped'],
+  'slow-rebalance': ['slow-handler'],
+  backoff: ['slow-handler'],
+};
+
 /** @returns at most one cause of each kind, the most harmful first */
 export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExactlyOnce: boolean): Cause[] {
+  const invalid = findInvalidRecords(evidence);
+  // The crashes at an invalid record explain whatever else happens to the group.
+  if (invalid.length > 0) return [...findEarlyAnswers(evidence), invalid[0]!];
   const found = [
     ...findEarlyAnswers(evidence),
-    ...findInvalidRecords(evidence),
-    ...findStoreLosses(evidence),
-    ...findRepeatedWrites(evidence),
+    ...findInGroup(evidence, faults),
+    ...(isExactlyOnce ? findRepeatedWrites(evidence) : []),
+    ...(faults.ofCluster ? findCrashes(evidence) : []),
+    ...findStoppedConsumer(evidence),
+  ];
+  const all = [...findInRequests(evidence), ...found]
+    // With at-least-once delivery, duplicates after a crash are no mistake.
+    .filter(({ kind }) => isExactlyOnce || kind !== 'crash-before-commit')
     // The advice for a topic, which is to use transactions, does not help with a store.
-    ...findEarlyCommits(evidence).map(
-      (cause): Cause => (evidence.hasStore ? { ...cause, kind: 'commit-before-store' } : cause),
-    ),
+    .map(
+      (cause): Cause =>
+        evidence.hasStore && cause.kind === 'early-commit' && !cause.hasOpenWrite
+          ? { ...cause, kind: 'commit-before-store' }
+          : cause,
+    );
+  const findFirst = (kind: Cause['kind']): Cause | undefined => all.find((each) => each.kind === kind);
+  return causeKinds.flatMap((kind) => (betterCauses[kind]?.some(findFirst) ? [] : (findFirst(kind) ?? [])));
+}
+
+function findInGroup(evidence: CauseEvidence, faults: OtherFaults): Cause[] {
+  if (faults.ofCluster) return [];
+  const waits = [...findOpenTransactions(evidence), ...findLateLeaves(evidence)];
+  if (faults.ofGroupRequests) return waits.filter(({ kind }) => kind !== 'no-leave');
+  return [
+    ...findStoreLosses(evidence),
+    ...findEarlyCommits(evidence),
     ...findMissingCommits(evidence),
     ...findRemovedMembers(evidence),
-    ...findStoppedConsumer(evidence),
-    ...findOpenTransactions(evidence),
-    ...findLateLeaves(evidence),
+    ...waits,
   ];
-  const has = (...kinds: Cause['kind'][]): boolean => found.some(({ kind }) => kinds.includes(kind));
-  const isSlow = has('slow-handler');
-  const isProved = (kind: Cause['kind']): boolean => {
-    // The crashes at an invalid record explain whatever else happens to the group.
-    if (has('invalid-record')) return kind === 'invalid-record' || kind === 'early-answer';
-    if (kind === 'not-idempotent') return isExactlyOnce;
-    if (kind === 'commit-before-store' && has('swallowed-error')) return false;
-    if (kind === 'early-commit' && has('swallowed-error', 'commit-before-store')) return false;
-    if (kind === 'consumer-stopped' || kind === 'early-answer') return true;
-    if (faults.ofCluster) return false;
-    // A consumer that has dropped out of its group cannot commit, and may crash because of that.
-    if (isSlow && (kind === 'crash-before-commit' || kind === 'no-commit-on-rebalance')) return false;
-    // With at-least-once delivery, duplicates after a crash are no mistake.
-    if (kind === 'crash-before-commit') return isExactlyOnce && !has('not-idempotent');
-    return kind === 'long-session' || kind === 'open-transaction' || !faults.ofGroupRequests;
-  };
-  return causeKinds.filter(isProved).flatMap((kind) => found.find((each) => each.kind === kind) ?? []);
+}
+
+function findInRequests({ wire, ...others }: CauseEvidence): Cause[] {
+  if (wire === undefined) return [];
+  const evidence = { ...others, wire };
+  // After an instance has ended, the rebalance waits for the member that it left behind.
+  const waits = findWaitCauses(evidence).flatMap((cause) =>
+    cause.kind === 'slow-rebalance' && evidence.interruptions.length > 0
+      ? findLateLeaves(evidence).filter(({ kind }) => kind === 'long-session')
+      : cause,
+  );
+  return [
+    ...findLossCauses(evidence),
+    ...findRewinds(evidence),
+    ...findRetriesOutOfOrder(evidence),
+    ...waits,
+  ];
 }
 
 /** Brokers look for expired transactions every 10 s, so a timeout of 10 s takes up to 20 s. */

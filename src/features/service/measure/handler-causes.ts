@@ -1,11 +1,9 @@
 /**
  * Causes in the code that handles a record: what it does with an error of its store, and with an odd record.
  */
-import type { Span } from '../../../model/history/measures/time.ts';
+import { overlap, type Span } from '../../../model/history/measures/time.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
 import type { JudgedInput } from './ledger.ts';
-
-const overlap = (a: Span, b: Span): boolean => a.fromNs < b.toNs && b.fromNs < a.toNs;
 
 /**
  * Inputs were lost while the store was away. If the service passed them without ever ending, it has ignored

@@ -15,6 +15,7 @@ import { selectErrors, serviceError } from './errors.ts';
 import { findCauses, trackOtherFaults } from './find-causes.ts';
 import { trackGroupHistory } from './group-history.ts';
 import { trackHandlerHistory } from './handler-history.ts';
+import { trackKafkaHistory } from './kafka-history.ts';
 import { createServiceLedger, isMissing, type JudgedInput, listGaps } from './ledger.ts';
 import { measureQueries, queries } from './queries.ts';
 import { measureRequests, requests } from './requests.ts';
@@ -26,6 +27,7 @@ import {
   partitionStalls,
   serviceGroup,
 } from './stalls.ts';
+import { trackWireHistory } from './wire-history.ts';
 
 const latency = (when: string) =>
   z.object({
@@ -113,6 +115,9 @@ export const service = z
         'What was missing from the first malformed output record; null if no output record was malformed',
       ),
     duplicated: count('Inputs that appeared in the output more than once'),
+    rewound: count(
+      "Records that the service handled again although its group had committed them; missing unless kafka-chaos saw all of the service's requests",
+    ).optional(),
     maxCopies: count('The largest number of times that one input appeared in the output'),
     reordered: countOrNull(
       'Inputs that appeared in the output after a later input with the same key; null if no key appeared twice',
@@ -158,6 +163,7 @@ export function checkService(): Fold<MeasuredService | null> {
   const ledger = createServiceLedger();
   const injection = trackInjection();
   const group = trackGroupHistory();
+  const [wire, kafka] = [trackWireHistory(), trackKafkaHistory()];
   const handler = trackHandlerHistory();
   const clients = trackClients();
   const printed: EventOf<'pipeline-error'>[] = [];
@@ -174,6 +180,8 @@ export function checkService(): Fold<MeasuredService | null> {
     add(entry) {
       injection.add(entry);
       otherFaults.add(entry);
+      kafka.add(entry);
+      if (ended === undefined) wire.add(entry);
       handler.add(entry);
       clients.add(entry);
       if (began !== undefined && ended === undefined) group.add(entry);
@@ -211,15 +219,6 @@ export function checkService(): Fold<MeasuredService | null> {
         reordered: countReordered(named),
         aborted: problems === null && expect === 'exactly-once' ? ledger.countAborted() : null,
       };
-      const violations = [
-        found.lost,
-        found.malformed,
-        state === 'stuck' ? Math.max(1, found.late) : 0,
-        expect === 'exactly-once' ? found.duplicated : 0,
-        anyOrder ? 0 : found.reordered,
-        found.aborted,
-        isCaughtUp ? problems?.length : 0,
-      ].reduce((sum: number, each) => sum + (each ?? 0), 0);
       const { beganNs = Infinity, lastDoneNs = Infinity } = injection.result();
       const sentIn = (fromNs: number, toNs: number) =>
         measureLatency(named.filter(({ sentNs }) => sentNs >= fromNs && sentNs < toNs));
@@ -237,7 +236,24 @@ export function checkService(): Fold<MeasuredService | null> {
         isStuck: state === 'stuck',
         relay: http?.relay,
         isHttp: http !== undefined,
+        ...kafka.result(),
+        reordered: anyOrder ? 0 : (found.reordered ?? 0),
+        outputTopics: output.split(', '),
+        faultNs: beganNs,
+        wire: wire.result(),
       };
+      const causes = findCauses(evidence, otherFaults.result(), expect === 'exactly-once');
+      const rewound = causes.find(({ kind }) => kind === 'rewind')?.inputs ?? 0;
+      const violations = [
+        found.lost,
+        found.malformed,
+        state === 'stuck' ? Math.max(1, found.late) : 0,
+        expect === 'exactly-once' ? found.duplicated : 0,
+        anyOrder ? 0 : found.reordered,
+        found.aborted,
+        rewound,
+        isCaughtUp ? problems?.length : 0,
+      ].reduce((sum: number, each) => sum + (each ?? 0), 0);
       const deadLettered = inputs.filter(({ copies, isDeadLetter }) => copies === 0 && isDeadLetter).length;
       const oddInputs = odd.map(({ oddity, number, source, offset }) => {
         const { copies, isDeadLetter = false } = ledger.find(number);
@@ -271,7 +287,8 @@ export function checkService(): Fold<MeasuredService | null> {
         slowestMs: sentIn(warmNs, Infinity).maxMs ?? undefined,
         partitions: measureStalls(sinceFault),
         group: problems === null ? measureGroup(sinceFault, history) : null,
-        causes: findCauses(evidence, otherFaults.result(), expect === 'exactly-once'),
+        causes,
+        ...(evidence.wire && { rewound }),
         ...(errors.length > 0 && { errors }),
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),

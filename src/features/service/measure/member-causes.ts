@@ -5,6 +5,7 @@
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
 import { type GroupState, observationLagNs } from './group-history.ts';
+import { findSessionMs } from './wire-history.ts';
 
 /** A session timeout of 10 s, which is a common choice, stays well below this. */
 const longSessionNs = 20_000 * nsPerMs;
@@ -30,7 +31,7 @@ const listDepartures = (states: readonly GroupState[]): GroupState[] =>
  * The member of an instance that had ended stayed in the group, and a partition had no output until it was
  * removed.
  */
-export function findLateLeaves({ states, interruptions, stalls }: CauseEvidence): Cause[] {
+export function findLateLeaves({ states, interruptions, stalls, wire }: CauseEvidence): Cause[] {
   const departures = listDepartures(states);
   const causes = interruptions.flatMap(({ instance, by, fromNs, toNs }): Cause[] => {
     const leftNs = departures.find(({ timeNs }) => timeNs > fromNs)?.timeNs;
@@ -39,7 +40,9 @@ export function findLateLeaves({ states, interruptions, stalls }: CauseEvidence)
       (stall) => stall.fromNs < toNs + observationLagNs && stall.toNs > leftNs - observationLagNs,
     );
     const kind = by === 'SIGTERM' ? 'no-leave' : 'long-session';
-    return hasWaited ? [{ kind, instance, waitedMs: ceilMs(leftNs - toNs) }] : [];
+    return hasWaited
+      ? [{ kind, instance, waitedMs: ceilMs(leftNs - toNs), ...(wire && { sessionMs: findSessionMs(wire) }) }]
+      : [];
   });
   return causes.sort((a, b) => b.waitedMs! - a.waitedMs!);
 }
@@ -67,4 +70,18 @@ export function findRemovedMembers({ states, interruptions, inputs }: CauseEvide
 export function findStoppedConsumer({ states, interruptions, isStuck }: CauseEvidence): Cause[] {
   const hasStopped = isStuck && interruptions.length === 0 && states.at(-1)?.members.length === 0;
   return hasStopped ? [{ kind: 'consumer-stopped' }] : [];
+}
+
+/** Instances exited by themselves after the fault. While the store is away, that is a correct reaction. */
+export function findCrashes({ interruptions, storeOutages, faultNs, wire }: CauseEvidence): Cause[] {
+  const exits = interruptions.filter(({ by, toNs }) => by === 'exit' && toNs > faultNs);
+  if (exits.length === 0 || storeOutages.length > 0) return [];
+  const exitNs = exits[0]!.toNs;
+  // The requests that the service gave up are those that its exit cut short.
+  const failed = wire?.requests.filter(
+    ({ outcome, toNs }) =>
+      !['ok', 'gave-up'].includes(outcome) && toNs < exitNs && toNs > exitNs - exitWithinNs,
+  );
+  const [api, other] = new Set(failed?.map(({ api }) => api));
+  return [{ kind: 'crashed', exits: exits.length, ...(api && !other && { api }) }];
 }

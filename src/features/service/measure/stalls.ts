@@ -3,14 +3,13 @@
  */
 import { z } from 'zod';
 import { count, ms } from '../../../model/history/measures/schema.ts';
-import { ceilMs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
+import { ceilMs, getLengthNs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 import { findOwner, type GroupHistory, hasMoved, observationLagNs } from './group-history.ts';
 import type { OutputGap } from './ledger.ts';
 
 /** A healthy service has shorter gaps, between its batches. */
 const minStallNs = 1_000 * nsPerMs;
 
-const getLengthNs = ({ fromNs, toNs }: Span): number => toNs - fromNs;
 export const isStall = ({ fromNs, toNs, certainToNs = toNs }: Omit<OutputGap, 'source'>): boolean =>
   certainToNs - fromNs > minStallNs;
 export const getLongestMs = (gaps: readonly Span[]): number =>

@@ -1,4 +1,5 @@
 /** Which misses follow from a computed risk of the team's cluster. */
+import { isAboutWaiting } from '../../../features/service/measure/cause.ts';
 import type { Risk } from '../../formats/risks.ts';
 import type { Miss } from '../misses.ts';
 import { findBlockingTopic } from './blocking-topic.ts';
@@ -15,7 +16,10 @@ function fitsWeakAcks({ run, expectation: { measure } }: Miss): boolean {
   const { replication, workload, service } = run;
   if (!replication.leaderChanges) return false;
   if (service && measure === 'service.violations')
-    return service.lost === service.violations && service.causes.length === 0;
+    return (
+      service.lost === service.violations &&
+      service.causes.every((each) => each.kind === 'weak-acks' || isAboutWaiting(each))
+    );
   return workload.applications.some(
     ({ client, acks }) => measure === `clients.${client}.safety.lost` && acks !== 'all',
   );

@@ -17,7 +17,8 @@ export function findServiceDamage(miss: Miss): Explanation<ServiceDamage> | unde
   const { part, field } = splitMeasure(miss.expectation.measure);
   const isAboutTime = isAboutOutputDelay(miss) || field === 'requests.longestMs';
   if (service === null || part !== 'service' || isAboutTime) return undefined;
-  const evidence = findDamage(service);
+  const evidence = findDamage(service, miss.run.objectives?.traits?.serviceClient);
+  const readsCommitted = service.clients?.some(({ isReadCommitted }) => isReadCommitted);
   const { worst, causes, lostIn, duplicatedIn, isReordered } = evidence;
   const isTotal = field === 'violations';
   return {
@@ -31,6 +32,6 @@ export function findServiceDamage(miss: Miss): Explanation<ServiceDamage> | unde
       ...lostIn.map((outlet) => `lost:${outlet}`),
       ...duplicatedIn.map((outlet) => `duplicated:${outlet}`),
     ],
-    changes: isTotal && service.aborted ? [readCommitted] : [],
+    changes: isTotal && service.aborted && !readsCommitted ? [readCommitted] : [],
   };
 }

@@ -1,5 +1,6 @@
-/** The service had no output, and its group or its transactions show why. */
+/** The service had no output, and its requests, its group or its transactions show why. */
 import { findWaits, type ServiceWaits } from '../../../features/service/failure.ts';
+import { isStandstill } from '../../../features/service/measure/cause.ts';
 import type { Explanation, Miss } from '../misses.ts';
 import { isKafkaOutage } from './kafka-outage.ts';
 
@@ -9,12 +10,13 @@ export const isAboutOutputDelay = ({ expectation: { measure } }: Miss): boolean 
 export function findServiceWait(miss: Miss): Explanation<ServiceWaits> | undefined {
   const { service } = miss.run;
   if (service === null || !isAboutOutputDelay(miss) || isKafkaOutage(miss)) return undefined;
-  const evidence = findWaits(service);
+  const evidence = findWaits(service, miss.run.objectives?.traits?.serviceClient);
   const { causes, blindMs, hasWaitedForMember } = evidence;
   const key = [
     ...new Set(causes.map(({ kind }) => kind)),
     blindMs !== undefined && 'slow-query',
     hasWaitedForMember && 'rejoin',
   ];
-  return key.some(Boolean) ? { evidence, key } : undefined;
+  if (!key.some(Boolean)) return undefined;
+  return { evidence, key, ...(causes.some(isStandstill) && { changes: [] }) };
 }

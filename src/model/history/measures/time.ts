@@ -28,6 +28,10 @@ export interface Span {
   toNs: number;
 }
 
+export const getLengthNs = ({ fromNs, toNs }: Span): number => toNs - fromNs;
+
+export const overlap = (a: Span, b: Span): boolean => a.fromNs < b.toNs && b.fromNs < a.toNs;
+
 /** The span of an outage. */
 export function toSpan({ fromMs, atMostMs }: { fromMs: number; atMostMs: number }): Span {
   const fromNs = Math.round(fromMs * nsPerMs);

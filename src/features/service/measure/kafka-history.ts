@@ -1,0 +1,49 @@
+/** When Kafka could not serve the service, so that only the rest of a stall is blamed on the service. */
+import { isClients } from '../../../model/cluster/topology.ts';
+import type { Entry } from '../../../model/history/entry.ts';
+import { collectFaults } from '../../../model/history/measures/faults.ts';
+import type { Fold } from '../../../model/history/measures/fold.ts';
+import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
+
+export interface KafkaHistory {
+  /** The probe failed, a `topic` was unavailable, or a fault held back the requests of the service. */
+  outages: (Span & { topic?: string })[];
+  /** From the fault until it was healed. The broker can be back at any time after `healingNs`. */
+  absences: (Span & { broker: string; healingNs: number })[];
+}
+
+const isFailedProbe = (entry: Entry): boolean =>
+  entry.type === 'operation' && entry.outcome !== 'ok' && /^(probe|reader)-/.test(entry.process);
+
+export function trackKafkaHistory(): Fold<KafkaHistory> {
+  const outages: KafkaHistory['outages'] = [];
+  const faults = collectFaults();
+  const healingsNs: number[] = [];
+  return {
+    add(entry) {
+      faults.add(entry);
+      if (entry.type === 'operation' && isFailedProbe(entry))
+        outages.push({ fromNs: entry.invokedNs, toNs: entry.completedNs });
+      if (entry.kind === 'phase' && entry.name === 'healing') healingsNs.push(entry.timeNs);
+      if (entry.kind !== 'other-topic') return;
+      const { topic, offline, refusing, timeNs } = entry;
+      const ongoing = outages.find((each) => each.topic === topic && each.toNs === Infinity);
+      if (ongoing) ongoing.toNs = timeNs;
+      if (offline.length + refusing.length > 0) outages.push({ topic, fromNs: timeNs, toNs: Infinity });
+    },
+    result() {
+      const all = faults.result().map(({ injectedAtMs, healedAtMs, nodes, links, evidence }) => {
+        const [fromNs, toNs] = [injectedAtMs * nsPerMs, (healedAtMs ?? Infinity) * nsPerMs];
+        const healingNs = healingsNs.findLast((ns) => fromNs < ns && ns <= toNs) ?? toNs;
+        const cutOff = links.flatMap((link) => (isClients(link.split('->')[0]!) ? link.split('->')[1]! : []));
+        return { fromNs, toNs, healingNs, nodes: [...nodes, ...cutOff], isOfRequests: 'api' in evidence };
+      });
+      return {
+        outages: [...outages, ...all.filter(({ isOfRequests }) => isOfRequests)],
+        absences: all
+          .filter(({ isOfRequests }) => !isOfRequests)
+          .flatMap(({ nodes, ...times }) => nodes.map((broker) => ({ ...times, broker }))),
+      };
+    },
+  };
+}

@@ -1,0 +1,121 @@
+/** Why inputs were lost or reordered, from the service's own requests. This works under any fault. */
+import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
+import type { Cause, WireEvidence } from './cause.ts';
+import type { JudgedInput } from './ledger.ts';
+import { getTopic, type Requests, sliceNs } from './wire-history.ts';
+
+/** The service had the input at some time in this span, before a later input of its partition came out. */
+interface LostInput extends Span {
+  source: string;
+  offset: number;
+}
+
+interface Writes {
+  acknowledged: Requests[];
+  /** Also connections that failed, because a write that is never sent leaves no other trace. */
+  failed: (Span & { broker: string })[];
+}
+
+/** A service that keeps up writes the output of an input within this time. */
+const handlingNs = 1_000 * nsPerMs;
+
+export function findLossCauses(evidence: WireEvidence): Cause[] {
+  const writes = listWrites(evidence);
+  const explained = listLost(evidence).flatMap((input) => explainLoss(input, writes, evidence) ?? []);
+  // Inputs at the edge of a fault can fit a wrong explanation, so only that of most inputs counts.
+  const most = Map.groupBy(explained, ({ kind }) => kind)
+    .values()
+    .find(({ length }) => length > evidence.lost.length / 2);
+  return most ? [{ ...most[0]!, inputs: most.length }] : [];
+}
+
+/** Without idempotence, a later write can overtake one that is retried. */
+export function findRetriesOutOfOrder(evidence: WireEvidence): Cause[] {
+  const { reordered, wire } = evidence;
+  const isUnprotected = wire.clients.every(({ isIdempotent }) => !isIdempotent);
+  return reordered > 0 && isUnprotected && listWrites(evidence).failed.length > 0
+    ? [{ kind: 'retried-out-of-order', inputs: reordered }]
+    : [];
+}
+
+function listLost({ inputs, lost }: WireEvidence): LostInput[] {
+  const isLost = new Set<JudgedInput>(lost);
+  const nextOutputsNs = new Map<string, number>();
+  const found: LostInput[] = [];
+  for (const input of inputs.toReversed()) {
+    const { source, offset, sentNs, first } = input;
+    if (first) nextOutputsNs.set(source, first.timeNs);
+    if (isLost.has(input) && offset !== undefined)
+      found.push({ source, offset, fromNs: sentNs, toNs: nextOutputsNs.get(source) ?? Infinity });
+  }
+  return found.reverse();
+}
+
+function listWrites({ wire, outputTopics, faultNs }: WireEvidence): Writes {
+  const all = wire.requests.filter(({ topics }) => topics?.some((topic) => outputTopics.includes(topic)));
+  const brokers = new Set(all.map(({ broker }) => broker));
+  const dials = wire.connections
+    .filter(({ broker, failed }) => failed > 0 && brokers.has(broker))
+    .map(({ broker, timeNs }) => ({ broker, fromNs: timeNs - sliceNs, toNs: timeNs }));
+  return {
+    acknowledged: all.filter(({ outcome }) => outcome === 'ok'),
+    failed: [...all.filter(({ outcome }) => outcome !== 'ok'), ...dials].filter(({ toNs }) => toNs > faultNs),
+  };
+}
+
+function explainLoss(input: LostInput, writes: Writes, evidence: WireEvidence): Cause | undefined {
+  const { wire, interruptions, outages } = evidence;
+  const { source, offset } = input;
+  const skip = findSkippedOffsets(input, evidence);
+  if (skip) return skip;
+  const acks = wire.clients.find((each) => each.acks === 0 || each.acks === 1)?.acks;
+  if (acks !== undefined && wasWrittenToFormerLeader(input, writes, evidence))
+    return { kind: 'weak-acks', acks };
+
+  const later = wire.commits.filter((each) => each.source === source && each.offset > offset);
+  const commit = later.find(({ outcome }) => outcome === 'ok');
+  if (commit === undefined) return undefined;
+  const around = { fromNs: input.fromNs - sliceNs, toNs: input.toNs + sliceNs };
+  const failedWrite = writes.failed.find((each) => overlap(each, around));
+  const offsets = { source, committedOffset: commit.offset, outputOffset: offset };
+  const ending = interruptions.find(
+    (each) =>
+      overlap(each, input) ||
+      (failedWrite && each.toNs > input.fromNs && each.fromNs < failedWrite.toNs + handlingNs),
+  );
+  if (ending)
+    return commit.fromNs < ending.toNs && (failedWrite || writes.acknowledged.length === 0)
+      ? { kind: 'early-commit', ...offsets, hasOpenWrite: failedWrite !== undefined }
+      : undefined;
+
+  const failedCommit = later.find((each) => each.outcome !== 'ok' && each.offset === offset + 1);
+  if (failedCommit) return failedWrite ? undefined : { kind: 'skipped-after-commit-error', source, offset };
+  if (failedWrite) return { kind: 'dropped-send', ...offsets, broker: failedWrite.broker };
+  // A producer can give up on a record while it waits for a leader, without any request that fails.
+  if (writes.acknowledged.length > 0 && outages.some((each) => overlap(each, input)))
+    return acks === undefined ? { kind: 'dropped-send', ...offsets } : undefined;
+  return acks === undefined ? { kind: 'skipped-record', source, offset } : undefined;
+}
+
+/** The consumer began behind the input, although its group had not committed it. */
+function findSkippedOffsets(input: LostInput, { wire }: WireEvidence): Cause | undefined {
+  const { source, offset, toNs } = input;
+  const start = wire.offsets.findLast((each) => each.source === source && each.atNs < toNs);
+  if (start === undefined || start.offset > offset || start.atNs < input.fromNs - handlingNs)
+    return undefined;
+  const fetches = wire.fetches.filter((each) => each.source === source && each.atNs > start.atNs - sliceNs);
+  if (fetches.length === 0 || fetches.some((each) => each.offset <= offset)) return undefined;
+  return { kind: 'skipped-offsets', source, committedOffset: start.offset, offset: fetches[0]!.offset };
+}
+
+function wasWrittenToFormerLeader({ fromNs }: LostInput, writes: Writes, evidence: WireEvidence): boolean {
+  const { wire, outputTopics } = evidence;
+  const moves = wire.told.filter(
+    ({ about, atNs }) => atNs > fromNs && outputTopics.includes(getTopic(about)),
+  );
+  const former = moves.map(
+    ({ about }) => wire.told.findLast((each) => each.about === about && each.atNs <= fromNs)?.broker,
+  );
+  const handling = { fromNs: fromNs - sliceNs, toNs: fromNs + handlingNs };
+  return writes.acknowledged.some((each) => former.includes(each.broker) && overlap(each, handling));
+}

@@ -1,0 +1,174 @@
+/**
+ * What the service waited for while Kafka was available, from its own requests. Clients always have requests
+ * that hang or fail in the background, so one counts only if the output resumed when it ended.
+ */
+import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
+import type { Cause, WireEvidence } from './cause.ts';
+import { findSessionMs, getTopic, isUnanswered, type Requests, sliceNs } from './wire-history.ts';
+
+/** A healthy client needs up to this long for its backoff, new metadata, a connection and a rebalance. */
+const reactionNs = 5_000 * nsPerMs;
+const slowRequestNs = 2_000 * nsPerMs;
+/** After a shorter wait, it can be chance that the service recovered together with the broker. */
+const longAbsenceNs = 20_000 * nsPerMs;
+/** So many attempts at the same broker are no longer the normal way to notice its failure. */
+const manyAttempts = 3;
+
+const groupApis = ['JoinGroup', 'SyncGroup'];
+const lookupApis = ['Metadata', 'FindCoordinator'];
+const heartbeatApis = ['Heartbeat', 'ConsumerGroupHeartbeat'];
+
+export function findWaitCauses(evidence: WireEvidence): Cause[] {
+  const stall = findOwnStall(evidence);
+  if (stall === undefined) return [];
+  const waits = traceWaits(stall, evidence);
+  const { ofGroup = [], silent = [] } = Object.groupBy(waits, (each) =>
+    isHeldByCoordinator(each, evidence) ? 'ofGroup' : 'silent',
+  );
+  const isExplained = (waits.at(-1)?.fromNs ?? Infinity) < stall.toNs - getLengthNs(stall) / 2;
+  // A shorter timeout does not help a client that returns to the same broker after each one.
+  const isInVain = Map.groupBy(silent, ({ api }) => api)
+    .values()
+    .some(({ length }) => length >= manyAttempts);
+  const neededBroker = isExplained && !isInVain ? undefined : findNeededBroker(stall, evidence);
+  if (neededBroker) return [neededBroker];
+  const rest = { ...stall, toNs: waits.at(-1)?.fromNs ?? stall.toNs };
+  const other = isExplained ? undefined : (findStaleBroker(rest, evidence) ?? findPause(rest, evidence));
+  return [other, toSilentBroker(silent), toSlowRebalance(ofGroup, evidence)].filter(
+    (each) => each !== undefined,
+  );
+}
+
+const findLongest = <T extends Span>(spans: readonly T[]): T | undefined =>
+  spans.toSorted((a, b) => getLengthNs(b) - getLengthNs(a))[0];
+
+/** The longest part of `whole` that none of the `spans` covers. */
+function findUncovered(whole: Span, spans: readonly Span[]): Span {
+  const parts: Span[] = [];
+  let { fromNs } = whole;
+  for (const span of spans.filter((each) => overlap(each, whole)).sort((a, b) => a.fromNs - b.fromNs)) {
+    parts.push({ fromNs, toNs: span.fromNs });
+    fromNs = Math.max(fromNs, span.toNs);
+  }
+  return findLongest([...parts, { fromNs, toNs: whole.toNs }])!;
+}
+
+/** The part of the longest stall in which Kafka and the store were available. */
+function findOwnStall(evidence: WireEvidence): Span | undefined {
+  const { stalls, inputs, outages, storeOutages, blockedOutputs, wire, faultNs } = evidence;
+  const delays = inputs.flatMap(({ sentNs, first }) => (first ? { fromNs: sentNs, toNs: first.timeNs } : []));
+  const longest = findLongest([...stalls, ...delays].filter(({ toNs }) => toNs > faultNs));
+  if (longest === undefined) return undefined;
+  const used = new Set([
+    ...wire.fetches.map(({ source }) => getTopic(source)),
+    ...wire.requests.flatMap(({ topics = [] }) => topics),
+  ]);
+  const ofKafka = outages.filter(({ topic }) => !topic || used.has(topic) || topic.startsWith('__'));
+  const own = findUncovered(longest, [...ofKafka, ...storeOutages, ...blockedOutputs]);
+  return getLengthNs(own) > reactionNs ? own : undefined;
+}
+
+const isToAbsentBroker = (request: Requests, { absences }: WireEvidence): boolean =>
+  absences.some((each) => each.broker === request.broker && overlap(each, request));
+
+/** A coordinator answers these requests only when all members have joined, or their sessions have expired. */
+const isHeldByCoordinator = (request: Requests, evidence: WireEvidence): boolean =>
+  groupApis.includes(request.api) && !isToAbsentBroker(request, evidence);
+
+/** Goes back from the end of the stall, each time to the slow request that had just ended. */
+function traceWaits(stall: Span, evidence: WireEvidence): Requests[] {
+  const fetchWaitMs = Math.max(0, ...evidence.wire.clients.map(({ fetchWaitMs = 0 }) => fetchWaitMs));
+  const slow = evidence.wire.requests.filter((each) => {
+    const isLongPoll = each.api === 'Fetch' && getLengthNs(each) < fetchWaitMs * nsPerMs + sliceNs;
+    if (isLongPoll || getLengthNs(each) < slowRequestNs) return false;
+    return isUnanswered(each) || isToAbsentBroker(each, evidence) || groupApis.includes(each.api);
+  });
+  const waits: Requests[] = [];
+  for (let untilNs = stall.toNs; untilNs > stall.fromNs + slowRequestNs; ) {
+    const ended = slow.filter(({ fromNs, toNs, outcome }) => {
+      const endNs = outcome === 'open' && evidence.isStuck ? stall.toNs : toNs;
+      return fromNs < untilNs && endNs > untilNs - reactionNs && endNs < untilNs + sliceNs;
+    });
+    // Without its partitions, a consumer has no output, whatever else it waits for.
+    const wait = ended.find((each) => isHeldByCoordinator(each, evidence)) ?? findLongest(ended);
+    if (wait === undefined) break;
+    waits.push(wait);
+    untilNs = wait.fromNs;
+  }
+  return waits;
+}
+
+function toSilentBroker(waits: readonly Requests[]): Cause | undefined {
+  const longest = findLongest(waits);
+  if (longest === undefined) return undefined;
+  const { broker, api, outcome } = longest;
+  const waitedMs = ceilMs(getLengthNs(longest));
+  return {
+    kind: 'silent-broker',
+    broker,
+    api,
+    waitedMs,
+    hasGivenUp: outcome === 'gave-up',
+    attempts: waits.length,
+  };
+}
+
+function toSlowRebalance(waits: readonly Requests[], { wire }: WireEvidence): Cause | undefined {
+  const waitedNs = waits.reduce((sum, each) => sum + getLengthNs(each), 0);
+  if (waitedNs < reactionNs) return undefined;
+  return { kind: 'slow-rebalance', waitedMs: ceilMs(waitedNs), sessionMs: findSessionMs(wire) };
+}
+
+/** Connections and requests to the broker that failed. */
+function countAttempts(broker: string, span: Span, { wire }: WireEvidence): number {
+  const isOwn = (each: { broker: string }, atNs: number): boolean =>
+    each.broker === broker && atNs > span.fromNs && atNs < span.toNs;
+  const dials = wire.connections.reduce((sum, each) => sum + (isOwn(each, each.timeNs) ? each.failed : 0), 0);
+  const requests = wire.requests.filter((each) => each.outcome !== 'ok' && isOwn(each, each.toNs));
+  // One attempt can be both.
+  return Math.max(
+    dials,
+    requests.reduce((sum, { count }) => sum + count, 0),
+  );
+}
+
+/** The output resumed only when the broker was back, although others had long taken over its work. */
+function findNeededBroker(stall: Span, evidence: WireEvidence): Cause | undefined {
+  const absence = evidence.absences.find(
+    ({ fromNs, healingNs, toNs }) =>
+      healingNs - Math.max(fromNs, stall.fromNs) > longAbsenceNs &&
+      healingNs < stall.toNs &&
+      stall.toNs < toNs + 2 * reactionNs,
+  );
+  if (absence === undefined || evidence.isStuck) return undefined;
+  const { broker } = absence;
+  const attempts = countAttempts(broker, stall, evidence);
+  return { kind: 'needs-broker', broker, attempts, waitedMs: ceilMs(getLengthNs(stall)) };
+}
+
+/** The service kept trying the former leader or coordinator, and asked for the new one late or never. */
+function findStaleBroker(stall: Span, evidence: WireEvidence): Cause | undefined {
+  const { wire, isStuck } = evidence;
+  const early = { fromNs: stall.fromNs, toNs: stall.toNs - slowRequestNs };
+  const hasAsked = (api: string): boolean =>
+    wire.requests.some((each) => each.api === api && each.outcome === 'ok' && overlap(each, early));
+  const late = wire.told.find(({ about, atNs }) => {
+    const api = getTopic(about) === about ? 'FindCoordinator' : 'Metadata';
+    return atNs > early.toNs && atNs < stall.toNs && !hasAsked(api);
+  });
+  if (isStuck ? lookupApis.some(hasAsked) : late === undefined) return undefined;
+  const [worst] = [...new Set(wire.requests.map(({ broker }) => broker))]
+    .map((broker) => ({ broker, attempts: countAttempts(broker, stall, evidence) }))
+    .sort((a, b) => b.attempts - a.attempts);
+  if (worst!.attempts < manyAttempts) return undefined;
+  return { kind: 'stale-broker', ...worst, source: late?.about, waitedMs: ceilMs(getLengthNs(stall)) };
+}
+
+/** The service was running, and asked Kafka for nothing. */
+function findPause(stall: Span, { wire, interruptions, isStuck }: WireEvidence): Cause | undefined {
+  if (interruptions.some(({ fromNs }) => fromNs < stall.toNs)) return undefined;
+  const work = wire.requests.filter(({ api }) => isStuck || !heartbeatApis.includes(api));
+  const pauseNs = getLengthNs(findUncovered(stall, work));
+  if (pauseNs < Math.max(reactionNs, getLengthNs(stall) / 2)) return undefined;
+  return { kind: isStuck ? 'consumer-stopped' : 'backoff', waitedMs: ceilMs(pauseNs) };
+}

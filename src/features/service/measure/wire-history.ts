@@ -1,0 +1,58 @@
+/** What the service asked of the brokers, and what they answered. model/cluster/wire.ts explains the events. */
+import type { EventOf } from '../../../model/history/entry.ts';
+import type { Fold } from '../../../model/history/measures/fold.ts';
+import { nsPerMs } from '../../../model/history/measures/time.ts';
+
+export type Requests = EventOf<'wire-requests'>;
+
+export interface WireHistory {
+  clients: EventOf<'wire-client'>[];
+  requests: Requests[];
+  told: EventOf<'wire-told'>[];
+  commits: EventOf<'wire-commit'>[];
+  offsets: EventOf<'wire-offset'>[];
+  fetches: EventOf<'wire-fetch'>[];
+  connections: EventOf<'wire-connections'>[];
+}
+
+/** An event stands for all equal observations within this time. */
+export const sliceNs = 500 * nsPerMs;
+
+/** Its result is undefined unless all requests were seen, because a missing request is evidence too. */
+export function trackWireHistory(): Fold<WireHistory | undefined> {
+  const wire: WireHistory = {
+    clients: [],
+    requests: [],
+    told: [],
+    commits: [],
+    offsets: [],
+    fetches: [],
+    connections: [],
+  };
+  let hasGap = false;
+  return {
+    add(entry) {
+      if ('isOther' in entry) return;
+      if (entry.kind === 'wire-gap') hasGap = true;
+      if (entry.kind === 'wire-client') wire.clients.push(entry);
+      if (entry.kind === 'wire-requests') wire.requests.push(entry);
+      if (entry.kind === 'wire-told') wire.told.push(entry);
+      if (entry.kind === 'wire-commit') wire.commits.push(entry);
+      if (entry.kind === 'wire-offset') wire.offsets.push(entry);
+      if (entry.kind === 'wire-fetch') wire.fetches.push(entry);
+      if (entry.kind === 'wire-connections') wire.connections.push(entry);
+    },
+    result: () => (hasGap || wire.requests.length === 0 ? undefined : wire),
+  };
+}
+
+export const getTopic = (source: string): string => source.replace(/-\d+$/, '');
+
+export const isUnanswered = ({ outcome }: Pick<Requests, 'outcome'>): boolean =>
+  ['gave-up', 'closed', 'open'].includes(outcome);
+
+/** @returns undefined unless all consumers have the same */
+export function findSessionMs(wire: WireHistory | undefined): number | undefined {
+  const [sessionMs, other] = new Set(wire?.clients.flatMap(({ sessionMs }) => sessionMs ?? []));
+  return other === undefined ? sessionMs : undefined;
+}

@@ -1,0 +1,195 @@
+import { describe, expect, test } from 'vitest';
+import { explainDamage, findDamage } from '../../../src/features/service/failure.ts';
+import type { WireClient, WireOutcome } from '../../../src/model/cluster/wire.ts';
+import {
+  atOnce,
+  commit,
+  group,
+  measure,
+  type Outputs,
+  signal,
+  stalled,
+  type Timed,
+} from './timed-history.ts';
+
+const span = (from: number, to: number) => ({ fromNs: from * 1e9, toNs: to * 1e9 });
+const own = { group: 'billing', source: 'in-0' };
+const eachSecond = (from: number, to: number, create: (second: number) => Timed): Timed[] =>
+  Array.from({ length: to - from }, (_, i) => create(from + i));
+
+const client = (settings: Partial<WireClient>): Timed => [
+  0,
+  { kind: 'wire-client', clientId: 'a', ...settings },
+];
+const request = (from: number, to: number, api: string, outcome: WireOutcome, broker = 'b1'): Timed => [
+  to,
+  {
+    kind: 'wire-requests',
+    broker,
+    api,
+    outcome,
+    count: 1,
+    ...span(from, to),
+    ...(api === 'Produce' && { topics: ['out'] }),
+  },
+];
+const sentCommit = (second: number, offset: number, outcome: WireOutcome = 'ok'): Timed => [
+  second,
+  { kind: 'wire-commit', ...own, offset, outcome, openWrites: 0, ...span(second, second) },
+];
+const toldOffset = (second: number, offset: number): Timed => [
+  second,
+  { kind: 'wire-offset', ...own, offset, atNs: second * 1e9 },
+];
+const fetch = (second: number, offset: number): Timed => [
+  second,
+  { kind: 'wire-fetch', source: 'in-0', offset, highest: offset, atNs: second * 1e9 },
+];
+const told = (second: number, about: string, broker: string): Timed => [
+  second,
+  { kind: 'wire-told', about, broker, atNs: second * 1e9 },
+];
+const dials = (from: number, to: number) =>
+  eachSecond(from, to, (second) => [
+    second,
+    { kind: 'wire-connections', broker: 'b1', opened: 9, failed: 9, open: 0 },
+  ]);
+const offline = (second: number, offline: number[], topic = 'in'): Timed => [
+  second,
+  { kind: 'other-topic', topic, replicationFactor: 3, minIsr: 2, offline, refusing: [] },
+];
+const fetchesOfOthers = eachSecond(0, 60, (second) => request(second, second + 0.5, 'Fetch', 'ok', 'b2'));
+
+/** b1 fails at 10 s, and is healed at 55 s. */
+const failure = (failoverAt = 19): Timed[] => [
+  group(0, { a: [0, 1] }),
+  fetch(1, 10),
+  request(1, 1.1, 'Fetch', 'ok'),
+  [10, { kind: 'fault-injected', fault: 'any', nodes: ['b1'], links: [], evidence: {} }],
+  offline(10, [0]),
+  offline(failoverAt, []),
+  [55, { kind: 'phase', name: 'healing' }],
+  [56, { kind: 'fault-healed', fault: 'any', evidence: {} }],
+];
+const explain = (outputs: Outputs, ...events: Timed[]) => measure([outputs], [...failure(), ...events]);
+const lose =
+  (from: number, to: number): Outputs =>
+  (second) =>
+    second >= from && second < to ? [] : [second];
+
+describe('a stall', () => {
+  test('is explained by the requests that ended it, one after the other', () => {
+    const waits = [request(10, 40, 'Produce', 'gave-up'), request(40, 50, 'ApiVersions', 'gave-up')];
+    expect(explain(stalled(10, 51), ...waits).causes).toMatchObject([
+      { kind: 'silent-broker', broker: 'b1', api: 'Produce', waitedMs: 30_000, attempts: 2 },
+    ]);
+  });
+
+  test('is not blamed on a request that hung in the background', () => {
+    expect(
+      explain(stalled(10, 35), request(10, 50, 'Metadata', 'gave-up'), ...fetchesOfOthers).kinds,
+    ).toEqual([]);
+  });
+
+  test('has no cause in the service if its topic was unavailable for as long', () => {
+    expect(measure([stalled(10, 57)], [...failure(56), ...dials(10, 56)]).kinds).toEqual([]);
+  });
+
+  test('shows a consumer that waits for its own session, although a broker failed too', () => {
+    const events = [
+      client({ sessionMs: 30_000 }),
+      request(19, 49, 'JoinGroup', 'ok', 'b2'),
+      ...dials(10, 56),
+    ];
+    expect(explain(stalled(10, 50), ...events).causes).toEqual([
+      { kind: 'slow-rebalance', waitedMs: 30_000, sessionMs: 30_000 },
+    ]);
+  });
+
+  test('that ends only with the return of the broker says so', () => {
+    expect(explain(stalled(10, 57), offline(10, [0], 'unrelated'), ...dials(20, 50)).causes).toMatchObject([
+      { kind: 'needs-broker', broker: 'b1', attempts: 270 },
+    ]);
+  });
+
+  test('is blamed on old metadata only if the client did not ask', () => {
+    const events = [...dials(10, 40), told(39.5, 'in-0', 'b2'), ...fetchesOfOthers];
+    expect(explain(stalled(10, 40), ...events).kinds).toEqual(['stale-broker']);
+    expect(explain(stalled(10, 40), ...events, request(25, 25.1, 'Metadata', 'ok', 'b2')).kinds).toEqual([]);
+  });
+
+  test('without any request is a backoff, unless the evidence has a gap', () => {
+    expect(explain(stalled(10, 40)).kinds).toEqual(['backoff']);
+    expect(explain(stalled(10, 40), [20, { kind: 'wire-gap' }]).kinds).toEqual([]);
+  });
+
+  test('that never ends, without any request, is a stopped consumer', () => {
+    const service = measure([lose(10, 60)], failure(), { state: 'stuck' });
+    expect(findDamage(service).causes).toMatchObject([{ kind: 'consumer-stopped' }]);
+  });
+
+  test('names the crashes of the service first', () => {
+    const exit: Timed = [10.5, { kind: 'pipeline-restarted', instance: 1, reason: 'status 1' }];
+    expect(explain(stalled(10, 20), request(10, 10.1, 'Produce', 'closed'), exit).causes).toEqual([
+      { kind: 'crashed', exits: 1, api: 'Produce' },
+    ]);
+  });
+});
+
+describe('a loss', () => {
+  const unanswered = [request(10, 15, 'Produce', 'gave-up'), sentCommit(14.9, 150)];
+
+  test('after a commit with an open write asks Spring to wait, and for no setting', () => {
+    const service = explain(lose(10, 15), ...unanswered, signal(14.95, 'SIGKILL'));
+    expect(service.causes).toMatchObject([{ kind: 'early-commit', committedOffset: 150, outputOffset: 100 }]);
+    const advice = explainDamage(findDamage(service, 'spring')).advice.join();
+    expect(advice).toContain('.join()');
+    expect(advice).not.toMatch(/set enable.auto.commit/i);
+  });
+
+  test('while writes fail and the service keeps running is an ignored error', () => {
+    expect(explain(lose(10, 15), ...unanswered).causes).toMatchObject([{ kind: 'dropped-send', inputs: 50 }]);
+  });
+
+  test('of the one record whose commit failed is told from any other skipped record', () => {
+    const skip = (offset: number) =>
+      explain(lose(10, 10.05), sentCommit(10, offset, 'closed'), sentCommit(11, 110));
+    expect(skip(101).causes).toMatchObject([{ kind: 'skipped-after-commit-error', offset: 100 }]);
+    expect(skip(105).kinds).toEqual(['skipped-record']);
+  });
+
+  test.each([
+    [1, ['weak-acks']],
+    [-1, []],
+  ])('of acknowledged writes with acks=%i has the causes %j', (acks, kinds) => {
+    const events = [told(0, 'out-0', 'b1'), request(9.8, 9.9, 'Produce', 'ok'), told(19, 'out-0', 'b2')];
+    expect(explain(lose(9.8, 10), client({ acks }), ...events).kinds).toEqual(kinds);
+  });
+
+  test('of records that were never fetched names the offset at which the consumer began', () => {
+    expect(explain(lose(10, 15), toldOffset(14.9, -1), fetch(15, 150)).causes).toMatchObject([
+      { kind: 'skipped-offsets', committedOffset: -1, offset: 150 },
+    ]);
+  });
+});
+
+describe('a fetch behind the committed offset', () => {
+  const again: Outputs = (second) => (second < 12 ? [second, 12.5] : [second]);
+  const committed = [commit(9, 90), sentCommit(11, 110)];
+
+  test('fails a service that may duplicate records', () => {
+    expect(explain(again, ...committed, fetch(12, 0))).toMatchObject({
+      rewound: 110,
+      violations: 110,
+      kinds: ['rewind'],
+    });
+  });
+
+  test.each<[string, Outputs, Timed[]]>([
+    ['Kafka has lost the commit', again, [toldOffset(11.9, -1), fetch(12, 0)]],
+    ['another consumer only fills a cache', atOnce, [fetch(12, 0)]],
+    ['a member has not noticed that it lost the partition', again, [fetch(12, 100)]],
+  ])('is no violation if %s', (_, outputs, events) => {
+    expect(explain(outputs, ...committed, ...events)).toMatchObject({ rewound: 0, violations: 0 });
+  });
+});
