@@ -5,7 +5,7 @@
 
 import { UsageError } from '../base/errors.ts';
 import { nameApi, type RequestReport } from '../model/cluster/requests.ts';
-import { isService } from '../model/cluster/topology.ts';
+import { isService, serviceCommand } from '../model/cluster/topology.ts';
 import { applyDamage, type Facts } from './damage.ts';
 import { defineFault, NoEffectError } from './fault.ts';
 import { createRule, describeRule, isClientOfRun, requestParameters } from './request-rule.ts';
@@ -24,7 +24,8 @@ const fault = defineFault({
   async inject(context, allLinks, parameters) {
     const { cluster, signal, onDamage } = context;
     const { api, do: action, times, delayMs = 0, waits = action !== 'old-answer' } = parameters;
-    const hasServiceLinks = allLinks.some(({ source }) => isService(source));
+    // Beside these links, those of the other clients may carry TLS.
+    const hasServiceLinks = allLinks.some(({ source }) => isService(source) && source !== serviceCommand);
     const links = allLinks.filter(({ source, service }) =>
       hasServiceLinks && parameters.client === 'service'
         ? isService(source)

@@ -27,7 +27,6 @@ import { countProbedPartitions, transactionalId } from './experiment/workload.ts
 import { requestCluster } from './loop/cluster-request.ts';
 import { drain, isReadableAnyway } from './loop/drain.ts';
 import { readEffectiveConfig, runFacts } from './loop/facts.ts';
-import { identifyService } from './loop/identify-service.ts';
 import { leaseCluster } from './loop/lease.ts';
 import { moveCoordinators, moveTargetedLeaders } from './loop/move-leaders.ts';
 import { observeCluster, recordBudget } from './loop/observe.ts';
@@ -87,10 +86,12 @@ export async function runExperiment(
 
   // 3. Start the clock, the history and the observers.
   let witness: Witness | undefined;
+  const software = new Set<string>();
   const { recorder, journal } = cleanUp.use(
     startRecording(folder, reporter, (entry) => {
       witness?.notice(entry);
       lease.notice(entry);
+      if (entry.kind === 'wire-client') software.add(entry.software ?? 'unknown');
     }),
   );
   const { clock, emit, emitQuietly, enter, note } = recorder;
@@ -134,14 +135,13 @@ export async function runExperiment(
   if (probed < partitions) note(`the probe uses ${probed} of ${partitions} partitions`);
   const lookForOtherClusters = observeOtherClusters(driver, note);
   await lookForOtherClusters();
-  const serviceSoftware = plan.objectives === undefined ? [] : await identifyService(scene);
   const intervalMs = await warmUpRun(scene, { probe, consumer, movedAtNs });
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
   facts.workload.plannedIntervalMs = planIntervals(scene).firstMs;
   if (consumer === undefined) facts.workload.consumer = false;
   const { service } = facts.workload;
   if (service) facts.workload.service = { ...service, rate: participants.getControls()!.service!.rate };
-  if (serviceSoftware.length > 0) facts.serviceSoftware = serviceSoftware;
+  if (software.size > 0 && !service?.known) facts.serviceSoftware = [...software].sort();
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
   reporter.progress(`probing each partition every ${intervalMs} ms`);
   witness?.noticeInterval(intervalMs);

@@ -14,6 +14,7 @@ import { benchProbe } from './probe.ts';
 import { benchRelay } from './relay.ts';
 import { benchRisks } from './risks.ts';
 import { benchWatch } from './watch.ts';
+import { benchWire } from './wire.ts';
 
 const benchmarks: Record<string, (repeats: number, mode: string | undefined) => Promise<boolean>> = {
   boot: benchBoot,
@@ -29,6 +30,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   relay: benchRelay,
   risks: benchRisks,
   watch: benchWatch,
+  wire: benchWire,
 };
 
 const [name = '', repeats, mode] = process.argv.slice(2);

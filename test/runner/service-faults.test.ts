@@ -2,9 +2,12 @@
 import { expect, test } from 'vitest';
 import { loadExperiments } from '../../src/jobs/config/options/arguments.ts';
 import { readWorkloadFlags, type WorkloadOptions } from '../../src/jobs/config/options/workload.ts';
+import { findLinks } from '../../src/model/cluster/link-targets.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
 import type { Experiment } from '../../src/runner/experiment/experiment.ts';
 import { listFaults } from '../../src/runner/method.ts';
 import { plan } from '../../src/runner/suite/plan.ts';
+import { addServiceLinks } from '../../src/runner/suite/service-requests.ts';
 
 const sink = { input: 'orders', outputCommand: 'cat rows' };
 
@@ -54,8 +57,30 @@ test.each([
 
 test.each([
   ['service-dies-before-output', 'SSL', 'decrypted'],
-  ['service-dies-before-output', 'PLAINTEXT', undefined],
-  ['service-crashes', 'SSL', undefined],
+  ['service-dies-before-output', 'PLAINTEXT', 'service'],
+  ['service-crashes', 'SSL', 'decrypted'],
+  ['broker-crashes', 'SSL', undefined],
 ])('%s with %s gives the service these links: %s', async (name, security, links) => {
   expect((await planRun(name, {}, security)).sizes.serviceLinks).toBe(links);
+});
+
+test.each([
+  ['wrong-certificate', 'SASL_SSL:PLAIN', undefined],
+  ['revoke-access', 'SSL', undefined],
+  ['revoke-access', 'SASL_SSL:PLAIN', 'decrypted'],
+])('the fault %s with %s still hits the service, on these links: %s', async (fault, security, links) => {
+  const { experiment, settings, sizes } = await planRun('service-crashes', {}, security);
+  const method = [{ do: 'inject', fault, target: 'cluster', with: {} }] as never;
+  const run = {
+    experiment: { ...experiment, method },
+    settings,
+    sizes: { ...sizes, serviceLinks: undefined },
+  };
+  expect(addServiceLinks(run).sizes.serviceLinks).toBe(links);
+});
+
+test('a fault of a named link of the clients also hits the service', async () => {
+  const topology = createTopology('kraft', (await planRun('service-crashes', {})).sizes);
+  const links = findLinks({ link: 'clients->broker-2' }, topology, () => []);
+  expect(links.map(({ name }) => name)).toEqual(['clients->broker-2', 'service->broker-2']);
 });

@@ -2,14 +2,20 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"log"
 	"net"
+	"regexp"
 	"strings"
 	"sync"
+	"time"
 )
 
-func gateway(routes []string) {
+// A route is PORT=SERVER,SERVER. It ends with "=tap" if the servers expect a mark (../toxiproxy/tap.go).
+func gateway(arguments []string) {
+	project, service, routes := arguments[0], arguments[1], arguments[2:]
+	markForTap := newMarker(project, service, net.DefaultResolver.LookupAddr)
 	var known sync.Map
 	printOnce := func(client string) {
 		if _, isKnown := known.LoadOrStore(client, true); !isKnown {
@@ -18,17 +24,51 @@ func gateway(routes []string) {
 	}
 	for _, route := range routes {
 		port, servers, _ := strings.Cut(route, "=")
+		servers, _, hasTap := strings.Cut(servers, "=")
+		mark := noMark
+		if hasTap {
+			mark = markForTap
+		}
 		listener, err := net.Listen("tcp", ":"+port)
 		if err != nil {
 			log.Fatal(err)
 		}
-		go func() { log.Fatal(forwardInTurn(listener, strings.Split(servers, ","), printOnce)) }()
+		go func() { log.Fatal(forwardInTurn(listener, strings.Split(servers, ","), printOnce, mark)) }()
 	}
 	waitForSignal()
 }
 
+// A marker returns the bytes that a server gets before those of a client.
+type marker = func(address string) []byte
+
+func noMark(string) []byte { return nil }
+
+// The mark is 1 if the engine's DNS names the client as a container of another service, and otherwise 0.
+func newMarker(project, service string, lookUp func(context.Context, string) ([]string, error)) marker {
+	container := regexp.MustCompile(`(?i)^` + regexp.QuoteMeta(project) + `[-_](.+?)[-_]\d+(\.|$)`)
+	var marks sync.Map
+	return func(address string) []byte {
+		if known, isKnown := marks.Load(address); isKnown {
+			return known.([]byte)
+		}
+		limit, cancel := context.WithTimeout(context.Background(), 500*time.Millisecond)
+		defer cancel()
+		names, _ := lookUp(limit, address)
+		mark := []byte{0}
+		for _, name := range names {
+			if match := container.FindStringSubmatch(name); match != nil && !strings.EqualFold(match[1], service) {
+				mark[0] = 1
+			}
+		}
+		marks.Store(address, mark)
+		// A new container can get the address of one that has ended.
+		time.AfterFunc(time.Second, func() { marks.Delete(address) })
+		return mark
+	}
+}
+
 // forwardInTurn gives each client the servers in turn, so that its next attempt gets past a dead server.
-func forwardInTurn(listener net.Listener, servers []string, onClient func(address string)) error {
+func forwardInTurn(listener net.Listener, servers []string, onClient func(address string), mark marker) error {
 	turns := map[string]int{}
 	for {
 		client, err := listener.Accept()
@@ -37,18 +77,20 @@ func forwardInTurn(listener net.Listener, servers []string, onClient func(addres
 		}
 		address := client.RemoteAddr().(*net.TCPAddr).IP.String()
 		onClient(address)
-		go forwardOrReset(client.(*net.TCPConn), servers[turns[address]%len(servers)])
+		server := servers[turns[address]%len(servers)]
+		go func() { forwardOrReset(client.(*net.TCPConn), server, mark(address)) }()
 		turns[address]++
 	}
 }
 
-func forwardOrReset(client *net.TCPConn, address string) {
+func forwardOrReset(client *net.TCPConn, address string, mark []byte) {
 	server, err := net.Dial("tcp", address)
 	if err != nil {
 		client.SetLinger(0)
 		client.Close()
 		return
 	}
+	server.Write(mark)
 	go forward(server.(*net.TCPConn), client)
 	forward(client, server.(*net.TCPConn))
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"io"
 	"net"
 	"testing"
@@ -15,6 +16,19 @@ func listenLocally(t *testing.T) net.Listener {
 	return listener
 }
 
+func TestOnlyContainersOfOtherServicesAreMarked(t *testing.T) {
+	mark := newMarker("shop", "worker", func(_ context.Context, name string) ([]string, error) {
+		return []string{name}, nil
+	})
+	for name, expected := range map[string]byte{
+		"shop-worker-2.shop_default.": 0, "shop-api-1.shop_default.": 1, "shop-worker-2-1.": 1, "unknown.": 0,
+	} {
+		if found := mark(name)[0]; found != expected {
+			t.Errorf("%s has the mark %d", name, found)
+		}
+	}
+}
+
 func TestSecondAttemptGetsPastDeadServer(t *testing.T) {
 	front, dead, alive := listenLocally(t), listenLocally(t), listenLocally(t)
 	dead.Close()
@@ -24,7 +38,7 @@ func TestSecondAttemptGetsPastDeadServer(t *testing.T) {
 			client.Close()
 		}
 	}()
-	go forwardInTurn(front, []string{dead.Addr().String(), alive.Addr().String()}, func(string) {})
+	go forwardInTurn(front, []string{dead.Addr().String(), alive.Addr().String()}, func(string) {}, noMark)
 	for _, expected := range []string{"", "alive"} {
 		var answer []byte
 		if connection, err := net.Dial("tcp", front.Addr().String()); err == nil {

@@ -16,7 +16,7 @@
 //	host packets "dns ACTION"            loses, rejects or delays the DNS lookups of this network until it exits
 //	host lookup WITHIN_MS NAME           looks up a name, and prints the outcome
 //	host intercept                       sends connections of this network through Toxiproxy until its input is closed
-//	host gateway PORT=ADDRESS,… …        forwards each port to its addresses in turn, and prints who connects
+//	host gateway PROJECT SERVICE ROUTE…  forwards each port to its addresses in turn, and prints who connects
 //	host freeze PID                      freezes a process until it exits
 //	host kill PID                        kills a process, even process 1 of its container
 //	host idle UNUSED_MS                  keeps a container in a pod alive until no command has visited it for this time

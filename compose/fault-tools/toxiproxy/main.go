@@ -1,10 +1,13 @@
 // Toxiproxy's server with four more toxics: "request" and "answers", which understand Kafka's protocol, "capacity" and "idle".
+// It can also record the requests of a service (tap.go).
 package main
 
 import (
 	"flag"
 	"fmt"
 	"math/rand"
+	"net"
+	"net/http"
 	"os"
 	"os/signal"
 	"syscall"
@@ -19,6 +22,7 @@ func main() {
 	host := flag.String("host", "localhost", "address of the API")
 	port := flag.String("port", "8474", "port of the API")
 	config := flag.String("config", "", "JSON file with the first proxies")
+	tapPort := flag.String("tap-port", "", "port of the API of the tap, if there is one")
 	isVersion := flag.Bool("version", false, "print the version")
 	flag.Parse()
 	if *isVersion {
@@ -39,6 +43,7 @@ func main() {
 	toxics.Register("answers", new(responseToxic))
 	toxics.Register("capacity", new(capacityToxic))
 	toxics.Register("idle", new(idleToxic))
+	toxics.Register("reset_tapped", new(tappedResetToxic))
 	logger := zerolog.New(os.Stdout).With().Timestamp().Logger()
 	if level, err := zerolog.ParseLevel(os.Getenv("LOG_LEVEL")); err == nil && level != zerolog.NoLevel {
 		logger = logger.Level(level)
@@ -46,6 +51,13 @@ func main() {
 	server := toxiproxy.NewServer(toxiproxy.NewMetricsContainer(nil), logger)
 	if *config != "" {
 		server.PopulateConfig(*config)
+	}
+	if *tapPort != "" {
+		listener, err := net.Listen("tcp", net.JoinHostPort(*host, *tapPort))
+		if err != nil {
+			logger.Fatal().Err(err).Send()
+		}
+		go http.Serve(listener, newTap(server, net.IPv4(127, 0, 0, 1)))
 	}
 	server.Listen(*host, *port)
 }

@@ -14,6 +14,7 @@ import { getSecurity } from '../../model/cluster/security.ts';
 import { hasKafkaSettings, rejectUnknownSettings } from '../../model/cluster/settings.ts';
 import {
   clients,
+  composeProject,
   decrypted,
   findNode,
   findNodes,
@@ -21,8 +22,8 @@ import {
   hasLinksFrom,
   hasStandby,
   isClients,
-  isService,
   type Node,
+  serviceCommand,
   type Topology,
 } from '../../model/cluster/topology.ts';
 import { randomUuid } from '../../model/cluster/uuid.ts';
@@ -120,7 +121,7 @@ async function boot(
       ? Promise.resolve(undefined)
       : protect(security, topology.nodes, {
           hasStandby: hasStandby(topology),
-          isDecrypted: hasLinksFrom(topology, decrypted),
+          serviceListener: [serviceCommand, decrypted].find((source) => hasLinksFrom(topology, source)),
         });
   protecting.catch(() => {});
   const released = new AbortController();
@@ -225,7 +226,9 @@ async function boot(
   if (protection !== undefined) {
     await using admin = openAdmin(cluster.access, 'kafka-chaos');
     // Without TLS, a broker sees no client certificate.
-    const anonymous = topology.links.some(({ source }) => isService(source)) ? ['ANONYMOUS'] : [];
+    const anonymous = [composeProject, decrypted].some((source) => hasLinksFrom(topology, source))
+      ? ['ANONYMOUS']
+      : [];
     await createAcls(admin, [applicationUser, ...anonymous].flatMap(aclsOfApplications));
   }
   return { ...cluster, bootTimes, release: (how) => cluster.release(how).finally(() => released.abort()) };

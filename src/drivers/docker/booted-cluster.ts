@@ -11,11 +11,11 @@ import {
   clients,
   clientsIn,
   composeProject,
-  decrypted,
   findNode,
-  hasLinksFrom,
+  findServiceSource,
   hasStandby,
   isClients,
+  isService,
   listZones,
   mirrorMaker,
   type Node,
@@ -44,6 +44,7 @@ import { controlResolver } from './resolver.ts';
 import { controlCertificates, controlLogins } from './security/control-secrets.ts';
 import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
 import { controlSlowDisks } from './slow-disks.ts';
+import { readTap } from './tap.ts';
 
 interface BootedParts extends BootOptions {
   id: string;
@@ -80,7 +81,8 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const [access, clientAccess] = [accessOf('admin'), accessOf('application')];
   const { bootstrapServers } = access;
   const hasZones = topology.links.some(({ source }) => source.startsWith(clientsIn('')));
-  const hasProject = hasLinksFrom(topology, composeProject);
+  const serviceSource = findServiceSource(topology);
+  const hasProject = serviceSource === composeProject;
   const allImages = new Map([...images, [image.kafkaVersion, image]]);
   const damage = controlLinks(proxies, proxies.api.host);
   const holdRules = holdRulesInContainers(docker, { id, image: toxiproxyImage });
@@ -98,22 +100,26 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const losePackets: Abilities['packets']['lose'] = (links, percent, direction) => {
     // Each service of a node has its own port, which identifies the link in the network of its source.
     const loss = packets.hold(links, `loses ${percent} % of its packets`, async () =>
-      [...Map.groupBy(links, ({ source }) => source)].map(([source, own]) => ({
-        network: (isClients(source) ? proxies : hostNamed(source)).container.id,
-        rules: own.flatMap(({ port }) =>
-          rulesOfLink(
-            `lose=${percent}`,
-            `to-port=${port}`,
-            direction,
-            isClients(source) ? 'arrive' : 'leave',
+      [...Map.groupBy(links, ({ source }) => (isService(source) ? clients : source))].map(
+        ([source, own]) => ({
+          network: (isClients(source) ? proxies : hostNamed(source)).container.id,
+          rules: own.flatMap(({ port, source: from }) =>
+            rulesOfLink(
+              `lose=${percent}`,
+              `to-port=${port}`,
+              direction,
+              // A service loses its packets behind the tap, which has to see what the service sends.
+              isClients(from) && !isService(from) ? 'arrive' : 'leave',
+            ),
           ),
-        ),
-      })),
+        }),
+      ),
     );
     const countLost = () => {
       // Pings of clients stay in Toxiproxy's container, where no packet is lost. Without load, only these
-      // connections have some to lose.
-      for (const port of links.flatMap(({ name }) => proxies.clientPorts.get(name) ?? []))
+      // connections have some to lose. On the links of a service, they would count as its own.
+      const untapped = links.filter(({ source }) => !isService(source));
+      for (const port of untapped.flatMap(({ name }) => proxies.clientPorts.get(name) ?? []))
         connect(port, '127.0.0.1')
           .on('error', () => {})
           .end()
@@ -143,9 +149,12 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...(!missingOnEngine.pausing && { pausing: controlPausing(containerOf) }),
     pings: pingHosts(topology, hostNamed, proxies, access.tls !== undefined),
     ...damage,
-    ...((access.tls === undefined || hasProject) && { requests: controlRequests(proxies) }),
-    ...(hasLinksFrom(topology, decrypted) && {
-      requests: { ...controlRequests(proxies), serviceAccess: accessOf('application', decrypted) },
+    ...((access.tls === undefined || serviceSource !== undefined) && { requests: controlRequests(proxies) }),
+    ...(serviceSource !== undefined && {
+      wire: {
+        take: readTap(topology, proxies),
+        ...(!hasProject && { access: accessOf('application', serviceSource) }),
+      },
     }),
     ...(hasProject && {
       compose: { start: (request, observer) => startProject(docker, parts, request, observer) },

@@ -13,6 +13,7 @@ import {
   withTls,
 } from '../../model/cluster/ping.ts';
 import {
+  clients,
   getPort,
   isClients,
   isService,
@@ -92,13 +93,17 @@ export function pingHosts(
      */
     async links(links, { request = pingRequest, ...times }) {
       const results = new Map<Link, PingResult>();
-      for (const [source, own] of Map.groupBy(links, (link) => link.source)) {
+      for (const [source, own] of Map.groupBy(links, (link) =>
+        isService(link.source) ? clients : link.source,
+      )) {
         const isOutside = isClients(source);
         const { container } = isOutside ? proxies : hostOf(source);
-        const pings = own.map(({ destination, port, service }) => ({
-          address: `${isOutside ? proxies.clientsAddress : destination}:${port}`,
-          request: isService(source) ? request(service) : encode(request(service), service),
-        }));
+        const pings = own.map(({ source: from, destination, port, service }) => {
+          // The tap does not record connections to this address.
+          if (isService(from)) return { address: `127.0.0.1:${port}`, request: request(service) };
+          const address = `${isOutside ? proxies.clientsAddress : destination}:${port}`;
+          return { address, request: encode(request(service), service) };
+        });
         const answers = await pingFrom(container, pings, times);
         for (const [index, link] of own.entries()) results.set(link, answers[index]!);
       }

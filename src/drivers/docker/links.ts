@@ -5,6 +5,8 @@
 import { getPort, type Link, type Node, type Topology } from '../../model/cluster/topology.ts';
 
 export const apiPort = 8474;
+/** The API of the tap, which records the requests of a service. */
+export const tapPort = 8475;
 
 /** The name that the brokers advertise to the containers of a Compose project. */
 export const gatewayHost = 'kafka-chaos-gateway';

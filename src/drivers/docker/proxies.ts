@@ -6,15 +6,18 @@
  */
 import type Docker from 'dockerode';
 import type { ICreateToxicBody, ToxicAttributeTypes } from 'toxiproxy-node-client';
+import { EnvironmentError } from '../../base/errors.ts';
 import {
   clients,
+  composeProject,
   isBetweenZones,
   isClients,
+  isService,
   type Link,
   type Topology,
 } from '../../model/cluster/topology.ts';
 import type { Host } from './hosts.ts';
-import { answersToxic, capacityToxic, defineProxy, toxiproxyAliases } from './links.ts';
+import { answersToxic, capacityToxic, defineProxy, tapPort, toxiproxyAliases } from './links.ts';
 import { startToxiproxy } from './toxiproxy-server.ts';
 
 export type Proxies = Awaited<ReturnType<typeof startProxies>>;
@@ -29,6 +32,10 @@ const distance = {
   attributes: { latency: 1, jitter: 0 },
 } as ToxicBody;
 
+/** The tap listens on the port of its link, so the proxy that has the toxics needs another one. */
+const unusedPortOffset = 10_000;
+const tapTimeoutMs = 10_000;
+
 /** @param otherPorts of programs that share the network of Toxiproxy */
 export async function startProxies(
   docker: Docker,
@@ -38,17 +45,39 @@ export async function startProxies(
   otherPorts: readonly number[] = [],
 ) {
   const clientLinks = topology.links.filter(({ source }) => isClients(source));
-  const ports = [...otherPorts, ...clientLinks.map(({ port }) => port)];
+  const tapped = new Map(
+    clientLinks.filter(({ source }) => isService(source)).map((link) => [link.name, link]),
+  );
+  const ports = [
+    ...otherPorts,
+    ...(tapped.size > 0 ? [tapPort] : []),
+    ...clientLinks.map(({ port }) => port),
+  ];
   const server = await startToxiproxy(docker, cluster, image, ports);
   const { container, api, publishedPort, clientsAddress } = server;
   const offBy = new Map<string, Set<string>>();
+  const callTap = async (body: object): Promise<unknown> => {
+    const request = { method: 'POST', body: JSON.stringify(body), signal: AbortSignal.timeout(tapTimeoutMs) };
+    const response = await fetch(`http://127.0.0.1:${publishedPort(tapPort)}`, request);
+    const text = await response.text();
+    if (!response.ok) throw new EnvironmentError(`the proxy of the service failed: ${text.trim()}`);
+    return text === '' ? undefined : JSON.parse(text);
+  };
+  /** Opens or closes the port of a tapped link, as the state of its proxy demands. */
+  const updateTap = async (name: string): Promise<void> => {
+    if (!tapped.has(name)) return;
+    const { source, destination: broker, port } = tapped.get(name)!;
+    await callTap({ link: { name, broker, listen: `:${port}`, hasGateway: source === composeProject } });
+  };
   const setEnabled = async (link: string) => {
     const proxy = await api.get(link);
     const { listen, upstream } = proxy;
     await proxy.update({ enabled: !offBy.get(link)?.size, listen, upstream });
+    await updateTap(link);
   };
   return {
     ...server,
+    callTap,
     /** The port on 127.0.0.1 of each link of clients, by its name. */
     clientPorts: new Map(clientLinks.map(({ name, port }) => [name, publishedPort(port)])),
     /** Creates the proxies of links with the same source: a host, or the clients. */
@@ -66,8 +95,12 @@ export async function startProxies(
       // A single ZooKeeper node has no links, and Toxiproxy's client fails for an empty list.
       if (links.length === 0) return;
       await api.populate(
-        links.map((link) => defineProxy(link, listen, hosts.get(link.destination)!.address)),
+        links.map((link) => ({
+          ...defineProxy(link, listen, hosts.get(link.destination)!.address),
+          ...(tapped.has(link.name) && { listen: `127.0.0.1:${link.port + unusedPortOffset}` }),
+        })),
       );
+      await Promise.all(links.map(({ name }) => updateTap(name)));
       const distant = links.filter((link) => isBetweenZones(topology, link));
       await Promise.all(distant.map(({ name }) => this.addToxic(name, distance)));
     },
@@ -82,7 +115,8 @@ export async function startProxies(
       return setEnabled(link);
     },
     async addToxic(link: string, toxic: ToxicBody) {
-      await (await api.get(link)).addToxic(toxic);
+      const type = toxic.type === 'reset_peer' && tapped.has(link) ? 'reset_tapped' : toxic.type;
+      await (await api.get(link)).addToxic({ ...toxic, type } as ToxicBody);
     },
     /** @returns its attributes */
     async readToxic(link: string, name: string): Promise<unknown> {

@@ -8,7 +8,7 @@ import { Toxiproxy } from 'toxiproxy-node-client';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Relay } from '../../model/cluster/abilities/surroundings.ts';
 import { startContainer } from './container.ts';
-import { apiPort, toxiproxyCommand } from './links.ts';
+import { apiPort, tapPort, toxiproxyCommand } from './links.ts';
 import { startRelay } from './relay/relay.ts';
 
 export interface ToxiproxyServer {
@@ -49,7 +49,7 @@ async function tryStart(
 ): Promise<ToxiproxyServer> {
   const container = await startContainer(docker, cluster, 'toxiproxy', {
     Image: image,
-    Cmd: [...toxiproxyCommand],
+    Cmd: [...toxiproxyCommand, ...(ports.includes(tapPort) ? [`-tap-port=${tapPort}`] : [])],
     ...publishPorts(ports),
   });
   const { publishedPort, address } = await waitForPorts(container, ports);

@@ -116,6 +116,7 @@ declare module '../../model/history/entry.ts' {
 }
 
 export const events: EventFields<ServiceEventBody> = {
+  'wire-gap': {},
   'wire-client': { clientId: 'string' },
   'wire-requests': { broker: 'string', api: 'string', outcome: 'string', count: 'number', toNs: 'number' },
   'wire-told': { about: 'string', broker: 'string', atNs: 'number' },

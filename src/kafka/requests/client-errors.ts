@@ -18,6 +18,8 @@ const kafkajsNames: Readonly<Record<string, string>> = {
   KafkaJSSASLAuthenticationError: 'SASL_AUTHENTICATION_FAILED',
 };
 
+export const nameErrorCode = (code: number): string => protocolErrorsCodesById[code] ?? `ERROR_${code}`;
+
 /** After its last retry kafkajs throws an error whose cause is the real one. */
 export function kafkajsError(thrown: unknown): OperationError {
   const { name, message, type, code, cause } = thrown as LibraryError;

@@ -17,12 +17,14 @@ import {
 import {
   clients,
   clientsIn,
+  decrypted,
   isClients,
   isService,
   type Link,
   mirrorMaker,
   type Node,
   portKinds,
+  serviceCommand,
   type Topology,
 } from './topology.ts';
 
@@ -94,7 +96,13 @@ export function findLinks(
   shuffle: (nodes: readonly Node[]) => Node[] = (nodes) => [...nodes],
 ): Link[] {
   const { links } = topology;
-  if ('link' in target) return links.filter(({ name }) => name === target.link);
+  if ('link' in target) {
+    // A service is one of the clients, although it has links of its own.
+    const names = [clients, serviceCommand, decrypted].map((source) =>
+      target.link.replace(`${clients}->`, `${source}->`),
+    );
+    return links.filter(({ name }) => names.includes(name));
+  }
   const ofKind = links.filter((link) => target.service === undefined || link.service === target.service);
   if ('from' in target) {
     const [from, to] = findEndNames(target.from, target.to, topology, selectNodes);

@@ -36,7 +36,7 @@ export interface Sizes {
   /** Whether the brokers get links from MirrorMaker. */
   hasStandby?: boolean | undefined;
   /** The source of the links that only the team's service uses, if it needs such links. */
-  serviceLinks?: 'compose' | 'decrypted' | undefined;
+  serviceLinks?: 'service' | 'compose' | 'decrypted' | undefined;
 }
 
 export type RequestedSizes = { [Role in keyof Sizes]?: Sizes[Role] | undefined };

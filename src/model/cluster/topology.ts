@@ -42,10 +42,13 @@ export const clientsIn = (zone: string) => `${clients}-${zone}`;
 export const mirrorMaker = 'mirror-maker';
 /** The same for the containers of a Compose project. */
 export const composeProject = 'compose';
-/** The same for a service whose TLS ends before the link, so that faults can read its requests. */
+/** The same for a service that a command starts. */
+export const serviceCommand = 'service';
+/** The same if its TLS ends before the link, so that its requests can be read. */
 export const decrypted = 'decrypted';
-/** These links never carry TLS. */
-export const isService = (source: string): boolean => source === composeProject || source === decrypted;
+/** These links never carry TLS, and their requests are recorded. */
+export const isService = (source: string): boolean =>
+  [composeProject, serviceCommand, decrypted].includes(source);
 export const isClients = (source: string) =>
   source === clients || source === mirrorMaker || isService(source) || source.startsWith(clientsIn(''));
 
@@ -124,6 +127,9 @@ export function createTopology(mode: Mode, sizes: Sizes): Topology {
 
 export const hasLinksFrom = ({ links }: Topology, from: string): boolean =>
   links.some(({ source }) => source === from);
+
+export const findServiceSource = ({ links }: Topology): string | undefined =>
+  links.map(({ source }) => source).find(isService);
 
 export const hasStandby = (topology: Topology): boolean => hasLinksFrom(topology, mirrorMaker);
 

@@ -30,7 +30,12 @@ export interface WireClient {
   transactionMs?: number;
 }
 
-export type WireEventBody =
+/** `isOther`: it is about the other containers of a Compose project, and not about the tested service. */
+export type WireEventBody = WireObservation & { isOther?: true };
+
+type WireObservation =
+  /** Some requests were not recorded, so the absence of an event proves nothing in this run. */
+  | { kind: 'wire-gap' }
   /** Recorded when it changes, and at the start of each run that a running service continues into. */
   | ({ kind: 'wire-client' } & WireClient)
   /** `count` requests have ended in the same way. The slowest lasted from `fromNs` to `toNs`. */
@@ -65,9 +70,17 @@ export type WireEventBody =
   /** The lowest offset from which the service fetched, when it did so, and the highest. */
   | { kind: 'wire-fetch'; source: string; offset: number; atNs: number; highest: number }
   /**
-   * `opened` new connections, of which `failed` did not reach the broker. `open` exist now. Recorded when they
-   * change, and at the start of each run.
+   * `opened` new connections, and `failed` that ended before they reached the broker. `open` exist now.
+   * Recorded when they change, and at the start of each run. While a link `isRefusing` connections, attempts
+   * cannot be counted.
    */
-  | { kind: 'wire-connections'; broker: string; opened: number; failed: number; open: number }
+  | {
+      kind: 'wire-connections';
+      broker: string;
+      opened: number;
+      failed: number;
+      open: number;
+      isRefusing?: true;
+    }
   /** Brokers have handed out `created` new producer ids. A new epoch of a known id does not count. */
   | { kind: 'wire-producers'; created: number };

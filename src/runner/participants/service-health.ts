@@ -1,6 +1,7 @@
 /** The health check of the user's service. */
 import { join as joinPath } from 'node:path';
 import { startHealthCheck } from '../../features/service/run/health-check.ts';
+import { recordWire } from '../../features/service/run/record-wire.ts';
 import { listForeignTopics } from '../../kafka/requests/foreign-clients.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
@@ -22,9 +23,12 @@ export const serviceHealth: ParticipantKind = {
     if (wanted === undefined) return;
     const { record, isServed, wasEverServed } = trackServed(scene, 'call');
     const logFile = joinPath(scene.logFolder, 'service.log');
+    const wire = experiment.workload.service === undefined ? cluster.wire : undefined;
+    const recorder = await recordWire(wire, { clock, emit: scene.emitQuietly });
+    join({ catchUp: recorder.endRun, [Symbol.asyncDispose]: recorder.endRun });
     const running = await startHealthCheck(clock, {
       ...wanted,
-      access: cluster.clientAccess,
+      access: wire?.access ?? cluster.clientAccess,
       logFile,
       record,
       signal,

@@ -18,7 +18,7 @@ import { listSeededTopics } from '../method.ts';
 import { findRefusal, hasService, listDeclarations, participantKinds } from '../participants/index.ts';
 import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
-import { addDecryptedLinks, listClusterNeeds } from './service-requests.ts';
+import { addServiceLinks, listClusterNeeds } from './service-requests.ts';
 import { leaveOutUnfitClients } from './unfit-clients.ts';
 
 /** An experiment with the team's clients and objectives. */
@@ -94,10 +94,10 @@ export function plan(
     const common = {
       experiment,
       ...(objectives && { objectives }),
-      sizes: addDecryptedLinks(chooseSizes(experiment, cluster.sizes), experiment, settings),
+      sizes: chooseSizes(experiment, cluster.sizes),
       settings,
     };
-    const runs = modes.map((mode) => applySetup({ ...common, mode }, cluster.setup));
+    const runs = modes.map((mode) => addServiceLinks(applySetup({ ...common, mode }, cluster.setup)));
     const [obstacle] = runs.flatMap((run) => findObstacle(run, cluster) ?? []);
     if (obstacle !== undefined) {
       if (!options.skipUnfit) throw new UsageError(obstacle.refusal);

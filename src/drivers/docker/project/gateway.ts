@@ -31,14 +31,14 @@ export async function startGateway(
   docker: Docker,
   { id, topology, toxiproxyImage: image, proxies }: GatewayTarget,
   kafka: ProjectKafka,
-  urls: readonly string[],
+  { project, service, urls }: { project: string; service: string; urls: readonly string[] },
 ): Promise<Gateway> {
   const brokerPorts = topology.links.flatMap(({ source, port }) => (source === composeProject ? port : []));
   const toProxy = (port: number): string => `${proxies.clientsAddress}:${port}`;
   const urlPorts = urls.map((_, index) => firstUrlPort + index);
   const routes = new Map([
-    ...kafka.ports.map((port) => [port, brokerPorts.map(toProxy).join()] as const),
-    ...brokerPorts.map((port) => [port, toProxy(port)] as const),
+    ...kafka.ports.map((port) => [port, `${brokerPorts.map(toProxy).join()}=tap`] as const),
+    ...brokerPorts.map((port) => [port, `${toProxy(port)}=tap`] as const),
     ...urls.map((url, index) => [urlPorts[index]!, getAddress(new URL(url))] as const),
   ]);
   await using cleanUp = new AsyncDisposableStack();
@@ -46,7 +46,7 @@ export async function startGateway(
   const container = await startContainer(docker, id, 'gateway', {
     Image: image,
     Entrypoint: [hostProgram],
-    Cmd: ['gateway', ...Array.from(routes, (route) => route.join('='))],
+    Cmd: ['gateway', project, service, ...Array.from(routes, (route) => route.join('='))],
     ExposedPorts,
     HostConfig: { ...HostConfig, ...readableLog },
   });

@@ -50,7 +50,7 @@ export async function startProject(
 
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(() => removeProject(docker, name));
-  const gateway = cleanUp.use(await startGateway(docker, target, kafka, urls));
+  const gateway = cleanUp.use(await startGateway(docker, target, kafka, { project: name, service, urls }));
   cleanUp.use(await followProject(docker, name, { ...observer, signal }));
   cleanUp.defer(() => closing.abort());
   await runCompose(copy, ['up', '--no-start'], signal);

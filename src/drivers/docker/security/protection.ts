@@ -49,7 +49,10 @@ export interface Protection {
 export async function protect(
   { protocol, mechanism }: Security,
   nodes: readonly Node[],
-  { hasStandby = false, isDecrypted = false } = {},
+  {
+    hasStandby = false,
+    serviceListener,
+  }: { hasStandby?: boolean; serviceListener?: string | undefined } = {},
 ): Promise<Protection> {
   const hasTls = protocol.endsWith('SSL');
   // Loading it takes a third of a second.
@@ -85,7 +88,7 @@ export async function protect(
     'client',
     ...listZones({ nodes }).map((zone) => `client_${zone}`),
     ...(hasStandby ? ['mirror_maker'] : []),
-    ...(isDecrypted ? ['decrypted'] : []),
+    ...(serviceListener === undefined ? [] : [serviceListener]),
   ];
 
   return {

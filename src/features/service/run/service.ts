@@ -22,6 +22,7 @@ import { openInputs } from './inputs.ts';
 import { startInstances } from './instances.ts';
 import { followOutputs, type OutputOptions } from './outputs.ts';
 import { trackProgress } from './progress.ts';
+import { recordWire } from './record-wire.ts';
 import { createRecordFormat, type RecordOptions } from './records.ts';
 import { findRelay } from './relay.ts';
 import { type Runtime, runAsProcesses, runInCompose } from './runtime.ts';
@@ -54,7 +55,7 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
 }
 
 interface ServiceScene extends ServiceRun {
-  cluster: Pick<Cluster, 'access' | 'clientAccess' | 'compose' | 'requests' | 'journal' | 'watched'>;
+  cluster: Pick<Cluster, 'access' | 'clientAccess' | 'compose' | 'wire' | 'journal' | 'watched'>;
   admin: Admin;
   /** For topics that do not exist. Without it, they have to. */
   shape?: Omit<TopicSpec, 'name'> | undefined;
@@ -89,6 +90,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     throw new UsageError('a "check" function needs topics as the input and the output');
   // If the service is already running, its consumer group cannot be distinguished from other groups.
   const groups = (options.command ?? options.project) === undefined ? undefined : await expectGroups(admin);
+  const wire = cleanUp.use(await recordWire(cluster.wire, stage));
   const runtime = cleanUp.use(await openRuntime({ ...scene, ...stage }, options));
   const reach = runtime?.reach ?? localReach;
   const progress = trackProgress();
@@ -144,7 +146,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     format,
   );
   return await takeTurns({
-    ...{ ...parts, stage, admin, access, relay, abortedInputs },
+    ...{ ...parts, stage, wire, admin, access, relay, abortedInputs },
     group: await groups?.findReader((relay ? [relay] : inputTopics).map(({ name }) => name)),
     output: relay === undefined ? output : [relay.name, ...output],
     store: runtime?.store,
@@ -176,6 +178,6 @@ async function openRuntime(
     KAFKA_CHAOS_CONSUMER_SETTINGS: JSON.stringify(clientSettings?.consumer ?? {}),
     KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(clientSettings?.producer ?? {}),
   };
-  const access = cluster.requests?.serviceAccess ?? cluster.clientAccess;
+  const access = cluster.wire?.access ?? cluster.clientAccess;
   return runAsProcesses(command, access, variables, scene, containers);
 }

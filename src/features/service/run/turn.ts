@@ -16,6 +16,7 @@ import { type GroupObserver, observeGroup } from './group.ts';
 import { type Revise, shareOfStragglers } from './late-outputs.ts';
 import { sendOddInput } from './odd-inputs.ts';
 import type { ServiceParts } from './parts.ts';
+import type { WireRecorder } from './record-wire.ts';
 import { recordRelay } from './relay.ts';
 import type { ServiceRun, Stage } from './stage.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
@@ -26,6 +27,7 @@ export interface WarmService
   extends ServiceParts,
     Pick<ServiceControl, 'group' | 'output' | 'store' | 'hasOtherClients'> {
   stage: Stage;
+  wire: WireRecorder;
   admin: Admin;
   access: Access;
   relay: ServiceTopic | undefined;
@@ -153,6 +155,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
         : catchUpWithCheck(service));
       const untilMs = performance.now() + shareOfStragglers * patienceMs;
       if (service.relay !== undefined) await recordRelay(service.relay, format, emit);
+      await warm.wire.endRun();
       emit({ kind: 'pipeline-ended', ...ending });
       await groupObserver?.[Symbol.asyncDispose]();
       const repeated = await late.report(ending.state === 'caught-up');
@@ -168,6 +171,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     async continueIn(run, earlierFailures) {
       [isIntact, invalidAtMs] = [false, Infinity];
       stage.enter(run);
+      await warm.wire.continue();
       const reopen = ({ name }: ServiceTopic): Promise<ServiceTopic> => openTopic(admin, name);
       const inputTopics = await Promise.all(warm.inputTopics.map(reopen));
       service = { ...warm, inputTopics, relay: warm.relay && (await reopen(warm.relay)) };

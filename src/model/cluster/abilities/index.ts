@@ -17,6 +17,7 @@ import type {
   Requests,
   Resolver,
   Toxics,
+  Wire,
 } from './network.ts';
 import type { Drains, Evictions, PodDeletion, Pods } from './pods.ts';
 import type { Cpus, Logs, Memory, Pausing, Processes, Replacement } from './processes.ts';
@@ -32,6 +33,7 @@ export interface Abilities {
   links: Links;
   toxics: Toxics;
   requests: Requests;
+  wire: Wire;
   idleConnections: IdleConnections;
   capacity: Capacity;
   packets: Packets;

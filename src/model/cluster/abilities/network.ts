@@ -4,6 +4,7 @@ import type { Access } from '../access.ts';
 import type { PingOptions, PingResult } from '../ping.ts';
 import type { RequestReport, RequestRule } from '../requests.ts';
 import type { Link, Node } from '../topology.ts';
+import type { WireEventBody } from '../wire.ts';
 import type { Switches } from './switches.ts';
 
 export interface Pings {
@@ -40,8 +41,6 @@ export interface Toxics {
 
 /** Links that carry Kafka's protocol without TLS. */
 export interface Requests {
-  /** In a cluster with TLS, a service has to connect here, so that its requests can be read. */
-  serviceAccess?: Access;
   add(
     links: readonly Link[],
     rule: RequestRule,
@@ -49,6 +48,17 @@ export interface Requests {
     /** While it is on: a report for each proxy server. */
     readReports(): Promise<RequestReport[]>;
   };
+}
+
+/** A run begins with `start` for a new service, or with `continue`. Both discard the earlier events. */
+export type WireStep = 'start' | 'continue' | 'poll' | 'end';
+
+/** The links of a service, whose requests are recorded. */
+export interface Wire {
+  /** Where the service has to connect. A Compose project has its gateway instead. */
+  access?: Access;
+  /** Returns the events since the last call. All times are on the clock of the proxy. */
+  take(step: WireStep): Promise<{ nowNs: number; events: WireEventBody[] }>;
 }
 
 export interface IdleConnections {

@@ -1,0 +1,295 @@
+// The events of src/model/cluster/wire.ts, with numbers for APIs, errors and the brokers that a response names. Equal
+// observations become one event until kafka-chaos takes them.
+package main
+
+import (
+	"fmt"
+	"sync"
+	"time"
+)
+
+const (
+	// Between two takes. More events are a gap.
+	maxEvents = 2000
+	// Further client ids count as one client, because some services invent an id for each connection.
+	maxClients   = 100
+	otherClients = "(further clients)"
+	maxTopics    = 100
+)
+
+type event map[string]any
+
+func (e event) add(field string) {
+	count, _ := e[field].(int)
+	e[field] = count + 1
+}
+
+// A partition, or the key of a coordinator.
+type source struct {
+	name      string
+	partition int32
+}
+
+// In the place of a partition.
+const ofGroup, ofTransaction = -1, -2
+
+func (s source) String() string {
+	switch s.partition {
+	case ofGroup:
+		return "group"
+	case ofTransaction:
+		return "transaction"
+	}
+	return fmt.Sprintf("%s-%d", s.name, s.partition)
+}
+
+type eventKey struct {
+	kind    string
+	isOther bool
+	parts   [4]any
+}
+
+type fetchSession struct {
+	broker string
+	id     int32
+}
+
+type evidence struct {
+	sync.Mutex
+	began         time.Time
+	events        map[eventKey]event
+	hasGap        bool
+	heldBytes     int
+	parties       map[bool]*party
+	conversations map[*conversation]bool
+	// It has an entry for each broker.
+	isRefusing map[string]bool
+	topicNames recent[string, string]
+	sessions   recent[fetchSession, map[source]int64]
+	producers  recent[int64, bool]
+}
+
+// A party is the tested service, or all other containers of its Compose project.
+type party struct {
+	*evidence
+	isOther    bool
+	open       map[string]int
+	openWrites int
+	clients    map[string]event
+	told       recent[source, int32]
+	// The sources that it reads or writes. Many clients ask for the leaders of all topics.
+	used recent[source, bool]
+}
+
+func newEvidence() *evidence {
+	e := &evidence{began: time.Now(), events: map[eventKey]event{}, parties: map[bool]*party{}}
+	e.conversations, e.isRefusing = map[*conversation]bool{}, map[string]bool{}
+	for _, isOther := range []bool{false, true} {
+		e.parties[isOther] = &party{evidence: e, isOther: isOther, open: map[string]int{}, clients: map[string]event{}}
+	}
+	return e
+}
+
+func (e *evidence) now() int64 { return int64(time.Since(e.began)) }
+
+type batch struct {
+	NowNs  int64   `json:"nowNs"`
+	Events []event `json:"events"`
+}
+
+// take returns the events since the last call. A run calls it with the step "start" for a new service or "continue" for
+// a running one, then with "poll", and at last with "end".
+func (e *evidence) take(step string) batch {
+	e.Lock()
+	defer e.Unlock()
+	if step == "start" || step == "continue" {
+		e.events, e.hasGap = map[eventKey]event{}, false
+		for _, p := range e.parties {
+			p.beginRun(step == "start")
+		}
+	}
+	for c := range e.conversations {
+		e.hasGap = e.hasGap || c.isBlind
+		if step == "end" {
+			for _, q := range c.calls {
+				c.noteCall(c.broker, q, stillOpen)
+			}
+		}
+	}
+	taken := []event{}
+	for _, each := range e.events {
+		taken = append(taken, each)
+	}
+	if e.hasGap {
+		taken = append(taken, event{"kind": "wire-gap"})
+	}
+	e.events, e.hasGap = map[eventKey]event{}, false
+	return batch{e.now(), taken}
+}
+
+func (p *party) beginRun(isNewService bool) {
+	if isNewService {
+		p.clients, p.told, p.used = map[string]event{}, recent[source, int32]{}, recent[source, bool]{}
+	}
+	for id, client := range p.clients {
+		p.note("wire-client", client, id)
+	}
+	for broker := range p.isRefusing {
+		if !p.isOther || p.open[broker] > 0 {
+			p.noteConnections(broker)
+		}
+	}
+}
+
+// note sets fields of the event that the key identifies.
+func (p *party) note(kind string, fields event, keyParts ...any) event {
+	key := eventKey{kind: kind, isOther: p.isOther}
+	copy(key.parts[:], keyParts)
+	found := p.events[key]
+	if found == nil {
+		found = event{"kind": kind}
+		if p.isOther {
+			found["isOther"] = true
+		}
+		if len(p.events) < maxEvents {
+			p.events[key] = found
+		} else {
+			p.hasGap = true
+		}
+	}
+	for name, value := range fields {
+		found[name] = value
+	}
+	return found
+}
+
+func (e *evidence) setRefusing(broker string, isRefusing bool) {
+	e.Lock()
+	defer e.Unlock()
+	e.isRefusing[broker] = isRefusing
+	e.parties[false].noteConnections(broker)
+}
+
+func (p *party) noteConnections(broker string) event {
+	e := p.note("wire-connections", event{"broker": broker, "open": p.open[broker]}, broker)
+	if e["opened"] == nil {
+		e["opened"], e["failed"] = 0, 0
+	}
+	delete(e, "isRefusing")
+	if p.isRefusing[broker] {
+		e["isRefusing"] = true
+	}
+	return e
+}
+
+func (p *party) noteCall(broker string, q *call, how outcome) {
+	toNs := p.now()
+	e := p.note("wire-requests", event{"broker": broker, "api": q.api, "outcome": how}, broker, q.api, how)
+	if e["count"] == nil || toNs-q.fromNs > e["toNs"].(int64)-e["fromNs"].(int64) {
+		e["fromNs"], e["toNs"] = q.fromNs, toNs
+	}
+	e.add("count")
+	for _, topic := range q.topics {
+		topics, _ := e["topics"].([]string)
+		e["topics"] = addTopic(topics, topic)
+	}
+	if q.api != offsetCommit && q.api != txnOffsetCommit {
+		return
+	}
+	for s, offset := range q.offsets {
+		own := how
+		if code, isAnswered := q.errors[s]; isAnswered {
+			own = code
+		}
+		commit := event{"group": q.group, "source": s.String(), "offset": offset, "outcome": own}
+		commit["fromNs"], commit["toNs"], commit["openWrites"] = q.fromNs, toNs, q.openWrites
+		if q.api == txnOffsetCommit {
+			commit["isTransactional"] = true
+		}
+		p.note("wire-commit", commit, q.group, s, own, q.api)
+	}
+}
+
+func addTopic(topics []string, topic string) []string {
+	for _, each := range topics {
+		if each == topic || len(topics) >= maxTopics {
+			return topics
+		}
+	}
+	return append(topics, topic)
+}
+
+func (p *party) noteFetch(s source, offset, atNs int64) {
+	e := p.note("wire-fetch", nil, s)
+	if e["offset"] == nil || offset < e["offset"].(int64) {
+		e["source"], e["offset"], e["atNs"] = s.String(), offset, atNs
+	}
+	if e["highest"] == nil || offset > e["highest"].(int64) {
+		e["highest"] = offset
+	}
+}
+
+func (p *party) tell(about source, broker int32) {
+	before, isKnown := p.told.get(about)
+	if broker < 0 || isKnown && before == broker {
+		return
+	}
+	p.told.set(about, broker)
+	if isUsed, _ := p.used.get(about); isUsed || about.partition < 0 {
+		name := about.String()
+		p.note("wire-told", event{"about": name, "broker": broker, "atNs": p.now()}, name, broker)
+	}
+}
+
+func (p *party) noteClient(id string, facts event) {
+	if p.clients[id] == nil && len(p.clients) >= maxClients {
+		id = otherClients
+	}
+	if p.clients[id] == nil {
+		p.clients[id] = event{"clientId": id}
+	}
+	client := p.clients[id]
+	for name, value := range facts {
+		if known := client[name]; known == nil || replaces(name, known, value) {
+			client[name] = value
+			p.note("wire-client", client, id)
+		}
+	}
+}
+
+// Producers can share a client id, and then the weakest guarantee counts. Some libraries compute the timeout of each
+// request from a deadline.
+func replaces(name string, known, value any) bool {
+	switch name {
+	case "acks":
+		// Without its sign, -1 is the highest value.
+		return uint16(value.(int16)) < uint16(known.(int16))
+	case "isIdempotent":
+		return known == true && value == false
+	case "fetchWaitMs", "produceTimeoutMs":
+		return value.(int32) > known.(int32)
+	}
+	return known != value
+}
+
+// recent is a map that forgets the keys that have not been used for long.
+type recent[K comparable, V any] struct{ young, old map[K]V }
+
+const recentKeys = 10_000
+
+func (r *recent[K, V]) set(key K, value V) {
+	if r.young == nil || len(r.young) >= recentKeys {
+		r.young, r.old = map[K]V{}, r.young
+	}
+	r.young[key] = value
+}
+
+func (r *recent[K, V]) get(key K) (V, bool) {
+	value, isKnown := r.young[key]
+	if !isKnown {
+		if value, isKnown = r.old[key]; isKnown {
+			r.set(key, value)
+		}
+	}
+	return value, isKnown
+}

@@ -1,0 +1,63 @@
+/** Copies what the proxy sees of a service's requests into the history of one run. */
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import type { Wire, WireStep } from '../../../model/cluster/abilities/network.ts';
+import type { WireEventBody } from '../../../model/cluster/wire.ts';
+import type { Emit, RunClock } from '../../../model/history/clock.ts';
+
+export interface WireRecorder extends AsyncDisposable {
+  /** Records the remaining events, and the requests that are still open. */
+  endRun(): Promise<void>;
+  /** Begins the next run of the same service. */
+  continue(): Promise<void>;
+}
+
+const takeEveryMs = 500;
+const timeFields = ['fromNs', 'toNs', 'atNs'] as const;
+type TimedEvent = WireEventBody & Partial<Record<(typeof timeFields)[number], number>>;
+
+const getEndNs = ({ toNs, atNs }: TimedEvent): number => toNs ?? atNs ?? 0;
+
+/** Call it before the service starts. Nothing here throws: a failure becomes a `wire-gap`. */
+export async function recordWire(
+  wire: Wire | undefined,
+  { clock, emit }: { clock: RunClock; emit: Emit },
+): Promise<WireRecorder> {
+  let end = new AbortController();
+  let recording = Promise.resolve();
+  /** From the clock of the proxy to that of the run. */
+  let offsetNs = Infinity;
+  const take = async (step: WireStep): Promise<void> => {
+    try {
+      const sentNs = clock.now();
+      const { nowNs, events } = await wire!.take(step);
+      // The proxy has read its clock between the request and the response.
+      offsetNs = Math.min(Math.max(offsetNs, sentNs - nowNs), clock.now() - nowNs);
+      for (const event of events.toSorted((a, b) => getEndNs(a) - getEndNs(b)) as TimedEvent[]) {
+        for (const field of timeFields)
+          if (event[field] !== undefined) event[field] = Math.max(0, event[field] + offsetNs);
+        emit(event);
+      }
+    } catch {
+      emit({ kind: 'wire-gap' });
+    }
+  };
+  const poll = async (signal: AbortSignal): Promise<void> => {
+    for (let isLast = false; !isLast; ) {
+      await pause(takeEveryMs, signal);
+      isLast = signal.aborted;
+      await take(isLast ? 'end' : 'poll');
+    }
+  };
+  const begin = async (step: WireStep): Promise<void> => {
+    if (wire === undefined) return;
+    [end, offsetNs] = [new AbortController(), Infinity];
+    await take(step);
+    recording = poll(end.signal);
+  };
+  const endRun = (): Promise<void> => {
+    end.abort();
+    return recording;
+  };
+  await begin('start');
+  return { endRun, continue: () => begin('continue'), [Symbol.asyncDispose]: endRun };
+}
