@@ -1,0 +1,108 @@
+/** The client libraries of services. To add one, write its file from its source code, and list it here. */
+
+import { aiokafka } from './aiokafka.ts';
+import { franzGo } from './franz-go.ts';
+import { java } from './java.ts';
+import { kafkaGo } from './kafka-go.ts';
+import { kafkaPython } from './kafka-python.ts';
+import { kafkajs } from './kafkajs.ts';
+import type { CodeRemedy, Library } from './library.ts';
+import { librdkafka } from './librdkafka.ts';
+import { other } from './other.ts';
+import { platformatic } from './platformatic.ts';
+import { sarama } from './sarama.ts';
+import { spring } from './spring.ts';
+
+export type { CodeRemedy };
+
+/** The libraries whose settings and functions a remedy can name. Any other gets it in general words. */
+export const serviceLibraries = [
+  'java',
+  'spring',
+  'librdkafka',
+  'kafkajs',
+  'platformatic',
+  'kafka-python',
+  'aiokafka',
+  'sarama',
+  'franz-go',
+  'kafka-go',
+] as const;
+export type ServiceLibrary = (typeof serviceLibraries)[number];
+
+const libraries: Record<ServiceLibrary | 'other', Library> = {
+  java,
+  spring,
+  librdkafka,
+  kafkajs,
+  platformatic,
+  'kafka-python': kafkaPython,
+  aiokafka,
+  sarama,
+  'franz-go': franzGo,
+  'kafka-go': kafkaGo,
+  other,
+};
+
+/** @param version the current one is assumed if it is missing */
+export function getLibrary(name: ServiceLibrary | 'other', version = ''): Library {
+  const library = libraries[name];
+  return library.earlier?.versions.test(version) ? { ...library, ...library.earlier } : library;
+}
+
+/** @param name ours, or the one that the library tells the brokers */
+export const findLibrary = (name: string): ServiceLibrary | undefined =>
+  serviceLibraries.find((each) => each === name || libraries[each].software?.test(name));
+
+interface NamedClient {
+  clientId: string;
+  software?: string | undefined;
+  version?: string | undefined;
+}
+
+export interface IdentifiedLibrary {
+  library: ServiceLibrary | undefined;
+  name: string;
+  version?: string;
+}
+
+/**
+ * Lists each library once, and leaves out the clients that show no name.
+ * @param declared the value of `service-client`, which replaces what the clients show
+ */
+export function identifyLibraries(clients: readonly NamedClient[], declared?: string): IdentifiedLibrary[] {
+  const byName = Map.groupBy(
+    clients.flatMap((client) => identifyClient(client) ?? []),
+    ({ name }) => name,
+  );
+  const seen = Array.from(byName.values(), (same) => same.find(({ version }) => version) ?? same[0]!);
+  if (declared === undefined) return seen;
+  const library = findLibrary(declared);
+  if (library === undefined) return [{ library, name: declared }];
+  return [seen.find((each) => each.library === library) ?? { library, name: libraries[library].title }];
+}
+
+function identifyClient({ clientId, software, version }: NamedClient): IdentifiedLibrary | undefined {
+  // Brokers report "unknown" for a client that sends no name.
+  if (software && software !== 'unknown') {
+    const library = findLibrary(software);
+    // A team installs a binding of librdkafka, which has its own name and version.
+    const name = library === undefined || library === 'librdkafka' ? software : libraries[library].title;
+    return { library, name, ...(version && /\d/.test(version) && { version }) };
+  }
+  for (const library of serviceLibraries) {
+    const match = libraries[library].clientId?.exec(clientId);
+    if (match) return { library, name: libraries[library].title, ...(match[1] && { version: match[1] }) };
+  }
+  return undefined;
+}
+
+/** @returns whole sentences; none if the general remedy says it all */
+export function spellRemedy(remedy: CodeRemedy, library: ServiceLibrary): string[] {
+  const spell = ({ title, remedies }: Library): string[] =>
+    remedies[remedy] === undefined ? [] : [`In ${title}, ${remedies[remedy]}.`];
+  if (library === 'java') return [java, spring].flatMap(spell);
+  // Spring itself calls commitSync(), and handles its errors.
+  const isInherited = library === 'spring' && !spring.remedies[remedy] && remedy !== 'survive-failed-commit';
+  return spell(isInherited ? java : libraries[library]);
+}

@@ -1,0 +1,42 @@
+/** Kafka's own client. */
+import type { Library } from './library.ts';
+
+const common = {
+  'request.timeout.ms': ['request.timeout.ms', 30_000],
+  'socket.connection.setup.timeout.ms': ['socket.connection.setup.timeout.ms', 10_000],
+  'retry.backoff.ms': ['retry.backoff.ms', 100],
+  'retry.backoff.max.ms': ['retry.backoff.max.ms', 1_000],
+  'metadata.max.age.ms': ['metadata.max.age.ms', 300_000],
+} as const;
+const ofGroup = {
+  'session.timeout.ms': ['session.timeout.ms', 45_000],
+  'heartbeat.interval.ms': ['heartbeat.interval.ms', 3_000],
+  'max.poll.interval.ms': ['max.poll.interval.ms', 300_000],
+} as const;
+
+export const java: Library = {
+  title: 'the Java client',
+  software: /^apache-kafka-java$/,
+  settings: { producer: common, consumer: { ...common, ...ofGroup } },
+  produceTimeoutKey: 'request.timeout.ms',
+  isIdempotent: true,
+  remedies: {
+    'await-send': 'call get() on the result of each send() before the next poll() or commit',
+    'commit-after-handling':
+      'finish all records of a poll() before the next poll() or commitSync(), because poll() can commit them too',
+    'retry-send': 'check that delivery.timeout.ms and retries are not below their defaults',
+    'survive-failed-commit':
+      'catch CommitFailedException, RebalanceInProgressException and TimeoutException around commitSync(), and poll again',
+    'acks-all': 'set acks=all',
+    'keep-order': 'check that enable.idempotence is true, which requires acks=all',
+    'read-committed': 'set isolation.level=read_committed',
+    'start-at-earliest': 'check that auto.offset.reset is earliest',
+    'close-on-shutdown':
+      'call wakeup() in a shutdown hook, and wait until the polling thread has called close()',
+    'commit-on-revoke': 'commit in ConsumerRebalanceListener.onPartitionsRevoked()',
+    'slow-handler': 'lower max.poll.records, or raise max.poll.interval.ms',
+    'restart-consumer': 'check that an exception cannot end only the polling thread',
+    'skip-invalid': 'catch RecordDeserializationException around poll(), and seek() past its offset',
+    'refresh-metadata': 'lower metadata.max.age.ms',
+  },
+};

@@ -1,0 +1,52 @@
+/** @platformatic/kafka 2.15. */
+import type { Library } from './library.ts';
+
+const common = {
+  'request.timeout.ms': ['requestTimeout', 30_000],
+  'retry.backoff.max.ms': ['retryDelay', 1_000],
+} as const;
+
+export const platformatic: Library = {
+  title: '@platformatic/kafka',
+  software: /^platformatic-kafka$/,
+  settings: {
+    producer: {
+      ...common,
+      retries: ['retries', 3],
+    },
+    consumer: {
+      ...common,
+      'session.timeout.ms': ['sessionTimeout', 60_000],
+      'heartbeat.interval.ms': ['heartbeatInterval', 3_000],
+      'rebalance.timeout.ms': ['rebalanceTimeout', 102_000],
+      'fetch.max.wait.ms': ['maxWaitTime', 5_000],
+    },
+  },
+  recovery: {
+    furtherWaits: 1,
+    // A fetch that fails for good destroys the stream, so that a service usually starts anew.
+    canLoseMembership: true,
+    isSessionBelowRequest: true,
+    avoidFirstBroker:
+      'Put an address first in bootstrapBrokers that leads only to healthy brokers, such as a load balancer with health checks.',
+  },
+  spell: ({ name, value }) => `${name}: ${value}`,
+  remedies: {
+    'await-send': 'await producer.send() before message.commit(), and check that autocommit is false',
+    'commit-after-handling':
+      'call message.commit() after the work, and check that autocommit is false, because it commits records when they are fetched',
+    'retry-send':
+      'check that retries times retryDelay outlasts a failover, as with retries: 40 (the default is 3)',
+    'survive-failed-commit': 'catch the error of message.commit(), and continue',
+    'acks-all': 'set acks: ProduceAcks.ALL',
+    'keep-order': 'await each send(), and check that the producer has idempotent: true',
+    'read-committed': 'set isolationLevel: FetchIsolationLevels.READ_COMMITTED',
+    'start-at-earliest':
+      "check that consume() has mode: 'committed' and fallbackMode: 'earliest', because by default it ignores committed offsets",
+    'close-on-shutdown': 'await stream.close() and consumer.close() in a handler for SIGTERM',
+    'slow-handler': 'do not block the event loop, which sends the heartbeats',
+    'restart-consumer': 'a failed fetch destroys the stream, so catch its error, and call consume() again',
+    'skip-invalid':
+      'parse records in your handler, because by default an error of a deserializer destroys the stream',
+  },
+};
