@@ -110,12 +110,9 @@ function findSkippedOffsets(input: LostInput, { wire }: WireEvidence): Cause | u
 
 function wasWrittenToFormerLeader({ fromNs }: LostInput, writes: Writes, evidence: WireEvidence): boolean {
   const { wire, outputTopics } = evidence;
-  const moves = wire.told.filter(
-    ({ about, atNs }) => atNs > fromNs && outputTopics.includes(getTopic(about)),
-  );
-  const former = moves.map(
-    ({ about }) => wire.told.findLast((each) => each.about === about && each.atNs <= fromNs)?.broker,
-  );
+  if (!wire.told.some(({ about, atNs }) => atNs > fromNs && outputTopics.includes(getTopic(about))))
+    return false;
+  const former = [...evidence.absences, ...writes.failed].map(({ broker }) => broker);
   const handling = { fromNs: fromNs - sliceNs, toNs: fromNs + handlingNs };
   return writes.acknowledged.some((each) => former.includes(each.broker) && overlap(each, handling));
 }
