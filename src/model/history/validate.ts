@@ -136,7 +136,9 @@ function findOperationProblem(entry: Record<string, unknown>): string | undefine
 function findFieldProblem(entry: Record<string, unknown>, required: FieldList): string | undefined {
   for (const [name, type] of required) if (!isOf(entry[name], type)) return describeProblem(name, type);
   for (const [name, type] of optional) {
-    if (entry[name] !== undefined && !isOf(entry[name], type)) return describeProblem(name, type);
+    const isWrong = entry[name] !== undefined && !isOf(entry[name], type);
+    // An event can declare another type for a common name.
+    if (isWrong && required.every(([own]) => own !== name)) return describeProblem(name, type);
   }
   return undefined;
 }
