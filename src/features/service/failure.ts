@@ -185,6 +185,8 @@ export function explainWaits(waits: ServiceWaits): ServiceExplanation {
 export const quoteErrors = ({ errors = [] }: Pick<MeasuredService, 'errors'>): string[] =>
   errors.map(({ service, line }) => `${service} printed "${line}"`);
 
-export function listProxyGaps({ restarts, errors = [] }: MeasuredService, run: RunContext): Gap[] {
+export function listProxyGaps({ restarts, errors = [], clients }: MeasuredService, run: RunContext): Gap[] {
+  // On its own links, a command gets bootstrap addresses that refuse connections.
+  if (clients !== undefined && run.workload.service?.command !== undefined) return [];
   return restarts > 0 && errors.some(({ line }) => line.includes(errorBehindProxy)) ? suspectProxy(run) : [];
 }

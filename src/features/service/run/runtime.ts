@@ -38,7 +38,7 @@ export interface RuntimeScene {
 
 export function runAsProcesses(
   command: string,
-  access: Access,
+  access: Access & { advertised?: readonly string[] },
   variables: Readonly<Record<string, string>>,
   { logFileOf, emit }: Pick<RuntimeScene, 'logFileOf' | 'emit'>,
   containers?: ProgramContainers,
@@ -71,7 +71,10 @@ export function runAsProcesses(
         // Signals reach all processes of a container.
         hasConnected: async () =>
           containers !== undefined ||
-          (await holdsKafkaClients(instance.listGroups(), access.bootstrapServers)),
+          (await holdsKafkaClients(instance.listGroups(), [
+            ...access.bootstrapServers,
+            ...(access.advertised ?? []),
+          ])),
       };
     },
     explain: (problem) =>

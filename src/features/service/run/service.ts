@@ -91,7 +91,8 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   // If the service is already running, its consumer group cannot be distinguished from other groups.
   const groups = (options.command ?? options.project) === undefined ? undefined : await expectGroups(admin);
   const wire = cleanUp.use(await recordWire(cluster.wire, stage));
-  const runtime = cleanUp.use(await openRuntime({ ...scene, ...stage }, options));
+  const end = cleanUp.adopt(new AbortController(), (each) => each.abort());
+  const runtime = cleanUp.use(await openRuntime({ ...scene, ...stage }, options, end.signal));
   const reach = runtime?.reach ?? localReach;
   const progress = trackProgress();
   const outputs = await followOutputs({ access, admin, format, progress, reach, ...stage }, options);
@@ -168,6 +169,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
 async function openRuntime(
   scene: ServiceScene & { emit: Emit },
   { project, command, containers, input, output = [] }: ServiceOptions,
+  end: AbortSignal,
 ): Promise<Runtime | undefined> {
   const { cluster, clientSettings } = scene;
   if (project !== undefined) return await runInCompose(project, cluster.compose, scene);
@@ -179,5 +181,7 @@ async function openRuntime(
     KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(clientSettings?.producer ?? {}),
   };
   const access = cluster.wire?.access ?? cluster.clientAccess;
-  return runAsProcesses(command, access, variables, scene, containers);
+  const advertised = access.bootstrapServers;
+  const bootstrapServers = (!containers && (await cluster.wire?.openBootstrap?.(end))) || advertised;
+  return runAsProcesses(command, { ...access, bootstrapServers, advertised }, variables, scene, containers);
 }
