@@ -27,9 +27,11 @@ interface RiskItem {
 
 const states = ['open', 'listed', 'accepted'] as const;
 
-export const toSentence = (phrase: string): string =>
-  // The name of a setting keeps its case.
-  `${phrase.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase())}.`;
+/** The name of a setting keeps its case. */
+export const capitalize = (phrase: string): string =>
+  phrase.replace(/^[a-z](?=[a-z]*[:,]? )/, (letter) => letter.toUpperCase());
+
+const toSentence = (phrase: string): string => `${capitalize(phrase)}.`;
 
 export function answerRisks(assessment: Assessment): RiskAnswer {
   const { risks, isJudged, basis, notChecked, otherService } = assessment;
@@ -102,7 +104,7 @@ function describeRisk(risk: Risk): RiskItem {
     state,
     title:
       state === 'open' ? name : `${name} (${failure === 'several' ? 'needs several failures' : 'possible'})`,
-    lines: [toSentence(problem), toSentence(remedy)],
+    lines: [toSentence(remedy), toSentence(problem)],
     command: command && `${programName} ${command}`,
   };
 }

@@ -209,7 +209,10 @@ test('a night of 0.2.0 has the present names in its runs, timelines and historie
 test('a run/4 of a lasting service has the numbers that its history gives', async () => {
   const { service } = readRunFile(join(root, 'run-4'));
   expect(service).toMatchObject({ earlierFailures: ['service-crashes'], capacity: 3.3, lost: 0 });
-  expect((await evaluate(join(root, 'run-4/history.ndjson.gz'))).service).toMatchObject(service!);
+  // It quotes errors that every broker failure causes. They stay in the file, but are no longer chosen.
+  const { errors, ...numbers } = service!;
+  expect(errors).toHaveLength(2);
+  expect((await evaluate(join(root, 'run-4/history.ndjson.gz'))).service).toMatchObject(numbers);
 });
 
 test('programs find the earlier fields in a run.json of 0.2.0 and of this version', () => {

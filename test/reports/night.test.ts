@@ -7,7 +7,7 @@ import type { Run } from '../../src/judge/formats/run-json.ts';
 import { listWorsened } from '../../src/reports/compare/worsened.ts';
 import { pageData } from '../../src/reports/html/page-data.ts';
 import { answerNight } from '../../src/reports/objectives/answer.ts';
-import { formatAnswer } from '../../src/reports/objectives/text.ts';
+import { formatAnswer, listCauseLines } from '../../src/reports/objectives/text.ts';
 import { githubAnnotations, junitXml } from '../../src/reports/suite/ci.ts';
 import { summaryMd } from '../../src/reports/suite/summary-md.ts';
 import { accept, dropRecords, judge, toNight, withTopics } from '../judge/diagnosis/diagnose-runs.ts';
@@ -88,7 +88,11 @@ test.each([
   [{ replicationFactor: 2, untilHealed: true }, 'topic audit stayed unavailable until the fault was healed'],
 ])('names the weakness of a topic with %j', (topic, text) => {
   const run = judge(9_000, { ...withTopics(topic), phases: [{ name: 'healing', atMs: 22_000 }] });
-  expect(answerNight(pair(run))!.causes[0]!.text).toContain(text);
+  expect(
+    answerNight(pair(run))!
+      .causes.flatMap((each) => listCauseLines(each))
+      .join(),
+  ).toContain(text);
 });
 
 test('names accepted topics, and a limit that nothing measured', () => {
@@ -113,6 +117,9 @@ test('runs without a verdict share a cause, which keeps each of their reasons', 
   const night = interruptAfter(11, greenNight);
   night.results[12]!.reason = 'no engine';
   expect(answerNight(night)!.causes).toMatchObject([
-    { text: 'not run: the suite was interrupted', details: expect.arrayContaining(['not run: no engine']) },
+    {
+      title: expect.stringContaining('the suite was interrupted'),
+      evidence: [expect.stringContaining('no engine')],
+    },
   ]);
 });

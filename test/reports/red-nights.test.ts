@@ -6,7 +6,7 @@ import { compareFolders } from '../../src/judge/analysis/compare/compare.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { listImprovements } from '../../src/reports/compare/worsened.ts';
 import { answerNight } from '../../src/reports/objectives/answer.ts';
-import { formatAnswer } from '../../src/reports/objectives/text.ts';
+import { formatAnswer, listCauseLines } from '../../src/reports/objectives/text.ts';
 import { progress } from '../../src/reports/suite/progress.ts';
 import { readFolder, reference } from '../findings/stored-runs.ts';
 
@@ -14,23 +14,23 @@ const read = (team: string, night = 'red') => readResults(join(reference, 'teams
 
 test('a topic that stops the service is the cause, and hides no timeout', () => {
   const { causes, notes } = answerNight(read('payments'))!;
-  const [aborted, topic, timeout] = causes.map(({ text, details }) => [text, ...details].join('\n'));
+  const [aborted, topic, timeout] = causes.map((each) => listCauseLines(each).join('\n'));
   expect(causes).toHaveLength(3);
   expect(aborted).toMatch(/3 inputs of an aborted transaction.*isolation\.level=read_committed$/s);
   expect(topic).toMatch(/writes to ledger-entries fail.*stopped your service for up to 145 s/s);
-  expect(timeout).toMatch(/once your topics are fixed.*request\.timeout\.ms=\d+/s);
+  expect(timeout).toMatch(/Once your topics are fixed.*request\.timeout\.ms=\d+/s);
   expect(notes).toContain('The patch is not enough for cause 2. Make the remaining changes by hand.');
 });
 
 test('such a topic is also named if no listed risk names it', () => {
   const { causes } = answerNight({ ...read('payments'), assessment: undefined })!;
-  expect(causes[1]!.text).toBe('your service: waiting for ledger-entries, which cannot spare a broker');
+  expect(causes[1]!.title).toBe('Give ledger-entries more replicas than min.insync.replicas');
 });
 
 test('an outage that the same settings shorten is listed under the longer one', () => {
-  const { details } = answerNight(read('shop'))!.causes[2]!;
-  expect(details[1]).toMatch(
-    /^another cause with the same fix is "librdkafka: waiting .*"; outages of up to/,
+  const { evidence } = answerNight(read('shop'))!.causes[2]!;
+  expect(evidence.at(-1)).toMatch(
+    /^The same fix helps here: librdkafka had outages of up to .*; it was waiting/,
   );
 });
 

@@ -8,6 +8,7 @@ import { findCauses } from '../../judge/diagnosis/find-causes.ts';
 import { rulesVersion } from '../../judge/formats/run-facts.ts';
 import { type Run, serializeRun } from '../../judge/formats/run-json.ts';
 import { decideEarlierUpgrade, readRunFile } from '../../judge/storage/read-results.ts';
+import { writeAffectedInputs } from '../../judge/storage/write-results.ts';
 import { evaluate } from '../../judge/verdicts/evaluate.ts';
 import { listReasons } from '../../judge/verdicts/reasons.ts';
 import { worstOutcome } from '../../model/history/checkers/checker.ts';
@@ -42,10 +43,14 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
           ? differences
           : ['run.json has the same numbers as the recomputed results'];
     if (run.outcome !== recomputed.outcome) beside.push(...describeNewVerdict(recomputed));
+    // Results in a read-only folder can be checked too.
+    await writeAffectedInputs(path, run).catch((error: Error) =>
+      beside.push(`the list of the affected inputs could not be written: ${error.message}`),
+    );
     const lines = [
       formatRun(run, { verbose: true }),
       '',
-      ...explainFailure(run),
+      ...explainFailure(run, dirname(path)),
       ...beside.map((line) => `  ${line}`),
     ];
     process.stdout.write(`${lines.join('\n')}\n\n`);
@@ -53,9 +58,9 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
   return exitStatus[worstOutcome(outcomes)];
 };
 
-function explainFailure(run: Run): string[] {
+function explainFailure(run: Run, folder: string): string[] {
   if (run.outcome !== 'failed' || run.objectives === undefined || run.decision !== undefined) return [];
-  const results = [{ ...run, index: 0, run }];
+  const results = [{ ...run, index: 0, folder, run }];
   return [formatCauses(describeCauses(findCauses(results), { results })), ''];
 }
 
@@ -111,6 +116,8 @@ const sentencePaths =
 function* findDifferences(stored: unknown, now: unknown, path: string): Generator<string> {
   // Earlier versions did not write every field.
   if (stored === undefined || isDeepStrictEqual(stored, now)) return;
+  // Another version may quote another line of the same log.
+  if (path === 'service.errors') return;
   if (typeof stored === 'string' && typeof now === 'string' && sentencePaths.test(path)) return;
   const isObject = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null;

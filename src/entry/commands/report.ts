@@ -71,18 +71,18 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   });
   if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
 
-  process.stdout.write(formatFindings(results, compared));
+  process.stdout.write(formatFindings(results, compared, shortenPath(folder)));
   process.stdout.write(formatAlerts(results.results));
   printTotals({ suite: results, folder, hasReports: true, compared });
   return exitStatus[getNightOutcome(results, compared)];
 };
 
-function formatFindings(suite: Results, compared: ComparedFolders | undefined): string {
+function formatFindings(suite: Results, compared: ComparedFolders | undefined, folder: string): string {
   const answer = answerNight(suite, compared);
-  if (answer !== undefined && !isSingleExperiment(suite)) return formatAnswer(answer);
+  if (answer !== undefined && !isSingleExperiment(suite)) return formatAnswer(answer, folder);
   const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
   const runs = notPassed.length === 0 ? '' : formatResults(notPassed);
-  if (answer !== undefined) return runs + formatAnswer(answer);
+  if (answer !== undefined) return runs + formatAnswer(answer, folder);
   const risks = suite.assessment ? formatRisks(suite.assessment) : '';
   return risks + (compared === undefined ? runs : formatWorsened(compared) + (runs || '\n'));
 }

@@ -28,7 +28,7 @@ import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
 import { diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../../judge/formats/fault-duration.ts';
 import { listMissedRisks } from '../../judge/formats/risks.ts';
-import type { Result, Results } from '../../judge/formats/suite-json.ts';
+import type { Result } from '../../judge/formats/suite-json.ts';
 import { isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
 import type { RuleFile } from '../../model/cluster/driver.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
@@ -143,7 +143,7 @@ export async function runSelected(
   if (areRisksFirst) stream.write(`\n${risks.trimEnd()}\n`);
 
   if (json) process.stdout.write(formatJson(ended));
-  else process.stdout.write(formatSuite(ended.suite, answer, verbose, variation));
+  else process.stdout.write(formatSuite(ended, answer, verbose, variation));
   if (!areRisksFirst) stream.write(risks);
   printUnchecked(runs, cluster.kafkaVersion, stream);
   if (ended.compared !== undefined && answer === undefined)
@@ -154,7 +154,7 @@ export async function runSelected(
 
 /** The answer about objectives replaces the summaries of several experiments, except with --verbose. */
 function formatSuite(
-  suite: Results,
+  { suite, folder }: EndedSuite,
   answer: ObjectivesAnswer | undefined,
   verbose = false,
   { format }: Variation,
@@ -167,7 +167,11 @@ function formatSuite(
       ? (format ?? formatResults)(isShortened ? ended : suite.results, { verbose })
       : '';
   const hint = isShortened ? `  ${howToContinue}\n\n` : '';
-  return summaries + (answer === undefined ? hint : formatAnswer(answer)) + formatAlerts(suite.results);
+  return (
+    summaries +
+    (answer === undefined ? hint : formatAnswer(answer, shortenPath(folder))) +
+    formatAlerts(suite.results)
+  );
 }
 
 /** `--fault-for` is the short form of a setting, which the results record. */

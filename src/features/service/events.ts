@@ -84,9 +84,21 @@ export type ServiceEventBody =
       earlierFailures?: string[];
       /** Inputs a second that it handled in the warm-up, if that has lowered the rate. */
       capacity?: number;
+      /** The id of input 0, in the form that the records have. Every id ends with the number of its input. */
+      firstId?: string;
     }
   /** A service has printed an error. The lower its `rank`, the more it tells. */
-  | { kind: 'pipeline-error'; service: string; line: string; rank: number }
+  | {
+      kind: 'pipeline-error';
+      service: string;
+      line: string;
+      rank: number;
+      /** How many similar lines this event stands for. The last of them was printed `agoMs` earlier. */
+      count?: number;
+      agoMs?: number;
+      /** It comes from a service of the Compose project other than the tested one. */
+      isOfOther?: true;
+    }
   /** An instance of the service ended by itself. */
   | { kind: 'pipeline-restarted'; instance: number; reason: string }
   /**

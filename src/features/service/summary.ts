@@ -5,8 +5,10 @@ import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
-import { locateDamage, quoteErrors } from './failure.ts';
+import { locateDamage } from './failure.ts';
 import type { MeasuredService } from './measure/index.ts';
+import { nameFirstInputs } from './name-inputs.ts';
+import { quoteErrors } from './quote-errors.ts';
 import { describeService } from './statements.ts';
 
 export function summarizeService(
@@ -37,6 +39,7 @@ export function summarizeService(
         row('service-cause', 'Cause', evidence),
         row('service-advice', 'What to do', advice),
       ]),
+    ...nameFirstInputs(service.firstAffected).map(([label, text]) => row('service-affected', label, text)),
     ...describeInputs(service),
     ...describeOutlets(service),
     row('service-errors', 'Errors', quoteErrors(service)),

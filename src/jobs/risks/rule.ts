@@ -56,5 +56,4 @@ export const formatBrokers = (ids: Iterable<string>): string =>
 export const runWithSeparateQuorum = (experiment: string, { mode }: RealNodes): string =>
   `run ${experiment}${mode === 'kraft-combined' ? ' --mode kraft' : ''}`;
 
-export const referTo = ({ length }: readonly RealTopic[]): string =>
-  length === 1 ? 'this topic' : 'these topics';
+export const formatTopics = (topics: readonly RealTopic[]): string => formatSome(getNames(topics));

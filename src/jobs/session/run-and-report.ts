@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { exitStatus } from '../../base/errors.ts';
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
 import { storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
 import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
@@ -100,7 +101,7 @@ async function runAndShow(
   signal: AbortSignal,
 ): Promise<Result[]> {
   const { planned, about, gate, wholePlan } = request;
-  const describeFindings = trackFindings(about);
+  const describeFindings = trackFindings(about, shortenPath(request.folder));
   const showFindings = (result: Result): void => {
     for (const finding of tryToDiagnose(() => describeFindings(result), say) ?? []) say(finding);
   };

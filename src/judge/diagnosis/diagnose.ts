@@ -13,6 +13,7 @@ import { type ComparedFolders, isRegression, mapWorseRuns } from '../analysis/co
 import { getNightOutcome } from '../analysis/gate/gate.ts';
 import type { Objectives } from '../formats/objectives.ts';
 import { listMissedRisks } from '../formats/risks.ts';
+import type { Run } from '../formats/run-json.ts';
 import type { Result, Results } from '../formats/suite-json.ts';
 import { groupRepeats } from '../numbers/repeats.ts';
 import { listUsedAcceptances } from '../verdicts/objectives/acceptances.ts';
@@ -68,6 +69,10 @@ export interface DiagnosedExperiment {
   /** The accepted weaknesses that it needed, apart from those of topics. */
   accepted: Objectives['accepted'];
   outages: PartyOutage[];
+  /** The records that Kafka, the team's clients and its service lost in the worst run; null if unknown. */
+  lost: number | null;
+  /** How often the service exited by itself in that run. */
+  exits: number;
   /** Their ids. */
   causes: string[];
 }
@@ -135,7 +140,22 @@ function combineRepeats(repeats: readonly Result[]): Omit<DiagnosedExperiment, '
     passedRuns: repeats.filter((each) => each.outcome === 'passed').length,
     accepted: run ? listUsedAcceptances(run).filter((each) => !isOnlyForTopics(each)) : [],
     outages: allParties.flatMap((party) => findPartyOutage(measured, party) ?? []),
+    lost: run ? countLost(run) : null,
+    exits: run?.service?.restarts ?? 0,
   };
+}
+
+function countLost({ safety, service, mirror, clients, objectives }: Run): number | null {
+  // Where an experiment forces an outage, clients may give up.
+  const judged = objectives?.forcesOutage ? [] : (objectives?.clients ?? []);
+  const counts = [
+    mirror?.lost || safety.lost,
+    service?.lost,
+    service?.lostByKafka,
+    ...judged.map((name) => clients[name]?.safety.dropped),
+  ];
+  const total = counts.reduce((sum: number, each) => sum + (each ?? 0), 0);
+  return total === 0 && counts.includes(null) ? null : total;
 }
 
 export const isOnlyForTopics = ({ maxOutageMs, limits }: Objectives['accepted'][number]): boolean =>

@@ -10,6 +10,7 @@ import { explainUnjudged } from './causes/unjudged.ts';
 import { getChangeKey, listDistinctChanges } from './changes.ts';
 import { type Explanation, listMisses, type Miss, type OutageMiss } from './misses.ts';
 import { findRemedy } from './remedy.ts';
+import { unifyStalls } from './same-stall.ts';
 
 type RunCause = Cause<RunCauseKind>;
 type DiagnosedRun = Pick<Result, 'experiment' | 'index' | 'outcome' | 'run'>;
@@ -45,7 +46,10 @@ function explainRun({ outcome, run }: DiagnosedRun): Explained[] {
   if (outcome !== 'failed') return [{ kind: 'unjudged', ...explainUnjudged(run) }];
   if (run === undefined) return [];
   const { unmet, outages } = listMisses(run);
-  return [...unmet.map((miss) => applyRules(unmetRules, miss)), ...outages.flatMap(explainOutage)];
+  return unifyStalls([
+    ...unmet.map((miss) => applyRules(unmetRules, miss)),
+    ...outages.flatMap(explainOutage),
+  ]);
 }
 
 function explainOutage(miss: OutageMiss): Explained[] {

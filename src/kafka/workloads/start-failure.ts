@@ -7,7 +7,7 @@ import { shortenText } from '../../base/text/words.ts';
 import { type Access, getMechanism, getProtocol } from '../../model/cluster/access.ts';
 
 /** The most telling first. In a chain of exceptions, the last one is the root cause. */
-const causePatterns = [
+export const causePatterns = [
   /^Caused by: /,
   /(Error|Exception)( \[\w+\])?: |^(panic|fatal error): /,
   /error|exception|fatal|fail|refused|denied|not found|no such|cannot/i,
@@ -17,28 +17,14 @@ const causePatterns = [
  * Indented lines are stack frames and source code. The others are what Node and package managers print after
  * any error.
  */
-const noise = /^(\s|$|Node\.js v\d|npm (error|ERR!|notice)|error Command failed|make(\[\d+\])?: \*\*\*)/;
+export const boilerplate =
+  /^(\s|$|Node\.js v\d|npm (error|ERR!|notice)|error Command failed|make(\[\d+\])?: \*\*\*)/;
 const maxCauseLength = 200;
-
-/** The most telling first. The last one also matches the warnings of client libraries. */
-const errorPatterns = [
-  ...causePatterns.slice(0, 2),
-  /(?<!\|)\b(ERROR|FATAL|SEVERE|CRITICAL)\b/,
-  causePatterns[2]!,
-];
-
-/** @returns 0 for the lines that tell most about an error; undefined if the line reports none */
-export function rankError(printed: string): number | undefined {
-  const line = stripVTControlCharacters(printed);
-  if (noise.test(line) || /\b(INFO|DEBUG|TRACE)\b/.test(line)) return undefined;
-  const rank = errorPatterns.findIndex((pattern) => pattern.test(line));
-  return rank === -1 ? undefined : rank;
-}
 
 /** @returns undefined if the program printed nothing */
 export function findCause(output: readonly string[]): string | undefined {
   const lines = output.map((line) => stripVTControlCharacters(line).trimEnd());
-  const candidates = lines.filter((line) => !noise.test(line));
+  const candidates = lines.filter((line) => !boilerplate.test(line));
   const matches = causePatterns.map((pattern) => candidates.findLast((line) => pattern.test(line)));
   const cause = matches.find((line) => line !== undefined) ?? lines.findLast((line) => line !== '');
   return cause && shortenText(cause.trim(), maxCauseLength);

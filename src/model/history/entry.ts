@@ -189,6 +189,8 @@ export type EventBody =
       task?: string;
       /** The phase of a migration that failed. */
       phase?: MigrationPhase;
+      /** The fault that could not be injected, or whose effect could not be proved. */
+      fault?: string;
       /** The node at which a rolling restart failed. */
       node?: string;
       error?: string;

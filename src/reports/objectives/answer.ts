@@ -12,7 +12,7 @@ import { type AnyOutcome, getFinalResults, isSingleExperiment } from '../../judg
 import { listWorsened, listWorsenings } from '../compare/worsened.ts';
 import { listRiskNotes } from '../risks.ts';
 import { partyNames } from '../run/names.ts';
-import { describeCauses, type WordedCause } from './causes.ts';
+import { describeCauses, describeHarm, type WordedCause } from './causes.ts';
 import { describeToleratedDamage, listUnchecked } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
 import { type AnswerRow, listRows } from './rows.ts';
@@ -59,11 +59,13 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
   const runs = results.flatMap(({ run }) => run ?? []);
   const causes = describeCauses(diagnosis.causes, { ...suite, results }, diagnosis.dependentMisses);
   const rows = listRows(diagnosis, results, compared);
-  const damage = diagnosis.causes[0]?.harm === 'records' ? causes[0]!.text : undefined;
+  const [worst] = diagnosis.causes;
+  const damage = worst?.harm === 'records' ? describeHarm(worst, { results })[0] : undefined;
   return {
     outcome: signs[diagnosis.verdict],
     headline: [
       qualifyHeadline(createHeadline(rows, runs, damage), diagnosis, compared),
+      ...describeExits(diagnosis),
       ...listFurtherNews(diagnosis),
     ].join('; '),
     causes,
@@ -131,6 +133,16 @@ function qualifyHeadline(
   if (verdict !== 'worse') return headline;
   const [first, ...others] = listWorsenings(compared!);
   return `Worse than before: ${first}${others.length === 0 ? '' : `, and ${others.length} more`}; ${headline}`;
+}
+
+function describeExits({ experiments }: Diagnosis): string[] {
+  const exited = experiments.filter(({ exits }) => exits > 0);
+  const times = pluralize(
+    exited.reduce((sum, { exits }) => sum + exits, 0),
+    'time',
+  );
+  const where = shortenList([...new Set(exited.map(({ experiment }) => experiment))].join(', '), 2);
+  return exited.length === 0 ? [] : [`your service exited by itself ${times} in ${where}`];
 }
 
 const listFurtherNews = ({ slowdowns, interrupted: { length } }: Diagnosis): string[] => [

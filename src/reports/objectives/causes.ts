@@ -1,7 +1,10 @@
-/** The causes of a diagnosis as a numbered list: what happened, in which runs, and what to change. */
+/** The causes of a diagnosis as a numbered list: what to do, what happened, and how to fix it. */
 
 import { programName } from '../../base/program-name.ts';
-import { formatDuration, shortenList } from '../../base/text/words.ts';
+import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import { answerService } from '../../features/service/answer.ts';
+import { affectedFileName } from '../../features/service/measure/affected-inputs.ts';
+import { nameFirstInputs } from '../../features/service/name-inputs.ts';
 import {
   type Cause,
   getSize,
@@ -9,19 +12,34 @@ import {
   occursIn,
   type RunCauseKind,
 } from '../../judge/diagnosis/cause.ts';
+import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import type { DependentMiss } from '../../judge/diagnosis/diagnose.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
-import { toSentence } from '../risks.ts';
+import { capitalize } from '../risks.ts';
 import { nameCluster, partyNames } from '../run/names.ts';
 import { describeRemark } from '../timeouts/sentences.ts';
-import { type Lines, type ShownRun, wordCause } from './cause-wording.ts';
+import {
+  describeMiss,
+  type ShownOccurrence,
+  type ShownRun,
+  type Wording,
+  wordCause,
+} from './cause-wording.ts';
 import { describeDependentMiss } from './service-life.ts';
 import { findPatchedPath, listSettingLines } from './setting-lines.ts';
 
 export interface WordedCause {
   id: string;
-  text: string;
-  details: string[];
+  /** What to do. If that is unknown, what happened. */
+  title: string;
+  /** What happened, and why. */
+  evidence: string[];
+  /** How to fix it. */
+  advice: string[];
+  /** The first inputs that were lost, duplicated or stuck. */
+  inputs: string[];
+  /** The list of all such inputs of the worst run, relative to the folder of the results. */
+  file?: string;
 }
 
 interface Night extends Pick<Results, 'patched' | 'unpatched'> {
@@ -36,8 +54,13 @@ export function describeCauses(
 ): WordedCause[] {
   const changes = causes.map((cause) => cause.changes);
   return causes.map((cause, i) => {
-    const [text, ...details] =
-      cause.kind === 'risk' ? describeRisk(cause, night) : describeCause(cause, night);
+    const {
+      action = nameChange(cause, changes.slice(0, i).flat()),
+      evidence = [],
+      advice = [],
+    } = cause.kind === 'risk' ? describeRisk(cause, night) : describeCause(cause, night);
+    // The name of a client keeps its case.
+    const clauses = evidence.map((each) => (each.startsWith(`${cause.client} `) ? each : capitalize(each)));
     const settings = listSettingLines(
       cause.changes,
       changes.slice(0, i),
@@ -50,7 +73,13 @@ export function describeCauses(
           [cause, ...cause.includes].some(({ id }) => miss.causes.includes(id)) && occursIn(cause, miss),
       )
       .flatMap((miss) => describeDependentMiss(miss, night.results));
-    return { id: cause.id, text: text!, details: [...details, ...settings, ...conditions] };
+    return {
+      id: cause.id,
+      title: action ?? clauses[0]!,
+      evidence: clauses.slice(action ? 0 : 1).map((each) => (/[."]$/.test(each) ? each : `${each}.`)),
+      advice: [...advice, ...settings, ...conditions],
+      ...listInputs(cause, night),
+    };
   });
 }
 
@@ -60,60 +89,118 @@ export function labelRun(result: ShownRun, all: readonly ShownRun[]): string {
   return hasVariants ? `${result.experiment}, ${nameCluster(result)}` : result.experiment;
 }
 
-function describeCause(cause: Cause<RunCauseKind>, night: Night): string[] {
-  const { harm, kind, client, party, occurrences, includes, remarks } = cause;
-  const [title, ...details] = word(cause, night);
-  const where = describeWhere(occurrences, night);
-  if (harm === 'unjudged') {
-    // Runs with the same kind of doubt can have different numbers and error messages.
-    const byReason = Map.groupBy(occurrences, (each) => word(cause, night, each)[0]);
-    return [...[...byReason].flatMap(([reason, same]) => [reason, describeWhere(same, night)]), ...details];
+/** Names the setting that matters most. The advice has all settings, with their values. */
+function nameChange(
+  { kind, party, evidence, changes }: Cause,
+  earlier: readonly SettingChange[],
+): string | undefined {
+  if (changes.length === 0 || kind === 'unexplained-outage') return undefined;
+  const fresh = changes.filter((each) => !earlier.map(getChangeKey).includes(getChangeKey(each)));
+  const listed = fresh.length > 0 ? fresh : changes;
+  const blamed = evidence && 'setting' in evidence ? evidence.setting?.split('=')[0] : undefined;
+  const main =
+    listed.find(({ name }) => name === blamed) ?? listed.find((each) => !isOfCluster(each)) ?? listed[0]!;
+  const verb = Number(main.value) < Number(main.before) ? 'Lower' : 'Change';
+  const place = isOfCluster(main) ? 'your cluster' : partyNames[party === 'service' ? 'service' : 'clients'];
+  const others = new Set(listed.map(({ name }) => name)).size - 1;
+  return `${verb} ${main.name} in ${place}${others > 0 ? `, and adjust ${pluralize(others, 'related setting')}` : ''}`;
+}
+
+function describeCause(cause: Cause<RunCauseKind>, night: Night): Wording {
+  const { action, evidence = [], advice = [] } = wordCause(cause, listShown(cause, night)[0]!);
+  const [worst, ...others] = describeHarm(cause, night);
+  const included = cause.includes
+    .toReversed()
+    .map((each) => `the same fix helps here: ${describeCause(each, night).evidence!.join('; ')}`);
+  return {
+    action,
+    // The evidence is that of the worst run.
+    evidence: [worst!, ...evidence, ...others, ...included],
+    advice: [...advice, ...cause.remarks.map(describeRemark)],
+  };
+}
+
+/** Further runs are named without their numbers. */
+const detailedRuns = 3;
+
+/** What happened in which runs, the worst first. */
+export function describeHarm(cause: Cause, night: Night): string[] {
+  if (cause.kind === 'risk') return cause.includes.flatMap((each) => describeHarm(each, night));
+  const shown = listShown(cause, night);
+  if (cause.harm === 'outage') {
+    const party = cause.client ?? partyNames[cause.party!];
+    const outages = `outages of up to ${formatDuration(getSize(cause))} ${describeWhere(shown, night)}`;
+    return [
+      cause.kind === 'hidden-wait'
+        ? `once your topics are fixed, ${party} can still have ${outages}`
+        : `${party} had ${outages}`,
+    ];
   }
-  if (harm !== 'outage') return [title, where, ...details];
-  const outages = `outages of up to ${formatDuration(getSize(cause))} ${where}`;
+  const groups = [...Map.groupBy(shown, (each) => describeMiss(cause, each, shown[0]!))];
+  if (cause.harm === 'unjudged')
+    return groups.map(([reason, same]) => `${reason} (${describeWhere(same, night)})`);
+  const rest = groups.slice(detailedRuns).flatMap(([, same]) => same);
   return [
-    `${client ?? partyNames[party!]}: ${title}`,
-    kind === 'hidden-wait' ? `once your topics are fixed, expect ${outages}` : outages,
-    ...includes
-      .toReversed()
-      .map((each) => describeCause(each, night))
-      .map(([other, itsOutages]) => `another cause with the same fix is "${other}"; ${itsOutages}`),
-    ...details,
-    ...remarks.map(describeRemark),
+    ...groups.slice(0, detailedRuns).map(([miss, same], i) => {
+      const [where, { measure, run }] = [describeWhere(same, night), same[0]!];
+      if (i === 0) return `${where}, ${miss}`;
+      // The first line has named the guarantee already.
+      const isBrief = measure === 'service.violations' && same.length === 1;
+      return `also ${where}: ${isBrief ? answerService(run!.service!).text : miss}`;
+    }),
+    ...(rest.length === 0 ? [] : [`also ${describeWhere(rest, night)}`]),
   ];
+}
+
+function listInputs(cause: Cause, night: Night): Pick<WordedCause, 'inputs' | 'file'> {
+  const shown = [cause, ...cause.includes].flatMap((each) =>
+    each.kind === 'service-damage' && each.party === 'service' ? listShown(each, night) : [],
+  );
+  const named = shown.slice(0, detailedRuns).flatMap((each) => {
+    const { firstAffected, expect, lost, late } = each.run!.service!;
+    // Allowed duplicates would distract from the missing inputs.
+    const hidesDuplicates = expect === 'at-least-once' && Boolean(lost || late);
+    const where = shown.length > 1 ? ` (${labelRun(each, night.results)})` : '';
+    return nameFirstInputs(
+      firstAffected?.filter(({ result }) => result !== 'duplicated' || !hidesDuplicates),
+    ).map(([label, text]) => ({ line: `${label}: ${text}${where}`, folder: each.folder }));
+  });
+  return {
+    inputs: named.map(({ line }) => line),
+    ...(named[0] && { file: `${named[0].folder}/${affectedFileName}` }),
+  };
 }
 
 /** The problem of a risk names no more topics than this. */
 const namedTopics = 3;
 
-function describeRisk(cause: Cause<'risk'>, night: Night): string[] {
+function describeRisk(cause: Cause<'risk'>, night: Night): Wording {
   const { name, problem, command, fragileTopics = [] } = cause.evidence;
-  const remedy = toSentence(cause.evidence.remedy);
+  const action = capitalize(cause.evidence.remedy);
   const source = `computed from ${findPatchedPath(name, night.patched ?? []) ?? 'your files'} (${name})`;
   const explained = cause.includes
     .flatMap(({ occurrences }) => occurrences)
     .sort((a, b) => b.value! - a.value!);
   const where = describeWhere(explained, night);
-  if (cause.harm === 'records') {
-    const [worst, ...others] = cause.includes.map((each) => word(each, night)[0]);
-    return [worst!, where, ...others, `probable cause, ${source}: ${problem}`, remedy];
-  }
+  if (cause.harm === 'records')
+    return { action, evidence: [...describeHarm(cause, night), `probable cause, ${source}: ${problem}`] };
   const [worst] = cause.includes;
   const culprit =
-    worst?.kind === 'blocking-topic' && fragileTopics.length > namedTopics ? worst.evidence.topic : 'it';
-  return [
+    worst?.kind === 'blocking-topic' && fragileTopics.length > namedTopics
+      ? `the topic ${worst.evidence.topic}`
+      : 'it';
+  const evidence = [
     problem,
     source,
     ...(worst
       ? [`${culprit} stopped your service for up to ${formatDuration(getSize(worst))} ${where}`]
       : []),
-    remedy,
-    ...(command === undefined ? [] : [`To see the loss: ${programName} ${command}`]),
   ];
+  return { action, evidence, advice: command ? [`To see the loss: ${programName} ${command}`] : [] };
 }
 
-const word = (cause: Cause<RunCauseKind>, night: Night, occurrence = cause.occurrences[0]!): Lines =>
-  wordCause(cause, { ...findResult(occurrence, night), ...occurrence });
+const listShown = ({ occurrences }: Cause, night: Night): ShownOccurrence[] =>
+  occurrences.map((each) => ({ ...findResult(each, night), ...each }));
 
 const findResult = ({ index }: Occurrence, { results }: Night): ShownRun =>
   results.find((each) => each.index === index)!;

@@ -1,5 +1,5 @@
 /** The table of a night: a row for each experiment, with the longest outage of each party. */
-import { shortenList } from '../../base/text/words.ts';
+import { formatCount, formatKnown, shortenList } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { listExcludedRuns } from '../../judge/analysis/compare/improvements.ts';
@@ -21,6 +21,8 @@ export interface AnswerRow extends Pick<DiagnosedExperiment, 'experiment' | 'ind
   outages: string[];
   /** The same with their numbers; null where nothing was judged. */
   bars: (OutageBar | null)[];
+  /** The number of lost records, or "?". Missing in all rows if no run lost any. */
+  lost?: string;
   /** Without those that are among the causes of the answer. */
   reasons: string[];
   /** Such as "see 1, 3"; empty if it passed. */
@@ -40,6 +42,7 @@ export function listRows(
   results: readonly Result[],
   compared: ComparedFolders | undefined,
 ): AnswerRow[] {
+  const hasLosses = diagnosis.experiments.some(({ lost }) => lost);
   return diagnosis.experiments.map((diagnosed) => {
     const { experiment, index, outcome, causes, accepted, outages } = diagnosed;
     const worst = results.find((each) => each.index === index)!;
@@ -59,6 +62,7 @@ export function listRows(
       isAccepted: outcome === 'passed' && accepted.length > 0,
       outages: bars.map((bar) => bar?.text ?? '–'),
       bars,
+      ...(hasLosses && { lost: formatKnown(diagnosed.lost, formatCount, '?') }),
       reasons: listReasons(diagnosed, worst),
       reference: numbers.length === 0 ? '' : `see ${numbers.join(', ')}`,
     };

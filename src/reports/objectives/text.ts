@@ -1,4 +1,5 @@
 /** The answer about a team's objectives in the terminal and in Markdown. */
+import { join } from 'node:path';
 import { stripVTControlCharacters, styleText } from 'node:util';
 import { programName } from '../../base/program-name.ts';
 import { escapeMarkdown } from '../../base/text/markup.ts';
@@ -14,18 +15,16 @@ function wrap(text: string, margin: string): string {
   return margin + wrapText(stripVTControlCharacters(text), width).join(`\n${margin}  `);
 }
 
-export function formatAnswer({
-  outcome,
-  headline,
-  causes,
-  parties,
-  rows,
-  changes = [],
-  notes,
-}: ObjectivesAnswer): string {
+/** @param folder of the results, as the user would type it */
+export function formatAnswer(
+  { outcome, headline, causes, parties, rows, changes = [], notes }: ObjectivesAnswer,
+  folder = '',
+): string {
+  // With one more column, the full names would not fit into 80 characters.
+  const heads = rows[0]?.lost ? [...parties.map((name) => name.replace('your ', '')), 'Lost'] : parties;
   const [head, ...lines] = layOutRows([
-    ['Longest outage of', ...parties, ''],
-    ...rows.map(({ label, outages, reference }) => [label, ...outages, reference]),
+    ['Longest outage of', ...heads, ''],
+    ...rows.map(({ label, outages, lost = [], reference }) => [label, outages, lost, reference].flat()),
   ]);
   const table = rows.flatMap(({ outcome, isAccepted, reasons }, i) => [
     `  ${isAccepted ? styleText('yellow', '~') : terminalSigns[outcome]} ${lines[i]}`,
@@ -33,7 +32,7 @@ export function formatAnswer({
   ]);
   const blocks = [
     `${terminalSigns[outcome]} ${styleText('bold', wrap(headline, ''))}`,
-    formatCauses(causes),
+    formatCauses(causes, folder),
     [`    ${head}`, ...table].join('\n'),
     changes.map((line) => wrap(line, '  ')).join('\n'),
     notes.map((note) => wrap(note, '  ')).join('\n'),
@@ -41,15 +40,24 @@ export function formatAnswer({
   return `\n${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
 }
 
-export const formatCauses = (causes: readonly WordedCause[]): string =>
-  causes.map((cause, i) => formatCause(cause, `${i + 1}.`)).join('\n');
+export const formatCauses = (causes: readonly WordedCause[], folder = ''): string =>
+  causes.map((cause, i) => formatCause(listCauseLines(cause, folder), `${i + 1}.`)).join('\n\n');
 
-export const formatCause = ({ text, details }: WordedCause, mark: string): string =>
-  mark.padStart(4) +
-  [text, ...details]
-    .map((each) => wrap(each, '     '))
-    .join('\n')
-    .slice(4);
+export const listCauseLines = (
+  { title, evidence, advice, inputs, file }: WordedCause,
+  folder = '',
+): string[] => [
+  title,
+  ...evidence,
+  ...advice,
+  ...inputs,
+  ...(file === undefined ? [] : [`Full list: ${join(folder, file)}`]),
+];
+
+export function formatCause(lines: readonly string[], mark: string): string {
+  const [title, ...details] = lines.map((line) => wrap(line, '     '));
+  return [`${mark.padStart(4)} ${styleText('bold', title!.trimStart())}`, ...details].join('\n');
+}
 
 export function answerMarkdown({
   outcome,
@@ -62,16 +70,18 @@ export function answerMarkdown({
 }: ObjectivesAnswer): string[] {
   return [
     `**${markdownSigns[outcome]} ${escapeMarkdown(headline)}.**`,
-    ...causes.map(
-      ({ text, details }, i) => `${i + 1}. ${[text, ...details].map(escapeMarkdown).join('\n    - ')}`,
-    ),
+    ...causes.map((cause, i) => {
+      const [title, ...details] = listCauseLines(cause).map(escapeMarkdown);
+      return [`${i + 1}. **${title}**`, ...details].join('\n    - ');
+    }),
     'The table shows the longest outages.',
     markdownTable({
-      heads: ['', 'Failure', ...parties, 'Why'],
-      rows: rows.map(({ outcome, isAccepted, label, outages, reference, reasons }) => [
+      heads: ['', 'Failure', ...parties, ...(rows[0]?.lost ? ['Lost records'] : []), 'Why'],
+      rows: rows.map(({ outcome, isAccepted, label, outages, lost, reference, reasons }) => [
         isAccepted ? '⚠️' : markdownSigns[outcome],
         label,
         ...outages,
+        ...(lost ? [lost] : []),
         [reference, ...reasons].filter(Boolean).join('; '),
       ]),
     }),

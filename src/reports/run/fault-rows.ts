@@ -68,7 +68,9 @@ const maxRows = 6;
  * "Fault: killed broker-3, leader of 1 partition", or "Fault 1: …" and "Faults 2 to 5: …" for a fault that
  * was repeated.
  */
-export function listFaultRows({ faults }: Pick<Run, 'faults'>): Row[] {
+export function listFaultRows({ faults, harness }: Pick<Run, 'faults' | 'harness'>): Row[] {
+  const attempted = faults.length === 0 && harness.troubles.find(({ fault }) => fault)?.fault;
+  if (attempted) return [['Fault', `attempted ${attempted}, but could not prove its effect`]];
   if (faults.length <= 1) return [['Fault', faults.map(describeFault)[0] ?? 'none']];
   const groups: { first: number; last: number; text: string }[] = [];
   for (const [index, text] of faults.map(describeFault).entries()) {

@@ -13,6 +13,7 @@ import { nameVariant } from '../../judge/verdicts/outcomes.ts';
 import { explainOutcome } from '../../judge/verdicts/reasons.ts';
 import { listWorsened, listWorsenedOf } from '../compare/worsened.ts';
 import { answerNight } from '../objectives/answer.ts';
+import { listCauseLines } from '../objectives/text.ts';
 import { formatRows, labelRows } from '../rows.ts';
 import { detailRun } from '../run/details.ts';
 import { summarizeRun } from '../run/summary.ts';
@@ -92,8 +93,10 @@ function listRunCases(suite: Results, compared: ComparedFolders | undefined): Te
     return same.map((result, i) => {
       const { experiment, tookMs, outcome, reason = '', run } = result;
       const ids = answer?.rows.find(({ index }) => index === result.index)?.causes ?? [];
-      const causes = (answer?.causes ?? []).flatMap(({ id, text, details }, i) =>
-        outcome === 'failed' && ids.includes(id) ? labelRows(`Cause ${i + 1}`, [text, ...details]) : [],
+      const causes = (answer?.causes ?? []).flatMap((cause, i) =>
+        outcome === 'failed' && ids.includes(cause.id)
+          ? labelRows(`Cause ${i + 1}`, listCauseLines(cause))
+          : [],
       );
       const change = labelRows('Worse than before', run && worsened.get(run));
       return {

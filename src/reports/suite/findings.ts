@@ -4,10 +4,10 @@ import { diagnose } from '../../judge/diagnosis/diagnose.ts';
 import type { Result, Results } from '../../judge/formats/suite-json.ts';
 import { hasAnswer } from '../objectives/answer.ts';
 import { describeCauses } from '../objectives/causes.ts';
-import { formatCause } from '../objectives/text.ts';
+import { formatCause, listCauseLines } from '../objectives/text.ts';
 
 /** @returns a function that describes the causes of a result, and explains each cause only once */
-export function trackFindings(about: Omit<Results, 'results'>): (result: Result) => string[] {
+export function trackFindings(about: Omit<Results, 'results'>, folder: string): (result: Result) => string[] {
   /** The experiment with which each cause was explained. */
   const explained = new Map<string, string>();
   const describe = (cause: Cause, result: Result): string => {
@@ -16,8 +16,14 @@ export function trackFindings(about: Omit<Results, 'results'>): (result: Result)
     const worded = describeCauses([brief], { results: [result] })[0]!;
     const news = [cause, ...cause.includes].filter(({ id }) => !explained.has(id));
     for (const { id } of news) explained.set(id, result.experiment);
-    const details = news.length > 0 ? worded.details : [`see ${explained.get(cause.id)} above`];
-    return formatCause({ ...worded, details }, '✗');
+    const evidence = [
+      ...worded.evidence.slice(0, 1),
+      `For the details, see ${explained.get(cause.id)} above.`,
+    ];
+    return formatCause(
+      listCauseLines(news.length > 0 ? worded : { ...worded, evidence, advice: [] }, folder),
+      '✗',
+    );
   };
   return (result) => {
     const night = { ...about, results: [result] };

@@ -20,7 +20,7 @@ export const inject = defineStep({
   validate: validateUse,
   faults: (step) => [step],
   execute: (step, context) =>
-    attempt(context, { task: describeUse(step, context.cluster.topology) }, async () => {
+    attempt(context, { task: describeUse(step, context.cluster.topology), fault: step.fault }, async () => {
       await injectFault(step, context, step);
     }),
 });

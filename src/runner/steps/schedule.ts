@@ -48,7 +48,9 @@ export const schedule = defineStep({
       await sleep(use.atMs, undefined, { signal });
       const task = describeUse(use, cluster.topology);
       const inject = () => injectFault(use, context, { optional });
-      injecting = injecting.then(() => attempt(context, { task }, inject, { isFailureExpected: optional }));
+      injecting = injecting.then(() =>
+        attempt(context, { task, fault: use.fault }, inject, { isFailureExpected: optional }),
+      );
       if (!(await injecting)) return;
       await sleep(use.forMs, undefined, { signal });
       if (healInOrder) {

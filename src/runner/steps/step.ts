@@ -129,14 +129,16 @@ export function defineStep<
 /** What failed: a kind of step, or a part of one, with the phase of a migration. */
 interface Task {
   task: string;
+  /** The fault that it injects. */
+  fault?: string;
   phase?: MigrationPhase;
 }
 
 /** The trouble that a task of the method failed. */
-export function createTrouble({ task, phase }: Task, error: string, node?: string): BodyOf<'trouble'> {
+export function createTrouble({ task, phase, fault }: Task, error: string, node?: string): BodyOf<'trouble'> {
   const name = phase === undefined ? task : `${task} ${phase}`;
   const data = { task, error, ...(phase !== undefined && { phase }), ...(node !== undefined && { node }) };
-  return { kind: 'trouble', what: `${name}: ${error}`, ofMethod: true, ...data };
+  return { kind: 'trouble', what: `${name}: ${error}`, ofMethod: true, ...data, ...(fault && { fault }) };
 }
 
 /**

@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CauseEvidence } from '../../../src/features/service/measure/cause.ts';
-import { selectErrors } from '../../../src/features/service/measure/errors.ts';
 import { findCauses } from '../../../src/features/service/measure/find-causes.ts';
-import { recordErrors } from '../../../src/features/service/run/errors.ts';
 import { describeWaiting } from '../../../src/features/service/statements.ts';
-import type { EventOf } from '../../../src/model/history/entry.ts';
 
 const span = (from: number, to: number) => ({ fromNs: from * 1e9, toNs: to * 1e9 });
 
@@ -51,21 +48,6 @@ test('an invalid record is the cause only if the service has not passed it', () 
       { isStuck: true, oddInputs: [{ oddity: 'invalid', source: 'orders-0', offset } as never] },
     );
   expect([stuckWith(60), stuckWith(20)]).toEqual([['invalid-record'], []]);
-});
-
-test('quotes the exception, and no error that the service also prints without a fault', () => {
-  const events: EventOf<'pipeline-error'>[] = [];
-  const print = (timeNs: number, ...lines: string[]) =>
-    lines.forEach(recordErrors('worker', (event) => void events.push({ ...event, timeNs } as never)));
-  print(1, 'Caused by: no tracing after 1 attempts');
-  print(
-    3,
-    'Caused by: no tracing after 2 attempts',
-    'send failed',
-    '  except KeyError: pass',
-    'ValueError: bad',
-  );
-  expect(selectErrors(events, 2)).toEqual([{ service: 'worker', line: 'ValueError: bad' }]);
 });
 
 test('names a delay that is longer than the silence', () => {

@@ -63,6 +63,16 @@ test('a broken guarantee is explained by what happened to the inputs', () => {
   ).toBe(`could not check whether ${name}`);
 });
 
+test('names the first lost and duplicated inputs, and the one at which a stuck service stopped', () => {
+  const list = (state: 'caught-up' | 'stuck' | 'behind') =>
+    judge(7, [0, 2, 2], { state }, { firstId: '700' }).firstAffected!.map(
+      ({ result, id }) => `${result} ${id}`,
+    );
+  expect(list('caught-up')).toEqual(['lost 701', 'lost 703', 'lost 704', 'duplicated 702']);
+  expect(list('stuck').slice(1, 3)).toEqual(['stuck 703', 'missing 701']);
+  expect(list('behind')).toEqual(['duplicated 702']);
+});
+
 const unknown = { outcome: 'unknown' } as const;
 const atLeastOnce = { expect: 'at-least-once' } as const;
 

@@ -130,3 +130,8 @@ test('explains a registry that is down, shared or at another path, and registers
   await expect(use({ url: `${registry.url}ui` })).rejects.toThrow("use the URL of Confluent's API");
   expect(registry.subjects.size).toBe(0);
 });
+
+test.each(['{id}', '{uuid}'])('the history gets the id in the form of the records: %s', (record) => {
+  const format = createRecordFormat({ record }, ['in'], 1);
+  expect(String(format.create(0).value)).toBe(format.getFirstId());
+});

@@ -47,7 +47,7 @@ test.each([
   [{ request: 'NOT_COORDINATOR for Heartbeat' }, 'rejected Heartbeat requests with NOT_COORDINATOR'],
 ])('describes %o in plain words', (evidence, text) => {
   const fault = { ...literalRun().faults[0]!, kind: 'request', evidence };
-  expect(listFaultRows({ faults: [fault] })).toEqual([['Fault', text]]);
+  expect(listFaultRows(literalRun({ faults: [fault] }))).toEqual([['Fault', text]]);
 });
 
 test.each([

@@ -79,7 +79,7 @@ test('explains each cause when it is first found, and estimates the rest from th
   expect(said).toHaveLength(5);
   expect(said[0]).toMatch(/about 4 min left$/);
   expect(said[1]).toMatch(/session\.timeout\.ms=/);
-  expect(said[3]).toMatch(/see service-crashes above$/);
+  expect(said[3]).toMatch(/see service-crashes above\.$/);
 });
 
 test('goes on if a run cannot be diagnosed', async () => {

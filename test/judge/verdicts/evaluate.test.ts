@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -6,6 +6,7 @@ import { exitStatus, UsageError } from '../../../src/base/errors.ts';
 import { check } from '../../../src/entry/commands/check.ts';
 import type { RunFacts } from '../../../src/judge/formats/run-facts.ts';
 import { serializeRun } from '../../../src/judge/formats/run-json.ts';
+import { writeResults } from '../../../src/judge/storage/write-results.ts';
 import { evaluate } from '../../../src/judge/verdicts/evaluate.ts';
 import type { Entry } from '../../../src/model/history/entry.ts';
 import { openJournal } from '../../../src/model/history/journal.ts';
@@ -243,6 +244,44 @@ describe('"check"', () => {
     writeFileSync(join(folder, 'run.json'), serializeRun(other));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.failed);
     expect(lines.join('')).toMatch(new RegExp(`produce.ok .* ${run.produce.ok + 1}.* ${run.produce.ok}`));
+  });
+
+  test('lists all affected inputs beside the run, after a revision too, and accepts an earlier quote', async () => {
+    const lines = printed();
+    const output = event(7_500, { kind: 'output', numbers: [0], partition: 0, offset: 0, key: 1 });
+    const input = {
+      kind: 'input',
+      role: 'judged',
+      source: 'in-0',
+      key: 1,
+      sentNs: 0,
+      outcome: 'ok',
+    } as const;
+    const began = { kind: 'pipeline-began', output: 'out', expect: 'exactly-once', anyOrder: true } as const;
+    const path = history([
+      ...whole,
+      event(6_200, { ...began, input: ['in'], firstId: '700' }),
+      ...[0, 1, 2, 3, 4].map((number) => event(6_300, { ...input, number, offset: 10 + number })),
+      event(6_400, { kind: 'pipeline-ended', state: 'caught-up', absent: [], problems: null }),
+      ...ending,
+      output,
+    ]);
+    const file = join(folder, 'affected-inputs.tsv');
+    const readRows = (): string[] => readFileSync(file, 'utf8').trim().split('\n').slice(1);
+    const lost = [1, 2, 3, 4].map((number) => `lost\t70${number}\tin-0\t1${number}\t0`);
+    await writeResults(path);
+    expect(readRows()).toEqual(lost);
+
+    appendFileSync(path, `${JSON.stringify(output)}\n`);
+    const run = await writeResults(path);
+    expect(readRows()).toEqual(['duplicated\t700\tin-0\t10\t2', ...lost]);
+
+    rmSync(file);
+    run.service!.errors = [{ service: 'worker', line: 'read ECONNRESET' }];
+    writeFileSync(join(folder, 'run.json'), serializeRun(run));
+    await check({ dir: folder }, terminalOf());
+    expect(readRows()).toHaveLength(5);
+    expect(lines.join('')).toContain('run.json has the same numbers');
   });
 
   test('reports a missing run.json', async () => {

@@ -1,24 +1,85 @@
-/** What the processes of a service printed about the faults. */
+/** What the processes of a service printed about the faults. No quote is better than a quote of noise. */
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
+import { count } from '../../../model/history/measures/schema.ts';
+import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
+import { getTemplate, isCrash, isNoise, isOfLibrdkafka } from '../log-lines.ts';
 
 export const serviceError = z.object({
   service: z.string().describe('Who printed it'),
   line: z.string().describe('The line of its output'),
+  count: count(
+    'How often it printed the line, also with other numbers; missing if once or unknown',
+  ).optional(),
+  isBeforeExit: z.boolean().optional().describe('Whether the service exited by itself after this line'),
 });
+type ServiceError = z.output<typeof serviceError>;
+type Printed = EventOf<'pipeline-error'>;
 
 const maxServices = 3;
-const withoutNumbers = (line: string): string => line.replaceAll(/\d+/g, '');
+const minRepeats = 10;
+/** An error that the service also prints without a fault counts only if it became this much more frequent. */
+const floodFactor = 100;
+/** A process needs time to shut down, and its last output can arrive after its exit. */
+const aroundExitNs = { before: 3_000 * nsPerMs, after: 500 * nsPerMs };
+/** Lines that are this close together belong to one error, such as a chain of exceptions. */
+const burstNs = 200 * nsPerMs;
 
-/** The most telling error of each service that it had not printed before the faults, the best first. */
+const countLines = (same: readonly Printed[]): number => same.reduce((sum, { count = 1 }) => sum + count, 0);
+const identify = ({ service, line }: Printed): string => `${service} ${getTemplate(line)}`;
+
+/**
+ * The most telling error of each service, the best first: the error before an exit, the last crash, an error
+ * that is repeated through a stall, and then any other by its rank.
+ */
 export function selectErrors(
-  errors: readonly EventOf<'pipeline-error'>[],
+  events: readonly (Printed | EventOf<'pipeline-restarted'>)[],
   faultNs: number,
-): z.output<typeof serviceError>[] {
-  const usual = new Set(
-    errors.filter(({ timeNs }) => timeNs < faultNs).map(({ line }) => withoutNumbers(line)),
+  stalls: readonly Span[],
+): ServiceError[] {
+  const printed = events
+    .filter((each) => each.kind === 'pipeline-error')
+    .map((each) => ({ ...each, timeNs: each.timeNs - (each.agoMs ?? 0) * nsPerMs }));
+  const { before = [], since = [] } = Object.groupBy(printed, ({ timeNs }) =>
+    timeNs < faultNs ? 'before' : 'since',
   );
-  const fresh = errors.filter(({ line }) => !usual.has(withoutNumbers(line))).sort((a, b) => a.rank - b.rank);
-  const byService = Map.groupBy(fresh, ({ service }) => service);
-  return Array.from(byService, ([service, own]) => ({ service, line: own[0]!.line })).slice(0, maxServices);
+  const usual = Map.groupBy(before, identify);
+  const fresh = [...Map.groupBy(since, identify)].flatMap(([id, same]) =>
+    countLines(same) > floodFactor * countLines(usual.get(id) ?? []) && !isNoise(same[0]!.line) ? [same] : [],
+  );
+  const ordered = [
+    ...fresh.filter(([first]) => isCrash(first!.line)).sort((a, b) => b.at(-1)!.timeNs - a.at(-1)!.timeNs),
+    ...fresh
+      .filter((same) => stalls.some((stall) => lastsThrough(same, stall)))
+      .sort((a, b) => countLines(b) - countLines(a) || a[0]!.rank - b[0]!.rank),
+    ...fresh.toSorted(([a], [b]) => a!.rank - b!.rank),
+  ];
+  const beforeExits = events
+    .filter(({ kind, timeNs }) => kind === 'pipeline-restarted' && timeNs >= faultNs)
+    .flatMap(({ timeNs }) => findErrorBeforeExit(since, timeNs) ?? []);
+  const byService = Map.groupBy([...beforeExits, ...ordered.map(toError)], ({ service }) => service);
+  return Array.from(byService.values(), ([best]) => best!).slice(0, maxServices);
+}
+
+function toError(same: readonly Printed[]): ServiceError {
+  const [{ service, line, count }] = same as [Printed];
+  // Earlier histories have only samples of the lines, without counts.
+  return { service, line, ...(count !== undefined && countLines(same) > 1 && { count: countLines(same) }) };
+}
+
+function lastsThrough(same: readonly Printed[], { fromNs, toNs }: Span): boolean {
+  const within = same.filter(({ timeNs }) => timeNs >= fromNs && timeNs <= toNs);
+  return countLines(within) >= minRepeats && within.at(-1)!.timeNs - within[0]!.timeNs >= (toNs - fromNs) / 2;
+}
+
+/** Even a closed connection is no noise if it has ended the process. */
+function findErrorBeforeExit(printed: readonly Printed[], exitNs: number): ServiceError | undefined {
+  const near = printed
+    .filter(({ timeNs }) => timeNs > exitNs - aroundExitNs.before && timeNs < exitNs + aroundExitNs.after)
+    .filter(({ isOfOther, line }) => !isOfOther && !(isOfLibrdkafka(line) && isNoise(line)))
+    .reverse();
+  const [best] = near
+    .filter(({ timeNs }) => near[0]!.timeNs - timeNs < burstNs)
+    .sort((a, b) => a.rank - b.rank);
+  return best && { service: best.service, line: best.line, isBeforeExit: true };
 }

@@ -8,6 +8,7 @@ import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, countOrNull, findings, ms, msOrNull } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { guarantees, outputDefects, serviceStates } from '../events.ts';
+import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
 import { cause } from './cause.ts';
 import { serviceClient, trackClients } from './clients.ts';
 import { findDuplicatingOutlets, findLosingOutlets } from './damaged-outlets.ts';
@@ -130,6 +131,12 @@ export const service = z
       .nullable()
       .describe(`The problems that the user's "check" function found; null if there is no such function`),
     lostSent: period.nullable().describe('When the first and the last lost input were sent'),
+    firstAffected: z
+      .array(affectedInput)
+      .optional()
+      .describe(
+        `The first three inputs with each result; ${affectedFileName} has all. Missing if there are none`,
+      ),
     silenceMs: ms('The longest time in which the service produced no output for one of its input partitions'),
     slowestMs: ms('The longest time from an input to its output; missing if unknown').optional(),
     partitions: z
@@ -166,7 +173,7 @@ export function checkService(): Fold<MeasuredService | null> {
   const [wire, kafka] = [trackWireHistory(), trackKafkaHistory()];
   const handler = trackHandlerHistory();
   const clients = trackClients();
-  const printed: EventOf<'pipeline-error'>[] = [];
+  const printed: EventOf<'pipeline-error' | 'pipeline-restarted'>[] = [];
   const otherFaults = trackOtherFaults();
   const [answers, polls] = [measureRequests(), measureQueries()];
   const odd: EventOf<'odd-input'>[] = [];
@@ -189,7 +196,8 @@ export function checkService(): Fold<MeasuredService | null> {
       for (const fold of [ledger, answers, polls]) fold.add(entry);
       if (entry.kind === 'odd-input') odd.push(entry);
       if (entry.kind === 'pipeline-began') began = entry;
-      if (entry.kind === 'pipeline-error' && ended === undefined) printed.push(entry);
+      if ((entry.kind === 'pipeline-error' || entry.kind === 'pipeline-restarted') && ended === undefined)
+        printed.push(entry);
       if (entry.kind === 'pipeline-ended') ended = entry;
       if (entry.kind === 'pipeline-restarted' && began !== undefined && ended === undefined) restarts++;
       if (entry.kind !== 'input' && entry.kind !== 'output') return;
@@ -226,7 +234,7 @@ export function checkService(): Fold<MeasuredService | null> {
       // A service that has only just started can still be slow. Without a fault, all gaps count.
       const sinceFault = gaps.filter(({ toNs }) => toNs > beganNs || beganNs === Infinity);
       const history = group.result();
-      const errors = selectErrors(printed, beganNs);
+      const errors = selectErrors(printed, beganNs, gaps.filter(isStall));
       const evidence = {
         ...history,
         ...handler.result(),
@@ -259,6 +267,7 @@ export function checkService(): Fold<MeasuredService | null> {
         const { copies, isDeadLetter = false } = ledger.find(number);
         return { oddity, source, offset, copies, isDeadLetter };
       });
+      const firstAffected = selectFirst(listAffected(named, state, began.firstId));
       const queried = polls.result();
       return {
         ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
@@ -274,6 +283,7 @@ export function checkService(): Fold<MeasuredService | null> {
         ...(queried && { queries: queried }),
         ...(deadLetters && { deadLettered }),
         ...(odd.length > 0 && { oddInputs }),
+        ...(firstAffected.length > 0 && { firstAffected }),
         inputs: inputs.length,
         lostByKafka: ledger.countAcknowledged(absent),
         violations: violations > 0 || (isCaughtUp && inputs.length > 0) ? violations : null,

@@ -33,7 +33,7 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   defect?: Output['defect'];
 }
 
-type TrackedInput = JudgedInput & Partial<Pick<Input, 'role' | 'outcome'>>;
+export type TrackedInput = JudgedInput & Pick<Input, 'number'> & Partial<Pick<Input, 'role' | 'outcome'>>;
 
 /** Whether it has appeared nowhere. */
 export const isMissing = ({ copies, defect, isDeadLetter }: JudgedInput): boolean =>
@@ -42,7 +42,7 @@ export const isMissing = ({ copies, defect, isDeadLetter }: JudgedInput): boolea
 export function createServiceLedger() {
   const rows = new Map<number, TrackedInput>();
   const rowOf = (number: number) => {
-    const row = rows.get(number) ?? { source: '', key: 0, sentNs: 0, copies: 0 };
+    const row = rows.get(number) ?? { number, source: '', key: 0, sentNs: 0, copies: 0 };
     rows.set(number, row);
     return row;
   };
@@ -84,7 +84,7 @@ export function createServiceLedger() {
      * @param absent those that were not found in the log
      * @param isLogRead whether all others without an acknowledgement were found there
      */
-    listJudged(absent: ReadonlySet<number>, isLogRead: boolean): JudgedInput[] {
+    listJudged(absent: ReadonlySet<number>, isLogRead: boolean): TrackedInput[] {
       const isUnknownStored = isLogRead && began?.http === undefined;
       const exists = (number: number, row: TrackedInput) =>
         !isMissing(row) ||

@@ -103,16 +103,20 @@ export function createRecordFormat(
   const fill = (input: NumberedInput): ReturnType<NonNullable<RecordFunctions['create']>> => ({
     value: fillTemplate(template, input),
   });
+  /** Whether the values have only the UUID. That is then what the team finds in its logs. */
+  let usesUuid: boolean | undefined;
   const createPlain = (input: NumberedInput): ServiceRecord & { topic: string } => {
     const made = requireSync((functions.create ?? fill)(input));
     const { value, key = fillTemplate(recordKey, input), headers, topic = topics[0]! } = { ...made };
     if (!topics.includes(topic)) throw new Error(`${topic} is not an input topic`);
     const filled = recordHeaders.map((header) => headerPattern.exec(fillTemplate(header, input))!.slice(1));
     const all = Object.entries<Bytes>({ ...Object.fromEntries(filled), ...headers, [idHeader]: input.id });
+    const encoded = toBuffer('value', value);
+    usesUuid ??= encoded.includes(input.uuid) && !encoded.includes(input.id);
     return {
       topic,
       key: toBuffer('key', key),
-      value: toBuffer('value', value),
+      value: encoded,
       headers: Object.fromEntries(all.map(([name, bytes]) => [name, toBuffer(`header ${name}`, bytes)])),
     };
   };
@@ -169,6 +173,8 @@ export function createRecordFormat(
      * For a record that passes an input on, such as a dead letter. The user's function knows only outputs.
      */
     findInCopy: (record: ServiceRecord): number[] => toNumbers(search(record)),
+    /** Known when an input has been created. */
+    getFirstId: (): string => (usesUuid ? ids.toUuid(0) : ids.toId(0)),
     listIds: ids.listInText,
     hasFind: functions.find !== undefined,
     /** Where an output has an id, whatever the user's function says. */

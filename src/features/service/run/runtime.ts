@@ -100,7 +100,7 @@ export async function runInCompose(
       openLogFile(() => logFileOf?.(service)),
       (log) => log.close(),
     ),
-    recordError: recordErrors(service, emit),
+    recordError: recordErrors(service, emit, service === request.service),
   });
   const logs = new Map<string, ReturnType<typeof openLog>>();
   const onLine = (service: string, line: string): void => {

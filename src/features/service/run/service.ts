@@ -155,7 +155,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     isBrief: options.isLight === true && expect === 'at-least-once',
     began: {
       kind: 'pipeline-began',
-      ...{ input: [...input], output: outputs.name, expect, anyOrder },
+      ...{ input: [...input], output: outputs.name, expect, anyOrder, firstId: format.getFirstId() },
       ...(isHttp && { http: { ...(relay && { relay: relay.name }) } }),
       ...(outputs.shapes.size > 1 && { together: outputs.together }),
       ...(deadLetters.length > 0 && { deadLetters }),

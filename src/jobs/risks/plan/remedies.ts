@@ -2,7 +2,7 @@
 
 import { stepsName } from '../../../judge/formats/risks.ts';
 import type { RealTopic } from '../real-topics.ts';
-import { type FoundRisk, type RealSetup, referTo, type TopicChange } from '../rule.ts';
+import { type FoundRisk, formatTopics, type RealSetup, type TopicChange } from '../rule.ts';
 import { type RiskName, rules } from '../rules/index.ts';
 import { needsPlan, type Plan, type TopicPlan } from './prove-plan.ts';
 
@@ -55,7 +55,7 @@ function describeSteps(plans: readonly TopicPlan[]): string {
   const isRaised = plans.some((plan) => plan.interimMinIsr < plan.minIsr);
   const first = isRaised
     ? `set min.insync.replicas=${lowered?.interimMinIsr} so that writes continue`
-    : `if ${minIsr} copies of an acknowledged record are enough, set min.insync.replicas=${minIsr} for ${referTo(plans.map(({ topic }) => topic))}`;
+    : `if ${minIsr} copies of an acknowledged record are enough, set min.insync.replicas=${minIsr} for ${formatTopics(plans.map(({ topic }) => topic))}`;
   const purpose = replicationFactor === minIsr + 1 ? '' : ` so that it keeps ${minIsr} if a rack is lost`;
   const steps = [
     lowered !== undefined && first,

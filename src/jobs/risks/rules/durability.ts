@@ -5,7 +5,7 @@ import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import { listConcerned, listImpacts, mapRacks, namePartition } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
 import type { RealSetup, Rule } from '../rule.ts';
-import { formatSome, getNames, referTo, runWithSeparateQuorum } from '../rule.ts';
+import { formatSome, formatTopics, getNames, runWithSeparateQuorum } from '../rule.ts';
 import { countRackSizes, countReplicasForRacks } from './racks.ts';
 import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
 
@@ -44,7 +44,7 @@ export const lowMinIsr: Rule = {
       {
         failure: 'several',
         problem: `with min.insync.replicas=1, records of ${formatSome(getNames(topics))} are lost if a leader is the only in-sync replica and never returns`,
-        remedy: `${first && `first ${first}; then `}set min.insync.replicas=2 for ${referTo(topics)}`,
+        remedy: `${first && `first ${first}; then `}set min.insync.replicas=2 for ${formatTopics(topics)}`,
         command: 'run lone-leader-is-lost',
         topics: getNames(topics),
       },

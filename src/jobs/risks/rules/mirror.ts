@@ -105,7 +105,8 @@ export const mirrorReplicas: Rule = {
         {
           failure: 'region',
           problem: `MirrorMaker creates topics with only 1 replica (${formatSome(keys)}), so mirroring stops while one broker is down`,
-          remedy: 'set each of these to 3, and add replicas to the topics that exist already',
+          remedy:
+            'set the replication factors of MirrorMaker to 3, and add replicas to the topics that exist already',
         },
       ];
     }),

@@ -27,7 +27,7 @@ function findInQuorum(nodes: RealNodes): Weakness[] {
       {
         failure: 'voter',
         problem: `your only ${noun} has ephemeral storage, so all metadata is lost when the operator replaces its pod`,
-        remedy: `do not restart it; move your data to a cluster whose ${noun}s have persistent storage`,
+        remedy: `do not restart the ${noun}; move your data to a cluster whose ${noun}s have persistent storage`,
       },
     ];
   return [

@@ -132,6 +132,7 @@ const trouble = remark.extend({
     ),
   phase: z.enum(migrationPhases).optional().describe('The phase of a migration that failed'),
   node: z.string().optional().describe('The node at which a rolling restart failed'),
+  fault: z.string().optional().describe('The fault that could not be injected, or had no proven effect'),
   error: z.string().optional().describe('Why it failed'),
 });
 const note = remark.extend({
@@ -197,8 +198,8 @@ export function collectRemarks(): Fold<Remarks> {
       lastNs = entry.timeNs;
       if (entry.kind === 'phase') hasEnded = entry.name === 'end';
       if (entry.kind === 'trouble') {
-        const { what, task, phase, node, error, ofMethod } = entry;
-        found.troubles.push({ atMs, what, task, phase, node, error });
+        const { what, task, phase, node, fault, error, ofMethod } = entry;
+        found.troubles.push({ atMs, what, task, phase, node, fault, error });
         if (ofMethod) found.isComplete = false;
       }
       if (entry.kind === 'note') {

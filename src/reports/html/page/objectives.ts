@@ -1,9 +1,10 @@
 /** The answer of a night: what to change, and one list of the failures, the worst first. */
 import { getFinalResults, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
 import type { ObjectivesAnswer } from '../../objectives/answer.ts';
+import type { WordedCause } from '../../objectives/causes.ts';
 import type { AnswerRow } from '../../objectives/rows.ts';
 import type { PageData, PageResult } from '../page-data.ts';
-import { aside, type Child, h, list, table } from './dom.ts';
+import { aside, type Child, h, list, table, verbatim } from './dom.ts';
 import { getScaleMs, judgedBar } from './outage-bars.ts';
 import { outcomeClass, outcomeMark, runAddress } from './run-text.ts';
 
@@ -18,6 +19,7 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
         b.reasons.length - a.reasons.length,
     )
     .map((row) => rowCells(row, final.find(({ index }) => index === row.index)!, getScaleMs(bars)));
+  const ofLosses = rows[0]?.lost ? ['lost records'] : [];
   const hasEarlier = bars.some((bar) => bar?.earlier?.length);
   return h(
     'section',
@@ -25,7 +27,7 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
     h('h2', outcomeMark(outcome, headline)),
     causeBoxes(answer),
     table(
-      { title: 'longest outages', heads: ['failure', 'result', ...parties, 'why'], rows: cells },
+      { title: 'longest outages', heads: ['failure', 'result', ...parties, ...ofLosses, 'why'], rows: cells },
       hasEarlier ? 'objectives compared' : 'objectives',
     ),
     aside(
@@ -45,18 +47,40 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
 
 /** All causes, or those that occurred in some rows, with their numbers in the whole answer. */
 export function causeBoxes({ causes, rows }: ObjectivesAnswer, only?: readonly AnswerRow[]): Child[] {
-  return causes.map(({ id, text, details }, i) => {
-    const row = (only ?? rows).find((each) => each.causes.includes(id));
+  return causes.map((cause, i) => {
+    const row = (only ?? rows).find((each) => each.causes.includes(cause.id));
     const kind = `reasons cause ${outcomeClass(row?.outcome ?? 'failed')}`;
     return (
       (row !== undefined || only === undefined) &&
-      h('div', { class: kind }, h('b', `${i + 1}.`), list([h('b', text), ...details]))
+      h('div', { class: kind }, h('b', `${i + 1}.`), causeBody(cause))
     );
   });
 }
 
+function causeBody({ title, evidence, advice, inputs, file }: WordedCause): HTMLElement {
+  const link = file ? [h('span', 'Full list: ', h('a', { href: `./${encodeURI(file)}` }, file))] : [];
+  const parts: [label: string, lines: Child[]][] = [
+    ['Evidence', evidence.map(markCode)],
+    ['What to do', advice.map(markCode)],
+    ['Search for', [...inputs.map(verbatim), ...link]],
+  ];
+  const rows = parts.map(
+    ([label, lines]) => lines.length > 0 && h('div', h('dt', label), h('dd', list(lines))),
+  );
+  return h('div', h('h3', title), h('dl', { class: 'summary' }, rows));
+}
+
+/** Settings with their values, and quotes from a log. */
+const markCode = (line: string): HTMLElement =>
+  h(
+    'span',
+    line
+      .split(/([\w.-]+=[\w-]+(?:\.\w+)*|".+"$)/)
+      .map((part, i) => (i % 2 === 0 ? part : h('code', verbatim(part)))),
+  );
+
 function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] {
-  const { label, outcome, isAccepted, bars, reference, reasons } = row;
+  const { label, outcome, isAccepted, bars, lost, reference, reasons } = row;
   const view = result.run?.view;
   // These runs are about records, which no bar shows.
   const isAboutRecords = view?.afterSwitch || bars.every((bar) => bar === null);
@@ -65,6 +89,7 @@ function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] 
     h('a', { href: runAddress(result) }, label),
     outcomeMark(outcome, isAccepted ? 'accepted' : outcome),
     ...bars.map((bar) => (bar === null ? '–' : judgedBar(bar, scaleMs))),
+    ...(lost ? [lost === '0' ? lost : h('b', lost)] : []),
     [reference, ...ofRecords, ...reasons].filter(Boolean).join('; '),
   ];
 }

@@ -1,0 +1,47 @@
+/** The silence of a service, the delay of its inputs and its health check can all measure one stall. */
+import { findDamage, findWaits } from '../../features/service/failure.ts';
+import { isAboutOutputDelay } from './causes/service-wait.ts';
+import type { Explanation, Miss } from './misses.ts';
+
+type Explained = Explanation<unknown> & { kind: string; miss?: Miss };
+
+const isStall = ({ kind, miss }: Explained): boolean =>
+  miss?.harm === 'outage' &&
+  kind !== 'hidden-wait' &&
+  (isAboutOutputDelay(miss) || miss.expectation.measure === 'serviceHealth.longestMs');
+
+/** A health check whose outage has a very different length has seen something else. */
+const isSameStall = (a: Miss, b: Miss): boolean =>
+  [a, b].every(isAboutOutputDelay) || 2 * Math.min(a.value, b.value) >= Math.max(a.value, b.value);
+
+const isUnexplained = ({ kind }: Explained): boolean => kind === 'unexplained-outage';
+
+function repeatsDamage({ kind, miss }: Explained): boolean {
+  const service = miss!.run.service!;
+  return (
+    kind === 'service-wait' &&
+    findWaits(service).causes.every((each) => findDamage(service).causes.includes(each))
+  );
+}
+
+/**
+ * Gives all misses of one stall its best explanation, so that they become one cause. Each stays a miss,
+ * because the gate follows each check. For a stuck service, the broken guarantee stands for the stall.
+ * @param all those of one run
+ */
+export function unifyStalls<T extends Explained>(all: readonly T[]): T[] {
+  const stalls = all.filter(isStall).sort((a, b) => b.miss!.value - a.miss!.value);
+  // Kafka's outage does not explain a longer stall.
+  const known = stalls.filter((each) => !isUnexplained(each) && !each.isOfKafka);
+  const bestFirst = [...known.filter(({ miss }) => isAboutOutputDelay(miss!)), ...known, ...stalls];
+  const isListedAsStuck = all.some(
+    ({ miss }) => miss?.expectation.measure === 'service.violations' && miss.run.service?.state === 'stuck',
+  );
+  return all.flatMap((each) => {
+    if (!isStall(each)) return [each];
+    const best = bestFirst.find(({ miss }) => isSameStall(miss!, each.miss!))!;
+    return isListedAsStuck && (isUnexplained(best) || repeatsDamage(best))
+      ? []
+      : [{ ...best, miss: each.miss }];
+  });
+}
