@@ -6,6 +6,7 @@ import { errorBehindProxy, suspectProxy } from '../proxy-gap.ts';
 import { explainCause, spellRemedies, type UsedLibraries } from './explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
 import type { MeasuredService } from './measure/index.ts';
+import { quoteErrors } from './quote-errors.ts';
 
 /** What shows how the service broke its guarantee, and why. */
 export interface ServiceDamage
@@ -181,9 +182,6 @@ export function explainWaits(waits: ServiceWaits): ServiceExplanation {
     ),
   };
 }
-
-export const quoteErrors = ({ errors = [] }: Pick<MeasuredService, 'errors'>): string[] =>
-  errors.map(({ service, line }) => `${service} printed "${line}"`);
 
 export function listProxyGaps({ restarts, errors = [], clients }: MeasuredService, run: RunContext): Gap[] {
   // On its own links, a command gets bootstrap addresses that refuse connections.

@@ -59,7 +59,9 @@ function listWrites({ wire, outputTopics, faultNs }: WireEvidence): Writes {
     .map(({ broker, timeNs }) => ({ broker, fromNs: timeNs - sliceNs, toNs: timeNs }));
   return {
     acknowledged: all.filter(({ outcome }) => outcome === 'ok'),
-    failed: [...all.filter(({ outcome }) => outcome !== 'ok'), ...dials].filter(({ toNs }) => toNs > faultNs),
+    failed: [...all.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'open'), ...dials].filter(
+      ({ toNs }) => toNs > faultNs,
+    ),
   };
 }
 
