@@ -1,4 +1,5 @@
 /** Measures and limits the memory of nodes. */
+import type Docker from 'dockerode';
 import type { Memory } from '../../model/cluster/abilities/processes.ts';
 import type { Node } from '../../model/cluster/topology.ts';
 import { configurationDirectory } from './configuration.ts';
@@ -8,14 +9,7 @@ import { hostProgram } from './links.ts';
 
 export function controlMemory(containerOf: FindContainer, hostOf: (node: Node) => Host): Memory {
   return {
-    async getUse(node) {
-      const { memory_stats: memory } = await containerOf(node).stats({ stream: false, 'one-shot': true });
-      // cgroup v1 counts the container's own processes apart from child groups; `total_…` is the sum.
-      const stats: Partial<Record<string, number>> = { ...memory.stats };
-      const files = (which: string) => stats[`total_${which}`] ?? stats[which] ?? 0;
-      const usedBytes = memory.usage - files('active_file') - files('inactive_file');
-      return { usedBytes, limitBytes: memory.limit };
-    },
+    getUse: (node) => readMemoryUse(containerOf(node)),
     async limit(node, bytes) {
       await containerOf(node).update({ Memory: bytes, MemorySwap: bytes });
     },
@@ -34,4 +28,16 @@ export function controlMemory(containerOf: FindContainer, hostOf: (node: Node) =
       await execution.start({ Detach: true });
     },
   };
+}
+
+/** The page cache does not count. */
+export async function readMemoryUse(
+  container: Docker.Container,
+): Promise<{ usedBytes: number; limitBytes: number }> {
+  const { memory_stats: memory } = await container.stats({ stream: false, 'one-shot': true });
+  // cgroup v1 counts the container's own processes apart from child groups; `total_…` is the sum.
+  const stats: Partial<Record<string, number>> = { ...memory.stats };
+  const files = (which: string) => stats[`total_${which}`] ?? stats[which] ?? 0;
+  const usedBytes = memory.usage - files('active_file') - files('inactive_file');
+  return { usedBytes, limitBytes: memory.limit };
 }

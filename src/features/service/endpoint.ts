@@ -10,3 +10,6 @@ export function findEndpoint(input: string | readonly string[] = []): Endpoint |
   const [, method = 'POST', url] = /^(?:(POST|PUT|PATCH) +)?(https?:\/\/\S+)$/.exec(String(input)) ?? [];
   return url !== undefined && URL.canParse(url) ? { method, url } : undefined;
 }
+
+/** How many requests kafka-chaos sends to an API at the same time, each on its own connection. */
+export const maxOpenRequests = 128;

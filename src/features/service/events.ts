@@ -3,6 +3,7 @@
  * The kinds keep their earlier prefix, because programs that call `readHistory` compare them.
  */
 
+import type { Usage } from '../../base/process-usage.ts';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
 import { type Oddity, oddities } from '../../model/cluster/service-control.ts';
 import type { WireEventBody } from '../../model/cluster/wire.ts';
@@ -99,6 +100,8 @@ export type ServiceEventBody =
       /** It comes from a service of the Compose project other than the tested one. */
       isOfOther?: true;
     }
+  /** What all instances hold together. */
+  | ({ kind: 'pipeline-usage' } & Usage)
   /** An instance of the service ended by itself. */
   | { kind: 'pipeline-restarted'; instance: number; reason: string }
   /**
@@ -154,6 +157,7 @@ export const events: EventFields<ServiceEventBody> = {
   'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
   'pipeline-error': { service: 'string', line: 'string', rank: 'number' },
   'pipeline-restarted': { instance: 'number', reason: 'string' },
+  'pipeline-usage': {},
   'pipeline-ended': { state: serviceStates, absent: 'array' },
   'pipeline-group': { group: 'string', isStable: 'boolean', members: 'array' },
   'pipeline-committed': { source: 'string', offset: 'number' },

@@ -6,7 +6,9 @@ import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
 import { locateDamage } from './failure.ts';
+import { describeRises, growthAdvice } from './growth.ts';
 import type { MeasuredService } from './measure/index.ts';
+import { listRises } from './measure/resources.ts';
 import { nameFirstInputs } from './name-inputs.ts';
 import { quoteErrors } from './quote-errors.ts';
 import { describeService } from './statements.ts';
@@ -46,7 +48,15 @@ export function summarizeService(
     ...describeStalls(service),
     row('service-latency', 'Service latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     row('service-restarts', 'Service', restarts === 0 ? [] : restarted),
+    ...describeGrowth(service),
   ];
+}
+
+function describeGrowth(service: MeasuredService): SummaryRow[] {
+  const rises = listRises(service);
+  if (rises.length === 0) return [];
+  const text = `between the fault and the end of the run, the service ${describeRises(rises)}. ${growthAdvice[rises[0]!.resource]}`;
+  return [row('service-growth', 'Possible leak', text, { isEssential: true })];
 }
 
 function describeInputs({ requests, oddInputs = [], deadLettered }: MeasuredService): SummaryRow[] {

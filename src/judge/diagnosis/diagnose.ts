@@ -23,6 +23,7 @@ import { type Cause, occursIn } from './cause.ts';
 import { listCausesOfUsedService, listDependentMisses, listEarlierFailures } from './certainty.ts';
 import { listDistinctChanges, type SettingChange } from './changes.ts';
 import { findCauses } from './find-causes.ts';
+import { findLeaks, type Leak } from './leaks.ts';
 import { findPartyOutage, type PartyOutage } from './party-outage.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 
@@ -46,6 +47,8 @@ export interface Diagnosis {
   dependentMisses: DependentMiss[];
   /** They do not change the outcome. */
   slowdowns: Slowdown[];
+  /** Only a limit of the team for one of their measures changes the outcome. */
+  leaks: Leak[];
 }
 
 /** A miss that a fresh service did not repeat: it depends on the earlier failures, or on chance. */
@@ -107,6 +110,7 @@ export function diagnose(night: Results, compared?: ComparedFolders): Diagnosis 
     interrupted: interrupted.map(([first]) => first!.experiment),
     dependentMisses: final.flatMap((each) => findDependentMiss(each, night) ?? []),
     slowdowns: findSlowdowns(night.results),
+    leaks: findLeaks(night.results),
   };
 }
 

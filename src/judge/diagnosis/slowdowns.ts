@@ -1,8 +1,8 @@
 /** A service that became slow during the night, and stayed slow until it ended or was restarted. */
 import type { MeasuredService } from '../../features/service/measure/index.ts';
-import type { Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';
 import { isTooSlowForBaseline } from '../verdicts/outcomes.ts';
+import { groupByService, type ServiceRun } from './service-runs.ts';
 
 export interface Slowdown {
   /** The failure after which it began. */
@@ -11,8 +11,6 @@ export interface Slowdown {
   usualMs: number;
   slowMs: number;
 }
-
-type ServiceRun = Run & { service: MeasuredService };
 
 /**
  * A run measures only about 4 s before its fault. In that time, a service that handles half of its inputs
@@ -25,22 +23,6 @@ export function findSlowdowns(results: readonly Result[]): Slowdown[] {
   const all = groupByService(results).flatMap((runs) => findSlowdown(runs) ?? []);
   return Array.from(Map.groupBy(all, ({ experiment }) => experiment).values(), ([first]) => first!);
 }
-
-/** The runs of each service, in the order of their execution. */
-function groupByService(results: readonly Result[]): ServiceRun[][] {
-  const runs = results.map(({ run }) => run).filter((run): run is ServiceRun => Boolean(run?.service));
-  const groups: ServiceRun[][] = [];
-  for (const run of runs.sort((a, b) => a.startedAt.localeCompare(b.startedAt))) {
-    const own = groups.findLast((group) => isNext(run, group.at(-1)!));
-    if (own) own.push(run);
-    else groups.push([run]);
-  }
-  return groups;
-}
-
-const isNext = (run: ServiceRun, { mode, experiment, service }: ServiceRun): boolean =>
-  run.mode === mode &&
-  run.service.earlierFailures?.join() === [...(service.earlierFailures ?? []), experiment].join();
 
 function findSlowdown(runs: readonly ServiceRun[]): Slowdown | undefined {
   let usualMs = Infinity;

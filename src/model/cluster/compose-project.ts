@@ -1,4 +1,5 @@
 /** A team's Compose project, which runs with a test cluster in the place of its own brokers. */
+import type { Usage } from '../../base/process-usage.ts';
 import type { Say } from '../../base/say.ts';
 import type { ControlledProcess, ServiceReach } from './service-control.ts';
 
@@ -22,6 +23,7 @@ export interface ProjectObserver {
 export interface ServiceInstance extends ControlledProcess {
   /** Whether it has opened a connection to a broker. */
   hasConnected(): Promise<boolean>;
+  readUsage(): Promise<Usage>;
 }
 
 export interface RunningProject extends AsyncDisposable {

@@ -16,7 +16,7 @@ import { describeCauses, describeHarm, type WordedCause } from './causes.ts';
 import { describeToleratedDamage, listUnchecked } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
 import { type AnswerRow, listRows } from './rows.ts';
-import { describeLoweredRate, describeSlowdown } from './service-life.ts';
+import { describeLeaks, describeLoweredRate, describeSlowdown } from './service-life.ts';
 
 export interface ObjectivesAnswer {
   /** The sign before the headline. */
@@ -171,6 +171,8 @@ function listNotes(diagnosis: Diagnosis, suite: Results, runs: readonly Run[]): 
   ];
   return [
     ...slowdowns.map(describeSlowdown),
+    // The summary of a single run has them already.
+    ...(isSingleExperiment(suite) ? [] : describeLeaks(diagnosis)),
     ...describeServiceRecords(runs),
     ...describeLoweredRate(runs),
     // The computed risks name the accepted topics already.

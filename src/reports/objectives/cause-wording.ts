@@ -3,6 +3,7 @@ import { programName } from '../../base/program-name.ts';
 import { formatDuration, shortenList } from '../../base/text/words.ts';
 import { listCauses, spellChanges } from '../../features/mirror/explain.ts';
 import { explainDamage, explainWaits } from '../../features/service/failure.ts';
+import { growthAdvice } from '../../features/service/growth.ts';
 import { quoteErrors } from '../../features/service/quote-errors.ts';
 import type { Failure } from '../../judge/analysis/timeouts/failures.ts';
 import { brokerCrash, brokerHang, getFailure, slowFollower } from '../../judge/analysis/timeouts/failures.ts';
@@ -82,6 +83,7 @@ const wording: {
   'fragile-topics': ({ topics }) => ({ action: askForReplicas(topics) }),
   standstill: () => ({}),
   'unmet-expectation': ({ waits }) => (waits ? explainWaits(waits) : {}),
+  'service-growth': ({ resource }) => ({ action: growthAdvice[resource] }),
 
   unjudged: ({ isMachineBusy }) => ({
     action: isMachineBusy ? 'Repeat the run on a less busy machine' : undefined,

@@ -1,7 +1,8 @@
 /** What the answer says about a service that lives through several failures. */
 import { programName } from '../../base/program-name.ts';
-import { formatDuration, joinWithAnd } from '../../base/text/words.ts';
-import type { DependentMiss } from '../../judge/diagnosis/diagnose.ts';
+import { formatDuration, joinWithAnd, shortenList } from '../../base/text/words.ts';
+import { describeRises, growthAdvice } from '../../features/service/growth.ts';
+import type { DependentMiss, Diagnosis } from '../../judge/diagnosis/diagnose.ts';
 import type { Slowdown } from '../../judge/diagnosis/slowdowns.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { formatInputRate } from '../compare/formats.ts';
@@ -30,6 +31,20 @@ function formatSequence(miss: DependentMiss, results: readonly ShownRun[]): stri
 
 export const describeSlowdown = ({ experiment, usualMs, slowMs }: Slowdown): string =>
   `Your service became slow after ${experiment}: the median time from an input to its output rose from ${formatDuration(usualMs)} to ${formatDuration(slowMs)}. Check its log from that run on.`;
+
+/** Leaked clients also hold descriptors and memory, so the first resource decides the advice. */
+export function describeLeaks({ leaks, causes }: Diagnosis): string[] {
+  const limited = causes.flatMap((cause) => (cause.kind === 'service-growth' ? cause.evidence.resource : []));
+  const others = leaks.filter(({ resource }) => !limited.includes(resource));
+  return Array.from(
+    Map.groupBy(others, ({ experiments }) => shortenList(experiments.join(', '), 3)),
+    ([failures, same]) => {
+      const { resource, experiments, isSteady } = same[0]!;
+      const measure = isSteady || experiments.length > 1 ? `resources.${resource}.end` : `growth.${resource}`;
+      return `Possible leak: your service ${describeRises(same)} in ${failures}. ${growthAdvice[resource]}. To fail on this, add service.${measure} to "limits".`;
+    },
+  );
+}
 
 export const describeLoweredRate = (runs: readonly Run[]): string[] =>
   runs

@@ -9,19 +9,8 @@ import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { listImprovements } from '../../../src/reports/compare/worsened.ts';
 import { answerNight } from '../../../src/reports/objectives/answer.ts';
 import { changeRuns, readReference } from '../../reports/team-nights.ts';
-import { literalResult, literalResults } from '../literal-results.ts';
-import { loss, shopNight, shopRun, stall } from './shop-runs.ts';
+import { loss, onOneService, shopNight, shopRun, stall, toNight } from './shop-runs.ts';
 
-const toNight = (...runs: Run[]): Results =>
-  literalResults(
-    runs.map((run, index) => ({
-      ...literalResult(),
-      index,
-      experiment: run.experiment,
-      outcome: run.outcome,
-      run,
-    })),
-  );
 const listProved = (night: Results): number[] =>
   addProvedChecks(night).flatMap(({ index, provedChecks }) => (provedChecks ? index : []));
 
@@ -65,17 +54,6 @@ test.each<[string, boolean, ...Run[]]>([
   expect(runs[0]!.outcome).toBe('failed');
   expect(needsFreshService(night.results[0]!, night)).toBe(isNeeded);
 });
-
-const onOneService = (runs: readonly Run[]): Results =>
-  toNight(
-    ...runs
-      .map((run, i) => ({
-        ...run,
-        startedAt: new Date(i).toISOString(),
-        service: { ...run.service!, earlierFailures: runs.slice(0, i).map(({ experiment }) => experiment) },
-      }))
-      .reverse(),
-  );
 
 test.each([
   ['falls from 200 to 8 inputs per second', '0.6/0.6 0.6/9 3.5/30', ['failure-1']],

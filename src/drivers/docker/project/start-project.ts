@@ -15,6 +15,7 @@ import { copyFolders } from './copy-folders.ts';
 import { type GatewayTarget, startGateway } from './gateway.ts';
 import { controlContainer } from './instance.ts';
 import { followProject, listContainers, listNetworks, removeProject } from './resources.ts';
+import { readContainerUsage } from './usage.ts';
 
 /** All runs of a command test the same images. */
 const builtFiles = new Set<string>();
@@ -77,7 +78,11 @@ export async function startProject(
         create,
         signal,
       });
-      return { ...instance, hasConnected: () => gateway.hasSeen(instance.getContainer()) };
+      return {
+        ...instance,
+        hasConnected: () => gateway.hasSeen(instance.getContainer()),
+        readUsage: () => readContainerUsage(instance.getContainer()),
+      };
     },
     store: storeInstance,
     async hasOtherClients() {

@@ -20,6 +20,7 @@ import { trackKafkaHistory } from './kafka-history.ts';
 import { createServiceLedger, isMissing, type JudgedInput, listGaps } from './ledger.ts';
 import { measureQueries, queries } from './queries.ts';
 import { measureRequests, requests } from './requests.ts';
+import { resourceGrowth, resourceLevels, trackResources } from './resources.ts';
 import {
   getLongestMs,
   isStall,
@@ -161,6 +162,10 @@ export const service = z
     during: latency('during the faults'),
     after: latency('after the last fault was healed'),
     restarts: count('Number of times that the service exited and was restarted'),
+    resources: resourceLevels.optional().describe('What all instances held together; missing if unknown'),
+    growth: resourceGrowth
+      .optional()
+      .describe('What the failure left behind in the service; missing if unknown'),
   })
   .nullable()
   .describe('The service whose input and output records were checked; null if there was none');
@@ -176,6 +181,7 @@ export function checkService(): Fold<MeasuredService | null> {
   const printed: EventOf<'pipeline-error' | 'pipeline-restarted'>[] = [];
   const otherFaults = trackOtherFaults();
   const [answers, polls] = [measureRequests(), measureQueries()];
+  const resources = trackResources();
   const odd: EventOf<'odd-input'>[] = [];
   let began: EventOf<'pipeline-began'> | undefined;
   let ended: EventOf<'pipeline-ended'> | undefined;
@@ -193,7 +199,7 @@ export function checkService(): Fold<MeasuredService | null> {
       clients.add(entry);
       if (began !== undefined && ended === undefined) group.add(entry);
       if (entry.type !== 'event') return;
-      for (const fold of [ledger, answers, polls]) fold.add(entry);
+      for (const fold of [ledger, answers, polls, resources]) fold.add(entry);
       if (entry.kind === 'odd-input') odd.push(entry);
       if (entry.kind === 'pipeline-began') began = entry;
       if ((entry.kind === 'pipeline-error' || entry.kind === 'pipeline-restarted') && ended === undefined)
@@ -303,6 +309,7 @@ export function checkService(): Fold<MeasuredService | null> {
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),
         after: sentIn(lastDoneNs, Infinity),
+        ...resources.result(),
       };
     },
   };

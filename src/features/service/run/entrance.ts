@@ -5,7 +5,7 @@ import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { ServiceReach } from '../../../model/cluster/service-control.ts';
-import type { Endpoint } from '../endpoint.ts';
+import { type Endpoint, maxOpenRequests } from '../endpoint.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { describeRequestError, describeResponse, sendHttp } from './send-http.ts';
 import type { ServiceTopic } from './topics.ts';
@@ -44,7 +44,7 @@ export function openHttpEntrance(
 ): Entrance {
   return {
     name: url,
-    maxInFlight: 128,
+    maxInFlight: maxOpenRequests,
     place: () => ({ source: 'HTTP', partition: 0 }),
     async send(record, number) {
       const own = Object.entries(record.headers).map(([name, bytes]) => [name, bytes.toString('latin1')]);

@@ -1,6 +1,7 @@
 /** The instances of a service. */
 
 import { StartError } from '../../../base/errors.ts';
+import { sumUsage, type Usage } from '../../../base/process-usage.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { listForeignGroups } from '../../../kafka/requests/foreign-clients.ts';
@@ -27,6 +28,8 @@ export interface Instances
   countExits(sinceMs: number): number;
   /** Starts the other instances, when the first one works. */
   startOthers(): Promise<void>;
+  /** Records their memory and their file descriptors. */
+  recordUsage(): Promise<void>;
 }
 
 /** Longer than the session of a killed member, for which the group waits. */
@@ -82,6 +85,12 @@ export async function startInstances(runtime: Runtime, options: InstancesOptions
       while (instances.length < count) await join(add);
       // Later, another fault may have closed their connections.
       for (const instance of instances) await canSignal(instance);
+    },
+    async recordUsage() {
+      // A command such as `docker run` is not the service itself.
+      const read = async (instance: ServiceInstance): Promise<Usage> =>
+        (await canSignal(instance).catch(() => false)) ? await instance.readUsage() : {};
+      emit({ kind: 'pipeline-usage', ...sumUsage(await Promise.all(instances.map(read))) });
     },
     explain,
   };

@@ -1,6 +1,7 @@
 /** How a service runs: as processes of this machine, or in a Compose project. */
 
 import { StartError, UsageError } from '../../../base/errors.ts';
+import { readGroupUsage } from '../../../base/process-usage.ts';
 import type { Say } from '../../../base/say.ts';
 import { writeClientFiles } from '../../../kafka/access/client-files.ts';
 import { openLogFile } from '../../../kafka/workloads/log-file.ts';
@@ -68,6 +69,7 @@ export function runAsProcesses(
       processes.push(instance);
       return {
         ...instance,
+        readUsage: async () => readGroupUsage(instance.listGroups()),
         // Signals reach all processes of a container.
         hasConnected: async () =>
           containers !== undefined ||

@@ -86,6 +86,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
   const waitUntilMs = (atMs: number): Promise<unknown> =>
     pause(Math.max(0, atMs - performance.now()), signal);
   const begin = async (earlierFailures?: string[]): Promise<void> => {
+    await started?.recordUsage();
     emit({ ...warm.began, ...(earlierFailures && { earlierFailures }) });
     if (group !== undefined) groupObserver = await observeGroup(admin, group, input, emit);
   };
@@ -142,6 +143,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       // Otherwise the fault could hit a batch that has only inputs of the warm-up.
       const hasJudged = async (): Promise<boolean> => progress.listBehind(firstJudged).length === 0;
       if (firstJudged > 0) await waitUntil(hasJudged, { atMostMs: patienceMs, signal });
+      await started?.recordUsage();
       signal.throwIfAborted();
       membersBeforeFault = listMembers();
       late.beginFault();
@@ -154,6 +156,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
         ? catchUp(service, duplicates, isInCrashLoop)
         : catchUpWithCheck(service));
       const untilMs = performance.now() + shareOfStragglers * patienceMs;
+      await started?.recordUsage();
       if (service.relay !== undefined) await recordRelay(service.relay, format, emit);
       await warm.wire.endRun();
       emit({ kind: 'pipeline-ended', ...ending });

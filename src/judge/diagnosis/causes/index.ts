@@ -12,6 +12,7 @@ import { findFragileTopics, findStandstill } from './cluster-weaknesses.ts';
 import { findBrokerSession, findSlowFollower, findSlowRequests } from './kafka-outage.ts';
 import { findMirrorDamage } from './mirror-damage.ts';
 import { findServiceDamage } from './service-damage.ts';
+import { findServiceGrowth } from './service-growth.ts';
 import { findServiceWait } from './service-wait.ts';
 import { findDroppedRecords, findLostRecords } from './test-records.ts';
 import { leaveOutageUnexplained, leaveUnexplained } from './unexplained.ts';
@@ -32,6 +33,7 @@ export const outageRules = {
 export const unmetRules = {
   'lost-records': findLostRecords,
   'dropped-records': findDroppedRecords,
+  'service-growth': findServiceGrowth,
   'service-damage': findServiceDamage,
   'mirror-damage': findMirrorDamage,
   'fragile-topics': findFragileTopics,

@@ -98,6 +98,7 @@ function raiseWholeOutages(run: MeasuredRun, limits: Map<Measure, number>): void
 function isMeasured(run: MeasuredRun, measure: Measure): boolean {
   // The time since a fault would include all later steps of a planned change.
   if ((run.upgrade ?? run.change) !== null && getTraits(measure).needsFault) return false;
+  if (getTraits(measure).isNeededByLimit && run[splitMeasure(measure).part as keyof MeasuredRun]) return true;
   return getValue(run, measure) !== null || listNeverReached(run).includes(measure);
 }
 

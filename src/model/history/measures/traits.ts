@@ -22,6 +22,8 @@ export interface Traits {
   countsRecords?: boolean;
   /** It follows from the configuration, so a slow test machine cannot explain it either. */
   isCertain?: boolean;
+  /** If it has a limit and is unknown, a run with its feature is inconclusive. */
+  isNeededByLimit?: boolean;
   /** It counts errors by name, and an error that did not occur has no entry. */
   countsErrors?: boolean;
 }
