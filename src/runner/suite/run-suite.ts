@@ -108,7 +108,7 @@ export async function runSuite(
         revision = run;
         revise(each, attempt, run);
       };
-      const first = await (executor?.run(plan, display, signal) ??
+      const first = await (executor?.run(plan, { ...display, revised }, signal) ??
         runExperiment(driver, plan, { ...display, revised }, signal));
       const run = revision ?? first;
       failedStarts.add(each, true);

@@ -18,10 +18,13 @@ export interface Assignment {
   secrets: readonly string[];
 }
 
-export type ToWorker = Assignment | { kind: 'interrupt' };
+export type ToWorker = Assignment | { kind: 'interrupt' } | { kind: 'clean-up' };
 
 export type FromWorker =
   | { kind: 'say' | 'progress'; line: string }
   | { kind: 'happened'; event: Event }
   | { kind: 'ended'; run: Run }
+  /** It can come long after the run with this folder has ended, until the worker has cleaned up. */
+  | { kind: 'revised'; folder: string; run: Run }
+  | { kind: 'cleaned-up' }
   | { kind: 'failed'; errors: PackedError[] };

@@ -25,9 +25,13 @@ const reporter: RunReporter = {
   show() {},
 };
 
-/** Executes runs until the command disconnects or is killed. Returns when the last run has cleaned up. */
+/**
+ * Executes runs until the command disconnects or is killed. Returns when everything is cleaned up.
+ * @param shared what outlives a run. A service can still revise its runs while it is disposed
+ */
 export async function serveRuns(
   execute: (assignment: Assignment, reporter: RunReporter, signal: AbortSignal) => Promise<Run>,
+  shared: AsyncDisposableStack,
 ): Promise<void> {
   if (!process.connected) return;
   let interruption = new AbortController();
@@ -44,14 +48,20 @@ export async function serveRuns(
 
   process.on('message', (message: ToWorker) => {
     if (message.kind === 'interrupt') return interrupt('the command');
+    if (message.kind === 'clean-up') {
+      running = shared.disposeAsync().finally(() => send({ kind: 'cleaned-up' }));
+      return;
+    }
     joinSuite(message.suiteId);
     for (const secret of message.secrets) rememberSecret(secret);
     interruption = new AbortController();
-    running = execute(message, reporter, interruption.signal)
+    const revised = (run: Run): void => send({ kind: 'revised', folder: message.plan.folder, run });
+    running = execute(message, { ...reporter, revised }, interruption.signal)
       .then((run) => send({ kind: 'ended', run }))
       .catch((error) => send({ kind: 'failed', errors: packErrors(error) }));
   });
   await once(process, 'disconnect');
   interrupt('the end of the command');
   await running;
+  await shared.disposeAsync();
 }

@@ -14,7 +14,6 @@ await serveRuns(async ({ plan, driver: request }, reporter, signal) => {
   for (const version of listOtherVersions(plan.experiment, driver.kafkaVersion))
     await driver.addVersion(version, reporter.say);
   return await runExperiment(driver, plan, reporter, signal);
-});
-await cleanUp.disposeAsync();
+}, cleanUp);
 // Client libraries may keep timers and sockets of removed brokers.
 process.exit();

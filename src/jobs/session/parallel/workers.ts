@@ -3,6 +3,7 @@
  * run. A worker stays for further runs, so that they can reuse its cluster.
  */
 import { randomUUID } from 'node:crypto';
+import { addAbortListener } from 'node:events';
 import { extname, join } from 'node:path';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { describeEnding, launchModule } from '../../../base/launch.ts';
@@ -65,15 +66,24 @@ function startWorker(program: string, say: Say): Worker {
   // If a message cannot be sent, `ended` has the reason.
   const send = (message: ToWorker) => child.connected && child.send(message, () => {});
   const interrupt = () => send({ kind: 'interrupt' });
+  /** By the folder of their run. */
+  const reporters = new Map<string, RunReporter>();
+  let lastSignal: AbortSignal | undefined;
+  child.on('message', (message: FromWorker) => {
+    if (message.kind === 'revised') reporters.get(message.folder)?.revised?.(message.run);
+    if (message.kind === 'cleaned-up' && child.connected) child.disconnect();
+  });
   return {
     async execute(assignment, reporter, signal) {
+      reporters.set(assignment.plan.folder, reporter);
+      lastSignal = signal;
       send(assignment);
       const { promise, resolve, reject } = Promise.withResolvers<Run>();
       const receive = (message: FromWorker) => {
         if (message.kind === 'ended') resolve(message.run);
         else if (message.kind === 'failed') reject(unpackErrors(message.errors));
         else if (message.kind === 'happened') reporter.happened(message.event);
-        else reporter[message.kind](message.line);
+        else if ('line' in message) reporter[message.kind](message.line);
       };
       const advice = 'if the machine ran out of memory, reduce --parallel';
       void ended.then((how) => reject(new EnvironmentError(`the process of this run ${how}; ${advice}`)));
@@ -87,7 +97,9 @@ function startWorker(program: string, say: Say): Worker {
       }
     },
     async stop() {
-      if (child.connected) child.disconnect();
+      // The worker may still be waiting for the late duplicates of its last run.
+      using _ = lastSignal && addAbortListener(lastSignal, interrupt);
+      send({ kind: 'clean-up' });
       await ended;
       if (child.exitCode !== 0) await removeAbandonedClusters(say);
     },

@@ -8,10 +8,13 @@ import { getOwnLabel, isSelfOrSibling } from '../../../../src/base/process-owner
 import { serveRuns } from '../../../../src/jobs/session/parallel/serve-runs.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 
+const shared = new AsyncDisposableStack();
 await serveRuns(async ({ plan: { experiment, folder } }, reporter, signal) => {
   const { name, shows } = experiment;
   reporter.progress(String(process.pid));
   if (name === 'refuse') throw new UsageError(shows);
+  if (name === 'revise') shared.defer(() => reporter.revised!({ experiment: shows } as Run));
+  if (name === 'linger') shared.defer(async () => void (signal.aborted || (await once(signal, 'abort'))));
   if (name === 'say') reporter.say(shows);
   if (name === 'unblock') writeFileSync(join(folder, 'unblocked'), '');
   while (name === 'block' && !existsSync(join(folder, 'unblocked')))
@@ -24,5 +27,5 @@ await serveRuns(async ({ plan: { experiment, folder } }, reporter, signal) => {
     throw signal.reason;
   }
   return { owner: getOwnLabel(), isSibling: isSelfOrSibling(shows) } as unknown as Run;
-});
+}, shared);
 process.exit();

@@ -25,14 +25,14 @@ beforeEach(() => {
   return () => rmSync(folder, { recursive: true });
 });
 
-function start(executor: Executor, name: string, shows = '') {
+function start(executor: Executor, name: string, shows = '', ownFolder = folder) {
   const interruption = new AbortController();
   const { promise, resolve: progress } = Promise.withResolvers<string>();
-  const say = vi.fn();
-  const plan = { experiment: { name, shows }, folder };
-  const run: unknown = executor.run(plan as never, { say, progress } as never, interruption.signal);
+  const [say, revised] = [vi.fn(), vi.fn()];
+  const plan = { experiment: { name, shows }, folder: ownFolder };
+  const run: unknown = executor.run(plan as never, { say, progress, revised } as never, interruption.signal);
   const ended = run as Promise<{ owner: string; isSibling: boolean }>;
-  return { ended, pid: promise.then(Number), say, interruption };
+  return { ended, pid: promise.then(Number), say, revised, interruption };
 }
 
 test('a run goes on while another one blocks its event loop', async () => {
@@ -52,6 +52,27 @@ test('a worker stays for the next run, and ends with its executor', async () => 
   await executor[Symbol.asyncDispose]();
   expect(isOwnerDead(owner)).toBe(true);
   expect(removeLeftovers).not.toHaveBeenCalled();
+});
+
+test('a revision reaches its run after later runs, even while the worker cleans up', async () => {
+  const executor = openExecutor();
+  const first = start(executor, 'revise', 'first', join(folder, 'first'));
+  await first.ended;
+  const second = start(executor, 'pass');
+  await second.ended;
+  await executor[Symbol.asyncDispose]();
+  expect(first.revised.mock.calls).toEqual([[{ experiment: 'first' }]]);
+  expect(second.revised).not.toHaveBeenCalled();
+});
+
+test('an interruption ends the wait of a worker after its last run', async () => {
+  const executor = openExecutor();
+  const { ended, interruption } = start(executor, 'linger');
+  const { owner } = await ended;
+  const stopping = executor[Symbol.asyncDispose]();
+  interruption.abort();
+  await stopping;
+  expect(isOwnerDead(owner)).toBe(true);
 });
 
 test('only the workers of the same suite are siblings', async () => {
