@@ -85,6 +85,7 @@ export type ServiceEventBody =
       earlierFailures?: string[];
       /** Inputs a second that it handled in the warm-up, if that has lowered the rate. */
       capacity?: number;
+      isCapacityUnknown?: true;
       /** The id of input 0, in the form that the records have. Every id ends with the number of its input. */
       firstId?: string;
     }

@@ -53,6 +53,8 @@ function listUntestedFailures(runs: readonly Run[], parties: readonly Party[]): 
     hasRun('store-is-away') &&
       !hasRun('store-stays-away') &&
       'whether your service skips records if its store is down for minutes. Run store-stays-away.',
+    runs.some(({ service }) => service?.isCapacityUnknown) &&
+      'whether your service can handle the default input rate, because the warm-up could not measure its capacity. Set --input-rate.',
     runs.every(({ load }) => !load) && 'overload and catch-up times. Add --load.',
   ].filter((text) => text !== false);
 }

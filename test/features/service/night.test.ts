@@ -168,7 +168,6 @@ test.each<[string, Application, number]>([
   ['30 a second', work(30), 10],
   ['1,000 a second', work(1_000), 20],
   ['1,000 a second, but flushes every 10 s', work(1_000, { flushMs: 10_000 }), 20],
-  ['only full batches', waitForBatch(100), 20],
 ])('a service that handles %s passes with a rate that fits', async (_, application, rate) => {
   const { checker, said, ...started } = await simulate(application, { fitsRate: true });
   await using service = started.service;
@@ -176,4 +175,12 @@ test.each<[string, Application, number]>([
   expect(service.rate).toBe(rate);
   expect(said).toHaveLength(rate < 20 ? 1 : 0);
   expect(checker.result()).toMatchObject({ violations: 0 });
+});
+
+test('a capacity that cannot be measured is reported, and leaves the rate as it is', async () => {
+  const { checker, said, service } = await simulate(waitForBatch(100), { fitsRate: true });
+  await using _ = service;
+  await passTime(service.finish());
+  expect([service.rate, said.length]).toEqual([20, 1]);
+  expect(checker.result()).toMatchObject({ violations: 0, isCapacityUnknown: true });
 });

@@ -77,6 +77,10 @@ export const service = z
       .describe(
         'The experiments that the same service had been through, in their order; missing for a fresh service',
       ),
+    isCapacityUnknown: z
+      .boolean()
+      .optional()
+      .describe('The warm-up could not measure the capacity, so the default rate may be too high'),
     capacity: z
       .number()
       .optional()
@@ -283,6 +287,7 @@ export function checkService(): Fold<MeasuredService | null> {
           duplicatedIn: findDuplicatingOutlets(named),
         }),
         ...(earlierFailures && { earlierFailures }),
+        ...(began.isCapacityUnknown && { isCapacityUnknown: true }),
         ...(capacity !== undefined && { capacity }),
         ...(clients.result().length > 0 && { clients: clients.result() }),
         ...(http && { requests: answers.result() }),

@@ -27,17 +27,27 @@ const lowerRates = [10, 5, 2, 1];
 /** The service also has to work off the backlog of an outage. */
 const maxLoad = 0.4;
 
-/** @returns the rate and the capacity, in inputs a second; undefined if the service showed no limit */
-export async function fitRate(parts: ServiceParts): Promise<{ rate: number; capacity: number } | undefined> {
+/** In inputs a second. Without a capacity, the rate stays as it is. */
+export interface FittedRate {
+  rate: number;
+  capacity?: number;
+  /** The measurement failed, so the rate may be too high. */
+  isCapacityUnknown?: true;
+}
+
+export async function fitRate(parts: ServiceParts): Promise<FittedRate> {
   parts.inputs.write('warm-up', startRate);
   const speedUp = setTimeout(() => parts.inputs.write('warm-up', parts.rate), slowStartMs);
   await requireFirstOutput(parts).finally(() => clearTimeout(speedUp));
   const capacity = await measureCapacity(parts);
-  if (capacity === undefined) return undefined;
+  // A lower rate would make a service that waits for full batches look stalled.
+  if (capacity === undefined) return { rate: parts.rate, isCapacityUnknown: true };
+  if (capacity === Infinity) return { rate: parts.rate };
   const rate = lowerRates.find((each) => each <= maxLoad * capacity) ?? 1;
   return { rate, capacity: Number(capacity.toPrecision(2)) };
 }
 
+/** @returns Infinity if the service showed no limit, and undefined if a burst did not come out */
 async function measureCapacity(parts: ServiceParts): Promise<number | undefined> {
   // The first burst waits behind the inputs of the start.
   let smaller = (await sendBurst(parts, smallestBurst)) && (await sendBurst(parts, smallestBurst));
@@ -50,7 +60,7 @@ async function measureCapacity(parts: ServiceParts): Promise<number | undefined>
     if (capacity !== undefined) return capacity;
     smaller = larger;
   }
-  return undefined;
+  return smaller && Infinity;
 }
 
 function findCapacity(smaller: Burst, larger: Burst | undefined): number | undefined {

@@ -15,7 +15,7 @@ import { localReach } from '../../../model/cluster/service-control.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import { findEndpoint } from '../endpoint.ts';
 import type { Guarantee } from '../events.ts';
-import { fitRate } from './capacity.ts';
+import { type FittedRate, fitRate } from './capacity.ts';
 import { openHttpEntrance, openTopicEntrance } from './entrance.ts';
 import { expectGroups } from './group.ts';
 import { openInputs } from './inputs.ts';
@@ -123,9 +123,14 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     });
   // Bursts could disturb the other clients of a cluster, and the outputs for a check name no input.
   const canFit = options.fitsRate && !isExisting(cluster) && format.check === undefined;
-  const fitted = canFit ? await fitRate({ ...cold, rate: options.rate }) : undefined;
-  const { rate } = fitted ?? options;
-  if (fitted !== undefined)
+  const { rate, ...fitted }: FittedRate = canFit
+    ? await fitRate({ ...cold, rate: options.rate })
+    : { rate: options.rate };
+  if (fitted.isCapacityUnknown)
+    scene.say(
+      `could not measure the capacity of the service, because some inputs of a burst did not come out; it gets the default of ${rate} inputs per second (--input-rate)`,
+    );
+  if (fitted.capacity !== undefined)
     scene.say(
       `the service handles about ${fitted.capacity} inputs per second, so it gets ${rate} instead of ${options.rate} (--input-rate)`,
     );
@@ -159,7 +164,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
       ...(isHttp && { http: { ...(relay && { relay: relay.name }) } }),
       ...(outputs.shapes.size > 1 && { together: outputs.together }),
       ...(deadLetters.length > 0 && { deadLetters }),
-      ...(fitted && { capacity: fitted.capacity }),
+      ...fitted,
     },
     resources: cleanUp.move(),
   });
