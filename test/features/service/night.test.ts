@@ -1,6 +1,7 @@
 /** One service in several runs, and the rate that it gets. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
+import type { ServiceOptions } from '../../../src/features/service/run/service.ts';
 import type { EventBody } from '../../../src/model/history/entry.ts';
 import { type Application, createRun, passTime, simulate } from './simulation.ts';
 
@@ -17,14 +18,14 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** A service that copies its inputs, unless `state.drops` says otherwise. */
-async function beginNight() {
+async function beginNight(options: Partial<ServiceOptions> = {}) {
   const inputs: ServiceRecord[] = [];
   const state = { drops: 0 };
   const { service, world, ...first } = await simulate((input, { write }) => {
     inputs.push(input);
     if (state.drops > 0) state.drops--;
     else write(input);
-  });
+  }, options);
   const runs: (typeof first)[] = [];
   const revisions: EventBody[] = [];
   const run = async (fault = () => {}, { endsInstance = false } = {}) => {
@@ -103,6 +104,18 @@ describe('a service that outlives its run', () => {
     await run();
     await run(() => repeat(10_000));
     expect((await end()).map(({ duplicated }) => duplicated > 0)).toEqual([false, true]);
+  });
+
+  test.each([
+    ['exactly-once', { kind: 'trouble', task: 'environment' }],
+    ['at-least-once', { kind: 'note' }],
+  ] as const)('that goes back between two runs fails neither, with %s', async (guarantee, revision) => {
+    const { run, repeat, end, revisions } = await beginNight({ expect: guarantee });
+    await run();
+    repeat(100);
+    await run();
+    expect((await end()).map(({ duplicated }) => duplicated)).toEqual([0, 0]);
+    expect(revisions).toMatchObject([revision]);
   });
 
   test.each([true, false])(

@@ -2,6 +2,9 @@
  * What happens to the results of a run that has ended. The numbers of the inputs continue from run to run, so
  * each result has one owner. A late duplicate is added to the history of that run, unless a later fault has
  * made the service go back and repeat finished work: then it has also repeated inputs of the later run.
+ *
+ * Between two runs, kafka-chaos moves leaders and coordinators, which can make a service go back too. Then it
+ * also repeats the inputs that were sent after the recovery, which a retry of the fault's inputs does not.
  */
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { BodyOf, EventBody } from '../../../model/history/entry.ts';
@@ -27,6 +30,9 @@ interface LateOutput {
 interface EndedRun {
   /** Its inputs have smaller numbers. */
   nextNumber: number;
+  /** Its inputs from this number on were sent after the recovery, and are not judged. */
+  firstTrailing: number;
+  allowsDuplicates: boolean;
   /** By `performance.now()`. */
   endedMs: number;
   revise: Revise | undefined;
@@ -77,8 +83,8 @@ export function trackLateOutputs(patienceMs: number) {
     beginFault(): void {
       isAfterFault = true;
     },
-    endRun(nextNumber: number, revise: Revise | undefined): void {
-      runs.push({ nextNumber, revise, endedMs: performance.now(), late: [], gone: new Set() });
+    endRun(run: Omit<EndedRun, 'endedMs' | 'late' | 'gone'>): void {
+      runs.push({ ...run, endedMs: performance.now(), late: [], gone: new Set() });
     },
     /**
      * Revises the runs whose results have changed.
@@ -88,12 +94,20 @@ export function trackLateOutputs(patienceMs: number) {
     async report(hasCaughtUp: boolean): Promise<number> {
       const blamed = hasGoneBack ? 'present' : hasCaughtUp ? 'owner' : 'unknown';
       [isAfterFault, hasGoneBack] = [false, false];
-      const getBlamed = (each: LateOutput) => (each.isAfterFault && each.isRepeated ? blamed : 'owner');
+      const blamedBeforeFault = runs.some(hasGoneBackBetweenRuns) ? 'move' : 'owner';
+      const getBlamed = (each: LateOutput) => {
+        if (!each.isRepeated) return 'owner';
+        return each.isAfterFault ? blamed : blamedBeforeFault;
+      };
       let repeatedNow = 0;
       for (const run of runs) {
-        const { owner = [], present = [], unknown = [] } = Object.groupBy(run.late, getBlamed);
+        const { owner = [], present = [], unknown = [], move = [] } = Object.groupBy(run.late, getBlamed);
         const duplicates = recordDuplicates(owner, patienceMs);
-        const events = [...duplicates, ...listDoubts(unknown.length, run.gone.size)];
+        const events = [
+          ...duplicates,
+          ...recordMove(move, run),
+          ...listDoubts(unknown.length, run.gone.size),
+        ];
         run.late = duplicates.length > 0 ? [] : owner;
         run.gone.clear();
         repeatedNow += present.length;
@@ -102,6 +116,24 @@ export function trackLateOutputs(patienceMs: number) {
       return repeatedNow;
     },
   };
+}
+
+const isTrailing = ({ output }: LateOutput, run: EndedRun): boolean =>
+  output.numbers[0]! >= run.firstTrailing;
+
+const hasGoneBackBetweenRuns = (run: EndedRun): boolean =>
+  run.late.some((each) => each.isRepeated && !each.isAfterFault && isTrailing(each, run));
+
+/** Duplicates of the run's own fault can be among them, so the run cannot prove exactly once. */
+function recordMove(repeated: readonly LateOutput[], run: EndedRun): EventBody[] {
+  if (repeated.length === 0) return [];
+  const what = `${pluralize(repeated.length, 'input')} came out again after this run, possibly because kafka-chaos moved leaders and coordinators for the next run`;
+  const isHarmless = run.allowsDuplicates || repeated.every((each) => isTrailing(each, run));
+  return [
+    isHarmless
+      ? { kind: 'note', what, qualifiesFault: true }
+      : { kind: 'trouble', what, task: 'environment' },
+  ];
 }
 
 /** Much later, a record with the same id is rather a further event, such as the expiry of an order. */

@@ -167,7 +167,8 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       // The function of the user judges all records at once, so it cannot tell the runs apart.
       isIntact = ending.state === 'caught-up' && outputs.isFollowing() && hasRoom && !format.check;
       previous = { revise, untilMs: isIntact && duplicates === 'later' ? untilMs : 0 };
-      if (isIntact) late.endRun(inputs.takeNumber(), revise);
+      const allowsDuplicates = warm.began.expect === 'at-least-once';
+      if (isIntact) late.endRun({ nextNumber: inputs.takeNumber(), firstTrailing, allowsDuplicates, revise });
     },
     // A fault of an instance whose consumer has stopped would prove nothing.
     canContinue: () => isIntact && !signal.aborted && listMembers().length >= warmMembers,
