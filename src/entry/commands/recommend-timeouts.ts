@@ -13,6 +13,7 @@ import { noteMissingAdvice } from '../../judge/analysis/timeouts/remarks.ts';
 import type { Setting } from '../../judge/analysis/timeouts/situation.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { isOpenRisk, listMissedRisks } from '../../judge/formats/risks.ts';
+import { readsClientFile } from '../../model/cluster/libraries/index.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { describeRemark } from '../../reports/timeouts/sentences.ts';
 import { describeSetting, formatAdvice } from '../../reports/timeouts/text.ts';
@@ -48,7 +49,9 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
     [...new Set(answers)].join('\n'),
     ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas }),
     ...(maxOutage === undefined ? [] : formatProofs(advice, maxOutage, terminal)),
-    wrapParagraph(listAssumptions(flags, team).join(' ')),
+    wrapParagraph(
+      listAssumptions(flags, advice.find(({ situation }) => situation.seen)?.situation ?? team).join(' '),
+    ),
     !hasRisks &&
       (files.topics ?? assessment.risks[0] ?? assessment.notChecked.find((each) => each.isUnreadValue)) &&
       formatRisks(assessment).trimEnd(),
@@ -89,8 +92,8 @@ function findSettings(wanted: string, advice: readonly Advice[]): Setting[] {
   );
 }
 
-function listAssumptions(flags: Request<'recommend'>, team: Team): string[] {
-  const { mode, settings, pauseMs, transactions, hasService, provider } = team;
+function listAssumptions(flags: Request<'recommend'>, team: Omit<Team, 'clients'>): string[] {
+  const { mode, settings, pauseMs, transactions, hasService, provider, seen } = team;
   const { longestPause, brokerConfig, clientConfig } = flags;
   const pause = formatDuration(pauseMs);
   return [
@@ -102,7 +105,9 @@ function listAssumptions(flags: Request<'recommend'>, team: Team): string[] {
     Boolean(hasService && clientConfig) && 'Your service is assumed to have the settings of --client-config.',
     transactions === undefined &&
       'If you use transactions, specify --expect exactly-once, because they need further settings.',
+    seen !== undefined && 'Values that the requests of your service showed in its last run take precedence.',
     transactions === 'none' &&
+      seen === undefined &&
       flags.expect === undefined &&
       'Your files show no transactions; if you use them, specify --expect exactly-once.',
     mode === 'zk' &&
@@ -116,7 +121,9 @@ function listTestedSettings({ changes, situation }: Advice): string[] {
   const kept = listAdvisedSettings(situation)
     .filter(({ key }) => key === 'session.timeout.ms' || key === 'transaction.timeout.ms')
     .map((each) => ({ ...each, value: each.current }));
-  const tested = [...kept, ...changes.filter(({ isOfStreams }) => !isOfStreams)];
+  const tested = [...kept, ...changes.filter(({ isOfStreams }) => !isOfStreams)].filter(
+    ({ library }) => library === undefined || readsClientFile(library),
+  );
   const values = new Map(tested.map(({ role, name, value }) => [`${role}:${name}`, value]));
   return Array.from(values, (pair) => pair.join('=')).sort();
 }
@@ -148,10 +155,12 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed }: Te
     const { mode, pauseMs, library, owners } = advice.situation;
     const experiments = listProofs(advice, maxOutageMs);
     if (experiments?.length === 0 || owners.length === 0) return [];
+    // Only the team's own service can test the other libraries.
+    if (!readsClientFile(library) && !owners.includes('service')) return [];
     const client = owners.find((name) => name.startsWith(library)) ?? library;
     const words = [
       ...['run', ...(experiments ? [...experiments, 'broker-pauses'] : ['--suite', 'timeout-advice'])],
-      ...['--mode', mode, '--client', client],
+      ...['--mode', mode, ...(readsClientFile(library) ? ['--client', client] : [])],
       ...['--max-outage', `${maxOutageMs / 1_000}s`, '--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`],
       ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),
       ...listTestedSettings(advice).flatMap((setting) => ['--set', setting]),

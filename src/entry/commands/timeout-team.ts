@@ -16,7 +16,8 @@ import { findClientTraits, readClientFile } from '../../kafka/access/client-sett
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findMode, readSetup } from '../../kafka/setup/read-setup.ts';
-import { advisedClients, splitByRole } from '../../model/cluster/client-timeouts.ts';
+import { splitByRole } from '../../model/cluster/client-timeouts.ts';
+import { identifyLibraries, serviceLibraries } from '../../model/cluster/libraries/index.ts';
 import { brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.ts';
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
 import type { Syntax } from '../../reports/timeouts/lines.ts';
@@ -51,15 +52,16 @@ export function readTeam(
   const clients = flags.client?.split(',') ?? (hasService && !file ? [] : [chooseLibrary(file, say)]);
   if (!hasService && !clients.some(findAdvisedLibrary))
     throw new UsageError(
-      `there is no advice for --client ${clients}; specify one of ${advisedClients.join(', ')}`,
+      `there is no advice for --client ${clients}; specify one of ${serviceLibraries.join(', ')}`,
     );
-  const serviceSoftware =
-    project?.service && !serviceClient ? findServiceSoftware(project.service, flags.since, say) : undefined;
+  const seen = project?.service
+    ? findServiceClients(project.service, flags.since, serviceClient ? () => {} : say)
+    : undefined;
   const settings = { ...mergeSettings(spreadOverRoles(brokerConfig?.settings, mode), typed), ...ofClients };
   const isSpring = [...clients, serviceClient, file?.format].includes('spring');
   return {
     files,
-    team: { ...traits, mode, settings, clients, serviceSoftware },
+    team: { ...traits, mode, settings, clients, serviceClients: seen },
     syntax: {
       ...(file === undefined ? plainSyntax : findClientTraits(file, isSpring)),
       isSpring,
@@ -68,7 +70,7 @@ export function readTeam(
   };
 }
 
-function findServiceSoftware(command: string, since: string | undefined, say: Say): string[] | undefined {
+function findServiceClients(command: string, since: string | undefined, say: Say): Team['serviceClients'] {
   const isOfService = ({ workload: { service, serviceHealth } }: Run): boolean =>
     [service?.command, service?.composeService, serviceHealth?.command].includes(maskText(command));
   for (const folder of listNewestResults(since)) {
@@ -77,12 +79,15 @@ function findServiceSoftware(command: string, since: string | undefined, say: Sa
         () => readResults(folder, 'not run'),
         () => {},
       ) ?? {};
-    const names = new Set(
-      results.flatMap(({ run }) => (run && isOfService(run) && run.serviceSoftware) || []),
+    const runs = results.flatMap(({ run }) => (run && isOfService(run) ? run : []));
+    const clients = runs.flatMap(
+      ({ service, serviceSoftware = [] }) =>
+        service?.clients ?? serviceSoftware.map((software) => ({ clientId: '', software })),
     );
-    if (names.size === 0) continue;
-    say(`according to ${folder}, your service uses ${[...names].join(' and ')}`);
-    return [...names];
+    if (clients.length === 0) continue;
+    const names = identifyLibraries(clients).map(({ name }) => name);
+    say(`according to ${folder}, your service uses ${names.join(' and ') || 'a library that sends no name'}`);
+    return clients;
   }
   say(`no run in ${since ?? 'results/'} shows the client library of your service`);
   return undefined;

@@ -2,6 +2,7 @@
  * Writes the changes that the answer lists as a patch for the team's files. It never edits those files.
  * Each part of a file is edited in memory, and then proved. A part that fails is left to the team.
  */
+
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
@@ -13,6 +14,7 @@ import { patchName } from '../../judge/formats/patch.ts';
 import { isOpenRisk } from '../../judge/formats/risks.ts';
 import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { readsClientFile } from '../../model/cluster/libraries/index.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { FoundRisk } from '../risks/rule.ts';
 import { createDiff, type Original, readOriginal } from './create-diff.ts';
@@ -130,7 +132,7 @@ function listEdits(
   { paths, files, clients, risks }: PatchSetup,
 ): FileEdit[] {
   const libraries = [...clients.map(findAdvisedLibrary), ...changes.map(({ library }) => library)].filter(
-    (name) => name !== undefined,
+    readsClientFile,
   );
   return [
     ...(isFile(files.brokerConfig?.path) ? [editBrokers(files.brokerConfig, changes)] : []),

@@ -1,12 +1,14 @@
 /** The settings that a diagnosis asks a team to change. */
+import type { AdvisedLibrary } from '../../model/cluster/libraries/index.ts';
 
 export interface SettingChange {
   target: 'broker' | 'controller' | 'producer' | 'consumer';
   /** The name of the client, or `service`. Missing for the settings of the cluster. */
   owner?: string;
-  library?: string;
+  library?: AdvisedLibrary;
   /** As the library spells it. */
   name: string;
+  /** In the syntax of the library, such as `12*time.Second`. */
   value: string;
   /** The team's value, or else the default. */
   before?: string;

@@ -25,7 +25,7 @@ export function findCauses(results: readonly DiagnosedRun[], risks: readonly Ris
   const listOf = (risk: Risk | undefined): RunCause[] =>
     mergeEqual((byRisk.get(risk) ?? []).map((each) => toCause(each, each.result)));
   return [
-    ...joinByRemedy(listOf(undefined)),
+    ...omitRepeatedRemarks(joinByRemedy(listOf(undefined))),
     ...risks.map((risk) => toRiskCause(risk, risks, listOf(risk), results)),
   ].sort((a, b) => harms.indexOf(a.harm) - harms.indexOf(b.harm));
 }
@@ -112,34 +112,51 @@ function toRiskCause(
 /** @returns the largest first */
 function mergeEqual(causes: readonly RunCause[]): RunCause[] {
   const sorted = causes.toSorted((a, b) => getSize(b) - getSize(a));
+  return Array.from(Map.groupBy(sorted, ({ id }) => id).values(), (same) => ({
+    ...same[0]!,
+    occurrences: same.flatMap((each) => each.occurrences),
+    changes: same.flatMap((each) => each.changes),
+    remarks: listDistinctRemarks(same.flatMap((each) => each.remarks)),
+  }));
+}
+
+function omitRepeatedRemarks(causes: readonly RunCause[]): RunCause[] {
   const made: Remark[] = [];
-  return Array.from(Map.groupBy(sorted, ({ id }) => id).values(), (same) => {
-    const remarks = listDistinctRemarks([...made, ...same.flatMap((each) => each.remarks)]).slice(
-      made.length,
-    );
+  return causes.map((cause) => {
+    const remarks = listDistinctRemarks([...made, ...cause.remarks]).slice(made.length);
     made.push(...remarks);
-    return {
-      ...same[0]!,
-      occurrences: same.flatMap((each) => each.occurrences),
-      changes: same.flatMap((each) => each.changes),
-      remarks,
-    };
+    return { ...cause, remarks };
   });
 }
 
 /** An outage that needs nothing but the settings of a longer one is no further task for the team. */
 function joinByRemedy(causes: readonly RunCause[]): RunCause[] {
-  const listKeys = ({ harm, changes }: RunCause): Set<string> =>
-    new Set(harm === 'outage' ? changes.map(getChangeKey) : []);
   const joined: RunCause[] = [];
   for (const cause of causes) {
-    const keys = listKeys(cause);
-    const longer =
-      keys.size > 0 && cause.remarks.length === 0 && joined.find((each) => keys.isSubsetOf(listKeys(each)));
+    const longer = joined.find((each) => hasSameFix(cause, each));
     if (longer) {
-      longer.includes.push({ ...cause, changes: [] });
-      longer.changes = listDistinctChanges([...longer.changes, ...cause.changes]);
+      longer.includes.push({ ...cause, changes: [], remarks: [] });
+      longer.remarks = listDistinctRemarks([...longer.remarks, ...cause.remarks]);
     } else joined.push({ ...cause, changes: listDistinctChanges(cause.changes), includes: [] });
   }
   return joined;
+}
+
+/** Any other remark says that the changes may not be enough. */
+const sideNotes: readonly Remark['kind'][] = [
+  'unknown-library',
+  'unknown-transactions',
+  'unknown-minimums',
+  'change-together',
+  'longer',
+  'zookeeper-first',
+];
+
+function hasSameFix(cause: RunCause, longer: RunCause): boolean {
+  const listLines = ({ harm, changes }: RunCause): Set<string> =>
+    new Set(harm === 'outage' ? changes.map((each) => `${getChangeKey(each)}=${each.value}`) : []);
+  const [own, other] = [listLines(cause), listLines(longer)];
+  const isFixed = own.size > 0 && cause.remarks.every(({ kind }) => sideNotes.includes(kind));
+  // The causes of a service have actions of their own, so a part of another fix is not the same fix.
+  return isFixed && own.isSubsetOf(other) && (cause.party !== 'service' || own.size === other.size);
 }

@@ -1,4 +1,6 @@
 /** The timeouts that one party has to change after an outage. The values are those of `recommend`. */
+
+import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { Advice, Change, Outage } from '../analysis/timeouts/advise.ts';
 import { isMissed, mergeLibraries } from '../analysis/timeouts/advise.ts';
@@ -8,23 +10,26 @@ import {
   brokerHang,
   consumerCrash,
   failures,
+  isHang,
   slowFollower,
 } from '../analysis/timeouts/failures.ts';
-import { selectChanges } from '../analysis/timeouts/of-run.ts';
+import { adviseRun } from '../analysis/timeouts/of-run.ts';
 import type { Remark } from '../analysis/timeouts/remarks.ts';
 import {
   findLongest,
   findObstacle,
+  noteFirstBroker,
   noteKept,
   noteLonger,
   noteMissingAdvice,
   noteUnknownMinimums,
   noteUnlimited,
 } from '../analysis/timeouts/remarks.ts';
-import { timeouts } from '../analysis/timeouts/timeouts.ts';
+import { selectChanges, selectServiceChanges } from '../analysis/timeouts/select-changes.ts';
+import { getTimeout } from '../analysis/timeouts/timeouts.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { SettingChange } from './changes.ts';
-import { hasSilentLeader, hasWaitedForFollower } from './failover.ts';
+import { getKafkaOutageMs, hasSilentLeader, hasWaitedForFollower, reactionMs } from './failover.ts';
 import type { OutageMiss } from './misses.ts';
 
 /** @returns undefined if the model of timeouts does not cover the outage */
@@ -39,29 +44,77 @@ export function findRemedy(miss: OutageMiss): { changes: SettingChange[]; remark
     outages: suffered.flatMap((failure) => selectOutage(advice, failure, miss) ?? []),
   }));
   const changes = mergeLibraries(
-    parts.flatMap(({ advice, outages }) => (outages.length === 0 ? [] : selectChanges(advice, outages))),
+    parts.flatMap(({ advice, outages }) => listChanges(advice, outages, miss)),
   ).filter(({ library }) => !isClusterOnly || library === undefined);
+  if (hasServiceWaited(miss) && changes.length > 0 && !changes.some(isTimeoutOfService))
+    return { changes: [], remarks: [{ kind: 'not-the-brokers', kafkaMs: getKafkaOutageMs(miss.run) }] };
 
   const missing = owner && noteMissingAdvice(team, owner);
   const remarks = [
-    ...(missing ? [missing] : parts.flatMap(({ advice, outages }) => noteRest(advice, outages, miss))),
+    ...(missing ? [missing] : []),
+    ...(missing && isClusterOnly
+      ? []
+      : parts.flatMap(({ advice, outages }) => noteRest(advice, outages, miss))),
     ...own.flatMap((advice) => noteUnlimited(advice, suffered)),
+    ...(suffered.some(isHang) || hasNeededBroker(miss) ? own.flatMap(noteFirstBroker) : []),
   ];
-  if (miss.party === 'service' && team.transactions === undefined)
-    remarks.push({ kind: 'unknown-transactions' });
+  if (miss.party === 'service' && !knowsTransactions(miss)) remarks.push({ kind: 'unknown-transactions' });
   // Without a reason, advice for brokers looks wrong after a failure in which no broker took part.
   if (suffered.every(({ isOfConsumer }) => isOfConsumer) && changes.some(({ library }) => !library))
     remarks.push({ kind: 'change-together' });
-  if (changes.length > 0) remarks.push(...own.flatMap(noteLonger), ...own.flatMap(noteUnknownMinimums));
+  if (changes.some(({ key, value, current }) => key.endsWith('.ms') && value > current))
+    remarks.push(...own.flatMap(noteLonger));
+  if (changes.length > 0) remarks.push(...own.flatMap(noteUnknownMinimums));
   for (const { role, name, value } of changes)
     if (role === 'zookeeper') remarks.push({ kind: 'zookeeper-first', name, value });
   return { changes: changes.flatMap((each) => toSettingChange(each, owner) ?? []), remarks };
 }
 
+function listChanges(advice: Advice, outages: readonly Outage[], miss: OutageMiss): Change[] {
+  if (outages.length === 0) return [];
+  if (miss.party !== 'service') return selectChanges(advice, outages);
+  // Timeouts that are short enough already did not cause the miss.
+  return outages.some(({ currentMs }) => currentMs > miss.limitMs)
+    ? selectServiceChanges(advice, outages)
+    : [];
+}
+
+function hasServiceWaited({ party, run, limitMs, value }: OutageMiss): boolean {
+  const kafkaMs = getKafkaOutageMs(run);
+  return party === 'service' && kafkaMs <= limitMs && value > kafkaMs + reactionMs;
+}
+
+const hasNeededBroker = ({ run, party }: OutageMiss): boolean =>
+  party === 'service' &&
+  Boolean(run.service?.causes.some(({ kind }) => ['needs-broker', 'stale-broker'].includes(kind)));
+
+/** With the new group protocols, the session of a consumer is a setting of the brokers. */
+const isTimeoutOfService = ({ library, key }: Change): boolean =>
+  library !== undefined || /^group\.(consumer|streams)\./.test(key);
+
+const knowsTransactions = (miss: OutageMiss): boolean =>
+  listOwnAdvice(miss).every(({ situation }) => situation.transactions !== undefined);
+
+/** The settings with which a producer of the team retries until an outage is over. */
+export function findRetryChanges(run: Run, client: string): SettingChange[] {
+  const { changes = [], kept = [] } =
+    adviseRun(run)?.advice.find(({ situation }) => situation.owners.includes(client)) ?? {};
+  // The dropped records show that a low value does harm, even if it is deliberate.
+  const raised = [
+    ...changes,
+    ...kept.map(({ value = 0, reason, ...found }) => ({ ...found, value, cost: reason })),
+  ].filter(({ key, value, current }) => ['retries', 'delivery.timeout.ms'].includes(key) && value > current);
+  return raised.flatMap((each) => toSettingChange(each, client) ?? []);
+}
+
 /** The setting that decides most of the outage, as the party's library spells it, if that is known. */
 export function findTimeoutName({ cause }: Failure, miss: OutageMiss): string | undefined {
   const advice = miss.party === 'kafka' ? miss.advice?.advice[0] : listOwnAdvice(miss)[0];
-  return advice && timeouts.find(({ id }) => id === cause.timeout)!.find(advice.situation)?.name;
+  if (advice === undefined) return undefined;
+  const { situation } = advice;
+  const isConsumerOnly = cause.timeout === 'producerRequest' && situation.seen && !situation.seen.producer;
+  const found = getTimeout(isConsumerOnly ? 'consumerRequest' : cause.timeout).find(situation);
+  return found?.library === 'other' ? undefined : found?.name;
 }
 
 /** The longest outage that the present timeouts allow in this run, if it misses the limit. */
@@ -80,29 +133,29 @@ const listOwnAdvice = (miss: OutageMiss): Advice[] =>
   miss.advice?.advice.filter(({ situation }) => situation.owners.some((each) => each === getOwner(miss))) ??
   [];
 
-function listSufferedFailures({ run, party, advice }: OutageMiss): Failure[] {
+function listSufferedFailures(miss: OutageMiss): Failure[] {
+  const { run, party, advice } = miss;
   // A built-in service does not have the team's timeouts.
   if (party === 'service' && !advice?.team.hasService) return [];
-  const knowsTransactions =
-    advice?.team.transactions !== undefined ||
-    run.service?.causes.some(({ kind }) => kind === 'open-transaction');
+  const countsTransactions =
+    knowsTransactions(miss) || run.service?.causes.some(({ kind }) => kind === 'open-transaction');
   const listCausedBy = (name = ''): Failure[] =>
     failures.filter(({ experiments, essentials }) => [...experiments, ...essentials].includes(name));
   const named = listCausedBy(run.experiment);
-  const caused = (named.length > 0 ? named : listCausedBy(recognizeFailure(run)?.essentials[0]))
+  const caused = (named.length > 0 ? named : listCausedBy(recognizeFailure(miss)?.essentials[0]))
     .filter(({ isOfService }) => party === 'service' || !isOfService)
-    .filter(({ cause }) => knowsTransactions || cause.timeout !== 'transaction')
+    .filter(({ cause }) => countsTransactions || cause.timeout !== 'transaction')
     // The probe gives up on a silent broker before Kafka does.
     .map((failure) => (party === 'kafka' && failure === brokerHang ? brokerCrash : failure));
   return hasWaitedForFollower(run) ? [...caused, slowFollower] : caused;
 }
 
 /** For an experiment that the model of timeouts does not know by its name. */
-function recognizeFailure(run: Run): Failure | undefined {
-  if (hasSilentLeader(run)) return brokerHang;
+function recognizeFailure({ run, advice }: OutageMiss): Failure | undefined {
+  if (hasSilentLeader(run) || advice?.team.silentRequest) return brokerHang;
   if (run.faults.some(({ kind }) => hasEffect(kind, 'crashes')) && run.replication.leaderChanges)
     return brokerCrash;
-  const waits = ['long-session', 'no-leave', 'open-transaction'];
+  const waits = ['long-session', 'no-leave', 'open-transaction', 'slow-rebalance'];
   return run.service?.causes.some(({ kind }) => waits.includes(kind)) ? consumerCrash : undefined;
 }
 
@@ -127,15 +180,15 @@ function noteRest(advice: Advice, outages: readonly Outage[], { party, limitMs }
   ];
 }
 
-function toSettingChange(change: Change, owner: string | undefined): SettingChange | undefined {
-  const { role, library, name, value, current, cost, risk } = change;
+function toSettingChange(change: Omit<Change, 'gain'>, owner: string | undefined): SettingChange | undefined {
+  const { role, library, key, name, value, current, cost, risk } = change;
   if (role === 'zookeeper') return undefined;
   return {
     target: role,
     ...(library && owner && { owner, library }),
     name,
-    value: `${value}`,
-    before: `${current}`,
+    value: formatValue(library, key, value),
+    before: formatValue(library, key, current),
     cost: risk ?? cost,
     ...(risk && { isRisky: true }),
   };

@@ -4,8 +4,8 @@
  */
 
 import { unlessAborted } from '../../base/promises.ts';
-import { clientTimeouts, softwareNames } from '../../model/cluster/client-timeouts.ts';
 import { withAbilities } from '../../model/cluster/cluster.ts';
+import { java as described } from '../../model/cluster/libraries/java.ts';
 import { compareVersions, newestKafkaVersion } from '../../model/cluster/mode.ts';
 import { type JavaWorkload, javaValuePrefixes } from '../requests/payload.ts';
 import { followLoggedConfig, listDifferences } from './java-logged-config.ts';
@@ -15,14 +15,14 @@ import type { ClientLibrary, GroupReports, Reading, ReadOptions, Running, WriteO
 import { omitOverridden } from './library-settings.ts';
 import { findPartitionCycle, parseClientLine } from './verifiable-lines.ts';
 
-const common = clientTimeouts.java.producer;
+const common = described.settings.producer;
 
 interface JavaLibrary extends ClientLibrary {
   javaVersion: NonNullable<ClientLibrary['javaVersion']>;
 }
 const ofBothVersions = {
   timeoutInLog: /due to request timeout/,
-  software: softwareNames.java,
+  software: described.software!,
   explainOverride: explainJavaOverride,
 };
 const inClusterVersion = { ...ofBothVersions, javaVersion: (ofCluster: string) => ofCluster };
@@ -32,7 +32,7 @@ export const java: JavaLibrary = {
   name: 'java',
   summary: "Kafka's Java client, in the same version as the cluster",
   ...inClusterVersion,
-  settings: clientTimeouts.java,
+  settings: described.settings,
   write: (options) => writeWith('java', options, java),
   read: (options) => readInGroup(options, java),
 };

@@ -1,7 +1,7 @@
 /** The options of kafkajs, by the names of Kafka's Java client. */
 
 import type { ConsumerConfig, KafkaConfig, ProducerConfig, RequestTimeoutEvent, RetryOptions } from 'kafkajs';
-import { clientTimeouts, kafkajsOptions } from '../../model/cluster/client-timeouts.ts';
+import { kafkajs as described, kafkajsOptions } from '../../model/cluster/libraries/kafkajs.ts';
 import type { ClientSettings, LibrarySettings } from './library.ts';
 import { pickNumbers } from './library-settings.ts';
 
@@ -17,8 +17,8 @@ const { ofClient, ofRetries, ofMetadata, ofGroup, ofTransactions } = kafkajsOpti
 
 export const defaultMaxWaitMs: number = ofGroup['fetch.max.wait.ms'][1];
 
-export const kafkajsProducerSettings: LibrarySettings = clientTimeouts.kafkajs.producer;
-export const kafkajsConsumerSettings: LibrarySettings = clientTimeouts.kafkajs.consumer;
+export const kafkajsProducerSettings: LibrarySettings = described.settings.producer;
+export const kafkajsConsumerSettings: LibrarySettings = described.settings.consumer;
 
 /** kafkajs reports timeouts as events, which become lines like this. */
 export const requestTimeout = /^request timeout/;

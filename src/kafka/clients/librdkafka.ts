@@ -3,7 +3,7 @@
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../base/errors.ts';
-import { clientTimeouts, librdkafkaHomonyms, softwareNames } from '../../model/cluster/client-timeouts.ts';
+import { librdkafka as described, librdkafkaHomonyms } from '../../model/cluster/libraries/librdkafka.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { explainOffsetReset } from './library-settings.ts';
 import { findLibrdkafkaProblem } from './librdkafka-installation.ts';
@@ -38,14 +38,14 @@ export function withKnownSettings<T extends { settings: ClientSettings }>(option
 
 export const librdkafka: ClientLibrary = {
   name: asProgram.name,
-  settings: clientTimeouts.librdkafka,
+  settings: described.settings,
   homonyms: librdkafkaHomonyms,
   explainOverride,
   listSettings: listLibrdkafkaSettings,
   write: (options) => asProgram.write!(withKnownSettings(options, 'producer')),
   read: (options) => asProgram.read!(withKnownSettings(options, 'consumer')),
   timeoutInLog: /timed out: disconnect|Timed out \w+ in flight/,
-  software: softwareNames.librdkafka,
+  software: described.software!,
   summary:
     'librdkafka, the C library behind confluent-kafka-python, confluent-kafka-go and Confluent.Kafka for .NET',
   requireInstalled() {

@@ -1,7 +1,8 @@
 /** The settings that a cause needs, by the place where they belong. */
 
-import { getChangeKey, type SettingChange } from '../../judge/diagnosis/changes.ts';
+import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import type { PatchedFile, UnpatchedPart } from '../../judge/formats/patch.ts';
+import { spellSetting } from '../../model/cluster/libraries/index.ts';
 
 /** In the order of applying them: brokers need their heartbeats before controllers expect them. */
 const places = { broker: 'brokers', controller: 'controllers', producer: 'producers', consumer: 'consumers' };
@@ -29,15 +30,30 @@ export function listSettingLines(
   // A value that producers and consumers share, or brokers and controllers, is named once.
   const bySetting = Map.groupBy(fresh, ({ library, name, value }) => [library, name, value].join());
   const byPlace = Map.groupBy(bySetting.values(), (same) => describePlace(same, patched, unpatched));
+  const byRisk = Map.groupBy(
+    fresh.filter(({ isRisky }) => isRisky),
+    ({ cost }) => cost,
+  );
+  const hasFile = (change: SettingChange): boolean =>
+    findPatchedPath(getChangeKey(change), [...patched, ...unpatched]) !== undefined;
   return [
-    ...new Set(
-      fresh.flatMap(({ isRisky, name, cost }) => (isRisky ? `Before you change ${name}: ${cost}` : [])),
-    ),
     ...Array.from(
-      byPlace,
-      ([place, same]) =>
-        `${place}, set ${same.map(([first]) => `${first!.name}=${first!.value}`).join(', ')}`,
+      byRisk,
+      ([cost, same]) =>
+        `Before you change ${[...new Set(same.map(({ name }) => name))].join(' and ')}: ${cost}`,
     ),
+    ...Array.from(byPlace, ([place, settings]) => {
+      const all = settings.flat();
+      // Without a file of the brokers, the key `set` of the project file takes these lines.
+      if (all.every((each) => isOfCluster(each) && !hasFile(each)))
+        return `${place}, set: [${all.map(({ target, name, value }) => `${target}:${name}=${value}`).join(', ')}]`;
+      return `${place}, set ${settings.map(([first]) => spellSetting(first!.library, first!.name, first!.value)).join(', ')}`;
+    }),
+    ...(fresh.some((each) => each.owner === 'service' && each.library === 'java' && !hasFile(each))
+      ? [
+          'In Spring Boot, put each under spring.kafka.producer.properties or spring.kafka.consumer.properties.',
+        ]
+      : []),
     ...(numbers.length === 0
       ? []
       : [`${fresh.length > 0 ? 'It also needs' : 'It needs'} the settings in ${numbers.join(' and ')}.`]),
@@ -51,7 +67,9 @@ function describePlace(
 ): string {
   const { library } = same[0]!;
   const key = getChangeKey(same[0]!);
-  const targets = (library ? `${library} ` : '') + same.map(({ target }) => places[target]).join(' and ');
+  const targets =
+    (library ? `${library === 'other' ? "your service's" : library} ` : '') +
+    same.map(({ target }) => places[target]).join(' and ');
   const editable = unpatched.filter(({ obstacle }) => obstacle.kind !== 'output');
   const [path, manualPath] = [patched, editable].map((parts) => findPatchedPath(key, parts));
   if (manualPath) return `In ${manualPath} (by hand), for ${targets}`;

@@ -3,6 +3,12 @@
 import { indent, wrapText } from '../../base/text/words.ts';
 import type { Change } from '../../judge/analysis/timeouts/advise.ts';
 import type { ClientRole } from '../../judge/analysis/timeouts/situation.ts';
+import {
+  formatValue,
+  getLibrary,
+  readsClientFile,
+  spellSetting,
+} from '../../model/cluster/libraries/index.ts';
 
 /** How the team's files spell settings. */
 export interface Syntax {
@@ -45,15 +51,16 @@ export function formatChanges(changes: readonly Change[], syntax: Syntax, namesL
       // Only the Java client can be configured by Spring or Kafka Streams.
       const isForeign = library && library !== 'java' && (syntax.isSpring || syntax.isStreams);
       const lines = same.map((change) => formatChange(change, isForeign ? plainSyntax : syntax));
-      return `${title}${namesLibrary && library ? ` (${library})` : ''}\n${indent(lines.join('\n'))}`;
+      return `${title}${namesLibrary && library ? ` (${library === 'other' ? 'your service' : library})` : ''}\n${indent(lines.join('\n'))}`;
     });
   });
 }
 
 function formatChange(change: Change, syntax: Syntax): string {
-  const { role, name, value, current, gain, cost } = change;
+  const { role, library, key, name, value, current, gain, cost } = change;
+  const before = library === 'other' ? [] : [`Was ${formatValue(library, key, current)}.`];
   const comment = (sign: string, ...more: string[]): string =>
-    wrapText([`Was ${current}.`, gain, `Cost: ${cost}`, ...more].join(' '), 75)
+    wrapText([...before, gain, `Cost: ${cost}`, ...more].join(' '), 75)
       .map((line) => `${sign} ${line}\n`)
       .join('');
   if (role !== 'producer' && role !== 'consumer') {
@@ -63,6 +70,10 @@ function formatChange(change: Change, syntax: Syntax): string {
   }
   if (change.library === 'kafkajs')
     return `${comment('//', `Set it in ${findKafkajsPlace(change)}.`)}${name}: ${value},`;
+  if (library && !readsClientFile(library)) {
+    const line = spellSetting(library, name, formatValue(library, key, value));
+    return comment(getLibrary(library).commentSign ?? '#') + (library === 'other' ? `Set ${line}.` : line);
+  }
   const ofSpring = syntax.isSpring ? `spring.kafka.${syntax.isStreams ? 'streams' : role}.properties.` : '';
   return `${comment('#')}${ofSpring}${change.isOfStreams ? '' : syntax.prefixes[role]}${name}=${value}`;
 }

@@ -3,11 +3,18 @@
 import { formatDuration } from '../../base/text/words.ts';
 import { getFailure } from '../../judge/analysis/timeouts/failures.ts';
 import type { AdviceObstacle, Remark } from '../../judge/analysis/timeouts/remarks.ts';
+import { getLibrary } from '../../model/cluster/libraries/index.ts';
 
 export function describeRemark(remark: Remark): string {
   switch (remark.kind) {
     case 'unknown-library':
-      return 'Which client library does your service use? To get its settings, set service-client in the project file to java, spring, librdkafka or kafkajs.';
+      return 'The library of your service is not known, so its settings are described in general words. Some libraries also need a request timeout above the session timeout.';
+    case 'first-broker': {
+      const { title, recovery } = getLibrary(remark.library);
+      return `If the first bootstrap broker accepts connections but does not respond, ${title} keeps waiting for it, whatever its timeouts are. ${recovery!.avoidFirstBroker}`;
+    }
+    case 'not-the-brokers':
+      return 'Kafka had recovered within your limit, and the known timeouts of your service are short enough. Check the retries in your code, or try a newer version of its library.';
     case 'unknown-transactions':
       return 'If your service uses transactions, it needs further settings: add "expect: exactly-once" to the project file, and run "recommend".';
     case 'change-together':
@@ -16,7 +23,7 @@ export function describeRemark(remark: Remark): string {
       return `Not checked: the timeouts of ${remark.libraries.join(' and ')}, which kafka-chaos has no estimates for. As a rule, a request timeout should just outlast the failover of a broker, and a session timeout should outlast the request timeout.`;
     case 'other-cause': {
       const hint = remark.isOfService
-        ? ' Check that client-config has all the timeouts of your service.'
+        ? ' Check the timeouts and retries in the code of your service, or try a newer version of its library.'
         : '';
       return `The known timeouts explain only ${formatDuration(remark.explainedMs)}, so there is another cause.${hint}`;
     }

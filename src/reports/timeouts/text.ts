@@ -7,6 +7,7 @@ import { isMet, isMissed, mergeLibraries } from '../../judge/analysis/timeouts/a
 import {
   findLongest,
   findObstacle,
+  noteFirstBroker,
   noteKept,
   noteLonger,
   noteUnknownMinimums,
@@ -15,6 +16,7 @@ import {
 } from '../../judge/analysis/timeouts/remarks.ts';
 import type { Setting } from '../../judge/analysis/timeouts/situation.ts';
 import { isService } from '../../judge/analysis/timeouts/situation.ts';
+import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { formatChanges, type Syntax } from './lines.ts';
 import { describeObstacle, describeRemark } from './sentences.ts';
 
@@ -38,6 +40,7 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
   const describe = (remarks: readonly Remark[]): string[] => wrapEach(remarks.map(describeRemark));
   return [
     ...describe(all.flatMap((advice) => noteUnlimited(advice))),
+    ...describe(all.flatMap(noteFirstBroker)),
     ...describe(deliberate.map(noteKept)),
     wrapEach([...createHeadline(all, changes, presentation), ...describeSituation(all)]).join('\n'),
     ...all.map((advice) => formatOutages(advice, all.length > 1, presentation)),
@@ -78,11 +81,13 @@ function createHeadline(
 function describeSituation(all: readonly Advice[]): string[] {
   const situations = all.map(({ situation }) => situation);
   const { mode, pauseMs, isManaged, owners } = situations[0]!;
-  const clients =
-    owners.length === 0 ? 'the cluster' : `--client ${situations.map(({ library }) => library)}`;
+  const known = situations.filter(({ library }) => library !== 'other');
+  const users =
+    known.length === 0 ? 'your service' : `--client ${[...new Set(known.map(({ library }) => library))]}`;
+  const clients = owners.length === 0 ? 'the cluster' : users;
   return [
     `This applies to ${clients}, --mode ${mode}, and pauses of up to ${formatDuration(pauseMs)}.`,
-    ...situations.filter(isService).map(({ library }) => `Your service needs the settings for ${library}.`),
+    ...known.filter(isService).map(({ library }) => `Your service needs the settings for ${library}.`),
     ...(isManaged
       ? [
           'Only clients are changed, as on a managed service, or on Strimzi with Kafka 3. If you can change broker settings, specify --advice-for all.',
@@ -102,13 +107,15 @@ function explainLongestMiss(all: readonly Advice[]): string[] {
 
 /** @param changes are missing if the user has not chosen an objective yet */
 export function describeSetting(
-  { role, name, current, library }: Setting,
+  { role, key, name, current, library }: Setting,
   changes?: readonly Change[],
 ): string {
   const subject = `${name} of ${role === 'zookeeper' ? 'ZooKeeper' : `${role}s`}`;
-  if (changes === undefined) return `${subject} is ${current} now.`;
+  if (changes === undefined) return `${subject} is ${formatValue(library, key, current)} now.`;
   const change = changes.find((each) => each.role === role && each.name === name && each.library === library);
-  return change === undefined ? `Keep ${subject} at ${current}.` : `Set ${subject} to ${change.value}.`;
+  return change === undefined
+    ? `Keep ${subject} at ${formatValue(library, key, current)}.`
+    : `Set ${subject} to ${formatValue(library, key, change.value)}.`;
 }
 
 function formatOutages(
@@ -119,7 +126,9 @@ function formatOutages(
   // The estimates depend on the library.
   if (situation.owners.length === 0) return '';
   const heads = [
-    hasSeveral ? `Estimated outage of ${situation.library} if` : 'Estimated longest outage if',
+    hasSeveral
+      ? `Estimated outage of ${situation.seen || situation.library === 'other' ? 'your service' : situation.library} if`
+      : 'Estimated longest outage if',
     'now',
     ...(changes.length === 0 ? [] : [maxOutageMs === undefined ? 'at best' : 'with the changes']),
   ];

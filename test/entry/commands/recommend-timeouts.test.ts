@@ -53,7 +53,7 @@ test.each([
 
 test.each([
   ['reqest.timeout.ms', 'request.timeout.ms'],
-  ['--max-outage 20s --client platformatic', 'specify one of java'],
+  ['--max-outage 20s --client brod', 'specify one of java'],
   ['--max-outage 20s --mode zk,kraft', 'timeouts differ by mode'],
   ['--max-outage 20s --set broker:replica.lag.time.max.ms=10s', 'must be a whole number'],
   ['broker-session-timeout --client java', '--client does not apply'],

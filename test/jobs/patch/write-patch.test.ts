@@ -148,7 +148,7 @@ test('the list names each setting once, with its file, and a risk before it', ()
   const { patched } = patch('clientConfig', 'client.properties', 'acks=all\n');
   expect(listSettingLines(changes, [[], changes.slice(3)], patched)).toEqual([
     'Before you change replica.lag.time.max.ms: It costs.',
-    'For brokers, set replica.lag.time.max.ms=7000',
+    'For brokers, set: [broker:replica.lag.time.max.ms=7000]',
     'In client.properties, for java producers and consumers, set request.timeout.ms=9000',
     'It also needs the settings in 2.',
   ]);

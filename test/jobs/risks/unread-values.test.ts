@@ -7,7 +7,7 @@ import { assessRisks, type RiskOptions } from '../../../src/jobs/risks/assess.ts
 import { listAdvisedSettings } from '../../../src/judge/analysis/timeouts/advise.ts';
 import { readClientSettings } from '../../../src/kafka/access/client-settings.ts';
 import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
-import { advisedLibraries } from '../../../src/model/cluster/client-timeouts.ts';
+import { fileLibraries } from '../../../src/model/cluster/libraries/index.ts';
 import { answerRisks } from '../../../src/reports/risks.ts';
 import { execute } from '../../entry/commands/execute.ts';
 import { enterProject } from '../config/project/in-project.ts';
@@ -98,7 +98,7 @@ test.each(dangerous)('no spelling hides the risk of %s with %s=%s', (option, key
   );
 });
 
-test.each(advisedLibraries)('each setting that the advice for %s reads is checked', (library) => {
+test.each(fileLibraries)('each setting that the advice for %s reads is checked', (library) => {
   const situation = { library, owners: [], settings: {}, pauseMs: 0, transactions: 'streams' } as const;
   const settings = (['zk', 'kraft-combined'] as const)
     .flatMap((mode) => listAdvisedSettings({ ...situation, mode }))

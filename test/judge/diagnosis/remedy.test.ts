@@ -70,21 +70,25 @@ test.each(['broker-hangs', 'coordinator-crashes', 'zone-is-lost'])(
   },
 );
 
-test.each([
-  [undefined, { kind: 'unknown-library' }],
-  [['unknown'], { kind: 'unknown-library' }],
-  [['sarama'], { kind: 'no-estimates', libraries: ['sarama'] }],
-])('a service with the software %j does not get the settings of Java', (names, remark) => {
-  const { changes, remarks } = findServiceRemedy({ ...hang, serviceSoftware: names });
-  expect(remarks).toContainEqual(remark);
-  expect(changes.filter(({ owner }) => owner)).toEqual([]);
-});
+test.each([[undefined], [['unknown']], [['brod']]])(
+  'a service with the software %j gets settings in general words',
+  (names) => {
+    const { changes, remarks } = findServiceRemedy({ ...hang, serviceSoftware: names });
+    expect(remarks).toContainEqual({ kind: 'unknown-library' });
+    expect(changes).toContainEqual(
+      expect.objectContaining({ library: 'other', name: 'the request timeout' }),
+    );
+  },
+);
 
-test('recommend asks for the library of a service that has never run', async () => {
-  enterProject({ 'kafka-chaos.yaml': project });
+test.each([
+  ['', /^ {2}Set the session timeout to \d+ s\.$/m],
+  ['service-client: franz-go', /^ {2}kgo\.SessionTimeout\(\d+\*time\.\w+\)$/m],
+])('recommend advises a service that has never run: %s', async (line, expected) => {
+  enterProject({ 'kafka-chaos.yaml': project + line });
   const { stdout } = await execute(['recommend']);
-  expect(stdout).toContain('service-client');
-  expect(stdout).not.toMatch(/^Producers/m);
+  expect(stdout).toMatch(expected);
+  expect(stdout).not.toContain('--set consumer:');
 });
 
 test('with brokers that cannot change, a miss says what can be reached', () => {

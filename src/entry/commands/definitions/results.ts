@@ -112,7 +112,7 @@ export const resultCommands = {
       client: commaSeparated(
         text(
           '<library>',
-          'your client libraries, separated by commas: java (default), spring, librdkafka or kafkajs',
+          'your client libraries, separated by commas: java (default), or any other value of --service-client',
         ),
       ),
       ...advice,

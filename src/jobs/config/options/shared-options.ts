@@ -4,7 +4,7 @@ import { UsageError } from '../../../base/errors.ts';
 import { programName } from '../../../base/program-name.ts';
 import { defaultMirrorVersion } from '../../../features/mirror/run/options.ts';
 import { guarantees } from '../../../features/service/events.ts';
-import { advisedClients } from '../../../model/cluster/client-timeouts.ts';
+import { serviceLibraries } from '../../../model/cluster/libraries/index.ts';
 import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../../../model/cluster/mode.ts';
 import { commaSeparated, type FlagsOf, list, no, option, text, yes } from './option.ts';
 import {
@@ -298,7 +298,7 @@ export const advice = {
   ),
   serviceClient: option(
     '<library>',
-    'the client library of your service, for advice on timeouts: java, spring, librdkafka or kafkajs (default: the name that it tells the brokers)',
-    oneOf(advisedClients),
+    `the client library of your service, for advice: ${serviceLibraries.join(', ')} (default: the library that its requests show)`,
+    oneOf(serviceLibraries),
   ),
 };

@@ -4,7 +4,7 @@ import { listConstraints } from './constraints.ts';
 import type { Values } from './estimates.ts';
 import { roundUp } from './estimates.ts';
 import type { Failure } from './failures.ts';
-import { listFailures } from './failures.ts';
+import { isUnlimited, listFailures } from './failures.ts';
 import { type Goal, listGoals } from './goals.ts';
 import { findMinimum, isPermitted } from './providers.ts';
 import { readValues, searchValues } from './search.ts';
@@ -31,6 +31,8 @@ export interface Outage extends Goal {
 export interface Kept extends Setting {
   /** Missing if the team has chosen the value. */
   minimum?: { provider: string; ms: number };
+  /** The value with which requests would not fail. */
+  value?: number;
   /** What a change would cost. */
   reason: string;
   /** The outages that it keeps above their limits. Without any, it makes requests fail during an outage. */
@@ -80,7 +82,7 @@ export function advise(team: Team, maxOutageMs: number): Advice[] {
       situation,
       values,
       outages,
-      unlimited: listFailures(situation).filter(({ unlimited }) => unlimited?.[situation.library]),
+      unlimited: listFailures(situation).filter((failure) => isUnlimited(failure, situation)),
       kept: [
         ...listKeptTimeouts(values, outages, situation),
         ...kept.map((each) => ({ ...each, reason: each.risk ?? each.cost, outages: [] })),
@@ -112,7 +114,7 @@ const listKeptTimeouts = (values: Values, all: readonly Outage[], situation: Sit
   timeouts.flatMap((timeout) => {
     const { id, find, findRisk, lowered } = timeout;
     const found = find(situation);
-    if (found === undefined) return [];
+    if (found === undefined || found.isFixed) return [];
     const ms = findMinimum(found, situation)?.recommended ?? -1;
     const minimum = values[id] <= ms && { provider: situation.provider!, ms };
     if (!minimum && (found.current !== values[id] || !isDeliberate(timeout, found, situation))) return [];
@@ -146,7 +148,8 @@ export const mergeLibraries = <T extends Setting>(settings: readonly T[]): T[] =
 ];
 
 /** Every setting that advice can change. */
-export const listAdvisedSettings = (situation: Situation): Setting[] => [
-  ...timeouts.flatMap(({ find }) => find(situation) ?? []),
-  ...listConstraints(readValues(situation), 0, situation).map(({ find }) => find(situation)),
-];
+export const listAdvisedSettings = (situation: Situation): Setting[] =>
+  [
+    ...timeouts.flatMap(({ find }) => find(situation) ?? []),
+    ...listConstraints(readValues(situation), 0, situation).map(({ find }) => find(situation)),
+  ].filter(({ isFixed }) => !isFixed);

@@ -1,12 +1,16 @@
 /** Settings that have to follow the timeouts, or else a broker or a client refuses them, or writes fail. */
 
+import { readsClientFile } from '../../../model/cluster/libraries/index.ts';
+import type { CompanionKey } from '../../../model/cluster/libraries/library.ts';
 import { estimateSlowestWriteMs, type Values } from './estimates.ts';
 import { respectMinimum } from './providers.ts';
 import {
   type FindSetting,
   findNewGroupProtocol,
+  getRecovery,
   getTickMs,
   hasTransactions,
+  hasWeakAcks,
   isIdempotent,
   mayHaveTransactions,
   type Setting,
@@ -32,6 +36,7 @@ export const listConstraints = (values: Values, outageMs: number, situation: Sit
   ...constrainCluster(values, situation),
   ...constrainProducers(values, outageMs, situation),
   ...constrainBackoffs(values),
+  ...listCompanions(situation),
   ...(situation.library === 'java' ? constrainBlockingCalls(values, situation) : []),
   ...(situation.library === 'librdkafka' ? constrainLibrdkafka(values, situation) : []),
 ];
@@ -87,8 +92,10 @@ function constrainProducers(
   const firstBackoffMs = setting('producer', 'retry.backoff.ms', 100)(situation).current;
   const retries: Constraint = {
     find: setting('producer', 'retries', 2 ** 31 - 1),
-    // All libraries read this name, so the value must also suit the shortest default backoff.
-    atLeast: Math.ceil(outageMs / Math.max(1, Math.min(100, firstBackoffMs, producerBackoff))),
+    atLeast: readsClientFile(situation.library)
+      ? // These libraries all read this name, so the value must also suit the shortest default backoff.
+        Math.ceil(outageMs / Math.max(1, Math.min(100, firstBackoffMs, producerBackoff)))
+      : Math.ceil(outageMs / Math.max(1, producerBackoff)),
     gain,
     cost,
     risk: findRetryRisk(situation),
@@ -118,6 +125,50 @@ const constrainBackoffs = (values: Values): Constraint[] =>
     gain: 'Retries sooner when Kafka is back.',
     cost: 'more retries during an outage.',
   }));
+
+const companionEffects: Record<CompanionKey, Effect> = {
+  'metadata.max.age.ms': {
+    gain: 'Finds the new leaders while a broker is silent.',
+    cost: 'more metadata requests.',
+  },
+  'metadata.min.age.ms': {
+    gain: 'Asks for the new leaders sooner.',
+    cost: 'more metadata requests during an outage.',
+  },
+  'produce.timeout.ms': {
+    gain: 'Gives up on a silent broker sooner.',
+    cost: 'writes to a slow broker are retried.',
+  },
+  'enable.idempotence': {
+    gain: 'Retries a write after a timeout instead of failing it.',
+    cost: 'it requires acks=all.',
+  },
+  'enable.api.versions': {
+    gain: 'A new connection to a silent broker times out once instead of three times.',
+    cost: 'the Kafka version that you configure in the client must suit your brokers.',
+  },
+  retries: {
+    gain: 'Restarts the consumer sooner, which then finds its new coordinator.',
+    cost: 'a repeated error of the handler causes a rebalance sooner.',
+  },
+};
+
+/** The estimates for a silent broker assume these values. */
+export const listCompanions = (situation: Situation): Constraint[] =>
+  (['producer', 'consumer'] as const).flatMap((role) =>
+    Object.entries(getRecovery(situation).companions?.[role] ?? {}).map(([key, value]) => ({
+      find: setting(role, key, value),
+      ...companionEffects[key as CompanionKey],
+      ...(key === 'enable.idempotence'
+        ? {
+            atLeast: value,
+            risk: hasWeakAcks(situation)
+              ? 'it requires acks=all, so remove any other value of acks.'
+              : undefined,
+          }
+        : { atMost: value }),
+    })),
+  );
 
 function constrainBlockingCalls(values: Values, situation: Situation): Constraint[] {
   const outlastFailover = (find: FindSetting, commits: string): Constraint => ({

@@ -3,7 +3,7 @@
  * estimates with the runs in results/reference/timeout-advice.
  */
 import { getDetectionMs, getSilenceMs } from '../../../model/cluster/failover.ts';
-import { type ClientRole, getTickMs, type Situation, setting } from './situation.ts';
+import { type ClientRole, getRecovery, getTickMs, type Situation, setting } from './situation.ts';
 
 export type TimeoutId =
   | 'quorumFetch'
@@ -95,8 +95,15 @@ export const estimateSafeSessionMs: Estimate = (values, situation) =>
   );
 
 /** A consumer whose session expires meanwhile joins as a new member, and waits for its old one to expire. */
-const estimateRejoinMs = (gapMs: number, failoverMs: number, { groupSession }: Values): number =>
-  groupSession >= gapMs ? 0 : failoverMs + groupSession + rebalanceMs;
+const estimateRejoinMs = (
+  gapMs: number,
+  failoverMs: number,
+  { groupSession }: Values,
+  situation: Situation,
+): number =>
+  groupSession >= gapMs && !getRecovery(situation).canLoseMembership
+    ? 0
+    : failoverMs + groupSession + rebalanceMs;
 
 const afterFailover =
   (estimate: Estimate): Estimate =>
@@ -104,7 +111,7 @@ const afterFailover =
     const failoverMs = estimate(values, situation);
     return Math.max(
       failoverMs + values.fetchWait + estimateRetryMs(values, situation),
-      estimateRejoinMs(getCrashGapMs(failoverMs, values), failoverMs, values),
+      estimateRejoinMs(getCrashGapMs(failoverMs, values), failoverMs, values, situation),
     );
   };
 
@@ -112,11 +119,13 @@ export const estimateCrashMs: Estimate = afterFailover(estimateFailoverMs);
 export const estimateZoneLossMs: Estimate = afterFailover(estimateZoneFailoverMs);
 
 /** After its request has timed out, a client may try to connect to the same broker once more. */
-const estimateFirstWaitMs: Estimate = (values, situation) =>
-  Math.max(
-    estimateSilenceMs('producer', values, situation) + values.producerConnection,
-    estimateSilenceMs('consumer', values, situation) + values.consumerConnection,
-  );
+const estimateFirstWaitMs: Estimate = (values, situation) => {
+  const { furtherWaits = 0 } = getRecovery(situation);
+  const estimate = (role: ClientRole): number =>
+    estimateSilenceMs(role, values, situation) +
+    Math.max(values[`${role}Connection`], furtherWaits * values[`${role}Request`]);
+  return Math.max(estimate('producer'), estimate('consumer'));
+};
 
 /** The failover is over by then, so one timeout is enough. */
 const estimateSecondWaitMs = (values: Values): number =>
@@ -134,6 +143,7 @@ export const estimateHangMs: Estimate = (values, situation) =>
       estimateHeartbeatGapMs(values, situation),
       estimateFailoverMs(values, situation),
       values,
+      situation,
     ),
   );
 

@@ -11,7 +11,7 @@ import {
   estimateZoneLossMs,
 } from './estimates.ts';
 import type { Situation } from './situation.ts';
-import { hasTransactions, isService, mayHaveTransactions } from './situation.ts';
+import { getRecovery, hasTransactions, isService, isTestKafkajs, mayHaveTransactions } from './situation.ts';
 import { findPollInterval } from './timeouts.ts';
 
 export type FailureId =
@@ -107,7 +107,7 @@ export const failures: readonly Failure[] = [
     ...brokerHang,
     id: 'service-hang',
     title: 'your service waits for a broker twice',
-    applies: (situation) => isService(situation) && situation.library !== 'kafkajs',
+    applies: (situation) => isService(situation) && !getRecovery(situation).furtherWaits,
     estimate: estimateServiceHangMs,
     limit: 'a write and a commit can each wait for the same silent broker',
     isOfService: true,
@@ -116,7 +116,7 @@ export const failures: readonly Failure[] = [
     ...brokerHang,
     id: 'transaction-hang',
     title: 'a broker hangs in a transaction',
-    applies: (situation) => hasTransactions(situation) && situation.library !== 'kafkajs',
+    applies: (situation) => hasTransactions(situation) && !isTestKafkajs(situation),
     estimate: estimateTransactionHangMs,
     limit: 'the transaction coordinator and the producer can each wait for the same silent broker',
     isOfService: true,
@@ -145,10 +145,15 @@ export const failures: readonly Failure[] = [
   },
 ];
 
+export const isHang = ({ cause }: Failure): boolean => cause === brokerHang.cause;
+
 export const getFailure = (id: FailureId): Failure => failures.find((each) => each.id === id)!;
 
 export const listFailures = (situation: Situation): Failure[] =>
   failures.filter(({ applies }) => applies?.(situation) ?? true);
 
 export const listLimitedFailures = (situation: Situation): Failure[] =>
-  listFailures(situation).filter(({ unlimited }) => !unlimited?.[situation.library]);
+  listFailures(situation).filter((failure) => !isUnlimited(failure, situation));
+
+export const isUnlimited = ({ unlimited }: Failure, situation: Situation): boolean =>
+  unlimited?.[situation.library] !== undefined && !getRecovery(situation).furtherWaits;

@@ -37,7 +37,8 @@ export function listGoals(situation: Situation, maxOutageMs: number): Goal[] {
     // To Kafka, a broker that hangs is one that has crashed.
     const ofKafkaMs = findLowest(failure === brokerCrash ? [failure, brokerHang] : [failure], ['kafka']);
     if (ofKafkaMs >= limitMs) return [goal];
-    const estimate: Estimate = (values) => failure.estimate({ ...values, ...promptClients }, situation);
+    const estimate: Estimate = (values) =>
+      failure.estimate({ ...values, ...promptClients }, { ...situation, library: 'java' });
     return [goal, { failure, limitMs: ofKafkaMs, estimate, isOfKafka: true }];
   });
 }

@@ -6,12 +6,9 @@ import { defaultPauseMs } from '../../../model/cluster/failover.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { TeamTraits } from '../../formats/team-traits.ts';
-import type { Advice, Change, Outage } from './advise.ts';
+import type { Advice } from './advise.ts';
 import { advise } from './advise.ts';
-import type { TimeoutId } from './estimates.ts';
-import { readValues } from './search.ts';
 import type { Team } from './team.ts';
-import { timeouts } from './timeouts.ts';
 
 export interface RunAdvice {
   team: Team;
@@ -20,7 +17,7 @@ export interface RunAdvice {
 
 /** @returns undefined unless the run had the team's limit for failures, and timeouts that can be read */
 export function adviseRun(run: Run): RunAdvice | undefined {
-  const { objectives, mode, workload, setup, serviceSoftware } = run;
+  const { objectives, mode, workload, setup, service, serviceSoftware } = run;
   if (
     objectives?.maxOutageMs === undefined ||
     objectives.isPlanned ||
@@ -38,7 +35,20 @@ export function adviseRun(run: Run): RunAdvice | undefined {
   };
   const settings = { ...setup?.settings, ...splitByRole(ofFile, setup?.settings ?? {}) };
   const accepted = traits.accepted ?? inferAccepted(objectives);
-  const team = { ...traits, accepted, mode, settings, clients, serviceSoftware };
+  const team: Team = {
+    ...traits,
+    accepted,
+    mode,
+    settings,
+    clients,
+    serviceSoftware,
+    serviceClients: service?.clients,
+    silentRequest: service?.causes.find(({ kind }: { kind: string }) => kind === 'silent-broker'),
+    // Without the team's topics, those of the test cluster count.
+    hasSafeMinIsr:
+      traits.hasSafeMinIsr ||
+      (!setup?.topics.length && Number(setup?.settings.broker?.['min.insync.replicas']) > 1),
+  };
   try {
     return { team, advice: advise(team, maxOutageMs) };
   } catch (error) {
@@ -66,31 +76,4 @@ function inferTraits({ workload, service, cluster }: Run): TeamTraits {
     hasZones: cluster.nodes.some(({ rack }) => rack),
     hasSafeMinIsr: (workload.minIsr ?? 1) > 1,
   };
-}
-
-/** No other timeout relies on a shorter value of these. The rest is safe only as a whole. */
-const separable: readonly (readonly TimeoutId[])[] = [
-  ['groupSession'],
-  // A transaction has to outlast a slow follower.
-  ['transaction', 'transactionCleanup', 'streamsCommit', 'replicaLag'],
-  ['brokerRequest', 'brokerConnection', 'metadataAge'],
-];
-
-/** The changes that these outages need, together with those that must not be applied without them. */
-export function selectChanges({ situation, values, changes }: Advice, outages: readonly Outage[]): Change[] {
-  const current = readValues(situation);
-  const isNeeded = (ids: readonly TimeoutId[]): boolean => {
-    const without = { ...values, ...Object.fromEntries(ids.map((id) => [id, current[id]])) };
-    return (
-      ids.some((id) => values[id] > current[id]) ||
-      outages.some(({ estimate }) => estimate(without, situation) > estimate(values, situation))
-    );
-  };
-  const unneeded = separable.filter((ids) => !isNeeded(ids)).flat();
-  const omitted = timeouts.flatMap(({ id, find }) => (unneeded.includes(id) && find(situation)) || []);
-  return changes.filter(
-    ({ role, key, isForTransactions }) =>
-      !(isForTransactions && unneeded.includes('transaction')) &&
-      omitted.every((each) => each.role !== role || each.key !== key),
-  );
 }

@@ -1,12 +1,16 @@
 /** What advice on timeouts cannot achieve, and what it costs. `recommend` and the diagnosis share it. */
-import type { AdvisedLibrary } from '../../../model/cluster/client-timeouts.ts';
+
+import type { AdvisedLibrary } from '../../../model/cluster/libraries/index.ts';
 import type { Advice, Kept, Outage } from './advise.ts';
 import type { Failure, FailureId } from './failures.ts';
 import { hasKnownMinimums } from './providers.ts';
-import { findAdvisedLibrary, listServiceNames, type Team } from './team.ts';
+import { getRecovery } from './situation.ts';
+import { findAdvisedLibrary, listServiceSituations, type Team } from './team.ts';
 
 export type Remark =
   | { kind: 'unknown-library' | 'unknown-transactions' | 'change-together' }
+  | { kind: 'first-broker'; library: AdvisedLibrary }
+  | { kind: 'not-the-brokers'; kafkaMs: number }
   | { kind: 'no-estimates'; libraries: string[] }
   | { kind: 'other-cause'; explainedMs: number; isOfService: boolean }
   | { kind: 'stricter-limit'; limitMs: number; advisedMs: number }
@@ -43,13 +47,14 @@ export function findObstacle(outage: Outage, { kept, situation }: Advice): Advic
 
 /**
  * @param owner the name of a client, or `service`
- * @returns undefined if each of its libraries gets advice
+ * @returns undefined if the advice knows each of its libraries
  */
 export function noteMissingAdvice(team: Team, owner: string): Remark | undefined {
-  const names = owner === 'service' ? listServiceNames(team) : [owner];
-  if (names.length === 0 && team.hasService) return { kind: 'unknown-library' };
-  const libraries = names.filter((name) => findAdvisedLibrary(name) === undefined);
-  return libraries.length === 0 ? undefined : { kind: 'no-estimates', libraries };
+  if (owner !== 'service')
+    return findAdvisedLibrary(owner) ? undefined : { kind: 'no-estimates', libraries: [owner] };
+  return listServiceSituations(team).some(({ library }) => library === 'other')
+    ? { kind: 'unknown-library' }
+    : undefined;
 }
 
 export const noteUnlimited = (
@@ -59,6 +64,9 @@ export const noteUnlimited = (
   unlimited
     .filter((failure) => among.includes(failure))
     .map(({ id }) => ({ kind: 'unlimited', failure: id, library: situation.library }));
+
+export const noteFirstBroker = ({ situation }: Advice): Remark[] =>
+  getRecovery(situation).avoidFirstBroker ? [{ kind: 'first-broker', library: situation.library }] : [];
 
 export function noteKept({ name, current, reason: cost, outages, minimum }: Kept): Remark {
   if (minimum !== undefined) return { kind: 'minimum', name, ...minimum };

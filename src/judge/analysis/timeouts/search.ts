@@ -1,11 +1,14 @@
 /** Finds the values that meet the team's limits, and that are as close to its current values as possible. */
-import { librdkafkaHomonyms } from '../../../model/cluster/client-timeouts.ts';
+
+import { readsClientFile } from '../../../model/cluster/libraries/index.ts';
+import { librdkafkaHomonyms } from '../../../model/cluster/libraries/librdkafka.ts';
 import type { Values } from './estimates.ts';
 import { roundUp } from './estimates.ts';
+import { slowFollower } from './failures.ts';
 import { listGoals } from './goals.ts';
 import { isPermitted, respectMinimum } from './providers.ts';
 import type { Setting, Situation } from './situation.ts';
-import { canChange, isService } from './situation.ts';
+import { canChange, getRecovery, isService } from './situation.ts';
 import type { Timeout } from './timeouts.ts';
 import { isDeliberate, timeouts } from './timeouts.ts';
 
@@ -26,8 +29,37 @@ type State = readonly Values[];
 export const readValues = (situation: Situation): Values =>
   Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
 
-/** A failure that cannot meet its limit gets its shortest outage, and does not affect the other limits. */
+/**
+ * A service can wait for a silent broker several times. If that takes too long, its requests may time out
+ * more than once during a failover. That is better than a change of the cluster for the sake of one service.
+ */
 export function searchValues(situations: readonly Situation[], maxOutageMs: number): State {
+  const search = (attempts: number): State =>
+    searchClosest(
+      situations.map((each) => ({ ...each, attempts })),
+      maxOutageMs,
+    );
+  const waitsOften = situations.some((each) => getRecovery(each).furtherWaits);
+  if (!waitsOften && !situations.some(isService)) return search(1);
+  const meetsLimits = (state: State): boolean =>
+    situations.every((each, i) =>
+      listGoals(each, maxOutageMs)
+        // Only the brokers decide this outage.
+        .filter(({ failure }) => failure !== slowFollower)
+        .every(({ estimate, limitMs }) => roundUp(estimate(state[i]!, each)) <= limitMs),
+    );
+  const { brokerSession } = readValues(situations[0]!);
+  const states = [1, 3, 5].map(search);
+  const sufficient = states.filter(meetsLimits);
+  return (
+    sufficient.find(([values]) => values!.brokerSession >= brokerSession) ??
+    sufficient[0] ??
+    states.at(waitsOften ? -1 : 0)!
+  );
+}
+
+/** A failure that cannot meet its limit gets its shortest outage, and does not affect the other limits. */
+function searchClosest(situations: readonly Situation[], maxOutageMs: number): State {
   const groups = listGroups(situations);
   let state: State = situations.map(readValues);
   const best = groups.reduce(assignBest, state);
@@ -49,7 +81,7 @@ export function searchValues(situations: readonly Situation[], maxOutageMs: numb
   const meetsLimits = (values: State): boolean =>
     goals.every(({ estimate, limitMs }) => estimate(values) <= limitMs);
   if (maxOutageMs === 0 || meetsLimits(state)) return state;
-  const shortest = searchValues(situations, 0);
+  const shortest = searchClosest(situations, 0);
   return meetsLimits(shortest) ? shortest : state;
 }
 
@@ -63,9 +95,12 @@ function listGroups(situations: readonly Situation[]): Group[] {
       return found && canChange(found, situation) ? { index, situation, timeout, found } : [];
     }),
   );
-  const groups = Map.groupBy(slots, ({ timeout: { id }, found, situation }) =>
-    found.library && (situation.hasClientFile || situation.hasService) ? nameLine(found) : id,
-  );
+  const groups = Map.groupBy(slots, ({ timeout: { id }, found, situation }) => {
+    if (found.library === undefined) return id;
+    if (!readsClientFile(found.library) || getRecovery(situation).furtherWaits)
+      return `${found.library} ${found.name}`;
+    return situation.hasClientFile || situation.hasService ? nameLine(found) : id;
+  });
   return [...groups.values()];
 }
 
@@ -91,7 +126,8 @@ function assign(state: State, group: Group, value: number): State {
   const kept = group.filter(isKept).map(({ found }) => found.current);
   for (const { index, timeout, found, situation } of group) {
     const atLeast = kept.includes(found.current) ? found.current : 0;
-    const atMost = timeout.raised === undefined ? found.current : Infinity;
+    const atMost =
+      timeout.raised === undefined ? found.current : (timeout.most?.(state[index]!, situation) ?? Infinity);
     const wanted = Math.min(atMost, Math.max(atLeast, value));
     next[index] = { ...next[index]!, [timeout.id]: respectMinimum(wanted, found, situation) };
   }
@@ -103,8 +139,11 @@ const assignBest = (state: State, group: Group): State => assign(state, group, f
 /** The team's values, and then the whole seconds between them and the best value. */
 function* listCandidates(state: State, group: Group): Generator<State> {
   const least = findBound(state, group, 'least');
-  const canStay = ({ found, situation }: Slot): boolean =>
-    found.current >= least && !found.isDerived && isPermitted(found, situation);
+  const canStay = ({ index, timeout, found, situation }: Slot): boolean =>
+    found.current >= least &&
+    found.current <= (timeout.most?.(state[index]!, situation) ?? Infinity) &&
+    !found.isDerived &&
+    isPermitted(found, situation);
   if (group.every(canStay)) yield state;
   // A service can wait for these timeouts several times, so it needs all the margin that it can get.
   if (group.some(({ timeout, situation }) => timeout.canRepeat && isService(situation))) return;

@@ -1,12 +1,16 @@
 /** What advice about timeouts starts from, and how a setting is found in it. */
 import { UsageError } from '../../../base/errors.ts';
-import type { AdvisedLibrary } from '../../../model/cluster/client-timeouts.ts';
-import { clientTimeouts, librdkafkaHomonyms } from '../../../model/cluster/client-timeouts.ts';
+import { type AdvisedLibrary, getLibrary, readsClientFile } from '../../../model/cluster/libraries/index.ts';
+import { type ClientRole, isFlag, type Recovery } from '../../../model/cluster/libraries/library.ts';
+import { librdkafkaHomonyms } from '../../../model/cluster/libraries/librdkafka.ts';
 import type { StandingMode } from '../../../model/cluster/mode.ts';
 import type { Settings } from '../../../model/cluster/settings.ts';
 import type { TeamTraits } from '../../formats/team-traits.ts';
 
-export type ClientRole = 'producer' | 'consumer';
+export type { ClientRole };
+
+/** By key. A role is missing if the service has no such client. */
+export type SeenValues = Partial<Record<ClientRole, Record<string, number | undefined>>>;
 
 /** The team's cluster with one of its client libraries. */
 export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
@@ -16,6 +20,12 @@ export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
   owners: readonly string[];
   /** The team's values. */
   settings: Settings;
+  /** Of the library. */
+  version?: string | undefined;
+  /** What the requests of the service show. It overrides `settings`. */
+  seen?: SeenValues;
+  /** How often the advice lets a request time out during one failover. Default: once. */
+  attempts?: number;
 }
 
 export interface Setting {
@@ -35,6 +45,8 @@ export interface Setting {
   isOfStreams?: true;
   /** The library derives `current` from another timeout, so the advice must replace it with a fixed value. */
   isDerived?: true;
+  /** The library has no such setting, or the service has no such client. */
+  isFixed?: true;
 }
 
 export type FindSetting = (situation: Situation) => Setting;
@@ -42,25 +54,35 @@ export type FindSetting = (situation: Situation) => Setting;
 /** @param kafkaDefault applies unless the library has another default */
 export const setting =
   (role: Setting['role'], key: string, kafkaDefault: number): FindSetting =>
-  ({ settings, library }) => {
+  ({ settings, library, version, seen }) => {
     const isOfClient = role === 'producer' || role === 'consumer';
-    const [name, byDefault] = (isOfClient && clientTimeouts[library][role][key]) || [key, kafkaDefault];
+    const own = isOfClient ? getLibrary(library, version).settings[role][key] : undefined;
+    const [name, byDefault] = own ?? [key, kafkaDefault];
+    const found = { role, key, name, byDefault, ...(isOfClient && { library }) };
+    if (isOfClient) {
+      if (seen && !seen[role]) return { ...found, current: 0, isFixed: true };
+      if (!own && !readsClientFile(library)) return { ...found, current: byDefault, isFixed: true };
+      const current = seen?.[role]?.[key];
+      if (current !== undefined) return { ...found, current };
+    }
     const alias = library === 'librdkafka' && librdkafkaHomonyms.includes(key) ? name : key;
     const written = (settings[role]?.[name] ?? settings[role]?.[alias])?.trim();
-    if (written !== undefined && !/^\d{1,19}$/.test(written))
+    if (written === undefined) return { ...found, current: byDefault };
+    if (isFlag(key)) return { ...found, current: Number(/^(true|t|1)$/i.test(written)) };
+    if (!/^\d{1,19}$/.test(written))
       throw new UsageError(`the ${role} setting ${name} must be a whole number, without a unit or a comment`);
-    return {
-      role,
-      key,
-      name,
-      current: Number(written ?? byDefault),
-      byDefault,
-      ...(isOfClient && { library }),
-    };
+    return { ...found, current: Number(written) };
   };
 
-export const canChange = ({ library }: Setting, { isManaged }: Situation): boolean =>
-  library !== undefined || !isManaged;
+export const canChange = ({ library, isFixed }: Setting, { isManaged }: Situation): boolean =>
+  library === undefined ? !isManaged : !isFixed;
+
+/** One client file sets up all test clients, so it cannot have the values that only kafkajs needs. */
+export const isTestKafkajs = (situation: Situation): boolean =>
+  situation.library === 'kafkajs' && !isService(situation);
+
+export const getRecovery = (situation: Situation): Recovery =>
+  (!isTestKafkajs(situation) && getLibrary(situation.library, situation.version).recovery) || {};
 
 export const isService = ({ owners }: Situation): boolean => owners.includes('service');
 
@@ -69,16 +91,19 @@ export const hasTransactions = ({ transactions }: Situation): boolean =>
 
 export const mayHaveTransactions = ({ transactions }: Situation): boolean => transactions !== 'none';
 
-export const hasWeakAcks = ({ settings }: Situation): boolean => /^[01]$/.test(settings.producer?.acks ?? '');
+export const hasWeakAcks = ({ settings, seen }: Situation): boolean =>
+  /^[01]$/.test(`${(seen ?? settings).producer?.acks}`);
 
-/** kafkajs can duplicate records even as an idempotent producer. */
+/** With the advised settings. kafkajs can duplicate records even as an idempotent producer. */
 export function isIdempotent(situation: Situation): boolean {
-  const { library, settings } = situation;
+  const { library, version, settings, seen } = situation;
   const written = settings.producer?.['enable.idempotence'];
   if (library === 'kafkajs') return false;
+  if (getRecovery(situation).companions?.producer?.['enable.idempotence']) return true;
+  if (seen) return seen.producer?.['enable.idempotence'] === 1;
   if (written !== undefined) return /^true$/i.test(written.trim());
   if (hasWeakAcks(situation) || settings.producer?.retries === '0') return false;
-  return library === 'java' || hasTransactions(situation);
+  return getLibrary(library, version).isIdempotent || hasTransactions(situation);
 }
 
 /**

@@ -1,6 +1,13 @@
 /** Which libraries of a team get advice. */
-import type { AdvisedLibrary } from '../../../model/cluster/client-timeouts.ts';
-import { advisedLibraries, softwareNames } from '../../../model/cluster/client-timeouts.ts';
+
+import type { ServiceClient } from '../../../features/service/measure/clients.ts';
+import {
+  type AdvisedLibrary,
+  findLibrary,
+  identifyLibraries,
+  serviceLibraries,
+} from '../../../model/cluster/libraries/index.ts';
+import { addSeenValues, type SilentRequest } from './seen.ts';
 import type { Situation } from './situation.ts';
 
 export interface Team extends Omit<Situation, 'library' | 'owners'> {
@@ -8,31 +15,47 @@ export interface Team extends Omit<Situation, 'library' | 'owners'> {
   clients: readonly string[];
   /** The names that the clients of the service have told the brokers. */
   serviceSoftware?: readonly string[] | undefined;
+  /** As their requests show them. */
+  serviceClients?: readonly ServiceClient[] | undefined;
+  silentRequest?: SilentRequest | undefined;
 }
 
 /** @param name of a client, or of its software */
 export function findAdvisedLibrary(name: string): AdvisedLibrary | undefined {
-  const plain = name.replace(/@\w+$/, '').replace(/^(java4|spring)$/, 'java');
-  return advisedLibraries.find((each) => each === plain || softwareNames[each].test(plain));
+  const library = findLibrary(name.replace(/@\w+$/, '').replace(/^java4$/, 'java'));
+  return library === 'spring' ? 'java' : library;
 }
 
-/** Brokers report "unknown" for a client that sends no name. */
-export function listServiceNames({ hasService, serviceClient, serviceSoftware = [] }: Team): string[] {
+/** One for each library of the service. */
+export function listServiceSituations(team: Team): Situation[] {
+  const { hasService, serviceClient, serviceSoftware = [], serviceClients, silentRequest } = team;
   if (!hasService) return [];
-  return serviceClient ? [serviceClient] : serviceSoftware.filter((name) => name && name !== 'unknown');
+  const clients = serviceClients ?? serviceSoftware.map((software) => ({ clientId: '', software }));
+  const identify = (some: readonly ServiceClient[]): [AdvisedLibrary, string | undefined][] =>
+    identifyLibraries(some, serviceClient).map(({ library = '', version }) => [
+      findAdvisedLibrary(library) ?? 'other',
+      version,
+    ]);
+  const versions = new Map(identify(clients));
+  if (versions.size === 0) versions.set('other', undefined);
+  return Array.from(versions, ([library, version]) => {
+    // A client without a name can belong to any of them.
+    const own = clients.filter((client) => identify([client]).every(([each]) => each === library));
+    return addSeenValues({ ...team, library, version, owners: ['service'] }, own, silentRequest);
+  });
 }
 
-/** One for each library, and at least one. */
+/** At least one. A service shares that of the clients with its library, unless its own values are known. */
 export function listSituations(team: Team): Situation[] {
-  const users = [
-    ...team.clients.map((name) => ({ name, owner: name })),
-    ...listServiceNames(team).map((name) => ({ name, owner: 'service' })),
-  ];
-  const situations = advisedLibraries.map((library) => ({
-    ...team,
-    library,
-    owners: users.flatMap(({ name, owner }) => (findAdvisedLibrary(name) === library ? owner : [])),
-  }));
-  const used = situations.filter(({ owners }) => owners.length > 0);
-  return used.length > 0 ? used : situations.slice(0, 1);
+  const ofService = listServiceSituations(team);
+  const situations = [...serviceLibraries.filter((each) => each !== 'spring'), 'other' as const].flatMap(
+    (library): Situation[] => {
+      const owners = team.clients.filter((name) => findAdvisedLibrary(name) === library);
+      const service = ofService.filter((each) => each.library === library);
+      if (owners.length === 0) return service;
+      if (service.some(({ seen }) => !seen)) return [{ ...team, library, owners: [...owners, 'service'] }];
+      return [{ ...team, library, owners }, ...service];
+    },
+  );
+  return situations.length > 0 ? situations : [{ ...team, library: 'java', owners: [] }];
 }

@@ -1,5 +1,7 @@
 /** The timeouts that decide how long outages last: where each is set, its limits, its gain and its cost. */
+
 import { defaultBrokerHeartbeatMs, getLeastSessionMs } from '../../../model/cluster/failover.ts';
+import { getLibrary } from '../../../model/cluster/libraries/index.ts';
 import {
   type Estimate,
   estimateFailoverMs,
@@ -13,6 +15,7 @@ import {
   type ClientRole,
   type FindSetting,
   findNewGroupProtocol,
+  getRecovery,
   getTickMs,
   hasTransactions,
   hasWeakAcks,
@@ -36,6 +39,8 @@ export interface Timeout {
   least?: Estimate;
   /** A lower value would not shorten outages, or not enough to be worth its cost. */
   best?: Estimate;
+  /** A higher value would not work with the earlier timeouts. */
+  most?: Estimate;
   lowered: Effect;
   raised?: Effect;
   /** Replaces the cost of a lower value. */
@@ -84,7 +89,8 @@ const findTransactionTimeout: FindSetting = (situation) => ({
 
 /** A team raises it only if it has slow handlers. */
 export function findPollInterval(situation: Situation): Setting | undefined {
-  const key = situation.library === 'kafkajs' ? 'rebalance.timeout.ms' : 'max.poll.interval.ms';
+  const { consumer } = getLibrary(situation.library).settings;
+  const key = 'rebalance.timeout.ms' in consumer ? 'rebalance.timeout.ms' : 'max.poll.interval.ms';
   const found = setting('consumer', key, 300_000)(situation);
   return found.current > found.byDefault ? found : undefined;
 }
@@ -113,10 +119,10 @@ const backoff = (role: ClientRole): Timeout => ({
 
 const connection = (role: ClientRole | 'broker'): Timeout => ({
   id: `${role}Connection`,
-  find: onlyIf(
-    (situation) => role !== 'broker' || hasTransactions(situation),
-    setting(role, 'socket.connection.setup.timeout.ms', 10_000),
-  ),
+  find(situation) {
+    const found = setting(role, 'socket.connection.setup.timeout.ms', 10_000)(situation);
+    return found.isFixed || (role === 'broker' && !hasTransactions(situation)) ? undefined : found;
+  },
   canRepeat: true,
   best: () => 3_000,
   lowered: {
@@ -128,7 +134,31 @@ const connection = (role: ClientRole | 'broker'): Timeout => ({
 export const findRetryRisk = (situation: Situation): string | undefined =>
   isIdempotent(situation)
     ? undefined
-    : `more writes are retried, which can duplicate records and change their order${situation.library === 'kafkajs' ? '' : ', unless you set enable.idempotence=true'}.`;
+    : `more writes are retried, which can duplicate records and change their order${['java', 'librdkafka'].includes(situation.library) ? ', unless you set enable.idempotence=true' : ''}.`;
+
+const findSession = ofGroup('session.timeout.ms', 45_000, 45_000);
+const findConsumerRequest = setting('consumer', 'request.timeout.ms', 30_000);
+
+const estimateLeastSessionMs: Estimate = ({ groupHeartbeat, fetchWait }, situation) =>
+  Math.max(
+    outlastPause(situation) + groupHeartbeat + fetchWait,
+    3 * groupHeartbeat,
+    situation.isManaged || getRecovery(situation).canLoseMembership
+      ? setting('broker', 'group.min.session.timeout.ms', 6_000)(situation).current
+      : 0,
+  );
+
+/** After the crash of a member, the coordinator holds a JoinGroup back for one session, and a moment more. */
+const joinMarginMs = 1_000;
+
+const outlastJoin: Estimate = (values, situation) => {
+  if (!getRecovery(situation).isSessionBelowRequest) return 0;
+  const found = findSession(situation);
+  const isKept = isDeliberate(getTimeout('groupSession'), found, situation);
+  return joinMarginMs + Math.max(estimateLeastSessionMs(values, situation), isKept ? found.current : 0);
+};
+
+export const getTimeout = (id: TimeoutId): Timeout => timeouts.find((each) => each.id === id)!;
 
 const longerRequests: Effect = {
   gain: 'Requests outlast a pause or a failover, so they are not retried in vain.',
@@ -209,7 +239,7 @@ export const timeouts: readonly Timeout[] = [
     id: 'producerRequest',
     find: findProducerRequestTimeout,
     least: (_, situation) => outlastPause(situation),
-    best: estimateFailoverMs,
+    best: (values, situation) => estimateFailoverMs(values, situation) / (situation.attempts ?? 1),
     canRepeat: true,
     findRisk: findRetryRisk,
     lowered: {
@@ -220,9 +250,11 @@ export const timeouts: readonly Timeout[] = [
   },
   {
     id: 'consumerRequest',
-    find: setting('consumer', 'request.timeout.ms', 30_000),
-    least: ({ fetchWait }, situation) => outlastPause(situation) + fetchWait,
-    best: (values, situation) => estimateFailoverMs(values, situation) + getFetchAgeMs(values, situation),
+    find: findConsumerRequest,
+    least: (values, situation) =>
+      Math.max(outlastPause(situation) + values.fetchWait, outlastJoin(values, situation)),
+    best: (values, situation) =>
+      (estimateFailoverMs(values, situation) + getFetchAgeMs(values, situation)) / (situation.attempts ?? 1),
     canRepeat: true,
     lowered: {
       gain: 'Gives up on a silent broker sooner.',
@@ -279,14 +311,14 @@ export const timeouts: readonly Timeout[] = [
   },
   {
     id: 'groupSession',
-    find: ofGroup('session.timeout.ms', 45_000, 45_000),
-    least: ({ groupHeartbeat, fetchWait }, situation) =>
-      Math.max(
-        outlastPause(situation) + groupHeartbeat + fetchWait,
-        3 * groupHeartbeat,
-        situation.isManaged ? setting('broker', 'group.min.session.timeout.ms', 6_000)(situation).current : 0,
-      ),
-    best: estimateSafeSessionMs,
+    find: findSession,
+    least: estimateLeastSessionMs,
+    best: (values, situation) =>
+      getRecovery(situation).canLoseMembership ? 0 : estimateSafeSessionMs(values, situation),
+    most: ({ consumerRequest }, situation) =>
+      getRecovery(situation).isSessionBelowRequest && consumerRequest < findConsumerRequest(situation).current
+        ? consumerRequest - joinMarginMs
+        : Infinity,
     isKeptIfRaised: ({ isStaticMember = false }) => isStaticMember,
     lowered: {
       gain: 'Reassigns the partitions of a crashed consumer sooner.',

@@ -1,6 +1,8 @@
 /** Records are missing from the test topic. */
+
 import { isLoss } from '../../numbers/guarantees.ts';
 import type { Explanation, Miss } from '../misses.ts';
+import { findRetryChanges } from '../remedy.ts';
 
 /** Kafka had acknowledged them. */
 export const findLostRecords = ({
@@ -13,8 +15,9 @@ export const findLostRecords = ({
 export function findDroppedRecords({
   expectation,
   client,
+  run,
   value,
 }: Miss): Explanation<{ records: number }> | undefined {
   const isDropped = expectation.measure === `clients.${client}.safety.dropped` && value > 0;
-  return isDropped ? { evidence: { records: value } } : undefined;
+  return isDropped ? { evidence: { records: value }, changes: findRetryChanges(run, client!) } : undefined;
 }

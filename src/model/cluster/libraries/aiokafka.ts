@@ -1,5 +1,5 @@
 /** aiokafka 0.15. */
-import { type Library, spellPythonArgument } from './library.ts';
+import { formatPythonValue, type Library } from './library.ts';
 
 export const aiokafka: Library = {
   title: 'aiokafka',
@@ -25,7 +25,7 @@ export const aiokafka: Library = {
     canLoseMembership: true,
     companions: { producer: { 'enable.idempotence': 1 } },
   },
-  spell: spellPythonArgument,
+  formatValue: formatPythonValue,
   remedies: {
     'await-send':
       'use await send_and_wait(), because await send() only queues the record, and check that enable_auto_commit is False',

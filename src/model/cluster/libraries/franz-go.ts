@@ -35,7 +35,9 @@ export const franzGo: Library = {
       consumer: { 'metadata.min.age.ms': 1_000 },
     },
   },
-  spell: (setting) => `kgo.${setting.name}(${formatGoValue(setting)})`,
+  commentSign: '//',
+  formatValue: formatGoValue,
+  spell: (name, value) => `kgo.${name}(${value})`,
   remedies: {
     'await-send': 'use ProduceSync(), and check FirstErr() before the next poll or commit',
     'commit-after-handling':

@@ -50,6 +50,22 @@ export function getLibrary(name: ServiceLibrary | 'other', version = ''): Librar
   return library.earlier?.versions.test(version) ? { ...library, ...library.earlier } : library;
 }
 
+/** Spring has the timeouts of Java. */
+export type AdvisedLibrary = Exclude<ServiceLibrary, 'spring'> | 'other';
+
+/** The libraries whose settings a client file can have, under their own names or those of Java. */
+export const fileLibraries = ['java', 'librdkafka', 'kafkajs'] as const;
+
+export const readsClientFile = (name: string | undefined): name is (typeof fileLibraries)[number] =>
+  fileLibraries.some((each) => each === name);
+
+/** @param library is missing for a setting of the cluster */
+export const formatValue = (library: AdvisedLibrary | undefined, key: string, value: number): string =>
+  (library && libraries[library].formatValue?.(value, key)) ?? `${value}`;
+
+export const spellSetting = (library: AdvisedLibrary | undefined, name: string, value: string): string =>
+  (library && libraries[library].spell?.(name, value)) ?? `${name}=${value}`;
+
 /** @param name ours, or the one that the library tells the brokers */
 export const findLibrary = (name: string): ServiceLibrary | undefined =>
   serviceLibraries.find((each) => each === name || libraries[each].software?.test(name));

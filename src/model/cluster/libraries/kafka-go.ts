@@ -1,5 +1,5 @@
 /** segmentio/kafka-go 0.4. Its Writer sends neither a software name nor a client id. */
-import { type Library, spellGoField } from './library.ts';
+import { formatGoValue, type Library } from './library.ts';
 
 export const kafkaGo: Library = {
   title: 'kafka-go',
@@ -26,7 +26,8 @@ export const kafkaGo: Library = {
     avoidFirstBroker:
       'Give ReaderConfig.Dialer a DialFunc that fails unless the broker answers Conn.ApiVersions() within 2 s, so that the reader tries the next broker.',
   },
-  spell: spellGoField,
+  commentSign: '//',
+  formatValue: formatGoValue,
   remedies: {
     'await-send':
       'use FetchMessage(), call CommitMessages() only after WriteMessages() has succeeded, and check that Writer.Async is false',

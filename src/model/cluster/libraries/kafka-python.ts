@@ -1,5 +1,5 @@
 /** kafka-python 3.0 and 2.3. */
-import { type Library, spellPythonArgument } from './library.ts';
+import { formatPythonValue, type Library } from './library.ts';
 
 const common = {
   'request.timeout.ms': ['request_timeout_ms', 30_000],
@@ -42,7 +42,7 @@ export const kafkaPython: Library = {
     isIdempotent: false,
     recovery: { furtherWaits: 1, canLoseMembership: true, isSessionBelowRequest: true, companions },
   },
-  spell: spellPythonArgument,
+  formatValue: formatPythonValue,
   remedies: {
     'await-send':
       'call get() on the result of each send(), because flush() does not raise the errors of sends',

@@ -42,7 +42,7 @@ export const kafkajs: Library = {
       consumer: { 'metadata.max.age.ms': 3_000, retries: 1 },
     },
   },
-  spell: ({ key, name, value }) => `${key in kafkajsOptions.ofRetries ? 'retry.' : ''}${name}=${value}`,
+  spell: (name, value) => `${/retr/i.test(name) ? 'retry.' : ''}${name}=${value}`,
   remedies: {
     'await-send': 'await producer.send() in eachMessage, and let its errors propagate',
     'commit-after-handling': 'await all work before eachMessage returns, or before you call resolveOffset()',

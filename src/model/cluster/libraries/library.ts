@@ -1,4 +1,4 @@
-/** What advice has to know about a client library. Settings go by the names of the Java client: their keys. */
+/** What advice has to know about a client library. The key of a setting is its name in the Java client. */
 
 export type CodeRemedy =
   | 'await-send'
@@ -18,7 +18,7 @@ export type CodeRemedy =
 
 export type ClientRole = 'producer' | 'consumer';
 
-/** A key that ends in `.ms` is a duration. One that begins with `enable.` is a flag, with the value 0 or 1. */
+/** A key that ends in `.ms` is a duration. One that begins with `enable.` is a flag: 0 or 1. */
 export type LibrarySettings = Record<ClientRole, Record<string, readonly [name: string, byDefault: number]>>;
 
 export type CompanionKey =
@@ -61,28 +61,22 @@ export interface Library {
   recovery?: Recovery;
   /** What differs in the versions that match. */
   earlier?: { versions: RegExp } & Pick<Library, 'settings' | 'recovery' | 'isIdempotent'>;
-  /** Missing if settings are lines of the form name=value. */
-  spell?(setting: SpelledSetting): string;
-  /** Each completes "In <title>, …". Requests do not show most settings, so they may be in effect already. */
+  /** Missing if values are plain numbers. */
+  formatValue?(value: number, key: string): string;
+  /** Missing if a setting has the form name=value. */
+  spell?(name: string, value: string): string;
+  /** What begins a comment. Default: `#`. */
+  commentSign?: '//';
+  /** Each completes "In <title>, …". It asks only to check a setting that may be in effect already. */
   remedies: Partial<Record<CodeRemedy, string>>;
-}
-
-export interface SpelledSetting {
-  role: string;
-  key: string;
-  name: string;
-  value: number;
 }
 
 export const isFlag = (key: string): boolean => key.startsWith('enable.');
 
-export function formatGoValue({ key, value }: SpelledSetting): string {
+export function formatGoValue(value: number, key: string): string {
   if (!key.endsWith('.ms')) return `${isFlag(key) ? value === 1 : value}`;
   return value % 1_000 === 0 ? `${value / 1_000}*time.Second` : `${value}*time.Millisecond`;
 }
 
-export const spellGoField = (setting: SpelledSetting): string => `${setting.name}=${formatGoValue(setting)}`;
-
-export function spellPythonArgument({ key, name, value }: SpelledSetting): string {
-  return `${name}=${isFlag(key) ? ['False', 'True'][value] : value}`;
-}
+export const formatPythonValue = (value: number, key: string): string =>
+  `${isFlag(key) ? ['False', 'True'][value] : value}`;

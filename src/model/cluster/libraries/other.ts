@@ -22,6 +22,7 @@ export const other: Library = {
   },
   // A session that is short enough for this also suits a library that keeps its membership.
   recovery: { canLoseMembership: true },
-  spell: ({ name, value }) => `${name} to ${value / 1_000} s`,
+  formatValue: (ms) => `${ms / 1_000} s`,
+  spell: (name, value) => `${name} to ${value}`,
   remedies: {},
 };

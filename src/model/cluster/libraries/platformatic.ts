@@ -30,7 +30,8 @@ export const platformatic: Library = {
     avoidFirstBroker:
       'Put an address first in bootstrapBrokers that leads only to healthy brokers, such as a load balancer with health checks.',
   },
-  spell: ({ name, value }) => `${name}: ${value}`,
+  commentSign: '//',
+  spell: (name, value) => `${name}: ${value}`,
   remedies: {
     'await-send': 'await producer.send() before message.commit(), and check that autocommit is false',
     'commit-after-handling':

@@ -1,5 +1,5 @@
 /** sarama 1.62. The names are fields of its Config. */
-import { type Library, spellGoField } from './library.ts';
+import { formatGoValue, type Library } from './library.ts';
 
 const common = {
   'request.timeout.ms': ['Net.ReadTimeout', 30_000],
@@ -38,7 +38,8 @@ export const sarama: Library = {
     isSessionBelowRequest: true,
     companions: { producer: companions, consumer: companions },
   },
-  spell: spellGoField,
+  commentSign: '//',
+  formatValue: formatGoValue,
   remedies: {
     'await-send': 'call MarkMessage() only after SyncProducer.SendMessage() has succeeded',
     'commit-after-handling': 'call MarkMessage() only after the work has succeeded',

@@ -6,7 +6,6 @@ import type { Library } from './library.ts';
 export const spring: Library = {
   title: 'Spring Kafka',
   settings: java.settings,
-  spell: ({ role, name, value }) => `spring.kafka.${role}.properties.${name}=${value}`,
   remedies: {
     'await-send': 'call .join() on the result of KafkaTemplate.send()',
     'commit-after-handling': 'finish the work before the listener returns or calls acknowledge()',

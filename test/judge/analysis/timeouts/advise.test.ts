@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readTeam } from '../../../../src/entry/commands/timeout-team.ts';
 import type { Advice, Change } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import { advise, isMissed } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import { selectChanges } from '../../../../src/judge/analysis/timeouts/of-run.ts';
+import { selectChanges } from '../../../../src/judge/analysis/timeouts/select-changes.ts';
 import { plainSyntax } from '../../../../src/reports/timeouts/lines.ts';
 import { formatAdvice } from '../../../../src/reports/timeouts/text.ts';
 

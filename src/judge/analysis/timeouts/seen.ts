@@ -1,0 +1,79 @@
+/** Replaces assumptions about a service with what its own requests show. */
+import type { ServiceClient } from '../../../features/service/measure/clients.ts';
+import { getLibrary } from '../../../model/cluster/libraries/index.ts';
+import { type ClientRole, type SeenValues, type Situation, setting } from './situation.ts';
+
+/** The longest request that a broker left unanswered. */
+export interface SilentRequest {
+  api?: string | undefined;
+  waitedMs?: number | undefined;
+  hasGivenUp?: boolean | undefined;
+}
+
+const isProducer = ({ acks, transactionMs }: ServiceClient): boolean => (acks ?? transactionMs) !== undefined;
+
+const isConsumer = ({ fetchWaitMs, sessionMs, groupProtocol }: ServiceClient): boolean =>
+  (fetchWaitMs ?? sessionMs ?? groupProtocol) !== undefined;
+
+/** Of several clients, the one with the longest timeout decides the outage. */
+export function addSeenValues(
+  situation: Situation,
+  clients: readonly ServiceClient[],
+  silent?: SilentRequest,
+): Situation {
+  const [producers, consumers] = [clients.filter(isProducer), clients.filter(isConsumer)];
+  if (producers.length + consumers.length === 0) return situation;
+  const findLongest = (field: keyof ServiceClient & `${string}Ms`): number | undefined =>
+    clients.flatMap((each) => each[field] ?? []).sort((a, b) => b - a)[0];
+  const { produceTimeoutKey, fetchMarginMs } = getLibrary(situation.library);
+  const [fetchWaitMs, transactionMs] = [findLongest('fetchWaitMs'), findLongest('transactionMs')];
+  const seen: SeenValues = {};
+  if (producers.length > 0)
+    seen.producer = {
+      'request.timeout.ms': inferRequestMs('producer', situation, silent),
+      ...(produceTimeoutKey && { [produceTimeoutKey]: findLongest('produceTimeoutMs') }),
+      'transaction.timeout.ms': transactionMs,
+      'enable.idempotence': Number(producers.every(({ isIdempotent }) => isIdempotent)),
+      acks: Math.max(...producers.map(({ acks = -1 }) => acks)),
+    };
+  if (consumers.length > 0)
+    seen.consumer = {
+      'request.timeout.ms':
+        fetchMarginMs && fetchWaitMs
+          ? round(fetchWaitMs + fetchMarginMs)
+          : inferRequestMs('consumer', situation, silent),
+      'session.timeout.ms': findLongest('sessionMs'),
+      'rebalance.timeout.ms': findLongest('rebalanceMs'),
+      'max.poll.interval.ms': findLongest('rebalanceMs'),
+      'fetch.max.wait.ms': fetchWaitMs,
+    };
+  const { settings, transactions } = situation;
+  const protocol = consumers.find(({ groupProtocol }) => groupProtocol)?.groupProtocol;
+  const used = transactions === 'streams' ? transactions : 'own';
+  return {
+    ...situation,
+    seen,
+    transactions: transactionMs === undefined ? 'none' : used,
+    isStaticMember: consumers.some(({ isStaticMember }) => isStaticMember),
+    settings: {
+      ...settings,
+      consumer: { ...settings.consumer, ...(protocol && { 'group.protocol': protocol }) },
+    },
+  };
+}
+
+const round = (ms: number): number => Math.round(ms / 500) * 500;
+
+const mainApis = { producer: 'Produce', consumer: 'Fetch' };
+
+/** A wait is only a rough measure of the timeout, so it counts only if it refutes the assumed value. */
+function inferRequestMs(
+  role: ClientRole,
+  situation: Situation,
+  { api, waitedMs = 0, hasGivenUp }: SilentRequest = {},
+): number | undefined {
+  // In franz-go, a wait is the sum of two settings.
+  if (!hasGivenUp || api !== mainApis[role] || situation.library === 'franz-go') return undefined;
+  const { current } = setting(role, 'request.timeout.ms', 30_000)(situation);
+  return Math.abs(waitedMs - current) > Math.max(2_000, current / 4) ? round(waitedMs) : undefined;
+}
