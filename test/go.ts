@@ -11,8 +11,10 @@ import { definitionFolder } from '../src/drivers/docker/images/definition.ts';
 const tools = definitionFolder('fault-tools');
 /** A fixture of the live tests: one file, without a module. */
 const fixture = join(import.meta.dirname, 'live/connect.go');
-/** They need a newer Go than the tools do, so `go vet` checks them in the live test that builds them. */
-const examples = join(import.meta.dirname, '../docs/examples/go');
+/** They need a newer Go than the tools do, so only the live tests compile them. */
+const examples = ['../docs/examples/go', 'live/libraries/services'].map((path) =>
+  join(import.meta.dirname, path),
+);
 
 /** Uses the settings of the image build, so that both share Go's cache, and no C compiler is needed. */
 function go(args: string[], module = '.', GOOS = process.env.GOOS): boolean {
@@ -23,7 +25,7 @@ function go(args: string[], module = '.', GOOS = process.env.GOOS): boolean {
 const checks: Record<string, () => boolean[]> = {
   format() {
     // gofmt exits with 0 even if it lists files.
-    const { status, stdout, stderr, error } = spawnSync('gofmt', ['-l', tools, fixture, examples], {
+    const { status, stdout, stderr, error } = spawnSync('gofmt', ['-l', tools, fixture, ...examples], {
       encoding: 'utf8',
     });
     if (stdout) console.error(`These files are not formatted. Run gofmt -w on them:\n${stdout}`);

@@ -62,6 +62,10 @@ export const slowSuites: readonly LiveSuite[] = [
   suite('services', 'services in Compose: planted bugs, isolation and TLS (needs a JDK and Maven)'),
   suite('load', 'runs under load: their numbers, verdicts and refusals'),
   suite('records', 'Avro, Protobuf, dead letters and Debezium (needs Python, PostgreSQL, a JDK and Maven)'),
+  suite('libraries', 'causes and remedies for each client library (needs Go 1.26, Python, a JDK and Maven)', {
+    // One test builds a service, and runs three experiments twice.
+    timeoutMs: 2 * liveTimeoutMs,
+  }),
   suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)'),
   suite('upgrades', 'upgrades, and a migration to KRaft and back'),
   suite('attached', 'existing clusters: Compose projects, and processes on this machine'),
@@ -92,7 +96,7 @@ export const liveSuites: readonly LiveSuite[] = [
 
 /** No test in these files relies on an earlier one, so they can be resumed in the middle. */
 const resumableFiles = [
-  'test/live/{advice,in-use,mutants,regions,teams,versions}/*',
+  'test/live/{advice,in-use,libraries,mutants,regions,teams,versions}/*',
   'test/live/engines/{clocks,each-engine,remote}.test.ts',
   'test/live/real-world/old-releases.test.ts',
 ];

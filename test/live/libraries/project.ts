@@ -1,0 +1,52 @@
+/** The project of a team that has one of the services. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { formatCommand } from '../../../src/base/format-command.ts';
+import { isOfCluster, type SettingChange } from '../../../src/judge/diagnosis/changes.ts';
+import type { ServiceLibrary } from '../../../src/model/cluster/service-libraries.ts';
+import { installService } from './install.ts';
+
+export interface Project {
+  library: ServiceLibrary;
+  version?: string;
+  program?: string;
+  /** Names or files. */
+  experiments: readonly string[];
+  /** Further keys of the project file. */
+  keys?: Record<string, unknown>;
+  changes?: readonly SettingChange[];
+}
+
+/** @returns the path of the project file */
+export async function writeProject(folder: string, project: Project): Promise<string> {
+  const { library, version, program, keys, changes = [] } = project;
+  // Like settings in a team's own code, these are hidden from kafka-chaos.
+  const variables = ['producer', 'consumer'].map((role) => {
+    const pairs = changes.filter(({ target }) => target === role).map(formatPair);
+    return `${role.toUpperCase()}_SETTINGS=${pairs.join(';')}`;
+  });
+  const set = changes.filter(isOfCluster).map((change) => `${change.target}:${formatPair(change)}`);
+  const command = await installService(library, version, program);
+  const content = {
+    kafka: '3.9.2',
+    mode: 'kraft-combined',
+    'service-command': `exec env ${formatCommand(variables)} ${command}`,
+    // Its requests are those of the Java client. All other libraries have to be recognized.
+    ...(library === 'spring' && { 'service-client': library }),
+    input: 'orders',
+    output: 'invoices',
+    // A given rate saves the time in which the warm-up measures the service's capacity.
+    'input-rate': 20,
+    expect: 'at-least-once',
+    'max-outage': '30s',
+    ...(set.length > 0 && { set }),
+    ...keys,
+  };
+  const path = join(folder, 'kafka-chaos.yaml');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(path, stringify(content, { lineWidth: 0 }));
+  return path;
+}
+
+const formatPair = ({ name, value }: SettingChange): string => `${name}=${value}`;

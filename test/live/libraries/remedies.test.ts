@@ -1,0 +1,45 @@
+/** An ordinary service gets only true causes, and meets its objective after one round of the remedies. */
+import { expect, test } from 'vitest';
+import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
+import type { Result } from '../../../src/judge/formats/suite-json.ts';
+import type { ServiceLibrary } from '../../../src/model/cluster/service-libraries.ts';
+import { type Answer, expected, experiments } from './expected.ts';
+import { runProject } from './run-project.ts';
+
+const libraries = Object.keys(expected) as ServiceLibrary[];
+const outcomes = { green: ['passed'], red: ['failed'], borderline: ['passed', 'failed'] };
+
+function checkAnswer({ experiment, outcome, run }: Result, { colour, causes, why }: Answer): void {
+  const named = run?.service?.causes.map(({ kind }) => kind) ?? [];
+  const about = `${experiment} stalled for ${run?.service?.silenceMs} ms. Expected: ${why}`;
+  expect.soft(outcomes[colour], about).toContain(outcome);
+  for (const kind of named) expect.soft(causes, about).toContain(kind);
+  if (outcome === 'failed') expect.soft(named, about).not.toEqual([]);
+}
+
+function checkIntact({ experiment, run }: Result): void {
+  const { lost, growth } = { growth: {}, ...run?.service };
+  const grown = Object.entries(growth ?? {}).filter(([, rise]) => rise !== 0);
+  expect.soft({ lost, grown }, experiment).toEqual({ lost: 0, grown: [] });
+}
+
+test.for(libraries)('%s gets true causes, and remedies that work', async (library) => {
+  const before = await runProject(library, { library, experiments });
+  for (const name of experiments) {
+    const result = before.results.find(({ experiment }) => experiment === name)!;
+    checkAnswer(result, expected[library][name]);
+    checkIntact(result);
+  }
+
+  const failed = before.results.flatMap(({ experiment, outcome }) =>
+    outcome === 'failed' ? experiment : [],
+  );
+  if (failed.length === 0) return;
+  const { changes } = diagnose(before);
+  expect(changes).not.toEqual([]);
+  const after = await runProject(`${library}/remedied`, { library, experiments: failed, changes });
+  for (const result of after.results) {
+    expect.soft(result.outcome, `${result.experiment} with the remedies`).toBe('passed');
+    checkIntact(result);
+  }
+});
