@@ -3,10 +3,10 @@
  * from the source of the libraries, independently of kafka-chaos's own estimates.
  *
  * Kafka has new leaders and a new coordinator after about 9 s. Each broker leads one partition of each topic,
- * and the broker that hangs is not the coordinator. The proxy of a dead broker accepts connections, and then
- * closes them. A commit renews a session, so a dead member stays for its whole session timeout.
+ * and the broker that hangs is not the coordinator. The bootstrap address of a dead broker refuses
+ * connections. A commit renews a session, so a dead member stays for its whole session timeout.
  */
-import type { ServiceLibrary } from '../../../src/model/cluster/service-libraries.ts';
+import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
 
 export const experiments = ['broker-hangs', 'coordinator-crashes', 'service-crashes'] as const;
 
@@ -84,7 +84,7 @@ export const expected: Record<ServiceLibrary, Answers> = {
     },
     'coordinator-crashes': {
       colour: 'borderline',
-      causes: ['backoff', 'long-session', 'stale-broker', 'needs-broker'],
+      causes: ['backoff', 'long-session', 'slow-rebalance', 'stale-broker', 'needs-broker'],
       why:
         'Five retries last about as long as the failover. If they run out, the consumer pauses for about ' +
         '10 s, and joins as a new member, which can have to wait 30 s for the old one.',
@@ -103,15 +103,10 @@ export const expected: Record<ServiceLibrary, Answers> = {
       settings: ['requestTimeout'],
       source: 'network/connection.js: #onRequestTimeout; clients/base/base.js: kGetBootstrapConnection',
     },
-    'coordinator-crashes': {
-      colour: 'borderline',
-      causes: ['needs-broker', 'stale-broker'],
-      why:
-        'The stream fails after three retries, and the next stream keeps the member id. But FindCoordinator ' +
-        'goes to the first bootstrap address that accepts a connection, even if that broker is dead.',
-      settings: [],
-      source: 'clients/consumer/consumer.js: #performFindGroupCoordinator',
-    },
+    'coordinator-crashes': recovers(
+      'The stream fails after three retries, but the next stream of the same consumer keeps the member id.',
+      'clients/consumer/consumer.js: #performGroupOperation, #performConsume',
+    ),
     'service-crashes': waitsForSession('sessionTimeout', 60, 'clients/consumer/options.js'),
   },
   'kafka-python': {
@@ -184,12 +179,10 @@ export const expected: Record<ServiceLibrary, Answers> = {
     },
     'coordinator-crashes': {
       colour: 'red',
-      causes: ['long-session', 'needs-broker', 'stale-broker'],
-      why:
-        'After a failed join, it forgets its member id, and waits 30 s for its own old session. If the dead ' +
-        'broker is the first bootstrap address, it asks no other for the coordinator, and no setting helps.',
+      causes: ['long-session', 'slow-rebalance'],
+      why: 'After a failed join, it forgets its member id, and waits 30 s for its own old session.',
       settings: ['SessionTimeout', 'JoinGroupBackoff'],
-      source: 'consumergroup.go: ConsumerGroup.run, makeConnect',
+      source: 'consumergroup.go: ConsumerGroup.run',
     },
     'service-crashes': waitsForSession('SessionTimeout', 30, 'consumergroup.go: defaultSessionTimeout'),
   },

@@ -12,7 +12,7 @@ import { withLock } from '../../../src/base/lock.ts';
 import { runCommand } from '../../../src/base/run-command.ts';
 import { ensurePrograms } from '../../../src/drivers/docker/engine/install.ts';
 import { runMaven } from '../../../src/drivers/docker/images/maven.ts';
-import type { ServiceLibrary } from '../../../src/model/cluster/service-libraries.ts';
+import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
 
 interface Language {
   extension: string;

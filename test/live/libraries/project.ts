@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { formatCommand } from '../../../src/base/format-command.ts';
 import { isOfCluster, type SettingChange } from '../../../src/judge/diagnosis/changes.ts';
-import type { ServiceLibrary } from '../../../src/model/cluster/service-libraries.ts';
+import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
 import { installService } from './install.ts';
 
 export interface Project {

@@ -2,11 +2,10 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
-import type { ServiceLibrary } from '../../../src/model/cluster/service-libraries.ts';
+import { serviceLibraries } from '../../../src/model/cluster/libraries/index.ts';
 import { type Answer, expected, experiments } from './expected.ts';
 import { runProject } from './run-project.ts';
 
-const libraries = Object.keys(expected) as ServiceLibrary[];
 const outcomes = { green: ['passed'], red: ['failed'], borderline: ['passed', 'failed'] };
 
 function checkAnswer({ experiment, outcome, run }: Result, { colour, causes, why }: Answer): void {
@@ -18,12 +17,12 @@ function checkAnswer({ experiment, outcome, run }: Result, { colour, causes, why
 }
 
 function checkIntact({ experiment, run }: Result): void {
-  const { lost, growth } = { growth: {}, ...run?.service };
+  const { lost, growth } = run?.service ?? {};
   const grown = Object.entries(growth ?? {}).filter(([, rise]) => rise !== 0);
   expect.soft({ lost, grown }, experiment).toEqual({ lost: 0, grown: [] });
 }
 
-test.for(libraries)('%s gets true causes, and remedies that work', async (library) => {
+test.for(serviceLibraries)('%s gets true causes, and remedies that work', async (library) => {
   const before = await runProject(library, { library, experiments });
   for (const name of experiments) {
     const result = before.results.find(({ experiment }) => experiment === name)!;
