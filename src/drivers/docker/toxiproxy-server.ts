@@ -57,6 +57,12 @@ async function tryStart(
 
   let relay: Relay | undefined;
   if (isOnOtherHost(docker) || !(await isForwarded(publishedPort(apiPort)))) {
+    // Its ports are free again, so a relay on the engine's machine would connect to itself without end.
+    const { Running, ExitCode } = (await container.inspect()).State;
+    if (!Running)
+      throw new EnvironmentError(
+        `Toxiproxy exited with status ${ExitCode} at its start; if another version of kafka-chaos has just replaced the image ${image}, run the two one after the other`,
+      );
     relay = await startRelay(docker, { cluster, image, ports: ports.map(publishedPort) }).catch(
       async (error) => {
         await container.remove({ force: true });
