@@ -239,9 +239,9 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
       'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so give each instance its own group.instance.id, and restart it with the same id before its session expires.',
     remedies: ['close-on-shutdown'],
   }),
-  'silent-broker': ({ broker, api, waitedMs = 0, attempts = 1 }) => ({
+  'silent-broker': ({ broker, api, waitedMs = 0, attempts = 1, hasGivenUp }) => ({
     action: 'Give up on a silent broker sooner',
-    evidence: `the service waited ${formatDuration(waitedMs)} for ${broker} to answer its ${api} request${attempts > 1 ? `, and also waited for ${pluralize(attempts - 1, 'other request')}` : ''}`,
+    evidence: `the service waited ${formatDuration(waitedMs)} for ${broker} to answer its ${api} request${hasGivenUp ? '' : ' without closing the connection'}${attempts > 1 ? `, and also waited for ${pluralize(attempts - 1, 'other request')}` : ''}`,
     advice: `Shorten the timeouts for requests and connections. ${askForValues}`,
   }),
   'slow-rebalance': (cause) => ({

@@ -88,9 +88,11 @@ export type WireEvidence = CauseEvidence & { wire: WireHistory };
 export const isTimeoutWait = ({ kind }: Cause): boolean =>
   ['open-transaction', 'long-session', 'no-leave', 'silent-broker', 'slow-rebalance'].includes(kind);
 
-/** The service would not have recovered by itself. */
+/** No timeout would have ended the wait. */
 export const isStandstill = ({ kind }: Cause): boolean =>
-  ['consumer-stopped', 'needs-broker', 'stale-broker'].includes(kind);
+  kind === 'consumer-stopped' || kind === 'needs-broker';
 
 export const isAboutWaiting = (cause: Cause): boolean =>
-  isTimeoutWait(cause) || isStandstill(cause) || ['crashed', 'slow-handler', 'backoff'].includes(cause.kind);
+  isTimeoutWait(cause) ||
+  isStandstill(cause) ||
+  ['crashed', 'slow-handler', 'stale-broker', 'backoff'].includes(cause.kind);

@@ -102,17 +102,11 @@ function findInGroup(evidence: CauseEvidence, faults: OtherFaults): Cause[] {
 function findInRequests({ wire, ...others }: CauseEvidence): Cause[] {
   if (wire === undefined) return [];
   const evidence = { ...others, wire };
-  // After an instance has ended, the rebalance waits for the member that it left behind.
-  const waits = findWaitCauses(evidence).flatMap((cause) =>
-    cause.kind === 'slow-rebalance' && evidence.interruptions.length > 0
-      ? findLateLeaves(evidence).filter(({ kind }) => kind === 'long-session')
-      : cause,
-  );
   return [
     ...findLossCauses(evidence),
     ...findRewinds(evidence),
     ...findRetriesOutOfOrder(evidence),
-    ...waits,
+    ...findWaitCauses(evidence),
   ];
 }
 

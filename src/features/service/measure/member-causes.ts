@@ -8,7 +8,7 @@ import { type GroupState, observationLagNs } from './group-history.ts';
 import { findSessionMs } from './wire-history.ts';
 
 /** A session timeout of 10 s, which is a common choice, stays well below this. */
-const longSessionNs = 20_000 * nsPerMs;
+export const longSessionNs = 20_000 * nsPerMs;
 /** A consumer that closes leaves its group at once. */
 const lateLeaveNs = 5_000 * nsPerMs;
 /**

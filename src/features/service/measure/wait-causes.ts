@@ -4,6 +4,7 @@
  */
 import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import type { Cause, WireEvidence } from './cause.ts';
+import { longSessionNs } from './member-causes.ts';
 import { findSessionMs, getTopic, isUnanswered, type Requests, sliceNs } from './wire-history.ts';
 
 /** A healthy client needs up to this long for its backoff, new metadata, a connection and a rebalance. */
@@ -34,9 +35,7 @@ export function findWaitCauses(evidence: WireEvidence): Cause[] {
   if (neededBroker) return [neededBroker];
   const rest = { ...stall, toNs: waits.at(-1)?.fromNs ?? stall.toNs };
   const other = isExplained ? undefined : (findStaleBroker(rest, evidence) ?? findPause(rest, evidence));
-  return [other, toSilentBroker(silent), toSlowRebalance(ofGroup, evidence)].filter(
-    (each) => each !== undefined,
-  );
+  return [other, toSilentBroker(silent), toGroupWait(ofGroup, evidence)].filter((each) => each !== undefined);
 }
 
 const findLongest = <T extends Span>(spans: readonly T[]): T | undefined =>
@@ -113,10 +112,19 @@ function toSilentBroker(waits: readonly Requests[]): Cause | undefined {
   };
 }
 
-function toSlowRebalance(waits: readonly Requests[], { wire }: WireEvidence): Cause | undefined {
+/** @param waits the latest first */
+function toGroupWait(waits: readonly Requests[], { wire, interruptions }: WireEvidence): Cause | undefined {
   const waitedNs = waits.reduce((sum, each) => sum + getLengthNs(each), 0);
   if (waitedNs < reactionNs) return undefined;
-  return { kind: 'slow-rebalance', waitedMs: ceilMs(waitedNs), sessionMs: findSessionMs(wire) };
+  const [sessionMs, { toNs }] = [findSessionMs(wire), waits[0]!];
+  const ended = interruptions.find((each) => each.toNs < toNs);
+  if (ended === undefined) return { kind: 'slow-rebalance', waitedMs: ceilMs(waitedNs), sessionMs };
+  // The coordinator has waited for the member that the instance left behind.
+  const stayedNs = toNs - ended.toNs;
+  const isSession = sessionMs !== undefined && Math.abs(stayedNs - sessionMs * nsPerMs) < 2 * reactionNs;
+  if (!isSession || ended.by === 'SIGTERM' || Math.min(stayedNs, sessionMs * nsPerMs) <= longSessionNs)
+    return undefined;
+  return { kind: 'long-session', instance: ended.instance, waitedMs: ceilMs(stayedNs), sessionMs };
 }
 
 /** Connections and requests to the broker that failed. */
