@@ -20,7 +20,6 @@ type conversation struct {
 	broker              string
 	requests, responses []byte
 	calls               []*call
-	software, release   string
 	// After version 0 of SaslHandshake, the frames of the login have no header.
 	rawRequests, rawResponses int
 	// It has lost track of the frames.

@@ -77,6 +77,8 @@ type party struct {
 	openWrites int
 	clients    map[string]event
 	told       recent[source, int32]
+	// Name and version, by client id. Some libraries send them on only one of their connections.
+	software recent[string, [2]string]
 	// The sources that it reads or writes. Many clients ask for the leaders of all topics.
 	used recent[source, bool]
 }
@@ -129,6 +131,7 @@ func (e *evidence) take(step string) batch {
 
 func (p *party) beginRun(isNewService bool) {
 	if isNewService {
+		p.software = recent[string, [2]string]{}
 		p.clients, p.told, p.used = map[string]event{}, recent[source, int32]{}, recent[source, bool]{}
 	}
 	for id, client := range p.clients {

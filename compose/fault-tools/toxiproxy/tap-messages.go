@@ -157,8 +157,8 @@ func (m *message) tell(about source, broker int32) {
 }
 
 func (m *message) describeClient(facts event) {
-	if m.talk.software != "" {
-		facts["software"], facts["version"] = m.talk.software, m.talk.release
+	if software, isKnown := m.talk.software.get(m.clientID); isKnown {
+		facts["software"], facts["version"] = software[0], software[1]
 	}
 	if !m.hasFailed {
 		m.talk.noteClient(m.clientID, facts)
@@ -175,7 +175,7 @@ func readSoftware(m *message) {
 		return
 	}
 	if software, release := m.name(), m.name(); !m.hasFailed {
-		m.talk.software, m.talk.release = software, release
+		m.talk.software.set(m.clientID, [2]string{software, release})
 	}
 }
 

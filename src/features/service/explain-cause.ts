@@ -122,7 +122,7 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
   }),
   'dropped-send': ({ broker, source, committedOffset = 0, outputOffset = 0 }) => ({
     action: 'Do not continue after a failed send',
-    evidence: `while ${broker ? `writes to ${broker} failed` : 'Kafka was unavailable'}, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service kept running and committed offset ${formatCount(committedOffset)}`,
+    evidence: `while writes to ${broker} failed, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service kept running and committed offset ${formatCount(committedOffset)}`,
     advice: 'Check the result of every send. Retry a failed one, or exit without committing its offset.',
     remedies: ['await-send', 'retry-send'],
   }),
@@ -184,7 +184,7 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
     evidence:
       'writes of the output failed, and the producer is not idempotent, so later writes could overtake them',
     advice:
-      'Use an idempotent producer, or send a record only after the previous one with its key was acknowledged. If the order does not matter, use --any-order.',
+      'Send a record only after the previous one with its key was acknowledged, or send in order with an idempotent producer. If the order does not matter, use --any-order.',
     remedies: ['keep-order'],
   }),
   crashed: ({ exits = 0, api }) => ({

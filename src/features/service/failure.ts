@@ -5,6 +5,7 @@ import type { RunContext } from '../context.ts';
 import { errorBehindProxy, suspectProxy } from '../proxy-gap.ts';
 import { explainCause, spellRemedies, type UsedLibraries } from './explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
+import { listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { quoteErrors } from './quote-errors.ts';
 
@@ -95,17 +96,8 @@ export const locateDamage = ({
 ];
 
 export function findDamage(service: MeasuredService, declaredLibrary?: string): ServiceDamage {
-  const {
-    expect,
-    inputs,
-    lost,
-    duplicated,
-    causes,
-    errors = [],
-    lostIn = [],
-    duplicatedIn = [],
-    clients = [],
-  } = service;
+  const { expect, inputs, lost, duplicated, causes, errors = [], lostIn = [], duplicatedIn = [] } = service;
+  const clients = listOwnClients(service);
   // The isolation level explains this, whatever else the service has printed.
   const isOnlyAborted = Boolean(service.aborted) && service.aborted === service.violations;
   return {
@@ -149,7 +141,8 @@ function adviseOnOrder({ isReordered, isIdempotent, causes, libraries }: Service
 }
 
 export function findWaits(service: MeasuredService, declaredLibrary?: string): ServiceWaits {
-  const { group, silenceMs, queries, clients = [], errors = [] } = service;
+  const { group, silenceMs, queries, errors = [] } = service;
+  const clients = listOwnClients(service);
   const causes = service.causes.filter(isAboutWaiting);
   const blindMs =
     queries && queries.worstResolutionMs > silenceMs / 2 ? queries.worstResolutionMs : undefined;

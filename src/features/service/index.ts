@@ -32,6 +32,12 @@ const slowestInput = {
 const apiOutage = { ...slowestInput, field: 'requests.longestMs', label: 'API accepted no request' } as const;
 const deadLetters = { field: 'deadLettered', label: 'valid inputs in the dead-letter topic' } as const;
 
+const rewindGap = {
+  subject: 'whether your service ignores its committed offsets',
+  reason:
+    'it fetched committed records again, and its output cannot show whether it handled them or only filled a cache',
+};
+
 export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   events,
   schema: schema.default(null),
@@ -64,7 +70,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   ],
   identity: (_, { service }) => ({ service: service?.known ?? service?.command ?? service?.composeService }),
   statements: (service, run, hasLimit) => ({ safety: listServiceStatements(service, run, hasLimit) }),
-  gaps: listProxyGaps,
+  gaps: (service, run) => [...listProxyGaps(service, run), ...(service.mayHaveRewound ? [rewindGap] : [])],
   explainUnmet(service, { name, field }) {
     if (field !== 'violations') return undefined;
     if (service.violations === null) return `could not check whether ${name}`;

@@ -7,6 +7,7 @@ import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
 import { locateDamage } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
+import { listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { listRises } from './measure/resources.ts';
 import { nameFirstInputs } from './name-inputs.ts';
@@ -36,7 +37,7 @@ export function summarizeService(
       { isEssential: true },
     ),
     ...service.causes
-      .map((cause) => explainCause(cause, service.expect, identifyLibraries(service.clients ?? [])))
+      .map((cause) => explainCause(cause, service.expect, identifyLibraries(listOwnClients(service))))
       .flatMap(({ evidence, advice }) => [
         row('service-cause', 'Cause', evidence),
         row('service-advice', 'What to do', advice),

@@ -25,7 +25,7 @@ interface Step extends Level {
 /** Fewer rises can be pools that fill up. */
 const minRises = 3;
 
-/** @returns the largest leak of each resource. One that a single failure shows is easier to repeat, and wins */
+/** @returns the largest leak of each resource. That of a single failure is easier to repeat, and wins */
 export function findLeaks(results: readonly Result[]): Leak[] {
   const services = groupByService(results);
   return resourceNames.flatMap((resource) => {
@@ -43,7 +43,7 @@ const listSteps = (runs: readonly ServiceRun[], resource: Resource): Step[] =>
     return level ? { ...level, experiment, rise } : [];
   });
 
-/** Whether the level stayed too high from the end of the first step on. What a restart frees has not receded. */
+/** Whether the level stayed too high from the end of the first step on. A restart does not count. */
 function hasStayedAbove({ before, tolerance }: Level, [first, ...later]: readonly Step[]): boolean {
   const levels = [first!.end];
   for (const step of later) {

@@ -1,7 +1,8 @@
 /**
- * What the proxy sees of a service's own requests: names, offsets and times, but never the contents of records
- * or logins. Equal observations within half a second become one event, so that a client which retries in a
- * tight loop cannot fill the history. `broker` is the name of a node, and `source` one such as "orders-0".
+ * What the proxy sees of a service's own requests: names, offsets and times, but never the contents of
+ * records or logins. Equal observations within half a second become one event, so that a client which retries
+ * in a tight loop cannot fill the history. `broker` is the name of a node, and `source` is one such as
+ * "orders-0".
  */
 
 /**

@@ -20,7 +20,7 @@ function listCauses(copies: Record<number, number>, more: Partial<CauseEvidence>
     ...{ states: [], changes: [], commits: [], interruptions: [], blockedOutputs: [], stalls: [] },
     ...{ storeOutages: [], oddInputs: [], hasStore: true, isStuck: false, inputs },
     lost: inputs.filter((input) => input.copies === 0),
-    ...{ outages: [], absences: [], outputTopics: [], reordered: 0, faultNs: 0, wire: undefined },
+    ...{ outages: [], absences: [], outputTopics: [], reordered: [], faultNs: 0, wire: undefined },
     ...more,
   };
   return findCauses(evidence, { ofCluster: false, ofGroupRequests: false }, true).map(({ kind }) => kind);

@@ -106,6 +106,11 @@ describe('a stall', () => {
     ]);
   });
 
+  test('is not blamed on the session if the rebalance took much longer', () => {
+    const events = [client({ sessionMs: 10_000 }), request(19, 49, 'JoinGroup', 'ok', 'b2')];
+    expect(explain(stalled(10, 50), ...events).kinds).toEqual([]);
+  });
+
   test('that ends only with the return of the broker says so', () => {
     expect(explain(stalled(10, 57), offline(10, [0], 'unrelated'), ...dials(20, 50)).causes).toMatchObject([
       { kind: 'needs-broker', broker: 'b1', attempts: 270 },
@@ -118,9 +123,11 @@ describe('a stall', () => {
     expect(explain(stalled(10, 40), ...events, request(25, 25.1, 'Metadata', 'ok', 'b2')).kinds).toEqual([]);
   });
 
-  test('without any request is a backoff, unless the evidence has a gap', () => {
-    expect(explain(stalled(10, 40)).kinds).toEqual(['backoff']);
-    expect(explain(stalled(10, 40), [20, { kind: 'wire-gap' }]).kinds).toEqual([]);
+  test('without any request is a backoff, but only after an error, and if the evidence has no gap', () => {
+    const error = request(17, 17.1, 'Fetch', 'closed');
+    expect(explain(stalled(10, 40), error).kinds).toEqual(['backoff']);
+    expect(explain(stalled(10, 40)).kinds).toEqual([]);
+    expect(explain(stalled(10, 40), error, [20, { kind: 'wire-gap' }]).kinds).toEqual([]);
   });
 
   test('that never ends, without any request, is a stopped consumer', () => {
@@ -185,11 +192,52 @@ describe('a fetch behind the committed offset', () => {
     });
   });
 
+  test('is left open if a store can hide the duplicates', () => {
+    const service = explain(atOnce, ...committed, fetch(12, 0), [
+      5,
+      { kind: 'output-queried', startedNs: 5e9 },
+    ]);
+    expect([service.rewound, service.mayHaveRewound]).toEqual([undefined, true]);
+  });
+
   test.each<[string, Outputs, Timed[]]>([
     ['Kafka has lost the commit', again, [toldOffset(11.9, -1), fetch(12, 0)]],
+    ['the log was truncated', again, [request(11.8, 11.9, 'Fetch', 'OFFSET_OUT_OF_RANGE'), fetch(12, 0)]],
     ['another consumer only fills a cache', atOnce, [fetch(12, 0)]],
     ['a member has not noticed that it lost the partition', again, [fetch(12, 100)]],
   ])('is no violation if %s', (_, outputs, events) => {
     expect(explain(outputs, ...committed, ...events)).toMatchObject({ rewound: 0, violations: 0 });
   });
+});
+
+test.each([
+  [10, false, ['retried-out-of-order']],
+  [10, true, []],
+  [30, false, []],
+])('an input of second %i that is overtaken, with idempotence %s, shows %j', (at, isIdempotent, kinds) => {
+  const sameKey = [1, 0].flatMap((place, i): Timed[] => {
+    const input = { number: 2_000 + i, source: 'in-2', key: 0, sentNs: at * 1e9 + i, offset: i };
+    return [
+      [at, { kind: 'input', role: 'judged', outcome: 'ok', ...input }],
+      [at + 1, { kind: 'output', numbers: [input.number], partition: 2, offset: place, key: 0 }],
+    ];
+  });
+  const service = explain(
+    atOnce,
+    client({ isIdempotent }),
+    request(10, 10.5, 'Produce', 'closed'),
+    ...sameKey,
+  );
+  expect(service).toMatchObject({ reordered: 1, kinds });
+});
+
+test("a neighbour in Compose does not replace the settings of the service's consumer", () => {
+  const neighbour: Timed = [
+    1,
+    { kind: 'wire-client', clientId: 'a', sessionMs: 45_000, acks: 1, isOther: true },
+  ];
+  expect(explain(atOnce, client({ sessionMs: 10_000 }), neighbour).clients).toEqual([
+    { clientId: 'a', sessionMs: 10_000 },
+    { clientId: 'a', acks: 1, isOther: true },
+  ]);
 });

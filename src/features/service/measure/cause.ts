@@ -75,7 +75,7 @@ export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistor
   relay?: string | undefined;
   /** Whether the inputs went to an API. */
   isHttp?: boolean;
-  reordered: number;
+  reordered: readonly JudgedInput[];
   outputTopics: readonly string[];
   /** When the first fault began. */
   faultNs: number;

@@ -4,6 +4,10 @@ import type { Fold } from '../../../model/history/measures/fold.ts';
 
 export const serviceClient = z.object({
   clientId: z.string().describe('Its client id'),
+  isOther: z
+    .literal(true)
+    .optional()
+    .describe('It is a producer in another container of the Compose project'),
   software: z.string().optional().describe('The name that its library told the brokers'),
   version: z.string().optional().describe('The version that its library told the brokers'),
   group: z.string().optional().describe('Its consumer group'),
@@ -20,12 +24,26 @@ export const serviceClient = z.object({
 });
 export type ServiceClient = z.output<typeof serviceClient>;
 
+const otherProducer = serviceClient.pick({
+  ...{ clientId: true, isOther: true, software: true, version: true },
+  ...{ acks: true, produceTimeoutMs: true, isIdempotent: true },
+});
+
+export const listOwnClients = ({
+  clients = [],
+}: {
+  clients?: ServiceClient[] | undefined;
+}): ServiceClient[] => clients.filter(({ isOther }) => !isOther);
+
 /** Clients that differ only in their id count as one. */
 export function trackClients(): Fold<ServiceClient[]> {
   const byId = new Map<string, ServiceClient>();
   return {
     add(entry) {
-      if (entry.kind === 'wire-client') byId.set(entry.clientId, serviceClient.parse(entry));
+      if (entry.kind !== 'wire-client') return;
+      if (!entry.isOther) byId.set(entry.clientId, serviceClient.parse(entry));
+      // An API in front of the service can stall its inputs, but the consumers of neighbours cannot.
+      else if (entry.acks !== undefined) byId.set(`other ${entry.clientId}`, otherProducer.parse(entry));
     },
     result: () =>
       Array.from(

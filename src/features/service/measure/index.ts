@@ -21,6 +21,7 @@ import { createServiceLedger, isMissing, type JudgedInput, listGaps } from './le
 import { measureQueries, queries } from './queries.ts';
 import { measureRequests, requests } from './requests.ts';
 import { resourceGrowth, resourceLevels, trackResources } from './resources.ts';
+import { measureRewinds } from './rewinds.ts';
 import {
   getLongestMs,
   isStall,
@@ -122,8 +123,12 @@ export const service = z
       ),
     duplicated: count('Inputs that appeared in the output more than once'),
     rewound: count(
-      "Records that the service handled again although its group had committed them; missing unless kafka-chaos saw all of the service's requests",
+      'Records that the service handled again although its group had committed them; missing unless kafka-chaos saw all of its requests, and a commit before the fault',
     ).optional(),
+    mayHaveRewound: z
+      .literal(true)
+      .optional()
+      .describe('It fetched committed records again, and its output cannot show whether it handled them'),
     maxCopies: count('The largest number of times that one input appeared in the output'),
     reordered: countOrNull(
       'Inputs that appeared in the output after a later input with the same key; null if no key appeared twice',
@@ -226,6 +231,7 @@ export function checkService(): Fold<MeasuredService | null> {
       const named = problems === null ? inputs : [];
       const missing = named.filter(isMissing);
       const malformed = named.filter(({ copies, defect }) => copies === 0 && defect !== undefined);
+      const reordered = listReordered(named);
       const isCaughtUp = state === 'caught-up';
       const found = {
         lost: isCaughtUp ? missing.length : null,
@@ -234,7 +240,7 @@ export function checkService(): Fold<MeasuredService | null> {
         defect: malformed[0]?.defect ?? null,
         duplicated: named.filter(({ copies }) => copies > 1).length,
         maxCopies: named.reduce((most, { copies }) => Math.max(most, copies), 0),
-        reordered: countReordered(named),
+        reordered: reordered?.length ?? null,
         aborted: problems === null && expect === 'exactly-once' ? ledger.countAborted() : null,
       };
       const { beganNs = Infinity, lastDoneNs = Infinity } = injection.result();
@@ -255,13 +261,13 @@ export function checkService(): Fold<MeasuredService | null> {
         relay: http?.relay,
         isHttp: http !== undefined,
         ...kafka.result(),
-        reordered: anyOrder ? 0 : (found.reordered ?? 0),
+        reordered: anyOrder ? [] : (reordered ?? []),
         outputTopics: output.split(', '),
         faultNs: beganNs,
         wire: wire.result(),
       };
       const causes = findCauses(evidence, otherFaults.result(), expect === 'exactly-once');
-      const rewound = causes.find(({ kind }) => kind === 'rewind')?.inputs ?? 0;
+      const rewinds = measureRewinds(evidence);
       const violations = [
         found.lost,
         found.malformed,
@@ -269,7 +275,7 @@ export function checkService(): Fold<MeasuredService | null> {
         expect === 'exactly-once' ? found.duplicated : 0,
         anyOrder ? 0 : found.reordered,
         found.aborted,
-        rewound,
+        rewinds.rewound,
         isCaughtUp ? problems?.length : 0,
       ].reduce((sum: number, each) => sum + (each ?? 0), 0);
       const deadLettered = inputs.filter(({ copies, isDeadLetter }) => copies === 0 && isDeadLetter).length;
@@ -309,7 +315,7 @@ export function checkService(): Fold<MeasuredService | null> {
         partitions: measureStalls(sinceFault),
         group: problems === null ? measureGroup(sinceFault, history) : null,
         causes,
-        ...(evidence.wire && { rewound }),
+        ...rewinds,
         ...(errors.length > 0 && { errors }),
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),
@@ -324,7 +330,7 @@ export function checkService(): Fold<MeasuredService | null> {
  * Kafka has an order only within a partition, and readers rely on it only for one key. Further copies do not
  * count.
  */
-function countReordered(inputs: readonly JudgedInput[]): number | null {
+function listReordered(inputs: readonly JudgedInput[]): JudgedInput[] | null {
   const placed = inputs.filter(
     ({ offset, first }) => offset !== undefined && first !== undefined && first.sinceNs === undefined,
   );
@@ -333,14 +339,14 @@ function countReordered(inputs: readonly JudgedInput[]): number | null {
     ({ source, key, first }) => `${source} ${key} ${first!.outlet} ${first!.partition} ${first!.key}`,
   );
   if (groups.size === placed.length) return null;
-  let reordered = 0;
+  const reordered: JudgedInput[] = [];
   for (const group of groups.values()) {
     let latest: JudgedInput | undefined;
     for (const input of group.sort((a, b) => a.first!.offset - b.first!.offset)) {
       // Offsets are used again after an unclean election, and two inputs can overtake each other on their way
       // to Kafka.
       if (latest === undefined || input.sentNs > latest.sentNs) latest = input;
-      else if (input.offset! < latest.offset!) reordered++;
+      else if (input.offset! < latest.offset!) reordered.push(input);
     }
   }
   return reordered;

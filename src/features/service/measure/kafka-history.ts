@@ -6,7 +6,7 @@ import type { Fold } from '../../../model/history/measures/fold.ts';
 import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 
 export interface KafkaHistory {
-  /** The probe failed, a `topic` was unavailable, or a fault held back the requests of the service. */
+  /** The probe failed, a `topic` was unavailable, or a fault damaged only the links of clients. */
   outages: (Span & { topic?: string })[];
   /** From the fault until it was healed. The broker can be back at any time after `healingNs`. */
   absences: (Span & { broker: string; healingNs: number })[];
@@ -32,16 +32,18 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       if (offline.length + refusing.length > 0) outages.push({ topic, fromNs: timeNs, toNs: Infinity });
     },
     result() {
-      const all = faults.result().map(({ injectedAtMs, healedAtMs, nodes, links, evidence }) => {
+      const all = faults.result().map(({ injectedAtMs, healedAtMs, nodes, links }) => {
         const [fromNs, toNs] = [injectedAtMs * nsPerMs, (healedAtMs ?? Infinity) * nsPerMs];
         const healingNs = healingsNs.findLast((ns) => fromNs < ns && ns <= toNs) ?? toNs;
         const cutOff = links.flatMap((link) => (isClients(link.split('->')[0]!) ? link.split('->')[1]! : []));
-        return { fromNs, toNs, healingNs, nodes: [...nodes, ...cutOff], isOfRequests: 'api' in evidence };
+        // The cluster does not notice such a fault, so no other broker takes over.
+        const isOfClients = nodes.length === 0 && links.length > 0 && cutOff.length === links.length;
+        return { fromNs, toNs, healingNs, nodes: [...nodes, ...cutOff], isOfClients };
       });
       return {
-        outages: [...outages, ...all.filter(({ isOfRequests }) => isOfRequests)],
+        outages: [...outages, ...all.filter(({ isOfClients }) => isOfClients)],
         absences: all
-          .filter(({ isOfRequests }) => !isOfRequests)
+          .filter(({ isOfClients }) => !isOfClients)
           .flatMap(({ nodes, ...times }) => nodes.map((broker) => ({ ...times, broker }))),
       };
     },

@@ -32,9 +32,13 @@ export function findLossCauses(evidence: WireEvidence): Cause[] {
 /** Without idempotence, a later write can overtake one that is retried. */
 export function findRetriesOutOfOrder(evidence: WireEvidence): Cause[] {
   const { reordered, wire } = evidence;
-  const isUnprotected = wire.clients.every(({ isIdempotent }) => !isIdempotent);
-  return reordered > 0 && isUnprotected && listWrites(evidence).failed.length > 0
-    ? [{ kind: 'retried-out-of-order', inputs: reordered }]
+  if (wire.clients.some(({ isIdempotent }) => isIdempotent)) return [];
+  const { failed } = listWrites(evidence);
+  // A handler that works in parallel also changes the order while nothing fails.
+  const wasRetried = ({ sentNs, first }: JudgedInput): boolean =>
+    failed.some((each) => overlap(each, { fromNs: sentNs, toNs: first!.timeNs }));
+  return reordered.length > 0 && reordered.every(wasRetried)
+    ? [{ kind: 'retried-out-of-order', inputs: reordered.length }]
     : [];
 }
 
@@ -66,19 +70,20 @@ function listWrites({ wire, outputTopics, faultNs }: WireEvidence): Writes {
 }
 
 function explainLoss(input: LostInput, writes: Writes, evidence: WireEvidence): Cause | undefined {
-  const { wire, interruptions, outages } = evidence;
+  const { wire, interruptions, outages, outputTopics } = evidence;
   const { source, offset } = input;
   const skip = findSkippedOffsets(input, evidence);
   if (skip) return skip;
   const acks = wire.clients.find((each) => each.acks === 0 || each.acks === 1)?.acks;
+  // With several producers, the weak one may write something else.
   if (acks !== undefined && wasWrittenToFormerLeader(input, writes, evidence))
-    return { kind: 'weak-acks', acks };
+    return wire.clients.some((each) => each.acks === -1) ? undefined : { kind: 'weak-acks', acks };
 
   const later = wire.commits.filter((each) => each.source === source && each.offset > offset);
   const commit = later.find(({ outcome }) => outcome === 'ok');
   if (commit === undefined) return undefined;
   const around = { fromNs: input.fromNs - sliceNs, toNs: input.toNs + sliceNs };
-  const failedWrite = writes.failed.find((each) => overlap(each, around));
+  const failedWrite = writes.failed.find((each) => overlap(each, around) && each.fromNs <= commit.fromNs);
   const offsets = { source, committedOffset: commit.offset, outputOffset: offset };
   const ending = interruptions.find(
     (each) =>
@@ -93,9 +98,11 @@ function explainLoss(input: LostInput, writes: Writes, evidence: WireEvidence): 
   const failedCommit = later.find((each) => each.outcome !== 'ok' && each.offset === offset + 1);
   if (failedCommit) return failedWrite ? undefined : { kind: 'skipped-after-commit-error', source, offset };
   if (failedWrite) return { kind: 'dropped-send', ...offsets, broker: failedWrite.broker };
-  // A producer can give up on a record while it waits for a leader, without any request that fails.
-  if (writes.acknowledged.length > 0 && outages.some((each) => overlap(each, input)))
-    return acks === undefined ? { kind: 'dropped-send', ...offsets } : undefined;
+  // Either the producer gave up while it waited for a leader, or Kafka has lost the output.
+  const hadOutage = outages.some(
+    (each) => (!each.topic || outputTopics.includes(each.topic)) && overlap(each, input),
+  );
+  if (hadOutage && writes.acknowledged.length > 0) return undefined;
   return acks === undefined ? { kind: 'skipped-record', source, offset } : undefined;
 }
 

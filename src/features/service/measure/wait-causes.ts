@@ -88,8 +88,11 @@ function traceWaits(stall: Span, evidence: WireEvidence): Requests[] {
       const endNs = outcome === 'open' && evidence.isStuck ? stall.toNs : toNs;
       return fromNs < untilNs && endNs > untilNs - reactionNs && endNs < untilNs + sliceNs;
     });
-    // Without its partitions, a consumer has no output, whatever else it waits for.
-    const wait = ended.find((each) => isHeldByCoordinator(each, evidence)) ?? findLongest(ended);
+    // A rebalance can wait for another member's write. Otherwise, it outweighs whatever else hangs.
+    const wait =
+      findLongest(ended.filter(({ api }) => api === 'Produce')) ??
+      ended.find((each) => isHeldByCoordinator(each, evidence)) ??
+      findLongest(ended);
     if (wait === undefined) break;
     waits.push(wait);
     untilNs = wait.fromNs;
@@ -118,7 +121,11 @@ function toGroupWait(waits: readonly Requests[], { wire, interruptions }: WireEv
   if (waitedNs < reactionNs) return undefined;
   const [sessionMs, { toNs }] = [findSessionMs(wire), waits[0]!];
   const ended = interruptions.find((each) => each.toNs < toNs);
-  if (ended === undefined) return { kind: 'slow-rebalance', waitedMs: ceilMs(waitedNs), sessionMs };
+  if (ended === undefined) {
+    // A member that outlasts its session is alive, and only busy.
+    const isBusy = getLengthNs(findLongest(waits)!) > (sessionMs ?? 0) * nsPerMs + reactionNs;
+    return isBusy ? undefined : { kind: 'slow-rebalance', waitedMs: ceilMs(waitedNs), sessionMs };
+  }
   // The coordinator has waited for the member that the instance left behind.
   const stayedNs = toNs - ended.toNs;
   const isSession = sessionMs !== undefined && Math.abs(stayedNs - sessionMs * nsPerMs) < 2 * reactionNs;
@@ -148,7 +155,8 @@ function findNeededBroker(stall: Span, evidence: WireEvidence): Cause | undefine
       healingNs < stall.toNs &&
       stall.toNs < toNs + 2 * reactionNs,
   );
-  if (absence === undefined || evidence.isStuck) return undefined;
+  // After a crash, the service may have waited for its earlier session instead.
+  if (absence === undefined || evidence.isStuck || evidence.interruptions.length > 0) return undefined;
   const { broker } = absence;
   const attempts = countAttempts(broker, stall, evidence);
   return { kind: 'needs-broker', broker, attempts, waitedMs: ceilMs(getLengthNs(stall)) };
@@ -176,7 +184,18 @@ function findStaleBroker(stall: Span, evidence: WireEvidence): Cause | undefined
 function findPause(stall: Span, { wire, interruptions, isStuck }: WireEvidence): Cause | undefined {
   if (interruptions.some(({ fromNs }) => fromNs < stall.toNs)) return undefined;
   const work = wire.requests.filter(({ api }) => isStuck || !heartbeatApis.includes(api));
-  const pauseNs = getLengthNs(findUncovered(stall, work));
-  if (pauseNs < Math.max(reactionNs, getLengthNs(stall) / 2)) return undefined;
-  return { kind: isStuck ? 'consumer-stopped' : 'backoff', waitedMs: ceilMs(pauseNs) };
+  const dials = wire.connections.flatMap(({ failed, timeNs }) =>
+    failed > 0 ? { fromNs: timeNs - sliceNs, toNs: timeNs } : [],
+  );
+  const pause = findUncovered(stall, [...work, ...dials]);
+  if (getLengthNs(pause) < Math.max(reactionNs, getLengthNs(stall) / 2)) return undefined;
+  const waitedMs = ceilMs(getLengthNs(pause));
+  if (isStuck) return { kind: 'consumer-stopped', waitedMs };
+  // Without an error, the service is rather busy with the records that it has.
+  const lastNs = work.findLast(({ toNs }) => toNs <= pause.fromNs)?.toNs ?? 0;
+  const isAfterError = work.some(
+    ({ outcome, toNs }) => outcome !== 'ok' && toNs <= lastNs && toNs > lastNs - slowRequestNs,
+  );
+  const hasUnseenDials = wire.connections.some(({ isRefusing }) => isRefusing);
+  return isAfterError && !hasUnseenDials ? { kind: 'backoff', waitedMs } : undefined;
 }

@@ -1,4 +1,4 @@
-/** What the service asked of the brokers, and what they answered. model/cluster/wire.ts explains the events. */
+/** What the service asked of the brokers, and what they answered. See model/cluster/wire.ts. */
 import type { EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';

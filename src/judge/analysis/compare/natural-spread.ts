@@ -28,7 +28,7 @@ export function getNaturalSpreadMs(metric: Metric, sides: Sides): number {
   );
 }
 
-/** The output command sees both ends of a stall late, so one run can measure it too short, and one too long. */
+/** The output command sees both ends of a stall late, so a run can measure it too short or too long. */
 function allowForPolling({ party }: Metric, { base, head }: Sides): number {
   const getResolutionMs = (runs: readonly Run[]): number =>
     Math.min(...runs.map(({ service }) => service?.queries?.resolutionMs ?? 0));
