@@ -60,7 +60,10 @@ export const cause = z.object({
     .optional()
     .describe('Whether the service ended the wait, by closing the connection'),
   hasOpenWrite: z.boolean().optional().describe('Whether a write of that time was never acknowledged'),
-  sessionMs: z.int().optional().describe('The session timeout with which the consumer joined its group'),
+  sessionMs: z
+    .int()
+    .optional()
+    .describe('The session timeout with which the consumer joined its group, in ms'),
   acks: z.int().optional().describe('The acks with which the service wrote'),
 });
 export type Cause = z.output<typeof cause>;

@@ -13,14 +13,14 @@ export const serviceClient = z.object({
   group: z.string().optional().describe('Its consumer group'),
   groupProtocol: z.enum(['classic', 'consumer']).optional().describe('The protocol of that group'),
   isStaticMember: z.boolean().optional().describe('Whether it has a group.instance.id'),
-  sessionMs: z.int().optional().describe('Its session timeout'),
-  rebalanceMs: z.int().optional().describe('Its rebalance timeout'),
-  fetchWaitMs: z.int().optional().describe('How long a broker may hold back its fetches'),
+  sessionMs: z.int().optional().describe('Its session timeout, in ms'),
+  rebalanceMs: z.int().optional().describe('Its rebalance timeout, in ms'),
+  fetchWaitMs: z.int().optional().describe('How long a broker may hold back its fetches, in ms'),
   isReadCommitted: z.boolean().optional().describe('Whether it reads only committed transactions'),
   acks: z.int().optional().describe('The acks of its writes; -1 is "all"'),
-  produceTimeoutMs: z.int().optional().describe('The timeout in its Produce requests'),
+  produceTimeoutMs: z.int().optional().describe('The timeout in its Produce requests, in ms'),
   isIdempotent: z.boolean().optional().describe('Whether its writes have a producer id'),
-  transactionMs: z.int().optional().describe('Its transaction timeout'),
+  transactionMs: z.int().optional().describe('Its transaction timeout, in ms'),
 });
 export type ServiceClient = z.output<typeof serviceClient>;
 
