@@ -6,7 +6,7 @@
 import { Document } from 'yaml';
 import { listReleaseOptions } from '../../model/cluster/cluster-settings.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';
-import { clients, type Node } from '../../model/cluster/topology.ts';
+import { clients, isService, type Node } from '../../model/cluster/topology.ts';
 import { dnsOptions } from '../compose/model.ts';
 import { addressRange, type ComposeFileOptions, composeComment } from './compose-comment.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
@@ -33,8 +33,11 @@ const firstClientPort = 19101;
 const clusterId = 'kafka-chaos-compose-1A';
 
 export function composeFile(options: ComposeFileOptions): string {
-  const { topology, kafkaVersion, settings, images } = options;
-  const { nodes, links } = topology;
+  const { kafkaVersion, settings, images } = options;
+  // The file has no service, so its links are left out.
+  const links = options.topology.links.filter(({ source }) => !isService(source));
+  const topology = { ...options.topology, links };
+  const { nodes } = topology;
   const subnets = new Map(
     [clients, ...nodes.map(({ name }) => name)].map((name, index) => [name, subnetAt(addressRange, index)]),
   );
@@ -160,7 +163,7 @@ export function composeFile(options: ComposeFileOptions): string {
     },
     { aliasDuplicateObjects: false },
   );
-  document.commentBefore = composeComment(options, clientPorts);
+  document.commentBefore = composeComment({ ...options, topology }, clientPorts);
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 

@@ -6,13 +6,7 @@ import type { Say } from '../../base/say.ts';
 import type { Driver, RuleFile } from '../../model/cluster/driver.ts';
 import { isInitialNode } from '../../model/cluster/migration.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
-import {
-  composeProject,
-  hasLinksFrom,
-  hasStandby,
-  isService,
-  listZones,
-} from '../../model/cluster/topology.ts';
+import { composeProject, hasLinksFrom, hasStandby, listZones } from '../../model/cluster/topology.ts';
 import { bootCluster, newClusterId } from './boot.ts';
 import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 import { composeFile } from './compose-file.ts';
@@ -79,7 +73,7 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
       const { topic: _, producer: __, consumer: ___, ...ofNodes } = settings;
       const references = { kafka: image.reference, toxiproxy: toxiproxyImage };
       return composeFile({
-        topology: { ...topology, links: topology.links.filter(({ source }) => !isService(source)) },
+        topology,
         kafkaVersion: image.kafkaVersion,
         settings: ofNodes,
         images: references,
