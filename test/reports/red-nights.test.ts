@@ -79,7 +79,7 @@ test('lost records, a bad topic and slow clients are one list, which ends with w
 
   const text = formatAnswer(answer).replaceAll(/\s+/g, ' ');
   for (const part of [
-    'enable.auto.commit=false',
+    'Wait for each send before its offset is committed',
     'audit',
     'socket.timeout.ms=',
     'Production must change too',

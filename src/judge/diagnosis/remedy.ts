@@ -59,8 +59,11 @@ export function findRemedy(miss: OutageMiss): { changes: SettingChange[]; remark
     ...(suffered.some(isHang) || hasNeededBroker(miss) ? own.flatMap(noteFirstBroker) : []),
   ];
   if (miss.party === 'service' && !knowsTransactions(miss)) remarks.push({ kind: 'unknown-transactions' });
-  // Without a reason, advice for brokers looks wrong after a failure in which no broker took part.
-  if (suffered.every(({ isOfConsumer }) => isOfConsumer) && changes.some(({ library }) => !library))
+  // Without a reason, advice about brokers looks wrong after a failure in which no broker took part.
+  if (
+    suffered.every(({ isOfConsumer }) => isOfConsumer) &&
+    changes.some(({ library, key }) => !library || key === 'request.timeout.ms')
+  )
     remarks.push({ kind: 'change-together' });
   if (changes.some(({ key, value, current }) => key.endsWith('.ms') && value > current))
     remarks.push(...own.flatMap(noteLonger));
