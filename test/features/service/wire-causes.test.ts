@@ -123,6 +123,11 @@ describe('a stall', () => {
     expect(explain(stalled(10, 40), ...events, request(25, 25.1, 'Metadata', 'ok', 'b2')).kinds).toEqual([]);
   });
 
+  test('is not blamed on old metadata if the client only limits how often it asks', () => {
+    const events = [...dials(10, 26), told(25.5, 'in-0', 'b2'), ...fetchesOfOthers];
+    expect(explain(stalled(10, 26), ...events).kinds).toEqual([]);
+  });
+
   test('without any request is a backoff, but only after an error, and if the evidence has no gap', () => {
     const error = request(17, 17.1, 'Fetch', 'closed');
     expect(explain(stalled(10, 40), error).kinds).toEqual(['backoff']);

@@ -95,7 +95,7 @@ export const expected: Record<ServiceLibrary, Answers> = {
   },
   platformatic: {
     'broker-hangs': {
-      colour: 'red',
+      colour: 'borderline',
       causes: ['silent-broker', 'needs-broker'],
       why:
         'Produce and Fetch time out after 30 s. If the broker is the first bootstrap address, each refresh ' +

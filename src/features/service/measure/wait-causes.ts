@@ -164,6 +164,8 @@ function findNeededBroker(stall: Span, evidence: WireEvidence): Cause | undefine
 
 /** The service kept trying the former leader or coordinator, and asked for the new one late or never. */
 function findStaleBroker(stall: Span, evidence: WireEvidence): Cause | undefined {
+  // Healthy clients limit how often they ask, franz-go for example to once in 5 s.
+  if (getLengthNs(stall) < 2 * reactionNs) return undefined;
   const { wire, isStuck } = evidence;
   const early = { fromNs: stall.fromNs, toNs: stall.toNs - slowRequestNs };
   const hasAsked = (api: string): boolean =>
