@@ -1,9 +1,11 @@
 /**
- * An API that writes each order to Kafka. When a send fails, it tries once more with a new producer.
+ * An API that writes each order to Kafka. When a send fails or takes a second, it tries once more with a new
+ * producer.
  * Arguments: the port, and what it leaks. `producers` are idempotent, and `connections` are never closed.
  */
 const { createServer } = require('node:http');
 const { text } = require('node:stream/consumers');
+const { setTimeout: sleep } = require('node:timers/promises');
 const { Kafka, logLevel } = require('kafkajs');
 
 const [port, leak] = process.argv.slice(2);
@@ -28,7 +30,8 @@ const server = createServer(async (request, response) => {
   try {
     const order = await text(request);
     const record = { topic: 'orders', messages: [{ key: order, value: order }] };
-    await shared.send(record).catch(() => sendAgain(record));
+    const isSent = await Promise.race([shared.send(record), sleep(1_000)]).catch(() => false);
+    if (!isSent) await sendAgain(record);
   } catch (error) {
     console.error(`could not write an order: ${error.message}`);
     response.statusCode = 503;
