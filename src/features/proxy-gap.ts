@@ -1,4 +1,4 @@
-/** A service that keeps exiting may be a victim of the test cluster. */
+/** kafkajs treats a connection that a proxy closes differently from one that a dead broker refuses. */
 
 import type { Gap } from '../base/gap.ts';
 import type { RunContext } from './context.ts';
@@ -12,6 +12,12 @@ const proxyGap: Gap = {
     'a proxy closes the connections that a dead broker would refuse, and kafkajs then does not try its next bootstrap address',
 };
 
+/** kafkajs 1 restarts its consumer after a closed connection, but can stop for good after a refused one. */
+export const refusalGap: Gap = {
+  subject: 'whether your consumer also restarts after refused connections',
+  reason: 'a proxy accepts and then closes them, which kafkajs handles differently',
+};
+
 /** The proxies of an existing cluster, if it has any, are part of the user's setup. */
-export const suspectProxy = ({ cluster }: RunContext): Gap[] =>
-  'toxiproxy' in cluster.images ? [proxyGap] : [];
+export const suspectProxy = ({ cluster }: RunContext, gap: Gap = proxyGap): Gap[] =>
+  'toxiproxy' in cluster.images ? [gap] : [];

@@ -2,7 +2,7 @@ import type { Gap } from '../../base/gap.ts';
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
-import { errorBehindProxy, suspectProxy } from '../proxy-gap.ts';
+import { errorBehindProxy, refusalGap, suspectProxy } from '../proxy-gap.ts';
 import { explainCause, spellRemedies, type UsedLibraries } from './explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
 import { listOwnClients } from './measure/clients.ts';
@@ -177,7 +177,9 @@ export function explainWaits(waits: ServiceWaits): ServiceExplanation {
 }
 
 export function listProxyGaps({ restarts, errors = [], clients }: MeasuredService, run: RunContext): Gap[] {
+  const closed = errors.filter(({ line }) => line.includes(errorBehindProxy));
   // On its own links, a command gets bootstrap addresses that refuse connections.
-  if (clients !== undefined && run.workload.service?.command !== undefined) return [];
-  return restarts > 0 && errors.some(({ line }) => line.includes(errorBehindProxy)) ? suspectProxy(run) : [];
+  const hasTrueBootstrap = clients !== undefined && run.workload.service?.command !== undefined;
+  if (closed.length > 0 && restarts > 0 && !hasTrueBootstrap) return suspectProxy(run);
+  return closed.some(({ line }) => line.includes('[Consumer] Crash')) ? suspectProxy(run, refusalGap) : [];
 }

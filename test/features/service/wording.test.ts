@@ -54,6 +54,7 @@ test.each([
   [2, 'KafkaJSNumberOfRetriesExceeded: Closed connection', 1],
   [0, 'KafkaJSNumberOfRetriesExceeded: Closed connection', 0],
   [2, 'TypeError: order is undefined', 0],
+  [0, '[Consumer] Crash: KafkaJSConnectionClosedError: Closed connection', 1],
 ])('%i exits after "%s" leave %i doubts about the proxy', (restarts, line, gaps) => {
   const exited = { ...service, restarts, errors: [{ service: 'shop', line }] };
   const run = literalRun();

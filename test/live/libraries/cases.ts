@@ -41,7 +41,7 @@ export const cases: Record<string, Case> = {
     library: 'kafkajs',
     version: '1.16.0',
     program: 'kafkajs-unwatched',
-    experiments: [findExperiment('brokers-are-unreachable')],
+    experiments: [findExperiment('commit-is-denied')],
     keys: { patience },
     causes: [{ kind: 'consumer-stopped' }],
     measured: { state: 'stuck' },
