@@ -27,7 +27,13 @@ export interface Workload {
 
 export interface RunContext {
   workload: Workload;
-  objectives?: { clients: readonly string[]; forcesOutage: boolean } | undefined;
+  objectives?:
+    | {
+        clients: readonly string[];
+        forcesOutage: boolean;
+        traits?: { serviceClient?: string | undefined } | undefined;
+      }
+    | undefined;
   cluster: { nodes: readonly NamedNode[]; images: Readonly<Record<string, string>> };
   faults: readonly { kind: string; injectedAtMs: number }[];
   actions: readonly object[];

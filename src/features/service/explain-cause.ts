@@ -4,7 +4,11 @@
  */
 
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
-import { type CodeRemedy, type identifyLibraries, spellRemedy } from '../../model/cluster/libraries/index.ts';
+import {
+  type CodeRemedy,
+  type identifyLibraries,
+  spellInLibrary,
+} from '../../model/cluster/libraries/index.ts';
 import type { Guarantee } from './events.ts';
 import type { Cause } from './measure/cause.ts';
 
@@ -53,11 +57,7 @@ export function explainCause(
 }
 
 export const spellRemedies = (remedies: readonly CodeRemedy[], libraries: UsedLibraries): string[] => [
-  ...new Set(
-    libraries.flatMap(({ library }) =>
-      library ? remedies.flatMap((each) => spellRemedy(each, library)) : [],
-    ),
-  ),
+  ...new Set(libraries.flatMap(({ library }) => (library ? spellInLibrary(remedies, library) : []))),
 ];
 
 function nameLibrary([only, other]: UsedLibraries): string {

@@ -16,7 +16,7 @@ import { describeService } from './statements.ts';
 
 export function summarizeService(
   service: MeasuredService,
-  { faults, actions, change }: RunContext,
+  { faults, actions, change, objectives }: RunContext,
 ): SummaryRow[] {
   const { before, during, after, restarts, state } = service;
   const isChange = change !== null || actions.length > 0;
@@ -29,6 +29,7 @@ export function summarizeService(
   ];
   const ofAll = state === 'caught-up' ? '' : '; inputs with no output yet are not included';
   const restarted = `exited ${pluralize(restarts, 'time')} and was restarted`;
+  const libraries = identifyLibraries(listOwnClients(service), objectives?.traits?.serviceClient);
   return [
     row(
       'service-result',
@@ -37,7 +38,7 @@ export function summarizeService(
       { isEssential: true },
     ),
     ...service.causes
-      .map((cause) => explainCause(cause, service.expect, identifyLibraries(listOwnClients(service))))
+      .map((cause) => explainCause(cause, service.expect, libraries))
       .flatMap(({ evidence, advice }) => [
         row('service-cause', 'Cause', evidence),
         row('service-advice', 'What to do', advice),

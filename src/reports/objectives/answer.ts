@@ -101,7 +101,9 @@ function createHeadline(
   );
   const objectives = [
     maxOutageMs === undefined ? 'no limit for outages' : `no outage over ${formatDuration(maxOutageMs)}`,
-    ...(plannedMs === undefined ? [] : [`none over ${formatDuration(plannedMs)} in a rolling restart`]),
+    ...(plannedMs === undefined || plannedMs === maxOutageMs
+      ? []
+      : [`none over ${formatDuration(plannedMs)} in a rolling restart`]),
     ...(mayLose
       ? []
       : [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { identifyLibraries, spellRemedy } from '../../../src/model/cluster/libraries/index.ts';
+import { identifyLibraries, spellInLibrary } from '../../../src/model/cluster/libraries/index.ts';
 
 test('a library is listed once, by its software name or else by its default client id', () => {
   const clients = [
@@ -22,6 +22,15 @@ test('a declared library does not get the version of another', () => {
 });
 
 test('Java also gets the sentence for Spring, and Spring falls back to the one for Java', () => {
-  expect(spellRemedy('await-send', 'java').slice(1)).toEqual(spellRemedy('await-send', 'spring'));
-  expect(spellRemedy('slow-handler', 'spring')).toEqual([expect.stringContaining('max.poll.records')]);
+  expect(spellInLibrary(['await-send'], 'java').slice(1)).toEqual(spellInLibrary(['await-send'], 'spring'));
+  expect(spellInLibrary(['slow-handler'], 'spring')).toEqual([expect.stringContaining('max.poll.records')]);
+});
+
+test('several remedies name each library once', () => {
+  const text = spellInLibrary(['await-send', 'commit-after-handling'], 'java').join(' ');
+  expect(text.match(/In the Java client|In Spring Kafka/g)).toEqual([
+    'In the Java client',
+    'In Spring Kafka',
+  ]);
+  expect(text).toMatch(/\.join\(\).*acknowledge\(\)/);
 });

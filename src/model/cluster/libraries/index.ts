@@ -114,11 +114,19 @@ function identifyClient({ clientId, software, version }: NamedClient): Identifie
 }
 
 /** @returns whole sentences; none if the general remedy says it all */
-export function spellRemedy(remedy: CodeRemedy, library: ServiceLibrary): string[] {
-  const spell = ({ title, remedies }: Library): string[] =>
-    remedies[remedy] === undefined ? [] : [`In ${title}, ${remedies[remedy]}.`];
-  if (library === 'java') return [java, spring].flatMap(spell);
-  // Spring itself calls commitSync(), and handles its errors.
-  const isInherited = library === 'spring' && !spring.remedies[remedy] && remedy !== 'survive-failed-commit';
-  return spell(isInherited ? java : libraries[library]);
+export function spellInLibrary(wanted: readonly CodeRemedy[], library: ServiceLibrary): string[] {
+  const findOwners = (remedy: CodeRemedy): Library[] => {
+    if (library === 'java') return [java, spring];
+    // Spring itself calls commitSync(), and handles its errors.
+    const isInherited =
+      library === 'spring' && !spring.remedies[remedy] && remedy !== 'survive-failed-commit';
+    return [isInherited ? java : libraries[library]];
+  };
+  const clauses = wanted.flatMap((remedy) =>
+    findOwners(remedy).flatMap(({ title, remedies: { [remedy]: text } }) => (text ? { title, text } : [])),
+  );
+  return Array.from(
+    Map.groupBy(clauses, ({ title }) => title),
+    ([title, own]) => `In ${title}, ${[...new Set(own.map(({ text }) => text))].join('. Also, ')}.`,
+  );
 }
