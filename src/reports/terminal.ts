@@ -5,11 +5,13 @@
 
 import { stripVTControlCharacters, styleText } from 'node:util';
 import { formatCount, formatDuration, formatLongDuration } from '../base/text/words.ts';
+import type { SummaryRow } from '../features/view.ts';
 import { hasSilentLeader } from '../judge/diagnosis/failover.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import { groupRepeats } from '../judge/numbers/repeats.ts';
 import type { Event } from '../model/history/entry.ts';
+import type { ObjectivesAnswer } from './objectives/answer.ts';
 import { formatRows, labelRows, type Row } from './rows.ts';
 import { describeHappening, formatHappenings } from './run/change.ts';
 import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';
@@ -19,7 +21,7 @@ import { nameCluster, nameTargets } from './run/names.ts';
 import { describeClientOutages, warnOfSilentLeader } from './run/probe-timeout.ts';
 import { describeRequestFault } from './run/request-fault.ts';
 import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
-import { layOutSummary, listSummaryRows, summarizeRun } from './run/summary.ts';
+import { layOutSummary, listSummaryRows } from './run/summary.ts';
 import { terminalSigns } from './signs.ts';
 import { describeTime } from './suite/time-spent.ts';
 import { compareClients } from './tables.ts';
@@ -27,6 +29,8 @@ import { compareClients } from './tables.ts';
 export interface ResultsFormat {
   /** Shows everything that is known of each run, and where the time went. */
   verbose?: boolean | undefined;
+  /** The causes that are printed after the summaries, which then do not repeat them. */
+  causes?: ObjectivesAnswer['causes'] | undefined;
 }
 
 /** Of more runs than this, those that passed get one line each. */
@@ -87,11 +91,11 @@ function formatTogether(runs: readonly Run[]): string {
   return `\n${[header, compareRuns(runs), formatTexts(explainRuns(runs)), ...clients].join('\n\n')}\n\n`;
 }
 
-function formatResult(result: Result, { verbose }: ResultsFormat): string {
+function formatResult(result: Result, format: ResultsFormat): string {
   const { run, reason } = result;
   if (run === undefined)
     return `${formatHeader(result)}\n\n${formatTexts([['Not run', reason ?? 'unknown reason']])}`;
-  return formatRun(run, { verbose, header: formatHeader(result) });
+  return formatRun(run, { ...format, header: formatHeader(result) });
 }
 
 /** One run: its header, its summary, its clients side by side, and with `verbose` all details. */
@@ -99,18 +103,27 @@ export function formatRun(
   run: Run,
   {
     verbose = false,
+    causes = [],
     header = formatHeader({ ...run, tookMs: run.durationMs }),
-  }: { verbose?: boolean | undefined; header?: string } = {},
+  }: ResultsFormat & { header?: string } = {},
 ): string {
   const clients = compareClients(run);
   const happenings = run.change === null ? '' : formatHappenings(run, run.change);
   return [
     header,
-    formatTexts(summarizeRun(run)),
+    formatTexts(layOutSummary(omitRepeated(listSummaryRows(run), causes))),
     ...(happenings === '' ? [] : [stripVTControlCharacters(happenings)]),
     ...(clients === '' ? [] : [clients]),
     ...(verbose ? [formatTexts(detailRun(run)), `  All metrics\n${formatRows(listMeasures(run))}`] : []),
   ].join('\n\n');
+}
+
+const explainingRows = ['service-cause', 'service-advice', 'service-affected', 'service-errors'];
+
+function omitRepeated(rows: readonly SummaryRow[], causes: ObjectivesAnswer['causes']): SummaryRow[] {
+  const said = causes.flatMap(({ evidence, advice, inputs }) => [...evidence, ...advice, ...inputs]);
+  const isSaid = (text: string): boolean => said.join(' ').toLowerCase().includes(text.toLowerCase());
+  return rows.filter(({ id, texts }) => !(explainingRows.includes(id) && texts.every(isSaid)));
 }
 
 /** Some texts are those of other programs, whose colours and other commands must not reach the terminal. */

@@ -4,6 +4,7 @@ import type { Run } from '../../src/judge/formats/run-json.ts';
 import { answerNight, type ObjectivesAnswer } from '../../src/reports/objectives/answer.ts';
 import { answerMarkdown, formatAnswer } from '../../src/reports/objectives/text.ts';
 import { listFaultRows } from '../../src/reports/run/fault-rows.ts';
+import { formatRun } from '../../src/reports/terminal.ts';
 import { diagnoseRuns, dropRecords, judge, toNight } from '../judge/diagnosis/diagnose-runs.ts';
 import { loss, shopNight, shopRun, stall } from '../judge/diagnosis/shop-runs.ts';
 import { literalRun } from '../judge/literal-results.ts';
@@ -42,6 +43,12 @@ test('each run of a cause has its own numbers and ids, and the table has its los
   ]);
   expect(night.rows.map(({ lost }) => lost)).toEqual(['1', '1', '0']);
   expect(formatAnswer(night, 'monday')).toMatch(/ monday\/\S+\/affected-inputs.tsv\n/);
+});
+
+test('the summary of a run leaves out what the answer below it says', () => {
+  const run = shopRun('disk-is-slow', { ...loss, causes: [{ kind: 'weak-acks', acks: 1 }] });
+  expect(formatRun(run)).toMatch(/Cause.*What to do/s);
+  expect(formatRun(run, answer(run))).not.toMatch(/Cause|What to do/);
 });
 
 test('the headline says that the service exited', () => {

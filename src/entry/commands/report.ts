@@ -81,7 +81,7 @@ function formatFindings(suite: Results, compared: ComparedFolders | undefined, f
   const answer = answerNight(suite, compared);
   if (answer !== undefined && !isSingleExperiment(suite)) return formatAnswer(answer, folder);
   const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
-  const runs = notPassed.length === 0 ? '' : formatResults(notPassed);
+  const runs = notPassed.length === 0 ? '' : formatResults(notPassed, { causes: answer?.causes });
   if (answer !== undefined) return runs + formatAnswer(answer, folder);
   const risks = suite.assessment ? formatRisks(suite.assessment) : '';
   return risks + (compared === undefined ? runs : formatWorsened(compared) + (runs || '\n'));

@@ -164,7 +164,7 @@ function formatSuite(
   const isShortened = format === undefined && suite.results.length - ended.length > 1;
   const summaries =
     answer === undefined || verbose || isSingleExperiment(suite)
-      ? (format ?? formatResults)(isShortened ? ended : suite.results, { verbose })
+      ? (format ?? formatResults)(isShortened ? ended : suite.results, { verbose, causes: answer?.causes })
       : '';
   const hint = isShortened ? `  ${howToContinue}\n\n` : '';
   return (
