@@ -31,7 +31,7 @@ const textOf = async (page: Page, selector: string): Promise<string | undefined>
   plain((await page.locator(selector).allTextContents()).join('|'));
 
 it.each([
-  ['red', /^✗.*lost 113 of 782/, 'enable.auto.commit'],
+  ['red', /^✗.*lost 113 of 782/, 'Commit only after Kafka has acknowledged the output'],
   ['green', /^✓13 of 13/, 'Better: broker-hangs'],
   ['inconclusive', /^\?3 of 13 failures could not be judged/, 'less busy machine'],
 ])('the first screen of a night that is %s has its answer', (name, headline, detail) =>

@@ -97,7 +97,7 @@ export const cases: Case[] = [
       consumer: { 'max.poll.interval.ms': '7000' },
       faults: [slowWrites],
     },
-    says: /raise max\.poll\.interval\.ms/,
+    says: /slower than max\.poll\.interval\.ms.*\nWhat to do: .*two polls, or allow more time between them/,
     roles: [],
     rewrite: { consumer: { 'max.poll.interval.ms': '60000' } },
   },
