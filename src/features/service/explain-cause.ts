@@ -24,7 +24,7 @@ export interface Explanation {
 type Wording = Explanation & { remedies?: CodeRemedy[] };
 
 const useTransactions =
-  'Exactly-once needs transactions: commit the output and the offsets in one transaction, and read with isolation.level=read_committed. Give each instance (in kafkajs, each input partition) its own transactional.id, which stays the same after a restart. If duplicates are acceptable, use --expect at-least-once';
+  'Exactly-once needs transactions: commit the output and the offsets in one transaction, commit no offsets in any other way (such as auto commit), and read with isolation.level=read_committed. Give each instance (in kafkajs, each input partition) its own transactional.id, which stays the same after a restart. If duplicates are acceptable, use --expect at-least-once';
 
 const askForValues =
   'Timeouts depend on each other, so "recommend" computes them together for your --max-outage.';

@@ -101,6 +101,12 @@ describe('duplicates', () => {
     expect(measure([repeated], events, { expect: 'exactly-once' }).kinds).toEqual(['crash-before-commit']);
   });
 
+  test('after a crash call for transactions, also if the commits were blocked', () => {
+    const blocked = fault({ of: 'service', api: 'OffsetCommit' });
+    const events = [...moved, blocked, signal(10, 'SIGKILL')];
+    expect(measure([repeated], events, { expect: 'exactly-once' }).kinds).toEqual(['crash-before-commit']);
+  });
+
   test('have no cause if they do not begin at a committed offset, or if commits were blocked', () => {
     const shutdown = [start, signal(10, 'SIGTERM'), group(12, { b: [0, 1] })];
     expect(measure([repeated], [...shutdown, commit(3, 30)]).kinds).toEqual([]);

@@ -89,7 +89,12 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
 function findInGroup(evidence: CauseEvidence, faults: OtherFaults): Cause[] {
   if (faults.ofCluster) return [];
   const waits = [...findOpenTransactions(evidence), ...findLateLeaves(evidence)];
-  if (faults.ofGroupRequests) return waits.filter(({ kind }) => kind !== 'no-leave');
+  // The service could neither commit nor leave, but transactions would have prevented duplicates even so.
+  if (faults.ofGroupRequests)
+    return [
+      ...findMissingCommits(evidence).filter(({ kind }) => kind === 'crash-before-commit'),
+      ...waits.filter(({ kind }) => kind !== 'no-leave'),
+    ];
   return [
     ...findStoreLosses(evidence),
     ...findEarlyCommits(evidence),
