@@ -50,9 +50,9 @@ const wording: {
   }),
   'client-delay': (delay) => itWas(describeDelayPart(delay, delay)),
   'broker-session': ({ setting, hasNewController }) =>
-    itWas(
-      `${hasNewController ? 'electing a new controller, and ' : ''}${describeWait(brokerCrash, setting)}`,
-    ),
+    hasNewController
+      ? { evidence: [`Kafka was electing a new controller, and ${describeWait(brokerCrash, setting)}`] }
+      : itWas(describeWait(brokerCrash, setting)),
   'slow-follower': ({ setting }) => itWas(`probably ${describeWait(slowFollower, setting)}`),
   'silent-broker': ({ setting }) => itWas(`probably ${describeWait(brokerHang, setting)}`),
   'service-wait': (waits) => explainWaits(waits),
