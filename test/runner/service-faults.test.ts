@@ -58,10 +58,21 @@ test.each([
 test.each([
   ['service-dies-before-output', 'SSL', 'decrypted'],
   ['service-dies-before-output', 'PLAINTEXT', 'service'],
-  ['service-crashes', 'SSL', 'decrypted'],
+  ['service-crashes', 'SSL', undefined],
   ['broker-crashes', 'SSL', undefined],
-])('%s with %s gives the service these links: %s', async (name, security, links) => {
+])('%s with %s gives a built-in service these links: %s', async (name, security, links) => {
   expect((await planRun(name, {}, security)).sizes.serviceLinks).toBe(links);
+});
+
+const relay = { serviceCommand: './relay', input: 'orders', output: 'invoices' };
+
+test.each([
+  ['./relay', 'decrypted'],
+  ['docker run --network host relay', undefined],
+])('with TLS, "%s" gets these links: %s', async (serviceCommand, links) => {
+  expect((await planRun('broker-crashes', { ...relay, serviceCommand }, 'SSL')).sizes.serviceLinks).toBe(
+    links,
+  );
 });
 
 test.each([
@@ -69,7 +80,7 @@ test.each([
   ['revoke-access', 'SSL', undefined],
   ['revoke-access', 'SASL_SSL:PLAIN', 'decrypted'],
 ])('the fault %s with %s still hits the service, on these links: %s', async (fault, security, links) => {
-  const { experiment, settings, sizes } = await planRun('service-crashes', {}, security);
+  const { experiment, settings, sizes } = await planRun('service-crashes', relay, security);
   const method = [{ do: 'inject', fault, target: 'cluster', with: {} }] as never;
   const run = {
     experiment: { ...experiment, method },

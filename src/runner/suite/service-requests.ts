@@ -1,4 +1,5 @@
 /** A service gets links of its own, on which its requests can be read, also in a cluster with TLS. */
+import { findRemoteControl } from '../../kafka/workloads/signal-reach.ts';
 import type { AbilityName } from '../../model/cluster/abilities/index.ts';
 import type { Sizes } from '../../model/cluster/mode.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
@@ -34,6 +35,9 @@ function chooseLinks(experiment: Experiment, settings: Settings): Sizes['service
   const written = JSON.stringify([settings.broker, method]);
   if (written.includes('listener.name.client.')) return undefined;
   if (!hasTls) return 'service';
+  // kafka-chaos decrypts on ports of its own, which a container on a remote engine cannot reach. Without
+  // Java, a built-in service runs in a container too.
+  if (service?.known || findRemoteControl(service?.command ?? serviceHealth?.command ?? '')) return undefined;
   const needs = listFaultNeeds(method);
   const testsTls =
     needs.includes('certificates') ||

@@ -8,6 +8,7 @@ import { unlessAborted } from '../../../base/promises.ts';
 import type { ClientRole, ClientSettings } from '../../../kafka/clients/library.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
+import { findRemoteControl } from '../../../kafka/workloads/signal-reach.ts';
 import type { ProgramContainers } from '../../../model/cluster/built-program.ts';
 import { type Cluster, isExisting } from '../../../model/cluster/cluster.ts';
 import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
@@ -187,6 +188,8 @@ async function openRuntime(
   };
   const access = cluster.wire?.access ?? cluster.clientAccess;
   const advertised = access.bootstrapServers;
-  const bootstrapServers = (!containers && (await cluster.wire?.openBootstrap?.(end))) || advertised;
+  // A container on a remote engine reaches the ports of the brokers, but not those of this process.
+  const isLocal = !containers && findRemoteControl(command) === undefined;
+  const bootstrapServers = (isLocal && (await cluster.wire?.openBootstrap?.(end))) || advertised;
   return runAsProcesses(command, { ...access, bootstrapServers, advertised }, variables, scene, containers);
 }
