@@ -91,7 +91,7 @@ export async function runExperiment(
     startRecording(folder, reporter, (entry) => {
       witness?.notice(entry);
       lease.notice(entry);
-      if (entry.kind === 'wire-client') software.add(entry.software ?? 'unknown');
+      if (entry.kind === 'wire-client' && !entry.isOther) software.add(entry.software ?? 'unknown');
     }),
   );
   const { clock, emit, emitQuietly, enter, note } = recorder;

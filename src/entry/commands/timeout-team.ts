@@ -2,22 +2,18 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { maskText } from '../../base/secrets/mask-text.ts';
 import { chooseLibrary } from '../../jobs/config/options/client-config.ts';
 import type { Project } from '../../jobs/config/project/project.ts';
-import { listNewestResults } from '../../jobs/session/last-failed.ts';
+import { findServiceClients } from '../../jobs/session/find-service-clients.ts';
 import { readTeamTraits } from '../../jobs/session/team-traits.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
-import type { Run } from '../../judge/formats/run-json.ts';
-import { readResults } from '../../judge/storage/read-results.ts';
-import { unlessDamaged } from '../../judge/storage/stored-file.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findMode, readSetup } from '../../kafka/setup/read-setup.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
-import { identifyLibraries, serviceLibraries } from '../../model/cluster/libraries/index.ts';
+import { serviceLibraries } from '../../model/cluster/libraries/index.ts';
 import { brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.ts';
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
 import type { Syntax } from '../../reports/timeouts/lines.ts';
@@ -55,7 +51,7 @@ export function readTeam(
       `there is no advice for --client ${clients}; specify one of ${serviceLibraries.join(', ')}`,
     );
   const seen = project?.service
-    ? findServiceClients(project.service, flags.since, serviceClient ? () => {} : say)
+    ? findServiceClients(project.service, ofClients, flags.since, serviceClient ? () => {} : say)
     : undefined;
   const settings = { ...mergeSettings(spreadOverRoles(brokerConfig?.settings, mode), typed), ...ofClients };
   const isSpring = [...clients, serviceClient, file?.format].includes('spring');
@@ -68,27 +64,4 @@ export function readTeam(
       isStrimzi: brokerConfig?.cluster !== undefined,
     },
   };
-}
-
-function findServiceClients(command: string, since: string | undefined, say: Say): Team['serviceClients'] {
-  const isOfService = ({ workload: { service, serviceHealth } }: Run): boolean =>
-    [service?.command, service?.composeService, serviceHealth?.command].includes(maskText(command));
-  for (const folder of listNewestResults(since)) {
-    const { results = [] } =
-      unlessDamaged(
-        () => readResults(folder, 'not run'),
-        () => {},
-      ) ?? {};
-    const runs = results.flatMap(({ run }) => (run && isOfService(run) ? run : []));
-    const clients = runs.flatMap(
-      ({ service, serviceSoftware = [] }) =>
-        service?.clients ?? serviceSoftware.map((software) => ({ clientId: '', software })),
-    );
-    if (clients.length === 0) continue;
-    const names = identifyLibraries(clients).map(({ name }) => name);
-    say(`according to ${folder}, your service uses ${names.join(' and ') || 'a library that sends no name'}`);
-    return clients;
-  }
-  say(`no run in ${since ?? 'results/'} shows the client library of your service`);
-  return undefined;
 }

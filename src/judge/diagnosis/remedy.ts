@@ -46,10 +46,11 @@ export function findRemedy(miss: OutageMiss): { changes: SettingChange[]; remark
   const changes = mergeLibraries(
     parts.flatMap(({ advice, outages }) => listChanges(advice, outages, miss)),
   ).filter(({ library }) => !isClusterOnly || library === undefined);
+  const missing = owner && noteMissingAdvice(team, owner);
+  if (hasServiceWaited(miss) && isClusterOnly && missing) return { changes: [], remarks: [missing] };
   if (hasServiceWaited(miss) && changes.length > 0 && !changes.some(isTimeoutOfService))
     return { changes: [], remarks: [{ kind: 'not-the-brokers', kafkaMs: getKafkaOutageMs(miss.run) }] };
 
-  const missing = owner && noteMissingAdvice(team, owner);
   const remarks = [
     ...(missing ? [missing] : []),
     ...(missing && isClusterOnly

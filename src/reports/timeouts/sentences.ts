@@ -9,6 +9,8 @@ export function describeRemark(remark: Remark): string {
   switch (remark.kind) {
     case 'unknown-library':
       return 'The library of your service is not known, so its settings are described in general words. Some libraries also need a request timeout above the session timeout.';
+    case 'unseen-library':
+      return 'Not checked: the timeouts of your service, because no run has shown its library. Set service-client in the project file.';
     case 'first-broker': {
       const { title, recovery } = getLibrary(remark.library);
       return `If the first bootstrap broker accepts connections but does not respond, ${title} keeps waiting for it, whatever its timeouts are. ${recovery!.avoidFirstBroker}`;

@@ -15,7 +15,7 @@ import {
   type Remark,
 } from '../../judge/analysis/timeouts/remarks.ts';
 import type { Setting } from '../../judge/analysis/timeouts/situation.ts';
-import { isService } from '../../judge/analysis/timeouts/situation.ts';
+import { isService, isTestKafkajs } from '../../judge/analysis/timeouts/situation.ts';
 import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { formatChanges, type Syntax } from './lines.ts';
 import { describeObstacle, describeRemark } from './sentences.ts';
@@ -38,12 +38,17 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
   const wrapEach = (sentences: readonly string[]): string[] =>
     [...new Set(sentences)].map((each) => wrapParagraph(each));
   const describe = (remarks: readonly Remark[]): string[] => wrapEach(remarks.map(describeRemark));
+  // The values for a service with kafkajs replace those on which the estimates for the test client rest.
+  const hasKafkajsService = all.some(
+    ({ situation }) => situation.library === 'kafkajs' && isService(situation),
+  );
+  const estimated = all.filter(({ situation }) => !(hasKafkajsService && isTestKafkajs(situation)));
   return [
     ...describe(all.flatMap((advice) => noteUnlimited(advice))),
     ...describe(all.flatMap(noteFirstBroker)),
     ...describe(deliberate.map(noteKept)),
     wrapEach([...createHeadline(all, changes, presentation), ...describeSituation(all)]).join('\n'),
-    ...all.map((advice) => formatOutages(advice, all.length > 1, presentation)),
+    ...estimated.map((advice) => formatOutages(advice, all.length > 1, presentation)),
     ...wrapEach(explainLongestMiss(all)),
     describe([
       ...ofProvider.map(noteKept),

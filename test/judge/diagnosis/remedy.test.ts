@@ -70,7 +70,13 @@ test.each(['broker-hangs', 'coordinator-crashes', 'zone-is-lost'])(
   },
 );
 
-test.each([[undefined], [['unknown']], [['brod']]])(
+test('a service that has a client file and was never seen gets no guessed settings', () => {
+  const { changes, remarks } = findServiceRemedy({ ...hang, serviceSoftware: undefined });
+  expect(remarks).toContainEqual({ kind: 'unseen-library' });
+  expect(changes.filter(({ library }) => library)).toEqual([]);
+});
+
+test.each([[['unknown']], [['brod']]])(
   'a service with the software %j gets settings in general words',
   (names) => {
     const { changes, remarks } = findServiceRemedy({ ...hang, serviceSoftware: names });

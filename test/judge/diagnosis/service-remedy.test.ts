@@ -39,7 +39,8 @@ describe.each([...serviceLibraries, 'brod'])('%s', (software) => {
     expect(changes).not.toEqual([]);
     expect(changes.filter(isOfCluster)).toEqual([]);
     const kinds = causes.flatMap(({ remarks }) => remarks.map(({ kind }) => kind));
-    expect(kinds.filter((kind) => kind !== 'first-broker' && kind !== 'unknown-library')).toEqual([]);
+    const sideNotes = ['first-broker', 'unknown-library', 'change-together'];
+    expect(kinds.filter((kind) => !sideNotes.includes(kind))).toEqual([]);
   });
 });
 

@@ -35,6 +35,12 @@ export const listOwnClients = ({
   clients?: ServiceClient[] | undefined;
 }): ServiceClient[] => clients.filter(({ isOther }) => !isOther);
 
+/** The clients that inputs pass through. Another container is among them only as the API for the inputs. */
+export const listClientsOnPath = (service: {
+  clients?: ServiceClient[] | undefined;
+  requests?: object | undefined;
+}): ServiceClient[] | undefined => service.clients?.filter(({ isOther }) => !isOther || service.requests);
+
 /** Clients that differ only in their id count as one. */
 export function trackClients(): Fold<ServiceClient[]> {
   const byId = new Map<string, ServiceClient>();

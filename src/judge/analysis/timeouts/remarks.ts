@@ -8,7 +8,7 @@ import { getRecovery } from './situation.ts';
 import { findAdvisedLibrary, listServiceSituations, type Team } from './team.ts';
 
 export type Remark =
-  | { kind: 'unknown-library' | 'unknown-transactions' | 'change-together' }
+  | { kind: 'unknown-library' | 'unseen-library' | 'unknown-transactions' | 'change-together' }
   | { kind: 'first-broker'; library: AdvisedLibrary }
   | { kind: 'not-the-brokers'; kafkaMs: number }
   | { kind: 'no-estimates'; libraries: string[] }
@@ -52,9 +52,9 @@ export function findObstacle(outage: Outage, { kept, situation }: Advice): Advic
 export function noteMissingAdvice(team: Team, owner: string): Remark | undefined {
   if (owner !== 'service')
     return findAdvisedLibrary(owner) ? undefined : { kind: 'no-estimates', libraries: [owner] };
-  return listServiceSituations(team).some(({ library }) => library === 'other')
-    ? { kind: 'unknown-library' }
-    : undefined;
+  const situations = listServiceSituations(team);
+  if (team.hasService && situations.length === 0) return { kind: 'unseen-library' };
+  return situations.some(({ library }) => library === 'other') ? { kind: 'unknown-library' } : undefined;
 }
 
 export const noteUnlimited = (

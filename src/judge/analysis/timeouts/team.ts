@@ -37,7 +37,9 @@ export function listServiceSituations(team: Team): Situation[] {
       version,
     ]);
   const versions = new Map(identify(clients));
-  if (versions.size === 0) versions.set('other', undefined);
+  // General advice assumes common defaults, which the client file may have replaced.
+  const isGuess = clients.length === 0 && team.hasClientFile;
+  if (versions.size === 0 && !isGuess) versions.set('other', undefined);
   return Array.from(versions, ([library, version]) => {
     // A client without a name can belong to any of them.
     const own = clients.filter((client) => identify([client]).every(([each]) => each === library));
