@@ -43,7 +43,7 @@ export function adviseRun(run: Run): RunAdvice | undefined {
     settings,
     clients,
     serviceSoftware,
-    serviceClients: service && listClientsOnPath(service),
+    serviceClients: listClientsOnPath(service ?? {}),
     silentRequest: service?.causes.find(({ kind }: { kind: string }) => kind === 'silent-broker'),
     // Without the team's topics, those of the test cluster count.
     hasSafeMinIsr:
