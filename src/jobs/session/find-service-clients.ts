@@ -11,7 +11,7 @@ import { listNewestResults } from './last-failed.ts';
 
 type ClientSettings = ReturnType<typeof splitByRole>;
 
-/** @param settings of today. If a timeout has changed since that run, only the names of its libraries count */
+/** @param settings if one of these timeouts has changed since that run, only its libraries count */
 export function findServiceClients(
   command: string,
   settings: ClientSettings,
