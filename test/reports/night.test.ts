@@ -43,7 +43,7 @@ test('an inconclusive check of a failed run is marked, with its reason', () => {
   expect(answerNight(overload('broker-hangs', redNight))!.rows[1]).toMatchObject({
     outcome: 'failed',
     outages: ['10.1 s', '30.9 s', '20.0 s ?'],
-    reasons: [expect.stringMatching(/^inconclusive, because the CPUs .*service output delayed/)],
+    reasons: [expect.stringMatching(/other check.* inconclusive, because the CPUs .*service output delayed/)],
   });
 });
 

@@ -110,6 +110,7 @@ function describeOpenChecks(run: Run): string[] {
   );
   return Array.from(byReason, ([reason, same]) => {
     const names = same.map(({ measure, name }) => labels.get(measure) ?? name);
-    return `inconclusive, because ${reason}: ${shortenList(names.join(', '), 3)}`;
+    const subject = names.length === 1 ? 'another check is' : 'other checks are';
+    return `${subject} inconclusive, because ${reason}: ${shortenList(names.join(', '), 3)}`;
   });
 }
