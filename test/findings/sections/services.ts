@@ -2,6 +2,8 @@
 
 import { formatCount } from '../../../src/base/text/words.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
+import { serviceLibraries } from '../../../src/model/cluster/libraries/index.ts';
+import { experiments } from '../../live/libraries/expected.ts';
 import {
   cells,
   countRuns,
@@ -20,6 +22,7 @@ import { figure, type Traces } from '../trace.ts';
 import { duplicatedBy, failedIn, lostBy, writesOf } from './clients.ts';
 
 const silence: Read = ({ service }) => service?.silenceMs;
+const outage: Read = ({ service }) => Math.max(service!.silenceMs, service!.slowestMs ?? 0);
 const moved: Read = ({ service }) => service?.group?.movedMs;
 const kept: Read = ({ service }) => service?.group?.keptMs;
 const rebalances: Read = ({ service }) => service?.group?.rebalances;
@@ -48,6 +51,35 @@ const kindsOfGroups: [label: string, sweep: string, set: (sessionMs: number) => 
 ];
 
 export const applicationTraces: Traces = {
+  'The default timeouts of client libraries'() {
+    const samples: Run[][] = [];
+    const remedied: Run[] = [];
+    const table = serviceLibraries.map((library) => {
+      const outages = cells(experiments, (experiment) => {
+        const before = select(`libraries/${library}/defaults`, experiment);
+        const after =
+          before[0]!.outcome === 'failed' ? [select(`libraries/${library}/remedied`, experiment)] : [];
+        samples.push(before, ...after);
+        remedied.push(...after.flat());
+        return [before, ...after].map((runs) => longest(runs, outage)).join(' → ');
+      });
+      return `| ${library} | ${outages} |`;
+    });
+    const passed = remedied.filter(({ outcome }) => outcome === 'passed');
+    return {
+      figures: [
+        figure`${table.join('\n')}`,
+        figure`${methodWithoutProbe(...samples)}`,
+        figure`${passed.length} of these ${countRuns(remedied)} passed. Of all inputs, ${total(samples.flat(), lost)} were lost`,
+      ],
+      versions: [
+        'kafka-clients 4.4.0, Spring Boot 4.2.1, confluent-kafka 2.16.2, kafkajs 2.2.4, @platformatic/kafka 2.15.0',
+        'kafka-python 3.0.13, aiokafka 0.15.0, sarama 1.62.0, franz-go 1.22.5 and kafka-go 0.4.51',
+      ],
+      parameters: ['limit of 30 s', 'after about 90 s'],
+    };
+  },
+
   'Deployments and crashes'() {
     const rows = kindsOfGroups.flatMap(([label, sweep, set]) =>
       [10_000, 45_000].map((ms) => ({
