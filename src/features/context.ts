@@ -31,6 +31,7 @@ export interface RunContext {
     | {
         clients: readonly string[];
         forcesOutage: boolean;
+        maxOutageMs?: number | undefined;
         traits?: { serviceClient?: string | undefined } | undefined;
       }
     | undefined;

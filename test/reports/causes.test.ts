@@ -51,6 +51,13 @@ test('the summary of a run leaves out what the answer below it says', () => {
   expect(formatRun(run, answer(run))).not.toMatch(/Cause|What to do/);
 });
 
+test('a wait within the limit has a cause, but asks for no shorter timeout', () => {
+  expect(formatRun(shopRun('service-crashes'))).toMatch(/Cause.*What to do/s);
+  const text = formatRun(shopRun('service-crashes', stall(5_000)));
+  expect(text).toContain('Cause');
+  expect(text).not.toContain('What to do');
+});
+
 test('the headline says that the service exited', () => {
   const { headline } = answer(shopRun('disk-is-slow', { ...stall(50_000), restarts: 3 }));
   expect(headline).toContain('exited by itself 3 times');

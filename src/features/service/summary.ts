@@ -7,6 +7,7 @@ import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './explain-cause.ts';
 import { locateDamage } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
+import { isTimeoutWait } from './measure/cause.ts';
 import { listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { listRises } from './measure/resources.ts';
@@ -29,6 +30,7 @@ export function summarizeService(
   ];
   const ofAll = state === 'caught-up' ? '' : '; inputs with no output yet are not included';
   const restarted = `exited ${pluralize(restarts, 'time')} and was restarted`;
+  const isWithinLimit = Math.max(service.silenceMs, service.slowestMs ?? 0) < (objectives?.maxOutageMs ?? 0);
   const libraries = identifyLibraries(listOwnClients(service), objectives?.traits?.serviceClient);
   return [
     row(
@@ -37,12 +39,14 @@ export function summarizeService(
       describeService(service, faults[0]?.injectedAtMs, faults.length > 1 ? 'fault 1' : 'the fault'),
       { isEssential: true },
     ),
-    ...service.causes
-      .map((cause) => explainCause(cause, service.expect, libraries))
-      .flatMap(({ evidence, advice }) => [
+    ...service.causes.flatMap((cause) => {
+      const { evidence, advice } = explainCause(cause, service.expect, libraries);
+      const needsAdvice = !(isWithinLimit && isTimeoutWait(cause));
+      return [
         row('service-cause', 'Cause', evidence),
-        row('service-advice', 'What to do', advice),
-      ]),
+        row('service-advice', 'What to do', needsAdvice ? advice : []),
+      ];
+    }),
     ...nameFirstInputs(service.firstAffected).map(([label, text]) => row('service-affected', label, text)),
     ...describeInputs(service),
     ...describeOutlets(service),
