@@ -11,7 +11,7 @@ import { listNewestResults } from './last-failed.ts';
 
 type ClientSettings = ReturnType<typeof splitByRole>;
 
-/** @param settings if one of these timeouts has changed since that run, only its libraries count */
+/** @param settings the team's current ones. If a timeout differs, the run's timeouts are left out */
 export function findServiceClients(
   command: string,
   settings: ClientSettings,
