@@ -5,13 +5,13 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { launch } from '../../src/base/launch.ts';
 import type { readIfExists } from '../../src/base/read-files.ts';
+import { findRemoteControl } from '../../src/base/remote-control.ts';
 import { findProgram } from '../../src/base/run-command.ts';
 import { killService } from '../../src/faults/kill-service.ts';
 import { pauseService } from '../../src/faults/pause-service.ts';
 import { stopService } from '../../src/faults/stop-service.ts';
 import { startInstances } from '../../src/features/service/run/instances.ts';
 import { runAsProcesses } from '../../src/features/service/run/runtime.ts';
-import { findRemoteControl } from '../../src/kafka/workloads/signal-reach.ts';
 import { createPidFile } from '../processes.ts';
 
 const system = vi.hoisted(() => ({ hasProc: true }));

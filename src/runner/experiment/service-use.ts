@@ -1,6 +1,6 @@
+import { findRemoteControl } from '../../base/remote-control.ts';
 import { findFault } from '../../faults/index.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
-import { findRemoteControl } from '../../kafka/workloads/signal-reach.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import { allSteps, listFaultNeeds, listFaults, type Step } from '../method.ts';
 import type { Service } from './service.ts';

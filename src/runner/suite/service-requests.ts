@@ -1,5 +1,5 @@
 /** A service gets links of its own, on which its requests can be read, also in a cluster with TLS. */
-import { findRemoteControl } from '../../kafka/workloads/signal-reach.ts';
+import { findRemoteControl } from '../../base/remote-control.ts';
 import type { AbilityName } from '../../model/cluster/abilities/index.ts';
 import type { Sizes } from '../../model/cluster/mode.ts';
 import { getSecurity } from '../../model/cluster/security.ts';

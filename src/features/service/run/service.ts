@@ -5,10 +5,10 @@
 
 import { UsageError } from '../../../base/errors.ts';
 import { unlessAborted } from '../../../base/promises.ts';
+import { findRemoteControl } from '../../../base/remote-control.ts';
 import type { ClientRole, ClientSettings } from '../../../kafka/clients/library.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
-import { findRemoteControl } from '../../../kafka/workloads/signal-reach.ts';
 import type { ProgramContainers } from '../../../model/cluster/built-program.ts';
 import { type Cluster, isExisting } from '../../../model/cluster/cluster.ts';
 import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
