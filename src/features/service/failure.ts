@@ -1,4 +1,5 @@
 import type { Gap } from '../../base/gap.ts';
+import { findRemoteControl } from '../../base/remote-control.ts';
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
@@ -178,8 +179,9 @@ export function explainWaits(waits: ServiceWaits): ServiceExplanation {
 
 export function listProxyGaps({ restarts, errors = [], clients }: MeasuredService, run: RunContext): Gap[] {
   const closed = errors.filter(({ line }) => line.includes(errorBehindProxy));
-  // On its own links, a command gets bootstrap addresses that refuse connections.
-  const hasTrueBootstrap = clients !== undefined && run.workload.service?.command !== undefined;
+  const command = run.workload.service?.command;
+  // On its own links, a local command gets bootstrap addresses that refuse connections.
+  const hasTrueBootstrap = clients !== undefined && command !== undefined && !findRemoteControl(command);
   if (closed.length > 0 && restarts > 0 && !hasTrueBootstrap) return suspectProxy(run);
   return closed.some(({ line }) => line.includes('[Consumer] Crash')) ? suspectProxy(run, refusalGap) : [];
 }

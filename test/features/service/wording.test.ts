@@ -63,3 +63,14 @@ test.each([
   const onExistingCluster = { ...run, cluster: { ...run.cluster, images: {} } };
   expect(listProxyGaps(exited, onExistingCluster)).toEqual([]);
 });
+
+test.each([
+  ['./shop', 0],
+  ['docker run --network host shop', 1],
+])('on its own links, "%s" leaves %i doubts about the proxy', (command, gaps) => {
+  const errors = [{ service: 'shop', line: 'Closed connection' }];
+  const run = literalRun();
+  run.cluster.images = { toxiproxy: 'kafka-chaos/toxiproxy' };
+  run.workload = { ...run.workload, service: { ...run.workload.service!, command } };
+  expect(listProxyGaps({ ...service, restarts: 2, errors, clients: [] }, run)).toHaveLength(gaps);
+});
