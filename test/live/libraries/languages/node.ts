@@ -1,0 +1,15 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runCommand } from '../../../../src/base/run-command.ts';
+import type { Language } from './language.ts';
+
+export const node: Language = {
+  extension: 'mjs',
+  needs: [],
+  async build(cwd, name, version) {
+    writeFileSync(join(cwd, 'package.json'), JSON.stringify({ dependencies: { [name]: version } }));
+    await runCommand('npm', ['install', '--ignore-scripts', '--no-audit'], { cwd });
+  },
+  // vitest sets NODE_ENV=test, with which kafkajs has other retries.
+  getCommand: (folder) => ['env', 'NODE_ENV=production', process.execPath, join(folder, 'billing.mjs')],
+};
