@@ -1,12 +1,13 @@
 /** Relies on kafkajs to restart a consumer that has crashed. */
 import kafkajs from 'kafkajs';
-import { servers } from './settings.mjs';
+import { readSettings, servers } from './settings.mjs';
 
 // Stands for other work that keeps the process alive, such as a web server.
 setInterval(() => {}, 60_000);
 
-const client = new kafkajs.Kafka({ brokers: servers });
-const [orders, invoices] = [client.consumer({ groupId: 'billing' }), client.producer()];
+const settings = { ...readSettings('PRODUCER_SETTINGS'), ...readSettings('CONSUMER_SETTINGS') };
+const client = new kafkajs.Kafka({ brokers: servers, ...settings, retry: settings });
+const [orders, invoices] = [client.consumer({ groupId: 'billing', ...settings }), client.producer(settings)];
 const toInvoice = ({ key, value }) => ({ key, value });
 
 await Promise.all([orders.connect(), invoices.connect()]);
