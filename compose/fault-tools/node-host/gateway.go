@@ -6,13 +6,16 @@ import (
 	"fmt"
 	"log"
 	"net"
+	"os/signal"
 	"regexp"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 )
 
 // A route is PORT=SERVER,SERVER. It ends with "=tap" if the servers expect a mark (../toxiproxy/tap.go).
+// After SIGHUP, another gateway has the names of the brokers, and this one is only their old address.
 func gateway(arguments []string) {
 	project, service, routes := arguments[0], arguments[1], arguments[2:]
 	markForTap := newMarker(project, service, net.DefaultResolver.LookupAddr)
@@ -22,19 +25,34 @@ func gateway(arguments []string) {
 			fmt.Printf("client %s connected\n", client)
 		}
 	}
+	current, stop := signal.NotifyContext(context.Background(), syscall.SIGHUP)
+	defer stop()
+	brokerPorts := map[string]bool{}
 	for _, route := range routes {
-		port, servers, _ := strings.Cut(route, "=")
-		servers, _, hasTap := strings.Cut(servers, "=")
-		mark := noMark
-		if hasTap {
-			mark = markForTap
+		port, list, _ := strings.Cut(route, "=")
+		list, _, brokerPorts[port] = strings.Cut(list, "=")
+		servers := strings.Split(list, ",")
+		if brokerPorts[port] {
+			serve := func(listener net.Listener) { forwardInTurn(listener, servers, printOnce, markForTap) }
+			go listenWhileServed(current, ":"+port, servers, serve)
+			continue
 		}
 		listener, err := net.Listen("tcp", ":"+port)
 		if err != nil {
 			log.Fatal(err)
 		}
-		go func() { log.Fatal(forwardInTurn(listener, strings.Split(servers, ","), printOnce, mark)) }()
+		go func() { log.Fatal(forwardInTurn(listener, servers, printOnce, noMark)) }()
 	}
+	go func() {
+		<-current.Done()
+		var last time.Time
+		watchDials(brokerPorts, func(client string) {
+			if time.Since(last) > time.Second && markForTap(client)[0] == 0 {
+				fmt.Println("the service dialed the old address")
+				last = time.Now()
+			}
+		})
+	}()
 	waitForSignal()
 }
 

@@ -169,6 +169,9 @@ func (p *party) note(kind string, fields event, keyParts ...any) event {
 func (e *evidence) setRefusing(broker string, isRefusing bool) {
 	e.Lock()
 	defer e.Unlock()
+	if before, isKnown := e.isRefusing[broker]; isKnown && before == isRefusing {
+		return
+	}
 	e.isRefusing[broker] = isRefusing
 	e.parties[false].noteConnections(broker)
 }

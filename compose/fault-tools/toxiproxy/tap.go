@@ -12,6 +12,7 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/Shopify/toxiproxy/v2"
@@ -37,6 +38,8 @@ type tappedLink struct {
 	Name, Broker, Listen string
 	// The gateway of a Compose project begins each connection with one byte: 0 for the tested service, 1 for another.
 	HasGateway bool
+	// The process of the broker has ended, and it may not listen again yet.
+	WasDead bool
 }
 
 func newTap(server *toxiproxy.ApiServer, pingAddress net.IP) *tap {
@@ -53,7 +56,9 @@ func (t *tap) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.Header.Get("Origin") != "":
 		err = errors.New("browsers are not allowed")
 	case err == nil && body.Link != nil:
-		err = t.follow(*body.Link)
+		if err = t.follow(*body.Link); err == nil {
+			err = json.NewEncoder(w).Encode(map[string]bool{"isRefusing": t.isRefusing(body.Link.Name)})
+		}
 	case err == nil:
 		err = json.NewEncoder(w).Encode(t.evidence.take(body.Step))
 	}
@@ -62,7 +67,22 @@ func (t *tap) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// follow listens if the proxy of the link is enabled. Otherwise it closes the port and its connections.
+func (t *tap) isRefusing(link string) bool {
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	return t.stops[link] == nil
+}
+
+// A machine that does not respond refuses nothing.
+func isRefused(address string) bool {
+	connection, err := net.DialTimeout("tcp", address, time.Second)
+	if err == nil {
+		connection.Close()
+	}
+	return errors.Is(err, syscall.ECONNREFUSED)
+}
+
+// follow listens if the proxy is enabled and the broker listens. Otherwise it closes the port and its connections.
 func (t *tap) follow(link tappedLink) error {
 	t.lock.Lock()
 	defer t.lock.Unlock()
@@ -73,6 +93,7 @@ func (t *tap) follow(link tappedLink) error {
 	proxy.Lock()
 	isEnabled := proxy.Enabled
 	proxy.Unlock()
+	isEnabled = isEnabled && !(link.WasDead && isRefused(proxy.Upstream))
 	t.evidence.setRefusing(link.Broker, !isEnabled)
 	stop, isListening := t.stops[link.Name]
 	if isListening && !isEnabled {

@@ -15,6 +15,8 @@ export interface BootOptions {
   diskBytes?: number | undefined;
   /** The names of the nodes whose disks can be slow. */
   slowDisks?: readonly string[] | undefined;
+  /** See `ClusterRequest`. */
+  hasLocalService?: true;
   /** Makes every node serve its metrics, and the cluster able to start a Prometheus. */
   monitoring?: Monitoring | undefined;
   /** Starts the process of a node. The boot benchmark compares other ways. */

@@ -125,12 +125,15 @@ async function boot(
         });
   protecting.catch(() => {});
   const released = new AbortController();
-  const clientPorts = Promise.all([proxiesStart, protecting]).then(async ([{ clientPorts }, protection]) => {
+  const clientPorts = Promise.all([proxiesStart, protecting]).then(async ([proxies, protection]) => {
+    const { clientPorts, serviceLinks } = proxies;
+    const end = AbortSignal.any([failure.signal, released.signal]);
     for (const { name, destination } of linksFrom(decrypted)) {
       const tls = protection!.tlsOf(findNode(topology, destination));
-      const end = AbortSignal.any([failure.signal, released.signal]);
       clientPorts.set(name, await endTls(tls, clientPorts.get(name)!, end));
     }
+    for (const { name } of options.hasLocalService ? [serviceCommand, decrypted].flatMap(linksFrom) : [])
+      clientPorts.set(name, await serviceLinks.addLocalPort(name, clientPorts.get(name)!, end));
     return clientPorts;
   });
   clientPorts.catch(() => {});
@@ -231,5 +234,8 @@ async function boot(
       : [];
     await createAcls(admin, [applicationUser, ...anonymous].flatMap(aclsOfApplications));
   }
+  // Behind a published port, a closed link refuses nothing, and would only hide the attempts to connect.
+  if (options.hasLocalService || hasLinksFrom(topology, composeProject))
+    proxies.serviceLinks.followBrokers(cluster.processes!, released.signal);
   return { ...cluster, bootTimes, release: (how) => cluster.release(how).finally(() => released.abort()) };
 }

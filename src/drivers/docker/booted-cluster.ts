@@ -21,7 +21,6 @@ import {
   type Node,
 } from '../../model/cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
-import { openBootstrapPorts } from './bootstrap-ports.ts';
 import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
@@ -130,17 +129,6 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     };
     return { ...loss, countLost };
   };
-  const processControl = controlProcesses(docker, containerOf, names);
-  const openBootstrap = (signal: AbortSignal): Promise<string[]> => {
-    const brokers = topology.links
-      .filter(({ source }) => source === serviceSource)
-      .map(({ name, destination: node }) => ({
-        node,
-        port: proxies.clientPorts.get(name)!,
-        untappedPort: proxies.clientPorts.get(`${clients}->${node}`)!,
-      }));
-    return openBootstrapPorts(brokers, processControl, signal);
-  };
   return {
     ...(hasZones && {
       zones: new Map(listZones(topology).map((zone) => [zone, accessOf('application', clientsIn(zone))])),
@@ -157,7 +145,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     release: ({ keep = false } = {}) => (keep ? keepCluster : removeCluster)(docker, id),
 
     explainMissing: (ability) => missingOnEngine[ability] ?? missing[ability],
-    processes: processControl,
+    processes: controlProcesses(docker, containerOf, names),
     ...(!missingOnEngine.pausing && { pausing: controlPausing(containerOf) }),
     pings: pingHosts(topology, hostNamed, proxies, access.tls !== undefined),
     ...damage,
@@ -165,7 +153,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...(serviceSource !== undefined && {
       wire: {
         take: readTap(topology, proxies),
-        ...(!hasProject && { access: accessOf('application', serviceSource), openBootstrap }),
+        ...(!hasProject && { access: accessOf('application', serviceSource) }),
       },
     }),
     ...(hasProject && {

@@ -9,7 +9,6 @@ import type { ICreateToxicBody, ToxicAttributeTypes } from 'toxiproxy-node-clien
 import { EnvironmentError } from '../../base/errors.ts';
 import {
   clients,
-  composeProject,
   isBetweenZones,
   isClients,
   isService,
@@ -18,6 +17,7 @@ import {
 } from '../../model/cluster/topology.ts';
 import type { Host } from './hosts.ts';
 import { answersToxic, capacityToxic, defineProxy, tapPort, toxiproxyAliases } from './links.ts';
+import { controlServiceLinks } from './service-links.ts';
 import { startToxiproxy } from './toxiproxy-server.ts';
 
 export type Proxies = Awaited<ReturnType<typeof startProxies>>;
@@ -63,21 +63,17 @@ export async function startProxies(
     if (!response.ok) throw new EnvironmentError(`the proxy of the service failed: ${text.trim()}`);
     return text === '' ? undefined : JSON.parse(text);
   };
-  /** Opens or closes the port of a tapped link, as the state of its proxy demands. */
-  const updateTap = async (name: string): Promise<void> => {
-    if (!tapped.has(name)) return;
-    const { source, destination: broker, port } = tapped.get(name)!;
-    await callTap({ link: { name, broker, listen: `:${port}`, hasGateway: source === composeProject } });
-  };
+  const serviceLinks = controlServiceLinks([...tapped.values()], callTap);
   const setEnabled = async (link: string) => {
     const proxy = await api.get(link);
     const { listen, upstream } = proxy;
     await proxy.update({ enabled: !offBy.get(link)?.size, listen, upstream });
-    await updateTap(link);
+    await serviceLinks.update(link);
   };
   return {
     ...server,
     callTap,
+    serviceLinks,
     /** The port on 127.0.0.1 of each link of clients, by its name. */
     clientPorts: new Map(clientLinks.map(({ name, port }) => [name, publishedPort(port)])),
     /** Creates the proxies of links with the same source: a host, or the clients. */
@@ -100,7 +96,7 @@ export async function startProxies(
           ...(tapped.has(link.name) && { listen: `127.0.0.1:${link.port + unusedPortOffset}` }),
         })),
       );
-      await Promise.all(links.map(({ name }) => updateTap(name)));
+      await Promise.all(links.map(({ name }) => serviceLinks.update(name)));
       const distant = links.filter((link) => isBetweenZones(topology, link));
       await Promise.all(distant.map(({ name }) => this.addToxic(name, distance)));
     },

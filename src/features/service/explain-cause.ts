@@ -218,7 +218,10 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
   }),
   'stale-broker': ({ broker, source, attempts = 0, waitedMs = 0 }, library) => ({
     action: 'Look for the new leader or coordinator after an error',
-    evidence: `the service tried ${broker} ${pluralize(attempts, 'time')} in the ${formatDuration(waitedMs)} after the failover, and ${source ? 'only then asked' : 'never asked'} which broker had taken over`,
+    evidence:
+      attempts === 0
+        ? `the service asked which broker had taken over from ${broker} only ${formatDuration(waitedMs)} after the failover`
+        : `the service tried ${broker} ${pluralize(attempts, 'time')} in the ${formatDuration(waitedMs)} after the failover, and ${source ? 'only then asked' : 'never asked'} which broker had taken over`,
     advice: `That is the task of the library, so try a newer version of ${library}.`,
     remedies: source === 'group' || source === 'transaction' ? [] : ['refresh-metadata'],
   }),

@@ -179,9 +179,9 @@ export function explainWaits(waits: ServiceWaits): ServiceExplanation {
 
 export function listProxyGaps({ restarts, errors = [], clients }: MeasuredService, run: RunContext): Gap[] {
   const closed = errors.filter(({ line }) => line.includes(errorBehindProxy));
-  const command = run.workload.service?.command;
-  // On its own links, a local command gets bootstrap addresses that refuse connections.
-  const hasTrueBootstrap = clients !== undefined && command !== undefined && !findRemoteControl(command);
-  if (closed.length > 0 && restarts > 0 && !hasTrueBootstrap) return suspectProxy(run);
+  const { command } = run.workload.service ?? {};
+  // The links of a service refuse connections, except behind the ports that the engine publishes.
+  if (clients !== undefined && !findRemoteControl(command ?? '')) return [];
+  if (closed.length > 0 && restarts > 0) return suspectProxy(run);
   return closed.some(({ line }) => line.includes('[Consumer] Crash')) ? suspectProxy(run, refusalGap) : [];
 }

@@ -29,6 +29,8 @@ export interface ClusterRequest {
    * once.
    */
   sharedAs?: string;
+  /** Whether a service runs as a process of this machine, and so can use ports of kafka-chaos itself. */
+  hasLocalService?: true;
   /** Whether the run leaves topics and groups with unknown names, which the next run must not find. */
   leavesUserData?: true;
   /** Describes what the run can leave running, with its topics and groups, for a run with the same one. */

@@ -1,9 +1,11 @@
 import { findRemoteControl } from '../../base/remote-control.ts';
 import { findFault } from '../../faults/index.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
+import { findBuiltInService } from '../../features/service/run/built-in/index.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import { allSteps, listFaultNeeds, listFaults, type Step } from '../method.ts';
 import type { Service } from './service.ts';
+import type { Workload } from './workload.ts';
 
 /** @returns what the method needs of a service and does not get, as a sentence; undefined if nothing */
 export function validateServiceUse(
@@ -73,4 +75,12 @@ export function explainMissedService(method: readonly Step[], service: Service):
   if (parts.includes('input') && isOnlyApi(service))
     return 'kafka-chaos knows no topic that your service reads (name it in --input)';
   return undefined;
+}
+
+/** A container on a remote engine reaches the ports of the brokers, but not those of this process. */
+export function isServiceLocal({ service, serviceHealth }: Workload): boolean {
+  // On a machine without Java, these services run in containers.
+  if (service?.known) return findBuiltInService(service.known).client !== 'java';
+  const command = service?.command ?? serviceHealth?.command;
+  return command !== undefined && findRemoteControl(command) === undefined;
 }

@@ -7,6 +7,7 @@ import type { Settings } from '../../model/cluster/settings.ts';
 import { findCandidates, type NodeTarget } from '../../model/cluster/targets.ts';
 import type { Topology } from '../../model/cluster/topology.ts';
 import type { Experiment } from '../experiment/experiment.ts';
+import { isServiceLocal } from '../experiment/service-use.ts';
 import { mergeClientSettings } from '../experiment/workload.ts';
 import {
   allSteps,
@@ -43,6 +44,7 @@ export function requestCluster(
       diskBytes: fillsDisks || workload.load === undefined ? defaultDiskBytes : Infinity,
     }),
     ...(needsProxies(method) && { needsProxies: true }),
+    ...(isServiceLocal(workload) && { hasLocalService: true }),
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     ...(canShare && { sharedAs: name }),
     ...(canShare && leftovers.length > 0 && { leavesUserData: true }),

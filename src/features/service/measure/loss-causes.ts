@@ -2,7 +2,7 @@
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import type { Cause, WireEvidence } from './cause.ts';
 import type { JudgedInput } from './ledger.ts';
-import { getTopic, type Requests, sliceNs } from './wire-history.ts';
+import { getTopic, listRefusals, type Requests, sliceNs } from './wire-history.ts';
 
 /** The service had the input at some time in this span, before a later input of its partition came out. */
 interface LostInput extends Span {
@@ -61,11 +61,23 @@ function listWrites({ wire, outputTopics, faultNs }: WireEvidence): Writes {
   const dials = wire.connections
     .filter(({ broker, failed }) => failed > 0 && brokers.has(broker))
     .map(({ broker, timeNs }) => ({ broker, fromNs: timeNs - sliceNs, toNs: timeNs }));
+  // A producer that has learned of the new leader no longer needs the dead one.
+  const refusals = listRefusals(wire)
+    .filter(({ broker }) => brokers.has(broker))
+    .map((refusal) => {
+      const told = wire.told.findLast(
+        ({ about, atNs }) =>
+          outputTopics.includes(getTopic(about)) && atNs > refusal.fromNs && atNs < refusal.toNs,
+      );
+      return { ...refusal, toNs: told?.atNs ?? refusal.toNs };
+    });
   return {
     acknowledged: all.filter(({ outcome }) => outcome === 'ok'),
-    failed: [...all.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'open'), ...dials].filter(
-      ({ toNs }) => toNs > faultNs,
-    ),
+    failed: [
+      ...all.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'open'),
+      ...dials,
+      ...refusals,
+    ].filter(({ toNs }) => toNs > faultNs),
   };
 }
 

@@ -5,7 +5,14 @@
 import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import type { Cause, WireEvidence } from './cause.ts';
 import { longSessionNs } from './member-causes.ts';
-import { findSessionMs, getTopic, isUnanswered, type Requests, sliceNs } from './wire-history.ts';
+import {
+  findSessionMs,
+  getTopic,
+  isUnanswered,
+  listRefusals,
+  type Requests,
+  sliceNs,
+} from './wire-history.ts';
 
 /** A healthy client needs up to this long for its backoff, new metadata, a connection and a rebalance. */
 const reactionNs = 5_000 * nsPerMs;
@@ -178,8 +185,10 @@ function findStaleBroker(stall: Span, evidence: WireEvidence): Cause | undefined
   const [worst] = [...new Set(wire.requests.map(({ broker }) => broker))]
     .map((broker) => ({ broker, attempts: countAttempts(broker, stall, evidence) }))
     .sort((a, b) => b.attempts - a.attempts);
-  if (worst!.attempts < manyAttempts) return undefined;
-  return { kind: 'stale-broker', ...worst, source: late?.about, waitedMs: ceilMs(getLengthNs(stall)) };
+  const found = { kind: 'stale-broker', source: late?.about, waitedMs: ceilMs(getLengthNs(stall)) } as const;
+  if (worst!.attempts >= manyAttempts) return { ...found, ...worst };
+  const dead = listRefusals(wire).find(({ fromNs, toNs }) => fromNs < early.fromNs && toNs > early.toNs);
+  return dead && evidence.interruptions.length === 0 ? { ...found, broker: dead.broker } : undefined;
 }
 
 /** The service was running, and asked Kafka for nothing. */
@@ -198,6 +207,6 @@ function findPause(stall: Span, { wire, interruptions, isStuck }: WireEvidence):
   const isAfterError = work.some(
     ({ outcome, toNs }) => outcome !== 'ok' && toNs <= lastNs && toNs > lastNs - slowRequestNs,
   );
-  const hasUnseenDials = wire.connections.some(({ isRefusing }) => isRefusing);
+  const hasUnseenDials = listRefusals(wire).some((each) => overlap(each, pause));
   return isAfterError && !hasUnseenDials ? { kind: 'backoff', waitedMs } : undefined;
 }

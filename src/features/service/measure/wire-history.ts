@@ -1,7 +1,7 @@
 /** What the service asked of the brokers, and what they answered. See model/cluster/wire.ts. */
 import type { EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
-import { nsPerMs } from '../../../model/history/measures/time.ts';
+import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 
 export type Requests = EventOf<'wire-requests'>;
 
@@ -55,4 +55,15 @@ export const isUnanswered = ({ outcome }: Pick<Requests, 'outcome'>): boolean =>
 export function findSessionMs(wire: WireHistory | undefined): number | undefined {
   const [sessionMs, other] = new Set(wire?.clients.flatMap(({ sessionMs }) => sessionMs ?? []));
   return other === undefined ? sessionMs : undefined;
+}
+
+/** When each broker refused connections. Attempts to connect leave no trace then. */
+export function listRefusals({ connections }: WireHistory): (Span & { broker: string })[] {
+  const refusals: (Span & { broker: string })[] = [];
+  for (const { broker, isRefusing, timeNs } of connections) {
+    const ongoing = refusals.find((each) => each.broker === broker && each.toNs === Infinity);
+    if (ongoing && !isRefusing) ongoing.toNs = timeNs;
+    if (!ongoing && isRefusing) refusals.push({ broker, fromNs: timeNs - sliceNs, toNs: Infinity });
+  }
+  return refusals;
 }

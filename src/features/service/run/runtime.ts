@@ -39,7 +39,7 @@ export interface RuntimeScene {
 
 export function runAsProcesses(
   command: string,
-  access: Access & { advertised?: readonly string[] },
+  access: Access,
   variables: Readonly<Record<string, string>>,
   { logFileOf, emit }: Pick<RuntimeScene, 'logFileOf' | 'emit'>,
   containers?: ProgramContainers,
@@ -73,10 +73,7 @@ export function runAsProcesses(
         // Signals reach all processes of a container.
         hasConnected: async () =>
           containers !== undefined ||
-          (await holdsKafkaClients(instance.listGroups(), [
-            ...access.bootstrapServers,
-            ...(access.advertised ?? []),
-          ])),
+          (await holdsKafkaClients(instance.listGroups(), access.bootstrapServers)),
       };
     },
     explain: (problem) =>

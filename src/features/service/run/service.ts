@@ -5,7 +5,6 @@
 
 import { UsageError } from '../../../base/errors.ts';
 import { unlessAborted } from '../../../base/promises.ts';
-import { findRemoteControl } from '../../../base/remote-control.ts';
 import type { ClientRole, ClientSettings } from '../../../kafka/clients/library.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
@@ -92,8 +91,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   // If the service is already running, its consumer group cannot be distinguished from other groups.
   const groups = (options.command ?? options.project) === undefined ? undefined : await expectGroups(admin);
   const wire = cleanUp.use(await recordWire(cluster.wire, stage));
-  const end = cleanUp.adopt(new AbortController(), (each) => each.abort());
-  const runtime = cleanUp.use(await openRuntime({ ...scene, ...stage }, options, end.signal));
+  const runtime = cleanUp.use(await openRuntime({ ...scene, ...stage }, options));
   const reach = runtime?.reach ?? localReach;
   const progress = trackProgress();
   const outputs = await followOutputs({ access, admin, format, progress, reach, ...stage }, options);
@@ -175,7 +173,6 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
 async function openRuntime(
   scene: ServiceScene & { emit: Emit },
   { project, command, containers, input, output = [] }: ServiceOptions,
-  end: AbortSignal,
 ): Promise<Runtime | undefined> {
   const { cluster, clientSettings } = scene;
   if (project !== undefined) return await runInCompose(project, cluster.compose, scene);
@@ -187,9 +184,5 @@ async function openRuntime(
     KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(clientSettings?.producer ?? {}),
   };
   const access = cluster.wire?.access ?? cluster.clientAccess;
-  const advertised = access.bootstrapServers;
-  // A container on a remote engine reaches the ports of the brokers, but not those of this process.
-  const isLocal = !containers && findRemoteControl(command) === undefined;
-  const bootstrapServers = (isLocal && (await cluster.wire?.openBootstrap?.(end))) || advertised;
-  return runAsProcesses(command, { ...access, bootstrapServers, advertised }, variables, scene, containers);
+  return runAsProcesses(command, access, variables, scene, containers);
 }

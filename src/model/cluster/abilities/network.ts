@@ -57,8 +57,6 @@ export type WireStep = 'start' | 'continue' | 'poll' | 'end';
 export interface Wire {
   /** Where the service has to connect. A Compose project has its gateway instead. */
   access?: Access;
-  /** Addresses of the same brokers that refuse connections while a broker is dead, until `signal` aborts. */
-  openBootstrap?(signal: AbortSignal): Promise<string[]>;
   /** Returns the events since the last call. All times are on the clock of the proxy. */
   take(step: WireStep): Promise<{ nowNs: number; events: WireEventBody[] }>;
 }
