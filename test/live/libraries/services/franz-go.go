@@ -12,6 +12,7 @@ import (
 
 // Go cannot look up a function by its name.
 var optionsByName = map[string]any{
+	"Balancers":              balancers,
 	"DialTimeout":            kgo.DialTimeout,
 	"FetchMaxWait":           kgo.FetchMaxWait,
 	"HeartbeatInterval":      kgo.HeartbeatInterval,
@@ -25,6 +26,18 @@ var optionsByName = map[string]any{
 	"RequestTimeoutOverhead": kgo.RequestTimeoutOverhead,
 	"RetryTimeout":           kgo.RetryTimeout,
 	"SessionTimeout":         kgo.SessionTimeout,
+}
+
+func balancers(names []string) kgo.Opt {
+	known := map[string]kgo.GroupBalancer{
+		"cooperative-sticky": kgo.CooperativeStickyBalancer(),
+		"range":              kgo.RangeBalancer(),
+	}
+	var chosen []kgo.GroupBalancer
+	for _, name := range names {
+		chosen = append(chosen, known[name])
+	}
+	return kgo.Balancers(chosen...)
 }
 
 func main() {

@@ -43,19 +43,28 @@ func (b billing) writeInvoice(ctx context.Context, order *sarama.ConsumerMessage
 	return false
 }
 
+func newConfig() *sarama.Config {
+	config := sarama.NewConfig()
+	// Old releases default to the protocol of Kafka 0.8, which has no consumer groups.
+	if !config.Version.IsAtLeast(sarama.V1_0_0_0) {
+		config.Version = sarama.V1_0_0_0
+	}
+	return config
+}
+
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
 	sarama.Logger = log.Default()
 
-	writing := sarama.NewConfig()
+	writing := newConfig()
 	writing.Producer.RequiredAcks = sarama.WaitForAll
 	writing.Producer.Return.Successes = true
 	setFields("PRODUCER_SETTINGS", writing)
 	producer := must(sarama.NewSyncProducer(servers, writing))
 	defer producer.Close()
 
-	reading := sarama.NewConfig()
+	reading := newConfig()
 	reading.Consumer.Offsets.Initial = sarama.OffsetOldest
 	setFields("CONSUMER_SETTINGS", reading)
 	group := must(sarama.NewConsumerGroup(servers, "billing", reading))
