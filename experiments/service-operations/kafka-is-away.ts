@@ -1,6 +1,6 @@
-import { defineEssential, intact } from 'kafka-chaos';
+import { defineEssential } from 'kafka-chaos';
 
-const experiment = defineEssential({
+export default defineEssential({
   name: 'kafka-is-away',
   shows:
     'Makes all brokers unreachable until producers give up. An API that answers before the acknowledgement loses the requests that it has accepted.',
@@ -14,7 +14,5 @@ const experiment = defineEssential({
     { do: 'await-output', atMostMs: 120_000 },
   ],
   forcesOutage: true,
+  stopsKafka: true,
 });
-
-// Kafka cannot recover while this fault lasts.
-export default { ...experiment, expectations: intact };

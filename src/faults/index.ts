@@ -1,13 +1,17 @@
 /** The list of all faults. A new fault needs a file in this folder and an entry here. */
 
 import type { z } from 'zod';
+import { addPartitions } from './add-partitions.ts';
 import { bandwidth } from './bandwidth.ts';
 import { blackhole } from './blackhole.ts';
+import { changeAddress } from './change-address.ts';
 import { clientDns } from './client-dns.ts';
 import { corrupt } from './corrupt.ts';
 import { cpuStarve } from './cpu-starve.ts';
 import { cut } from './cut.ts';
 import { cutConsumer } from './cut-consumer.ts';
+import { cutDependencies } from './cut-dependencies.ts';
+import { deleteInputTopic } from './delete-input-topic.ts';
 import { deletePod } from './delete-pod.ts';
 import { disconnect } from './disconnect.ts';
 import { diskFull } from './disk-full.ts';
@@ -16,6 +20,7 @@ import { drain } from './drain.ts';
 import { electPreferred } from './elect-preferred.ts';
 import { evict } from './evict.ts';
 import { expireCertificate } from './expire-certificate.ts';
+import { expireInputs } from './expire-inputs.ts';
 import { failLogDirectory } from './fail-log-directory.ts';
 import type { Fault } from './fault.ts';
 import { flap } from './flap.ts';
@@ -26,6 +31,7 @@ import { killService } from './kill-service.ts';
 import { latency } from './latency.ts';
 import { limitData } from './limit-data.ts';
 import { loseMetadata } from './lose-metadata.ts';
+import { moveLeaders } from './move-leaders.ts';
 import { oddRecord } from './odd-record.ts';
 import { outOfMemory } from './out-of-memory.ts';
 import { packetLoss } from './packet-loss.ts';
@@ -94,6 +100,12 @@ const catalogue = [
   stopStore,
   pauseStore,
   oddRecord,
+  addPartitions,
+  moveLeaders,
+  expireInputs,
+  deleteInputTopic,
+  changeAddress,
+  cutDependencies,
   killMirror,
   reassign,
   electPreferred,

@@ -14,6 +14,7 @@ const parameters = z.strictObject({
     .positive()
     .default(1)
     .describe('which instance of the service to affect; the first instance is 1'),
+  allInstances: z.boolean().optional().describe('affect all instances at the same time'),
 });
 
 /** Outputs that were on their way. */
@@ -45,7 +46,7 @@ export function serviceFault<const Kind extends string>(options: {
     needs: [],
     needsService: 'instance',
     parameters,
-    async inject({ service, signal }, _, { instance: number }) {
+    async inject({ service, signal }, _, { instance: number, allInstances }) {
       const instance = service?.instances[number - 1];
       if (service === undefined || instance === undefined)
         throw new UsageError(
@@ -55,6 +56,7 @@ export function serviceFault<const Kind extends string>(options: {
         throw new EnvironmentError(
           `signals would not reach your service, because the connections to Kafka were not found in the processes of instance ${number}; ${advice}`,
         );
+      const others = allInstances ? service.instances.filter((each) => each !== instance) : [];
       let pid: number | undefined;
       return await applyDamage(signal, {
         effect: `${kind} was applied to instance ${number}`,
@@ -62,21 +64,25 @@ export function serviceFault<const Kind extends string>(options: {
           // While its store is away, a service may exit again and again.
           await waitUntil(async () => instance.pid() !== undefined, { atMostMs: restartWithinMs, signal });
           pid = instance.pid();
-          if (!(await apply(instance))) pid = undefined;
+          const [wasRunning] = await Promise.all([instance, ...others].map(apply));
+          if (!wasRunning) pid = undefined;
         },
         timeoutMs: 10_000,
         async proveEffect() {
           if (pid === undefined) return undefined;
           // Silence proves nothing, because another fault can cause it. But output from the only instance
           // disproves the effect.
-          if (service.instances.length > 1) return { instance: number, pid };
+          if (service.instances.length > 1) return { instance: number, pid, allInstances };
           return (await hasFallenSilent(service)) ? { instance: number, pid } : undefined;
         },
         explainMiss: () =>
           pid === undefined
             ? `instance ${number} had already exited`
             : `the service still produces output, so the signal that the fault sent did not reach its process; ${advice}`,
-        undo: async () => (undo === undefined ? await service.join(instance) : await undo(instance)),
+        async undo() {
+          if (undo === undefined && !allInstances) return await service.join(instance);
+          for (const each of [instance, ...others]) await (undo ? undo(each) : each.start());
+        },
         proveHealed: async () => (instance.pid() === undefined ? undefined : { pid: instance.pid() }),
       });
     },

@@ -15,6 +15,8 @@ export interface ProjectPlan {
   /** Only with the services that start. */
   model: ComposeModel;
   kafka: ProjectKafka;
+  /** The services that a fault can cut off. */
+  dependencies: string[];
   /** The folders that these services mount. */
   folders: Folders;
   /** Why each of the other services does not start, and what the copies lack. */
@@ -58,11 +60,14 @@ export async function selectServices(
     if (protocol !== 'http:') throw new UsageError(`${url}: use http:// for a service of ${file}`);
     return host;
   };
-  const needed = [service, store ?? [], urls.map(findHost)].flat();
+  const named = request.dependencies?.map((each) => (urls.includes(each) ? findHost(each) : each));
+  const dependencies = [...new Set(named)];
+  const needed = [service, store ?? [], urls.map(findHost), dependencies].flat();
   const unknown = needed.find((name) => !services.has(name));
   if (unknown !== undefined)
     throw new UsageError(`${file} has no service ${unknown} besides Kafka; ${choices}`);
   if (store === service) throw new UsageError(`${service} cannot be both the service and its store`);
+  if (dependencies.includes(service)) throw new UsageError(`${service} cannot be its own dependency`);
 
   // An optional dependency starts by itself, unless its profile or an obstacle leaves it out.
   const listRequired = (name: string): string[] =>
@@ -98,7 +103,13 @@ export async function selectServices(
   const sources = selected.flatMap(([, own]) => listFolders(own));
   const folders = new Map([...scanned].filter(([source]) => sources.includes(source)));
   leftOut.push(...describeOmissions(selected, folders));
-  return { model: { ...model, services: Object.fromEntries(selected) }, kafka, folders, leftOut };
+  return {
+    model: { ...model, services: Object.fromEntries(selected) },
+    kafka,
+    dependencies,
+    folders,
+    leftOut,
+  };
 }
 
 function* describeOmissions(services: [string, ComposeService][], folders: Folders): Generator<string> {

@@ -13,3 +13,6 @@ export function findEndpoint(input: string | readonly string[] = []): Endpoint |
 
 /** How many requests kafka-chaos sends to an API at the same time, each on its own connection. */
 export const maxOpenRequests = 128;
+
+/** A correct API waits for Kafka during a leader election. */
+export const answerWithinMs = 30_000;

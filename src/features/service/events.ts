@@ -26,6 +26,10 @@ export type InputRole = (typeof inputRoles)[number];
 export const outputDefects = ['empty-value', 'no-id-in-value', 'no-id-in-key'] as const;
 export type OutputDefect = (typeof outputDefects)[number];
 
+/** Why no partitions are added to the topics of a service. */
+export const growthObstacles = ['state', 'other-reader'] as const;
+export type GrowthObstacle = (typeof growthObstacles)[number];
+
 export type ServiceEventBody =
   | WireEventBody
   /**
@@ -68,6 +72,12 @@ export type ServiceEventBody =
   | { kind: 'input-relayed'; number: number; source: string; offset: number; key: number }
   /** A fault has written an invalid record with a new number, or a second copy of an input. */
   | { kind: 'odd-input'; oddity: Oddity; number: number; source: string; offset: number }
+  /** From now on, inputs come at this multiple of the usual rate. */
+  | { kind: 'inputs-scaled'; factor: number }
+  /** A fault has added these input partitions. */
+  | { kind: 'partitions-added'; sources: string[]; obstacle?: GrowthObstacle }
+  /** The service has tried to connect to an IP address that the brokers no longer have. */
+  | { kind: 'old-address-dialed' }
   /** An open transaction hid the output of a partition for `waitedMs`, and has now been aborted. */
   | { kind: 'output-blocked'; partition: number; waitedMs: number }
   | {
@@ -154,6 +164,9 @@ export const events: EventFields<ServiceEventBody> = {
   'dead-letter': { number: 'number' },
   'input-relayed': { number: 'number', source: 'string', offset: 'number', key: 'number' },
   'odd-input': { oddity: oddities, number: 'number', source: 'string', offset: 'number' },
+  'inputs-scaled': { factor: 'number' },
+  'partitions-added': { sources: 'array' },
+  'old-address-dialed': {},
   'output-blocked': { partition: 'number', waitedMs: 'number' },
   'pipeline-began': { input: 'array', output: 'string', expect: guarantees, anyOrder: 'boolean' },
   'pipeline-error': { service: 'string', line: 'string', rank: 'number' },

@@ -95,11 +95,19 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
       'Catch errors of parsing for each record, send the record to a dead-letter topic (--dead-letters) or skip it, and continue.',
     remedies: ['skip-invalid'],
   }),
-  'swallowed-error': (cause) => ({
-    action: 'Do not ignore a failed write to the store',
-    evidence: `the service skips a record when the write to its store fails: it kept running while the store was away, and lost ${countInputs(cause)} of that time`,
-    advice: 'Retry the write until it succeeds, or exit without committing the offset.',
-  }),
+  'swallowed-error': (cause) =>
+    cause.dependencies
+      ? {
+          action: `Do not skip a record while ${cause.dependencies} is away`,
+          evidence: `the service kept running while ${cause.dependencies} refused connections, and lost ${countInputs(cause)} of that time`,
+          advice:
+            'A connection error does not make a record invalid, even if a deserializer reports it. Retry, or exit without committing the offset.',
+        }
+      : {
+          action: 'Do not ignore a failed write to the store',
+          evidence: `the service skips a record when the write to its store fails: it kept running while the store was away, and lost ${countInputs(cause)} of that time`,
+          advice: 'Retry the write until it succeeds, or exit without committing the offset.',
+        },
   'commit-before-store': (cause) => ({
     action: 'Store the result first, and then commit its offset',
     evidence: `offsets are committed before the result is in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
@@ -133,11 +141,13 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
     remedies: ['survive-failed-commit'],
   }),
   'skipped-offsets': (cause) =>
-    cause.committedOffset! < 0
+    cause.committedOffset! < 0 || cause.error
       ? {
-          action: 'Start at the earliest offset if the group has none',
-          evidence: `the group had no committed offset, and the consumer began at ${describeRecord(cause)}, after ${countInputs(cause)} that nobody had handled`,
-          advice: 'Also check that the service commits its offsets.',
+          action: `Start at the earliest offset if the group has ${cause.error ? 'no valid one' : 'none'}`,
+          evidence: `${cause.error ? 'the committed offset was out of range' : 'the group had no committed offset'}, and the consumer began at ${describeRecord(cause)}, after ${countInputs(cause)} that nobody had handled`,
+          advice: cause.error
+            ? 'Otherwise the service also skips the records that Kafka still has.'
+            : 'A new partition never has a committed offset. If this one is not new, also check that the service commits.',
           remedies: ['start-at-earliest'],
         }
       : {
@@ -209,6 +219,38 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
         : `the service is still running, but sent no request for ${formatDuration(waitedMs)} although Kafka was available`,
     advice: `Find the error that stopped the consumer in the service's log. If there is none, the handler may be blocked. If it is an error of Kafka, also try a newer version of ${library}.`,
     remedies: ['restart-consumer'],
+  }),
+  'unread-partitions': ({ source }, library) => ({
+    action: 'Let the consumer look for new partitions',
+    evidence: `the service kept reading its old partitions, but never began to read the new partition ${source}`,
+    advice: `If it looks for them less often than --patience, raise that. Otherwise, check the settings and the version of ${library}.`,
+    remedies: ['watch-partitions'],
+  }),
+  'fixed-partitions': ({ source }) => ({
+    action: 'Read all partitions of the topic',
+    evidence: `even after a restart, the service read only its old partitions, and not ${source}`,
+    advice: 'Subscribe to the topic, or look up its partitions instead of assigning a fixed list.',
+  }),
+  'old-address': (_, library) => ({
+    action: 'Look up the names of the brokers for each new connection',
+    evidence:
+      'the brokers returned with another IP address, but the service still tried the old one at the end of the run',
+    advice: `Check for a DNS cache that never expires, such as networkaddress.cache.ttl=-1 in a JVM. If there is none, try a newer version of ${library}.`,
+  }),
+  'repeated-error': ({ api, broker, error }, library) => ({
+    action: `Recover from ${error}`,
+    evidence: `until the end of the run, the service kept sending ${api} requests that ${broker} rejected with ${error}`,
+    advice: `Repeating the request does not help. Create a new client or exit if this error persists, and try a newer version of ${library}.`,
+  }),
+  'stopped-fetching': (cause, library) => ({
+    action: 'Find out why the consumer no longer fetches',
+    evidence: `the service still sends requests, but no longer fetches ${cause.source}, where offset ${formatCount(cause.offset!)} waits`,
+    advice: `If a thread dump shows no blocked handler, and your code does not pause partitions, try a newer version of ${library}.`,
+  }),
+  'stopped-writing': (cause, library) => ({
+    action: 'Find out why the service no longer writes',
+    evidence: `the consumer has fetched ${describeRecord(cause)}, but the service no longer sends any Produce request`,
+    advice: `Its log or a thread dump shows where the record waits. If that is inside the producer or the consumer, try a newer version of ${library}.`,
   }),
   'needs-broker': ({ broker, attempts = 0, waitedMs = 0 }, library) => ({
     action: `Try a newer version of ${library}`,

@@ -5,11 +5,15 @@
  *
  * `health/` measures a service by its health check, with or without its records: `serviceHealth.*`.
  */
+
+import { pluralize } from '../../base/text/words.ts';
 import type { Feature } from '../feature.ts';
 import { answerService } from './answer.ts';
 import { drawService } from './draw.ts';
+import { answerWithinMs } from './endpoint.ts';
 import { events } from './events.ts';
-import { describeServiceFailure, listProxyGaps } from './failure.ts';
+import { describeServiceFailure } from './failure.ts';
+import { listServiceGaps } from './gaps.ts';
 import { checkService, type MeasuredService, service as schema } from './measure/index.ts';
 import { listServiceStatements } from './statements.ts';
 import { summarizeService } from './summary.ts';
@@ -31,12 +35,6 @@ const slowestInput = {
 } as const;
 const apiOutage = { ...slowestInput, field: 'requests.longestMs', label: 'API accepted no request' } as const;
 const deadLetters = { field: 'deadLettered', label: 'valid inputs in the dead-letter topic' } as const;
-
-const rewindGap = {
-  subject: 'whether your service ignores its committed offsets',
-  reason:
-    'it fetched committed records again, and its output cannot show whether it handled them or only filled a cache',
-};
 
 export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   events,
@@ -70,8 +68,10 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   ],
   identity: (_, { service }) => ({ service: service?.known ?? service?.command ?? service?.composeService }),
   statements: (service, run, hasLimit) => ({ safety: listServiceStatements(service, run, hasLimit) }),
-  gaps: (service, run) => [...listProxyGaps(service, run), ...(service.mayHaveRewound ? [rewindGap] : [])],
+  gaps: listServiceGaps,
   explainUnmet(service, { name, field }) {
+    if (field === 'requests.timedOut' && service.requests?.timedOut)
+      return `the API left ${pluralize(service.requests.timedOut, 'request')} without an answer for ${answerWithinMs / 1_000} s`;
     if (field !== 'violations') return undefined;
     if (service.violations === null) return `could not check whether ${name}`;
     return describeServiceFailure(service) ?? `expectation not met: ${name}`;

@@ -45,6 +45,7 @@ const apis = {
 
   CreateTopics: [kafka.createTopicsV7, kafka.createTopicsV2],
   DeleteTopics: [kafka.deleteTopicsV6, kafka.deleteTopicsV1],
+  DeleteRecords: [kafka.deleteRecordsV2, kafka.deleteRecordsV0],
   CreatePartitions: [kafka.createPartitionsV3, kafka.createPartitionsV0],
   DescribeConfigs: [kafka.describeConfigsV4, kafka.describeConfigsV1],
   IncrementalAlterConfigs: [kafka.incrementalAlterConfigsV1],

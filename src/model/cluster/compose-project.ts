@@ -1,7 +1,7 @@
 /** A team's Compose project, which runs with a test cluster in the place of its own brokers. */
 import type { Usage } from '../../base/process-usage.ts';
 import type { Say } from '../../base/say.ts';
-import type { ControlledProcess, ServiceReach } from './service-control.ts';
+import type { ControlledProcess, ProjectControl, ServiceReach } from './service-control.ts';
 
 export interface ProjectRequest {
   file: string;
@@ -9,6 +9,8 @@ export interface ProjectRequest {
   service: string;
   /** The service that has the results. */
   store?: string | undefined;
+  /** The names or URLs of the services that a fault can cut off. */
+  dependencies?: readonly string[] | undefined;
   /** URLs of its services that kafka-chaos has to reach. */
   urls: readonly string[];
 }
@@ -16,6 +18,8 @@ export interface ProjectRequest {
 export interface ProjectObserver {
   /** Gets each line that a container prints. */
   onLine(service: string, line: string): void;
+  /** The service has tried to connect to an address that the brokers no longer have. */
+  onOldAddress?(): void;
   say: Say;
   signal: AbortSignal;
 }
@@ -26,7 +30,7 @@ export interface ServiceInstance extends ControlledProcess {
   readUsage(): Promise<Usage>;
 }
 
-export interface RunningProject extends AsyncDisposable {
+export interface RunningProject extends ProjectControl, AsyncDisposable {
   /**
    * Returns the first container of the service, and starts another one for each further call.
    * @param onExit is called when it has exited by itself; it is then started again

@@ -1,5 +1,7 @@
 /** A service, as faults and steps use it. */
 
+import type { PacketSwitches } from './abilities/network.ts';
+
 /** An instance of the service, its store, or MirrorMaker. */
 export interface ControlledProcess {
   /** undefined while it does not run. */
@@ -25,7 +27,40 @@ export interface OddInput {
   offset: number;
 }
 
-export interface ServiceControl {
+/** For faults that change the topics of a service. */
+export interface TopicChanges {
+  /** If not, the run reports new partitions as not checked. */
+  canGrow(): Promise<boolean>;
+  /**
+   * Sends inputs to the new partitions from now on.
+   * @param sizes the new number of partitions, by topic
+   * @returns false if they have no leaders yet
+   */
+  useNewPartitions(sizes: Readonly<Record<string, number>>): Promise<boolean>;
+  /** Waits until the service has the new partitions. @returns whether that happened in time */
+  untilNoticed(atMostMs: number): Promise<boolean>;
+  /** Whether its next metadata refresh can be further away than its patience. */
+  mayNoticeLater(): boolean;
+  /** @throws EnvironmentError if deleting inputs would make the service look wrong */
+  requireIdle(): void;
+  /** Writes some inputs to each partition that need not come out. */
+  writeUnjudged(): Promise<void>;
+  /** Call it after inputs were deleted. */
+  reopen(): Promise<void>;
+}
+
+/** What faults can do only in a Compose project. */
+export interface ProjectControl {
+  /** Gives the names of the brokers another IP address. */
+  changeAddress?: (() => Promise<{ before: string; after: string }>) | undefined;
+  /** The schema registry, and the other services that the team has named. */
+  dependencies?: { names: readonly string[]; refuse(): PacketSwitches } | undefined;
+}
+
+export interface ServiceControl extends ProjectControl {
+  topics: TopicChanges;
+  /** Multiplies the usual rate. 0 also waits until the earlier inputs have come out. */
+  scaleInputs(factor: number): Promise<void>;
   /** The topics that it reads. With inputs over HTTP, the topic behind the API; none if that is unknown. */
   input: readonly string[];
   /** The topics that it writes. */

@@ -83,6 +83,12 @@ const wording: {
   'fragile-topics': ({ topics }) => ({ action: askForReplicas(topics) }),
   standstill: () => ({}),
   'unmet-expectation': ({ waits }) => (waits ? explainWaits(waits) : {}),
+  'hanging-api': () => ({
+    action: 'Refuse a request that Kafka does not acknowledge in time',
+    advice: [
+      "Limit the wait for each send, for example with the producer's delivery timeout, and then answer with status 503. Otherwise, waiting requests use up the threads and connections of the API.",
+    ],
+  }),
   'service-growth': ({ resource }) => ({ action: growthAdvice[resource] }),
 
   unjudged: ({ isMachineBusy }) => ({

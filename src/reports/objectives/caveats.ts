@@ -1,7 +1,7 @@
 /** What a night's verdict does not cover, although a reader could think so. */
 
 import { describeGap } from '../../base/gap.ts';
-import { pluralize } from '../../base/text/words.ts';
+import { formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Party } from '../../features/feature.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { listBlindSpots } from '../../judge/verdicts/objectives/limits.ts';
@@ -13,11 +13,18 @@ export function describeToleratedDamage({ experiment, outcome, mirror, service, 
     ['mirror.lost', mirror?.lost, 'acknowledged record', 'never reached the standby cluster'],
     ['service.deadLettered', service?.deadLettered, 'valid input', 'went to the dead-letter topic'],
   ] as const;
-  return damage.flatMap(([measure, count, noun, fate]) => {
+  const lines = damage.flatMap(([measure, count, noun, fate]) => {
     const advice =
       objectives?.limits[measure] === undefined ? ` To limit that, add ${measure} to "limits".` : '';
     return count ? `In ${experiment}, ${pluralize(count, noun)} ${fate}.${advice}` : [];
   });
+  const { forcesOutage, maxOutageMs = Infinity, limits = {} } = objectives ?? {};
+  const resumedMs = service?.resumedMs ?? 0;
+  if (!forcesOutage || resumedMs <= maxOutageMs || 'service.resumedMs' in limits) return lines;
+  return [
+    ...lines,
+    `In ${experiment}, your service resumed ${formatDuration(resumedMs)} after Kafka. To limit that, add service.resumedMs to "limits".`,
+  ];
 }
 
 export function listUnchecked(runs: readonly Run[], parties: readonly Party[]): string[] {
@@ -50,6 +57,9 @@ function listUntestedFailures(runs: readonly Run[], parties: readonly Party[]): 
     runs.some(({ service }) => service?.requests) &&
       !hasRun('kafka-is-away') &&
       'whether your API loses accepted requests if Kafka is down for minutes. Run kafka-is-away.',
+    runs.some(
+      ({ experiment, workload }) => experiment === 'all-brokers-crash' && workload.service?.command,
+    ) && 'brokers that return with other IP addresses. Start your service with --compose.',
     hasRun('store-is-away') &&
       !hasRun('store-stays-away') &&
       'whether your service skips records if its store is down for minutes. Run store-stays-away.',

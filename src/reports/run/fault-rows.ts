@@ -19,6 +19,12 @@ const faultVerbs: Record<string, string> = {
   corrupt: 'corrupted a file of',
   'cpu-starve': 'throttled the CPU of',
   cut: 'cut',
+  'add-partitions': 'added partitions to the topics of the service',
+  'change-address': 'gave the brokers another IP address',
+  'cut-dependencies': 'cut off the dependencies of the service',
+  'delete-input-topic': 'deleted the input topic',
+  'expire-inputs': 'deleted the inputs at the committed offsets',
+  'move-leaders': "moved the leaders of the service's topics",
   'cut-consumer': 'cut off the consumer',
   'delete-pod': 'deleted the pod of',
   disconnect: 'disconnected',
@@ -92,6 +98,7 @@ function describeFault(fault: Run['faults'][number]): string {
     return `throttled ${evidence['client ids']} with a quota (producer_byte_rate=${evidence.producer_byte_rate})`;
   if (hasEffect(kind, 'forgets connections'))
     return `silently dropped connections that were idle for ${formatDuration(Number(evidence['idle ms']))}, on ${nameTargets(fault)}`;
+  if (evidence.allInstances) return `${faultVerbs[kind]} all instances of the service`;
   if ('instance' in evidence) return `${faultVerbs[kind]} instance ${evidence.instance} of the service`;
   if (evidence.of === 'input')
     return `wrote one ${evidence.is} record to ${evidence.source}, at offset ${evidence.offset}`;

@@ -11,26 +11,31 @@ import { lightWorkload } from './workload.ts';
 /** A step that waits until all clients work again, for longer than the default timeout of any library. */
 export const untilClientsResume: StepInput = { do: 'await-clients', atMostMs: 90_000 };
 
+const recovers = {
+  name: 'Kafka recovers while the fault lasts',
+  measure: 'outages.untilHealed',
+  equals: 0,
+} as const;
+
 /** An experiment without `settings` and `topic`. Its `expectations` are optional. */
 export type EssentialInput = Omit<ExperimentInput, 'expectations' | 'settings' | 'topic'> &
-  Partial<Pick<ExperimentInput, 'expectations'>>;
+  Partial<Pick<ExperimentInput, 'expectations'>> & {
+    /** Its faults take all brokers away, so Kafka cannot recover while they last. */
+    stopsKafka?: boolean;
+  };
 
 /**
  * Returns an experiment like those of the suite `essentials`: it keeps your settings, uses a slow probe, and
  * expects that Kafka recovers by itself and loses nothing.
  */
 export function defineEssential(essential: EssentialInput): ExperimentInput {
-  const { workload, expectations = [], ...experiment } = essential;
+  const { workload, expectations = [], stopsKafka, ...experiment } = essential;
   return {
     suites: ['essentials'],
     ...experiment,
     // Objectives are in seconds, so a slow probe is enough. It leaves the CPUs to the team's own software.
     workload: { ...lightWorkload, ...workload },
     warmUpAtMostMs: 45_000,
-    expectations: [
-      { name: 'Kafka recovers while the fault lasts', measure: 'outages.untilHealed', equals: 0 },
-      ...expectations,
-      ...intact,
-    ],
+    expectations: [...(stopsKafka ? [] : [recovers]), ...expectations, ...intact],
   };
 }

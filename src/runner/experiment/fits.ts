@@ -49,6 +49,8 @@ function explainIncapable(experiment: Experiment, cluster: Cluster): string | un
     findFault(fault).reconfiguresBrokers?.(parameters),
   );
   if (changesBrokers) return 'it changes the configuration of all brokers';
+  if (listFaults(method).some(({ fault }) => findFault(fault).needsService === 'topics'))
+    return 'it permanently changes the topics of your service';
   const needs = [
     ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
     ...listFaultNeeds(method),

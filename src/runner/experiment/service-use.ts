@@ -4,8 +4,11 @@ import { findEndpoint } from '../../features/service/endpoint.ts';
 import { findBuiltInService } from '../../features/service/run/built-in/index.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import { allSteps, listFaultNeeds, listFaults, type Step } from '../method.ts';
-import type { Service } from './service.ts';
+import type { Experiment } from './experiment.ts';
+import { requestProject, type Service } from './service.ts';
 import type { Workload } from './workload.ts';
+
+const serviceSteps: readonly Step['do'][] = ['await-output', 'await-partitions', 'scale-inputs'];
 
 /** @returns what the method needs of a service and does not get, as a sentence; undefined if nothing */
 export function validateServiceUse(
@@ -13,7 +16,7 @@ export function validateServiceUse(
   service: Service | undefined,
 ): string | undefined {
   const faults = listFaults(method).filter(({ fault }) => findFault(fault).needsService);
-  const user = faults[0]?.fault ?? allSteps(method).find((step) => step.do === 'await-output')?.do;
+  const user = faults[0]?.fault ?? allSteps(method).find((step) => serviceSteps.includes(step.do))?.do;
   if (service === undefined)
     return (
       user &&
@@ -35,10 +38,28 @@ export function validateServiceUse(
 const holdsOutput = ({ fault, with: { client, api, do: action } }: CheckedUse): boolean =>
   fault === 'request' && client === 'service' && api === 'Produce' && action === 'lose-request';
 
+/** Leaves out the optional faults and the expectations that do not apply to this kind of service. */
+export function fitToService(experiment: Experiment): Experiment {
+  const { service } = experiment.workload;
+  if (service === undefined) return experiment;
+  const hasApi = findEndpoint(service.input) !== undefined;
+  return {
+    ...experiment,
+    method: aimAtResults(experiment.method, service).filter(
+      (step) => !(isOptional(step) && explainMissedFaults([step], service)),
+    ),
+    expectations: experiment.expectations.filter(
+      ({ measure }) => hasApi || measure !== 'service.requests.timedOut',
+    ),
+  };
+}
+
+const isOptional = (step: Step): boolean => step.do === 'inject' && step.optional;
+
 /** Holds back only the results: the store instead of Produce requests, and never the records of an API. */
-export function aimAtResults(method: Step[], service: Service | undefined): Step[] {
+function aimAtResults(method: Step[], service: Service): Step[] {
   const requests = listFaults(method).filter(({ fault }) => fault === 'request');
-  if (service === undefined || !requests.every(holdsOutput)) return method;
+  if (!requests.every(holdsOutput)) return method;
   if (!writesOnlyToStore(service)) {
     const [topic] = findEndpoint(service.input) ? [service.output].flat() : [];
     return method.map((step) =>
@@ -63,7 +84,13 @@ function isOnlyApi({ input, outputCommand, composeService }: Service): boolean {
 }
 
 /** @returns why a fault of the method cannot hit this service; undefined if all can */
-export function explainMissedService(method: readonly Step[], service: Service): string | undefined {
+export const explainMissedService = (method: readonly Step[], service: Service): string | undefined =>
+  explainMissedFaults(
+    method.filter((step) => !isOptional(step)),
+    service,
+  );
+
+function explainMissedFaults(method: readonly Step[], service: Service): string | undefined {
   const parts = listFaults(method).map(({ fault }) => findFault(fault).needsService);
   const isAboutSecurity = listFaultNeeds(method).some((need) =>
     ['acls', 'logins', 'certificates'].includes(need),
@@ -72,7 +99,11 @@ export function explainMissedService(method: readonly Step[], service: Service):
     return 'the services of a Compose project connect without TLS and login, so the fault cannot hit them';
   if (parts.includes('store') && service.store === undefined)
     return 'kafka-chaos can interrupt a store only with --compose and --store';
-  if (parts.includes('input') && isOnlyApi(service))
+  if (parts.includes('names') && service.compose === undefined)
+    return 'the brokers have DNS names only for a service that is started with --compose';
+  if (parts.includes('dependencies') && !requestProject(service)?.dependencies?.length)
+    return 'it needs --compose, and --dependency or --schema-registry';
+  if ((parts.includes('input') || parts.includes('topics')) && isOnlyApi(service))
     return 'kafka-chaos knows no topic that your service reads (name it in --input)';
   return undefined;
 }

@@ -6,6 +6,7 @@ import { joinWithAnd } from '../../base/text/words.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
 import { guarantees } from '../../features/service/events.ts';
 import { builtInServiceNames, findBuiltInService } from '../../features/service/run/built-in/index.ts';
+import { maxRate } from '../../features/service/run/inputs.ts';
 import { listOutlets } from '../../features/service/run/outputs.ts';
 import type { ServiceOptions } from '../../features/service/run/service.ts';
 import { headerPattern, usualTemplate, validatePlaceholders } from '../../features/service/run/template.ts';
@@ -47,7 +48,7 @@ export const serviceFields = {
   /** How many processes of the service share the work. */
   instances: z.int().min(1).max(10).default(1),
   /** Input records per second. */
-  rate: z.int().min(1).max(1_000).default(50),
+  rate: z.int().min(1).max(maxRate).default(50),
   /** Whether the service may reorder records with the same key. */
   anyOrder: z.boolean().default(false),
   /**
@@ -118,6 +119,8 @@ export const serviceSchema = z
     composeService: z.string().min(1).optional(),
     /** The service of that file in which `outputCommand` runs, and which faults can stop. */
     store: z.string().min(1).optional(),
+    /** Other services of that file that faults can cut off, in addition to the schema registry. */
+    dependencies: z.array(z.string().min(1)).optional(),
     /**
      * A template with `{id}`, or the path of a file that has one or exports functions
      * (docs/guides/services.md).
@@ -135,6 +138,7 @@ export const serviceSchema = z
     else if ((command ?? input ?? output ?? outputCommand) !== undefined)
       refuse('a built-in service has its own command and topics, so you cannot set them');
     refuse(validateCompose(fields));
+    if (fields.dependencies && fields.compose === undefined) refuse('--dependency requires --compose');
     refuse(validateRecord(record) ?? validateRecordOptions(fields));
   });
 export type Service = z.output<typeof serviceSchema>;
@@ -145,9 +149,13 @@ export function requestProject({
   store,
   input,
   schemaRegistry,
+  dependencies: named = [],
 }: Service): ProjectRequest | undefined {
   const urls = [findEndpoint(input)?.url, schemaRegistry].filter((url) => url !== undefined);
-  return compose === undefined ? undefined : { file: compose, service: composeService!, store, urls };
+  const dependencies = [named, schemaRegistry ?? []].flat();
+  return compose === undefined
+    ? undefined
+    : { file: compose, service: composeService!, store, dependencies, urls };
 }
 
 export const getGuarantee = ({ expect, known }: Service) =>

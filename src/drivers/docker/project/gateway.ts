@@ -7,7 +7,7 @@ import { composeProject, type Topology } from '../../../model/cluster/topology.t
 import type { ProjectKafka } from '../../compose/brokers.ts';
 import { containerName, startContainer } from '../container.ts';
 import { gatewayHost, hostProgram } from '../links.ts';
-import { readableLog, readLog } from '../logs.ts';
+import { followLog, readableLog, readLog } from '../logs.ts';
 import type { Proxies } from '../proxies.ts';
 import { startRelay } from '../relay/relay.ts';
 import { publishPorts, waitForPorts } from '../toxiproxy-server.ts';
@@ -21,6 +21,9 @@ export interface GatewayTarget {
 
 export interface Gateway extends AsyncDisposable {
   join(network: string): Promise<void>;
+  /** Gives up the names of the brokers, and refuses their ports. It still forwards the URLs. */
+  retire(networks: readonly string[], onDial: () => void): Promise<void>;
+  findAddress(network: string): Promise<string>;
   toLocalUrl(url: string): string;
   hasSeen(container: Docker.Container): Promise<boolean>;
 }
@@ -32,6 +35,7 @@ export async function startGateway(
   { id, topology, toxiproxyImage: image, proxies }: GatewayTarget,
   kafka: ProjectKafka,
   { project, service, urls }: { project: string; service: string; urls: readonly string[] },
+  gatewayName = 'gateway',
 ): Promise<Gateway> {
   const brokerPorts = topology.links.flatMap(({ source, port }) => (source === composeProject ? port : []));
   const toProxy = (port: number): string => `${proxies.clientsAddress}:${port}`;
@@ -43,7 +47,7 @@ export async function startGateway(
   ]);
   await using cleanUp = new AsyncDisposableStack();
   const { ExposedPorts, HostConfig } = publishPorts(urlPorts);
-  const container = await startContainer(docker, id, 'gateway', {
+  const container = await startContainer(docker, id, gatewayName, {
     Image: image,
     Entrypoint: [hostProgram],
     Cmd: ['gateway', project, service, ...Array.from(routes, (route) => route.join('='))],
@@ -63,6 +67,25 @@ export async function startGateway(
     async join(network) {
       const EndpointConfig = { Aliases: [gatewayHost, ...kafka.hostNames] };
       await docker.getNetwork(network).connect({ Container: container.id, EndpointConfig });
+    },
+    async retire(networks, onDial) {
+      await container.kill({ signal: 'SIGHUP' });
+      for (const network of networks.map((each) => docker.getNetwork(each))) {
+        await network.disconnect({ Container: container.id });
+        // Docker gives it the same address again, so clients get a refusal there.
+        await network.connect({ Container: container.id });
+      }
+      const follow = async (): Promise<void> => {
+        for await (const line of followLog(container)) if (line.includes('old address')) onDial();
+      };
+      follow().catch(() => {});
+    },
+    async findAddress(network) {
+      const [{ NetworkSettings }, { Name }] = await Promise.all([
+        container.inspect(),
+        docker.getNetwork(network).inspect(),
+      ]);
+      return NetworkSettings.Networks[Name]!.IPAddress;
     },
     toLocalUrl(written) {
       const url = new URL(written);

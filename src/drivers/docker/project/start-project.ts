@@ -1,4 +1,5 @@
 /** Starts a copy of a team's Compose project. It has the labels of the cluster, so `clean` removes it too. */
+
 import type Docker from 'dockerode';
 import type {
   ProjectObserver,
@@ -11,6 +12,7 @@ import { planProject } from '../../compose/plan.ts';
 import { containerName } from '../container.ts';
 import { ownerLabels } from '../engine/ownership.ts';
 import { isPodman } from '../engine/traits.ts';
+import { controlPackets, holdRulesInContainers, type PacketRules } from '../packets.ts';
 import { copyFolders } from './copy-folders.ts';
 import { type GatewayTarget, startGateway } from './gateway.ts';
 import { controlContainer } from './instance.ts';
@@ -29,7 +31,7 @@ export async function startProject(
   observer: ProjectObserver,
 ): Promise<RunningProject> {
   const { file, service, store, urls } = request;
-  const { model, kafka, folders, leftOut } = await planProject(request, observer.signal);
+  const { model, kafka, dependencies, folders, leftOut } = await planProject(request, observer.signal);
   const name = containerName(target.id, 'project');
   const engine = (await isPodman(docker)) ? 'podman' : 'docker';
   const copy = isolateProject(model, {
@@ -55,7 +57,8 @@ export async function startProject(
   cleanUp.use(await followProject(docker, name, { ...observer, signal }));
   cleanUp.defer(() => closing.abort());
   await runCompose(copy, ['up', '--no-start'], signal);
-  for (const network of await listNetworks(docker, name)) await gateway.join(network);
+  const networks = await listNetworks(docker, name);
+  for (const network of networks) await gateway.join(network);
   await copyFolders(docker, target, name, folders);
   await runCompose(copy, ['up', '--detach', '--no-recreate'], signal);
 
@@ -71,6 +74,16 @@ export async function startProject(
   const storeInstance =
     storeId === undefined ? undefined : await controlContainer(docker.getContainer(storeId));
   const running = cleanUp.move();
+  const gateways = [gateway];
+  const hasSeen = async (client: Docker.Container): Promise<boolean> =>
+    (await Promise.all(gateways.map((each) => each.hasSeen(client)))).includes(true);
+  const packets = controlPackets(
+    holdRulesInContainers(docker, { id: target.id, image: target.toxiproxyImage }),
+  );
+  const listRejections = async (): Promise<PacketRules[]> => {
+    const ids = await Promise.all(dependencies.map((each) => listContainers(docker, name, each)));
+    return ids.flat().map((network) => ({ network, rules: ['input reject'] }));
+  };
   return {
     async addInstance(onExit) {
       const instance = await controlContainer(unclaimed.pop() ?? (await create()), {
@@ -80,16 +93,31 @@ export async function startProject(
       });
       return {
         ...instance,
-        hasConnected: () => gateway.hasSeen(instance.getContainer()),
+        hasConnected: () => hasSeen(instance.getContainer()),
         readUsage: () => readContainerUsage(instance.getContainer()),
       };
     },
     store: storeInstance,
+    ...(dependencies.length > 0 && {
+      dependencies: { names: dependencies, refuse: () => packets.hold([], 'refuses', listRejections) },
+    }),
+    async changeAddress() {
+      const old = gateways.at(-1)!;
+      const routes = { project: name, service, urls: [] };
+      const next = running.use(
+        await startGateway(docker, target, kafka, routes, `gateway-${gateways.length + 1}`),
+      );
+      gateways.push(next);
+      for (const network of networks) await next.join(network);
+      const [before, after] = [await old.findAddress(networks[0]!), await next.findAddress(networks[0]!)];
+      await old.retire(networks, () => observer.onOldAddress?.());
+      return { before, after };
+    },
     async hasOtherClients() {
       const names = [service, ...urls.map((url) => new URL(url).hostname)];
       const known = (await Promise.all(names.map((each) => listContainers(docker, name, each)))).flat();
       const others = (await listContainers(docker, name)).filter((id) => !known.includes(id));
-      return (await Promise.all(others.map((id) => gateway.hasSeen(docker.getContainer(id))))).includes(true);
+      return (await Promise.all(others.map((id) => hasSeen(docker.getContainer(id))))).includes(true);
     },
     reach: {
       mapCommand: (command) => ['docker', 'exec', storeId!, 'sh', '-c', command],

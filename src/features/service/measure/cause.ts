@@ -7,6 +7,17 @@ import type { KafkaHistory } from './kafka-history.ts';
 import type { JudgedInput, OutputGap } from './ledger.ts';
 import type { WireHistory } from './wire-history.ts';
 
+/** The causes of a service that never resumes. */
+const standstills = [
+  'unread-partitions',
+  'fixed-partitions',
+  'old-address',
+  'repeated-error',
+  'consumer-stopped',
+  'stopped-fetching',
+  'stopped-writing',
+] as const;
+
 export const causeKinds = [
   'early-answer',
   'invalid-record',
@@ -26,7 +37,7 @@ export const causeKinds = [
   'retried-out-of-order',
   'crashed',
   'slow-handler',
-  'consumer-stopped',
+  ...standstills,
   'needs-broker',
   'stale-broker',
   'open-transaction',
@@ -54,6 +65,8 @@ export const cause = z.object({
     ),
   broker: z.string().optional().describe('The broker that did not respond, or to which writes failed'),
   api: z.string().optional().describe('The request that had no response or failed, such as "Produce"'),
+  error: z.string().optional().describe('The error with which the broker answered'),
+  dependencies: z.string().optional().describe('The services that were away, if not the store'),
   attempts: z.int().optional().describe('How often the service tried that broker in vain'),
   hasGivenUp: z
     .boolean()
@@ -82,6 +95,10 @@ export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistor
   outputTopics: readonly string[];
   /** When the first fault began. */
   faultNs: number;
+  /** When the last fault was healed. */
+  healedNs: number;
+  /** When the last input was sent. */
+  endNs: number;
   wire: WireHistory | undefined;
 }
 
@@ -93,7 +110,7 @@ export const isTimeoutWait = ({ kind }: Cause): boolean =>
 
 /** No timeout would have ended the wait. */
 export const isStandstill = ({ kind }: Cause): boolean =>
-  kind === 'consumer-stopped' || kind === 'needs-broker';
+  kind === 'needs-broker' || standstills.some((each) => each === kind);
 
 export const isAboutWaiting = (cause: Cause): boolean =>
   isTimeoutWait(cause) ||

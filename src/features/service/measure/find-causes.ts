@@ -11,8 +11,10 @@ import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
 import { findInvalidRecords, findRepeatedWrites, findStoreLosses } from './handler-causes.ts';
 import { findLossCauses, findRetriesOutOfOrder } from './loss-causes.ts';
 import { findCrashes, findLateLeaves, findRemovedMembers, findStoppedConsumer } from './member-causes.ts';
+import { findUnreadPartitions } from './new-partitions.ts';
 import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';
 import { findRewinds } from './rewinds.ts';
+import { findStuckCauses } from './stuck-causes.ts';
 import { findWaitCauses } from './wait-causes.ts';
 
 /** The faults of a run, by what they can explain besides a mistake of the service. */
@@ -32,7 +34,7 @@ export function trackOtherFaults(): Fold<OtherFaults> {
       if (entry.type !== 'event') return;
       if (entry.kind === 'action' || entry.kind === 'change-began') found.ofCluster = true;
       if (entry.kind !== 'fault-injected' || 'instance' in entry.evidence) return;
-      if (entry.evidence.of === 'store' || entry.evidence.of === 'input') return;
+      if (['store', 'input', 'dependencies'].includes(`${entry.evidence.of}`)) return;
       if (entry.evidence.of !== 'service') found.ofCluster = true;
       else if (entry.evidence.api !== 'Produce') found.ofGroupRequests = true;
     },
@@ -55,7 +57,10 @@ const betterCauses: Partial<Record<Cause['kind'], readonly Cause['kind'][]>> = {
   // A consumer that has dropped out of its group cannot commit, and may crash because of that.
   'no-commit-on-rebalance': ['rewind', 'slow-handler'],
   'crash-before-commit': ['rewind', 'slow-handler', 'not-idempotent'],
-  'stale-broker': ['consumer-stopped'],
+  'consumer-stopped': ['old-address', 'repeated-error'],
+  'stopped-fetching': ['unread-partitions', 'fixed-partitions', 'consumer-stopped'],
+  'stopped-writing': ['consumer-stopped'],
+  'stale-broker': ['consumer-stopped', 'old-address', 'repeated-error'],
   'slow-rebalance': ['slow-handler'],
   backoff: ['slow-handler'],
 };
@@ -71,6 +76,7 @@ export function findCauses(evidence: CauseEvidence, faults: OtherFaults, isExact
     ...(isExactlyOnce ? findRepeatedWrites(evidence) : []),
     ...(faults.ofCluster ? findCrashes(evidence) : []),
     ...findStoppedConsumer(evidence),
+    ...findUnreadPartitions(evidence),
   ];
   const all = [...findInRequests(evidence), ...found]
     // With at-least-once delivery, duplicates after a crash are no mistake.
@@ -112,6 +118,7 @@ function findInRequests({ wire, ...others }: CauseEvidence): Cause[] {
     ...findRewinds(evidence),
     ...findRetriesOutOfOrder(evidence),
     ...findWaitCauses(evidence),
+    ...findStuckCauses(evidence),
   ];
 }
 

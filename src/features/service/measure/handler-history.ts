@@ -1,10 +1,12 @@
-/** What the code that handles the records has met: outages of its store, and odd records. */
+/** What the code that handles the records has met: outages of its store, odd records, new partitions. */
 import type { EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import type { Span } from '../../../model/history/measures/time.ts';
 
 export interface HandlerHistory {
-  storeOutages: Span[];
+  /** With `dependencies`, these services were away instead of the store. */
+  storeOutages: (Span & { dependencies?: string })[];
+  addedPartitions?: EventOf<'partitions-added'>;
   oddInputs: EventOf<'odd-input'>[];
   /** Whether the results come from the output command. */
   hasStore: boolean;
@@ -19,7 +21,14 @@ export function trackHandlerHistory(): Fold<HandlerHistory> {
       if (entry.kind === 'output-queried') found.hasStore = true;
       if (entry.kind === 'fault-injected' && entry.evidence.of === 'store')
         found.storeOutages.push({ fromNs: entry.timeNs, toNs: Infinity });
-      if (entry.kind === 'fault-healed' && entry.evidence.of === 'store')
+      if (entry.kind === 'fault-injected' && entry.evidence.of === 'dependencies')
+        found.storeOutages.push({
+          fromNs: entry.timeNs,
+          toNs: Infinity,
+          dependencies: `${entry.evidence.names}`,
+        });
+      if (entry.kind === 'partitions-added') found.addedPartitions = entry;
+      if (entry.kind === 'fault-healed' && ['store', 'dependencies'].includes(`${entry.evidence.of}`))
         found.storeOutages.at(-1)!.toNs = entry.timeNs;
     },
     result: () => found,

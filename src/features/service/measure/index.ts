@@ -18,6 +18,7 @@ import { trackGroupHistory } from './group-history.ts';
 import { trackHandlerHistory } from './handler-history.ts';
 import { trackKafkaHistory } from './kafka-history.ts';
 import { createServiceLedger, isMissing, type JudgedInput, listGaps } from './ledger.ts';
+import { measureNewPartitions, newPartitions } from './new-partitions.ts';
 import { measureQueries, queries } from './queries.ts';
 import { measureRequests, requests } from './requests.ts';
 import { resourceGrowth, resourceLevels, trackResources } from './resources.ts';
@@ -26,6 +27,7 @@ import {
   getLongestMs,
   isStall,
   measureGroup,
+  measureResumption,
   measureStalls,
   partitionStalls,
   serviceGroup,
@@ -72,6 +74,7 @@ export const service = z
       .describe('The answers of the API; missing unless the inputs are HTTP requests'),
     queries: queries.optional().describe('The runs of the output command; missing without one'),
     oddInputs: z.array(oddInput).optional().describe('The records that faults wrote to the input topic'),
+    newPartitions: newPartitions.optional().describe('The partitions that a fault added to the input'),
     earlierFailures: z
       .array(z.string())
       .optional()
@@ -149,6 +152,9 @@ export const service = z
       ),
     silenceMs: ms('The longest time in which the service produced no output for one of its input partitions'),
     slowestMs: ms('The longest time from an input to its output; missing if unknown').optional(),
+    resumedMs: ms(
+      'How long the service still had no output after all faults were healed and Kafka was back; missing unless Kafka was unavailable until the healing, and the service caught up',
+    ).optional(),
     partitions: z
       .array(partitionStalls)
       .default([])
@@ -215,6 +221,7 @@ export function checkService(): Fold<MeasuredService | null> {
         printed.push(entry);
       if (entry.kind === 'pipeline-ended') ended = entry;
       if (entry.kind === 'pipeline-restarted' && began !== undefined && ended === undefined) restarts++;
+      if (entry.kind === 'inputs-scaled') anyOutput.lastNs = entry.timeNs;
       if (entry.kind !== 'input' && entry.kind !== 'output') return;
       lastNs = entry.timeNs;
       if (entry.kind === 'output' || began === undefined) anyOutput.lastNs = entry.timeNs;
@@ -264,6 +271,8 @@ export function checkService(): Fold<MeasuredService | null> {
         reordered: anyOrder ? [] : (reordered ?? []),
         outputTopics: output.split(', '),
         faultNs: beganNs,
+        healedNs: Math.min(lastDoneNs, lastNs),
+        endNs: lastNs,
         wire: wire.result(),
       };
       const causes = findCauses(evidence, otherFaults.result(), expect === 'exactly-once');
@@ -299,6 +308,8 @@ export function checkService(): Fold<MeasuredService | null> {
         ...(http && { requests: answers.result() }),
         ...(queried && { queries: queried }),
         ...(deadLetters && { deadLettered }),
+        ...(evidence.addedPartitions && { newPartitions: measureNewPartitions(evidence) }),
+        ...(isCaughtUp && measureResumption(evidence)),
         ...(odd.length > 0 && { oddInputs }),
         ...(firstAffected.length > 0 && { firstAffected }),
         inputs: inputs.length,

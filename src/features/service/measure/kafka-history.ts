@@ -10,6 +10,8 @@ export interface KafkaHistory {
   outages: (Span & { topic?: string })[];
   /** From the fault until it was healed. The broker can be back at any time after `healingNs`. */
   absences: (Span & { broker: string; healingNs: number })[];
+  /** When the service tried an IP address that the brokers no longer had. */
+  oldAddressDialsNs: number[];
 }
 
 const isFailedProbe = (entry: Entry): boolean =>
@@ -18,6 +20,7 @@ const isFailedProbe = (entry: Entry): boolean =>
 export function trackKafkaHistory(): Fold<KafkaHistory> {
   const outages: KafkaHistory['outages'] = [];
   const faults = collectFaults();
+  const oldAddressDialsNs: number[] = [];
   const healingsNs: number[] = [];
   return {
     add(entry) {
@@ -25,6 +28,7 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       if (entry.type === 'operation' && isFailedProbe(entry))
         outages.push({ fromNs: entry.invokedNs, toNs: entry.completedNs });
       if (entry.kind === 'phase' && entry.name === 'healing') healingsNs.push(entry.timeNs);
+      if (entry.kind === 'old-address-dialed') oldAddressDialsNs.push(entry.timeNs);
       if (entry.kind !== 'other-topic') return;
       const { topic, offline, refusing, timeNs } = entry;
       const ongoing = outages.find((each) => each.topic === topic && each.toNs === Infinity);
@@ -41,6 +45,7 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
         return { fromNs, toNs, healingNs, nodes: [...nodes, ...cutOff], isOfClients };
       });
       return {
+        oldAddressDialsNs,
         outages: [...outages, ...all.filter(({ isOfClients }) => isOfClients)],
         absences: all
           .filter(({ isOfClients }) => !isOfClients)

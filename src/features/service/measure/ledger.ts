@@ -47,6 +47,7 @@ export function createServiceLedger() {
     return row;
   };
   let began: EventOf<'pipeline-began'> | undefined;
+  let wasSlowed = false;
   const addOutput = (row: TrackedInput, output: Output): void => {
     const { timeNs, defect, outlet = '' } = output;
     if (defect !== undefined) {
@@ -66,6 +67,7 @@ export function createServiceLedger() {
   return {
     add(event: Entry) {
       if (event.kind === 'pipeline-began') began = event;
+      if (event.kind === 'inputs-scaled' && event.factor < 1) wasSlowed = true;
       if (event.kind === 'dead-letter') rowOf(event.number).isDeadLetter = true;
       if (event.kind === 'output') for (const number of event.numbers) addOutput(rowOf(number), event);
       if (event.kind === 'input') {
@@ -92,7 +94,7 @@ export function createServiceLedger() {
       // The others need not come out, but none may come out twice.
       const isJudged = ({ role, copies }: TrackedInput) =>
         role === 'judged' || ((role === 'trailing' || role === 'left-out') && copies > 1);
-      const isLowered = began?.capacity !== undefined;
+      const isLowered = wasSlowed || began?.capacity !== undefined;
       return [...rows]
         .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
         .map((row) => (row.isRelayed || isLowered ? { ...row, isSparse: true } : row))

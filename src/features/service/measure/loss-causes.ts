@@ -125,6 +125,15 @@ function findSkippedOffsets(input: LostInput, { wire }: WireEvidence): Cause | u
   if (start === undefined || start.offset > offset || start.atNs < input.fromNs - handlingNs)
     return undefined;
   const fetches = wire.fetches.filter((each) => each.source === source && each.atNs > start.atNs - sliceNs);
+  const error = 'OFFSET_OUT_OF_RANGE';
+  if (wire.requests.some(({ outcome }) => outcome === error)) {
+    const later = fetches
+      .flatMap((each) => [each.offset, each.highest])
+      .filter((each) => each > start.offset);
+    // The fetch from the committed offset has failed, so only the later ones count.
+    if (later.length > 0 && later.every((each) => each > offset))
+      return { kind: 'skipped-offsets', source, committedOffset: start.offset, offset: later[0], error };
+  }
   if (fetches.length === 0 || fetches.some((each) => each.offset <= offset)) return undefined;
   return { kind: 'skipped-offsets', source, committedOffset: start.offset, offset: fetches[0]!.offset };
 }

@@ -1,9 +1,11 @@
 /**
  * How long each input partition of a service had no output, and whether it changed its consumer meanwhile.
  */
+
 import { z } from 'zod';
 import { count, ms } from '../../../model/history/measures/schema.ts';
-import { ceilMs, getLengthNs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
+import { ceilMs, getLengthNs, merge, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
+import type { CauseEvidence } from './cause.ts';
 import { findOwner, type GroupHistory, hasMoved, observationLagNs } from './group-history.ts';
 import type { OutputGap } from './ledger.ts';
 
@@ -31,6 +33,19 @@ export function measureStalls(gaps: readonly OutputGap[]): z.output<typeof parti
     },
   );
   return partitions.sort((a, b) => a.source.localeCompare(b.source, 'en', { numeric: true }));
+}
+
+/** Kafka can serve clients a moment before its healing is proved. */
+const proofNs = 5_000 * nsPerMs;
+
+/** How much longer than Kafka the service needed, after an outage that only the healing ended. */
+export function measureResumption({ outages, stalls, healedNs }: CauseEvidence): { resumedMs?: number } {
+  const last = merge(outages.filter(({ topic }) => !topic)).findLast(
+    ({ fromNs }) => fromNs < healedNs + proofNs,
+  );
+  if (last === undefined || last.toNs < healedNs - proofNs || last.toNs === Infinity) return {};
+  const rests = stalls.map(({ fromNs, toNs }) => ({ fromNs: Math.max(fromNs, last.toNs), toNs }));
+  return { resumedMs: getLongestMs(rests) };
 }
 
 export const serviceGroup = z.object({

@@ -1,11 +1,11 @@
 /** Where the inputs of a service go: to its topics, or to its HTTP API. */
 
 import type { Attempt } from '../../../kafka/requests/attempt.ts';
-import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
+import { type KeyedProducer, openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { ServiceReach } from '../../../model/cluster/service-control.ts';
-import { type Endpoint, maxOpenRequests } from '../endpoint.ts';
+import { answerWithinMs, type Endpoint, maxOpenRequests } from '../endpoint.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { describeRequestError, describeResponse, sendHttp } from './send-http.ts';
 import type { ServiceTopic } from './topics.ts';
@@ -19,21 +19,45 @@ export interface Entrance {
   maxInFlight: number;
   place(record: InputRecord): { source: string; partition: number };
   send(record: InputRecord & { partition: number }, number: number): Promise<Attempt>;
+  /** Moves some keys to these new partitions. An API chooses its partitions itself. */
+  usePartitions?(added: readonly string[]): void;
+  /** Forgets the leaders, after a topic was replaced. */
+  reconnect?(): Promise<void>;
   close(): Promise<void>;
 }
 
 export async function openTopicEntrance(access: Access, topics: readonly ServiceTopic[]): Promise<Entrance> {
   const sizes = new Map(topics.map(({ name, firstOffsets }) => [name, firstOffsets.size]));
-  const { choosePartition, send, close } = await openKeyedProducer(access, 'kafka-chaos-input', sizes);
-  const place: Entrance['place'] = (record) => {
-    const partition = choosePartition(record);
-    return { source: namePartition(record.topic, partition), partition };
+  const connect = (): Promise<KeyedProducer> => openKeyedProducer(access, 'kafka-chaos-input', sizes);
+  let producer = await connect();
+  /** For each new partition, the keys of the old one that it relieves, and whether each has moved. */
+  const splits = new Map<string, Map<string, boolean>>();
+  /** Every second key moves. By their hashes, all keys could leave a partition, which would look stuck. */
+  const choosePartition = (record: InputRecord): number => {
+    const old = producer.choosePartition(record);
+    const [added, key] = [old + sizes.get(record.topic)!, record.key.toString('hex')];
+    const keys = splits.get(namePartition(record.topic, added));
+    if (keys?.has(key) === false) keys.set(key, keys.size % 2 === 1);
+    return keys?.get(key) ? added : old;
   };
-  return { name: 'Kafka', maxInFlight: 16, place, send, close };
+  return {
+    name: 'Kafka',
+    maxInFlight: 16,
+    place(record) {
+      const partition = choosePartition(record);
+      return { source: namePartition(record.topic, partition), partition };
+    },
+    send: (record) => producer.send(record),
+    usePartitions(added) {
+      for (const source of added) splits.set(source, new Map());
+    },
+    async reconnect() {
+      await producer.close();
+      producer = await connect();
+    },
+    close: () => producer.close(),
+  };
 }
-
-/** A correct API waits for Kafka during a leader election. */
-const answerWithinMs = 30_000;
 
 /** Only a 2xx status is an acknowledgement. Any other status is a refusal, and no answer is neither. */
 export function openHttpEntrance(

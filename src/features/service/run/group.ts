@@ -40,6 +40,8 @@ export async function expectGroups(admin: Admin): Promise<NewGroups> {
 export interface GroupObserver extends AsyncDisposable {
   /** Their ids at the last poll. */
   listMembers(): string[];
+  /** Their input partitions at the last poll. */
+  listAssigned(): string[];
 }
 
 /**
@@ -86,6 +88,7 @@ export async function observeGroup(
   })();
   return {
     listMembers: () => previous?.members.map(({ id }) => id) ?? [],
+    listAssigned: () => previous?.members.flatMap(({ partitions }) => partitions) ?? [],
     async [Symbol.asyncDispose]() {
       stop.abort();
       await observing;

@@ -24,6 +24,9 @@ interface InputOptions {
   onError(error: unknown): void;
 }
 
+/** Inputs per second. */
+export const maxRate = 1_000;
+
 export type Inputs = ReturnType<typeof openInputs>;
 
 export function openInputs(clock: RunClock, options: InputOptions) {
@@ -60,6 +63,7 @@ export function openInputs(clock: RunClock, options: InputOptions) {
   /** Returns when each input has its result. */
   const pause = async () => {
     schedule?.stop();
+    schedule = undefined;
     await Promise.all(inFlight.keys());
   };
   return {
@@ -88,6 +92,8 @@ export function openInputs(clock: RunClock, options: InputOptions) {
       for (const { input } of all) onResult({ ...input, outcome: 'ok' });
     },
     pause,
+    isPaused: (): boolean => schedule === undefined,
+    entrance,
     /** For a record that is written in another way. */
     takeNumber: (): number => next++,
     /** A sentence with the last error, if no input at all was acknowledged. */

@@ -1,10 +1,21 @@
 /** Copies what the proxy sees of a service's requests into the history of one run. */
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Wire, WireStep } from '../../../model/cluster/abilities/network.ts';
-import type { WireEventBody } from '../../../model/cluster/wire.ts';
+import type { WireClient, WireEventBody } from '../../../model/cluster/wire.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
 
+/** What the tested service has done since its start. */
+interface SeenOnWire {
+  /** By client id. */
+  clients: Map<string, WireClient>;
+  /** The partitions that it has fetched. */
+  sources: Set<string>;
+  /** Its Metadata requests. */
+  lookups: number;
+}
+
 export interface WireRecorder extends AsyncDisposable {
+  seen: SeenOnWire;
   /** Records the remaining events, and the requests that are still open. */
   endRun(): Promise<void>;
   /** Begins the next run of the same service. */
@@ -22,6 +33,7 @@ export async function recordWire(
   wire: Wire | undefined,
   { clock, emit }: { clock: RunClock; emit: Emit },
 ): Promise<WireRecorder> {
+  const seen: SeenOnWire = { clients: new Map(), sources: new Set(), lookups: 0 };
   let end = new AbortController();
   let recording = Promise.resolve();
   /** From the clock of the proxy to that of the run. */
@@ -36,6 +48,7 @@ export async function recordWire(
         for (const field of timeFields)
           if (event[field] !== undefined) event[field] = Math.max(0, event[field] + offsetNs);
         emit(event);
+        if (!event.isOther) remember(event, seen);
       }
     } catch {
       emit({ kind: 'wire-gap' });
@@ -59,5 +72,11 @@ export async function recordWire(
     return recording;
   };
   await begin('start');
-  return { endRun, continue: () => begin('continue'), [Symbol.asyncDispose]: endRun };
+  return { seen, endRun, continue: () => begin('continue'), [Symbol.asyncDispose]: endRun };
+}
+
+function remember(event: WireEventBody, seen: SeenOnWire): void {
+  if (event.kind === 'wire-client') seen.clients.set(event.clientId, event);
+  if (event.kind === 'wire-fetch') seen.sources.add(event.source);
+  if (event.kind === 'wire-requests' && event.api === 'Metadata') seen.lookups += event.count;
 }

@@ -119,7 +119,8 @@ export async function runInCompose(
       ...(logFileOf && logs.size > 0 ? [`Logs: ${logFileOf('*')}`] : []),
       'In the test, containers reach only each other and Kafka, volumes are empty, and mounted files are read-only.',
     ].join('\n');
-  const project = await projects.start(request, { onLine, say, signal }).catch((error) => {
+  const onOldAddress = (): void => emit({ kind: 'old-address-dialed' });
+  const project = await projects.start(request, { onLine, onOldAddress, say, signal }).catch((error) => {
     logFiles.dispose();
     throw error instanceof StartError && logs.size > 0 ? new StartError(explain(error.message)) : error;
   });

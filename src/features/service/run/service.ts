@@ -155,6 +155,9 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     group: await groups?.findReader((relay ? [relay] : inputTopics).map(({ name }) => name)),
     output: relay === undefined ? output : [relay.name, ...output],
     store: runtime?.store,
+    changeAddress: runtime?.changeAddress,
+    dependencies: runtime?.dependencies,
+    refreshMs: findRefreshMs(scene.clientSettings?.consumer),
     hasOtherClients: runtime?.hasOtherClients,
     isBrief: options.isLight === true && expect === 'at-least-once',
     began: {
@@ -167,6 +170,11 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     },
     resources: cleanUp.move(),
   });
+}
+
+function findRefreshMs(consumer: ClientSettings = {}): number | undefined {
+  const ms = Number(consumer['topic.metadata.refresh.interval.ms'] ?? consumer['metadata.max.age.ms']);
+  return ms > 0 ? ms : undefined;
 }
 
 /** @returns undefined for a service that runs already */

@@ -2,30 +2,34 @@
  * The turn of one run with a service that works: its judged inputs, its faults and its ending. If nothing is
  * missing then, the service can serve the next run, which also takes over the wait for late duplicates.
  */
+
 import { EnvironmentError } from '../../../base/errors.ts';
 import { unlessAborted, waitUntil } from '../../../base/promises.ts';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Access } from '../../../model/cluster/access.ts';
-import type { ServiceControl } from '../../../model/cluster/service-control.ts';
+import type { ProjectControl, ServiceControl } from '../../../model/cluster/service-control.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import { commandOutlet } from '../outlets.ts';
 import { catchUp, catchUpWithCheck } from './catch-up.ts';
 import { type GroupObserver, observeGroup } from './group.ts';
+import { maxRate } from './inputs.ts';
 import { type Revise, shareOfStragglers } from './late-outputs.ts';
 import { sendOddInput } from './odd-inputs.ts';
 import type { ServiceParts } from './parts.ts';
 import type { WireRecorder } from './record-wire.ts';
 import { recordRelay } from './relay.ts';
 import type { ServiceRun, Stage } from './stage.ts';
+import { followTopicChanges } from './topic-changes.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
 import { defaultStartMs, hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
 
 /** What the warm-up has started and learned. */
 export interface WarmService
   extends ServiceParts,
-    Pick<ServiceControl, 'group' | 'output' | 'store' | 'hasOtherClients'> {
+    Pick<ServiceControl, 'group' | 'output' | 'store' | 'hasOtherClients'>,
+    ProjectControl {
   stage: Stage;
   wire: WireRecorder;
   admin: Admin;
@@ -36,6 +40,8 @@ export interface WarmService
   abortedInputs: number;
   /** Whether duplicates are allowed, and worth only a brief wait. */
   isBrief: boolean;
+  /** How often its consumers refresh their metadata, if the team has stated that. */
+  refreshMs?: number | undefined;
   resources: AsyncDisposable;
 }
 
@@ -111,6 +117,13 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     if (signal.aborted) return performance.now() >= previous.untilMs;
     return await outputs.reachEnd(patienceMs, signal).catch(() => false);
   };
+  const reopenTopics = async (): Promise<void> => {
+    const reopen = ({ name }: ServiceTopic): Promise<ServiceTopic> => openTopic(admin, name);
+    const inputTopics = await Promise.all(warm.inputTopics.map(reopen));
+    service = { ...warm, inputTopics, relay: warm.relay && (await reopen(warm.relay)) };
+  };
+  const listAssigned = (): string[] => groupObserver?.listAssigned() ?? [];
+  const topics = followTopicChanges(warm, { listRead, reopenTopics, listAssigned });
 
   await begin();
   const listMembers = (): string[] => groupObserver?.listMembers() ?? [];
@@ -123,6 +136,9 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       output: warm.output,
       store: warm.store,
       rate: warm.rate,
+      topics,
+      changeAddress: warm.changeAddress,
+      dependencies: warm.dependencies,
       hasOtherClients: warm.hasOtherClients,
     },
     instances: started?.instances ?? [],
@@ -133,6 +149,12 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     untilFlowing: (atMostMs) => untilFlowing(service, atMostMs),
     hasOutput: (atMostMs) => hasOutput(service, atMostMs),
     untilDelivered: (atMostMs) => untilDelivered(service, atMostMs),
+    async scaleInputs(factor) {
+      emit({ kind: 'inputs-scaled', factor });
+      if (factor > 0) return inputs.write('judged', Math.min(maxRate, factor * warm.rate));
+      await inputs.pause();
+      await untilDrained(service, firstJudged, idleMs + outputs.getLagMs());
+    },
     sendOddInput(oddity) {
       if (oddity === 'invalid') invalidAtMs = performance.now();
       return sendOddInput(oddity, listRead()[0], { ...service, emit });
@@ -151,7 +173,8 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
     async finish(revise) {
       firstTrailing = progress.next();
       const hasRoom = !outputs.shapes.has(commandOutlet) || progress.next() < maxQueriedInputs;
-      const duplicates = warm.isBrief ? 'brief' : revise && hasRoom ? 'later' : 'full';
+      const isReusable = hasRoom && !topics.hasChanged();
+      const duplicates = warm.isBrief ? 'brief' : revise && isReusable ? 'later' : 'full';
       const ending = await (format.check === undefined
         ? catchUp(service, duplicates, isInCrashLoop)
         : catchUpWithCheck(service));
@@ -165,7 +188,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       const what = `the service also repeated ${pluralize(repeated, 'input')} of earlier runs`;
       if (repeated > 0) emit({ kind: 'note', what, qualifiesFault: true });
       // The function of the user judges all records at once, so it cannot tell the runs apart.
-      isIntact = ending.state === 'caught-up' && outputs.isFollowing() && hasRoom && !format.check;
+      isIntact = ending.state === 'caught-up' && outputs.isFollowing() && isReusable && !format.check;
       previous = { revise, untilMs: isIntact && duplicates === 'later' ? untilMs : 0 };
       const allowsDuplicates = warm.began.expect === 'at-least-once';
       if (isIntact) late.endRun({ nextNumber: inputs.takeNumber(), firstTrailing, allowsDuplicates, revise });
@@ -176,9 +199,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       [isIntact, invalidAtMs] = [false, Infinity];
       stage.enter(run);
       await warm.wire.continue();
-      const reopen = ({ name }: ServiceTopic): Promise<ServiceTopic> => openTopic(admin, name);
-      const inputTopics = await Promise.all(warm.inputTopics.map(reopen));
-      service = { ...warm, inputTopics, relay: warm.relay && (await reopen(warm.relay)) };
+      await reopenTopics();
       // With a backlog, the fault would hit inputs that this run does not judge.
       await untilDrained(service, firstTrailing, idleMs + outputs.getLagMs());
       progress.forgetAll();

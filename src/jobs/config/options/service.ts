@@ -13,6 +13,7 @@ import { oneOf } from './values.ts';
 const optionOf: Readonly<Record<string, string>> = {
   command: 'serviceCommand',
   rate: 'inputRate',
+  dependencies: 'dependency',
   recordHeaders: 'recordHeader',
   patienceMs: 'patience',
 };
@@ -61,6 +62,7 @@ export function readServiceFlags(
     compose: flags.compose,
     composeService: flags.service,
     store: flags.store,
+    dependencies: splitNames(flags.dependency),
     record,
     recordKey: flags.recordKey,
     recordHeaders: flags.recordHeader,

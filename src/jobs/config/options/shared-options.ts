@@ -272,6 +272,10 @@ export const serviceRecords = {
     '<name>',
     'the service of the Compose file that has the results, such as a database; --output-command runs in it, and faults can stop it',
   ),
+  dependency: text(
+    '<names>',
+    'other services of the Compose file that your service calls, separated by commas; a fault makes them and the schema registry refuse connections',
+  ),
   ...ownServiceRecords,
   instances: option(
     '<n>',

@@ -15,7 +15,7 @@ import { replicateTopics } from '../../../model/cluster/settings.ts';
 import { isPath } from '../../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import { loadRecord } from '../../../runner/experiment/service-record.ts';
-import { aimAtResults } from '../../../runner/experiment/service-use.ts';
+import { fitToService } from '../../../runner/experiment/service-use.ts';
 import {
   fitToLimit,
   lightRates,
@@ -111,10 +111,7 @@ export async function readWorkloadFlags(
         ),
       },
     });
-  const addWorkload = (experiment: Experiment): Experiment => {
-    const added = addClients(experiment);
-    return { ...added, method: aimAtResults(added.method, added.workload.service) };
-  };
+  const addWorkload = (experiment: Experiment): Experiment => fitToService(addClients(experiment));
   return { addWorkload, clients: applications.map((each) => each.client), notChecked };
 }
 

@@ -5,10 +5,12 @@
  * The first rule that fits a miss explains it, and the last rule of each list fits every miss. Programs read
  * the kinds and the evidence from `run --json`, so released names stay.
  */
+
 import type { Risk } from '../../formats/risks.ts';
 import { findBlockingTopic, type findHiddenWait } from './blocking-topic.ts';
 import { findClientDelay, findSilentBroker } from './client-waits.ts';
 import { findFragileTopics, findStandstill } from './cluster-weaknesses.ts';
+import { findHangingApi } from './hanging-api.ts';
 import { findBrokerSession, findSlowFollower, findSlowRequests } from './kafka-outage.ts';
 import { findMirrorDamage } from './mirror-damage.ts';
 import { findServiceDamage } from './service-damage.ts';
@@ -33,6 +35,7 @@ export const outageRules = {
 export const unmetRules = {
   'lost-records': findLostRecords,
   'dropped-records': findDroppedRecords,
+  'hanging-api': findHangingApi,
   'service-growth': findServiceGrowth,
   'service-damage': findServiceDamage,
   'mirror-damage': findMirrorDamage,

@@ -19,6 +19,7 @@ export const kafkaGo: Library = {
     },
   },
   fetchMarginMs: 1_000,
+  ignoresNewPartitions: true,
   recovery: {
     furtherWaits: 1,
     // It forgets its member id when it cannot reach the coordinator.
@@ -42,6 +43,7 @@ export const kafkaGo: Library = {
     'start-at-earliest': 'check that ReaderConfig.StartOffset is kafka.FirstOffset',
     'close-on-shutdown': 'call Close() on the Writer and on the Reader after SIGTERM',
     'commit-on-revoke': 'a Reader has no callback for revoked partitions, so commit more often',
+    'watch-partitions': 'set ReaderConfig.WatchPartitionChanges=true, which is off by default',
     'restart-consumer':
       'call FetchMessage() again after an error, unless it is io.EOF or the context is done',
   },

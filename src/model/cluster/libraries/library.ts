@@ -14,6 +14,7 @@ export type CodeRemedy =
   | 'slow-handler'
   | 'restart-consumer'
   | 'skip-invalid'
+  | 'watch-partitions'
   | 'refresh-metadata';
 
 export type ClientRole = 'producer' | 'consumer';
@@ -58,6 +59,8 @@ export interface Library {
   /** Its fetches ask the broker to respond this long before the request times out. */
   fetchMarginMs?: number;
   isIdempotent?: boolean;
+  /** By default, a running consumer never looks for new partitions. */
+  ignoresNewPartitions?: true;
   recovery?: Recovery;
   /** What differs in the versions that match. */
   earlier?: { versions: RegExp } & Pick<Library, 'settings' | 'recovery' | 'isIdempotent'>;

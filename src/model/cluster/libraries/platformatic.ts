@@ -22,6 +22,7 @@ export const platformatic: Library = {
       'fetch.max.wait.ms': ['maxWaitTime', 5_000],
     },
   },
+  ignoresNewPartitions: true,
   recovery: {
     furtherWaits: 1,
     // A fetch that fails for good destroys the stream, so that a service usually starts anew.
@@ -46,6 +47,8 @@ export const platformatic: Library = {
       "check that consume() has mode: 'committed' and fallbackMode: 'earliest', because by default it ignores committed offsets",
     'close-on-shutdown': 'await stream.close() and consumer.close() in a handler for SIGTERM',
     'slow-handler': 'do not block the event loop, which sends the heartbeats',
+    'watch-partitions':
+      'a consumer gets new partitions only in a rebalance, so compare metadata() at intervals, and restart the consumer when the topic has grown',
     'restart-consumer': 'a failed fetch destroys the stream, so catch its error, and call consume() again',
     'skip-invalid':
       'parse records in your handler, because by default an error of a deserializer destroys the stream',

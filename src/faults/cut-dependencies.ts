@@ -1,0 +1,46 @@
+/**
+ * Makes the dependencies of a service refuse connections. They keep running, because a schema registry for
+ * development often has its schemas only in memory.
+ */
+import { z } from 'zod';
+import { UsageError } from '../base/errors.ts';
+import { applyDamage } from './damage.ts';
+import { defineFault, NoEffectError } from './fault.ts';
+
+export const cutDependencies = defineFault({
+  kind: 'cut-dependencies',
+  summary:
+    'resets all connections of the schema registry and of each --dependency; healed by accepting them again',
+  target: 'cluster',
+  needs: [],
+  needsService: 'dependencies',
+  parameters: z.strictObject({}),
+  async inject({ service, signal }) {
+    if (service?.dependencies === undefined)
+      throw new UsageError(
+        'the fault cut-dependencies needs --compose, and --dependency or --schema-registry',
+      );
+    const names = service.dependencies.names.join(', ');
+    const switches = service.dependencies.refuse();
+    const evidence = { of: 'dependencies', names };
+    let rejected = 0;
+    const active = await applyDamage(signal, {
+      effect: `connections to ${names} are refused`,
+      apply: switches.on,
+      // A service with a cache needs them only later.
+      proveEffect: async () => evidence,
+      async undo() {
+        rejected ||= await switches.countLost().catch(() => 0);
+        await switches.off();
+      },
+      proveHealed: async () => ({ ...evidence, 'rejected packets': rejected }),
+    });
+    return {
+      ...active,
+      async awaitHealed() {
+        if (rejected === 0) throw new NoEffectError(`no container tried to reach ${names}`);
+        return await active.awaitHealed();
+      },
+    };
+  },
+});

@@ -1,0 +1,36 @@
+/** What the faults of a service's topics have in common. */
+import { z } from 'zod';
+import { UsageError } from '../base/errors.ts';
+import { isExisting } from '../model/cluster/cluster.ts';
+import type { ServiceControl } from '../model/cluster/service-control.ts';
+import { applyDamage, type Damage } from './damage.ts';
+import { defineFault, type Fault, type FaultContext } from './fault.ts';
+
+const parameters = z.strictObject({});
+
+export const cannotBeUndone: Pick<Damage, 'undo' | 'proveHealed'> = {
+  undo: async () => {},
+  proveHealed: async () => ({}),
+};
+
+export function topicFault<const Kind extends string>(options: {
+  kind: Kind;
+  summary: string;
+  isMomentary?: true;
+  damage(service: ServiceControl, context: FaultContext): Promise<Damage>;
+}): Fault<Kind, 'cluster', typeof parameters> {
+  const { damage, ...rest } = options;
+  return defineFault({
+    ...rest,
+    target: 'cluster',
+    needs: [],
+    needsService: 'topics',
+    parameters,
+    async inject(context) {
+      const { service, cluster, signal } = context;
+      if (service === undefined || isExisting(cluster))
+        throw new UsageError(`the fault ${rest.kind} needs a service, and a cluster that kafka-chaos boots`);
+      return await applyDamage(signal, await damage(service, context));
+    },
+  });
+}

@@ -1,0 +1,40 @@
+/** What a run could not show about a service, although its verdict suggests it. */
+import type { Gap } from '../../base/gap.ts';
+import type { RunContext } from '../context.ts';
+import type { GrowthObstacle } from './events.ts';
+import { listProxyGaps } from './failure.ts';
+import type { MeasuredService } from './measure/index.ts';
+
+const rewindGap: Gap = {
+  subject: 'whether your service ignores its committed offsets',
+  reason:
+    'it fetched committed records again, and its output cannot show whether it handled them or only filled a cache',
+};
+
+const refreshGap: Gap = {
+  subject: 'whether your service finds new partitions without a restart',
+  reason: 'that can take minutes (run partitions-wait-for-refresh)',
+};
+
+const obstacles: Record<GrowthObstacle, string> = {
+  state: 'your service keeps state for each key, so its topics must not simply grow',
+  'other-reader': 'kafka-chaos did not see the tested service read the input topic',
+};
+
+export const listServiceGaps = (service: MeasuredService, run: RunContext): Gap[] => [
+  ...listProxyGaps(service, run),
+  ...(service.mayHaveRewound ? [rewindGap] : []),
+  ...listPartitionGaps(service),
+];
+
+function listPartitionGaps({ newPartitions, requests, state }: MeasuredService): Gap[] {
+  if (newPartitions === undefined) return [];
+  const { obstacle, inputs, wasRestarted } = newPartitions;
+  const subject = 'whether your service reads new partitions';
+  if (obstacle !== undefined) return [{ subject, reason: obstacles[obstacle] }];
+  if (inputs > 0) return wasRestarted && state !== 'stuck' ? [refreshGap] : [];
+  const reason = requests
+    ? 'your API wrote nothing to them (set --input to the topic)'
+    : 'the inputs have too few keys';
+  return [{ subject, reason }];
+}

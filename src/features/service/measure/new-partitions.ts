@@ -1,0 +1,41 @@
+/** What a service did with partitions that were added to its input. */
+import { z } from 'zod';
+import { count } from '../../../model/history/measures/schema.ts';
+import { growthObstacles } from '../events.ts';
+import type { Cause, CauseEvidence } from './cause.ts';
+
+export const newPartitions = z.object({
+  sources: z.array(z.string()).describe('The new input partitions'),
+  inputs: count('Inputs that were written to them'),
+  wasRestarted: z.boolean().describe('Whether kafka-chaos restarted the service, so that it looked for them'),
+  obstacle: z
+    .enum(growthObstacles)
+    .optional()
+    .describe(
+      'Why none were added: the service has state for each key, or it does not read the input itself',
+    ),
+});
+
+export function measureNewPartitions(evidence: CauseEvidence): z.output<typeof newPartitions> | undefined {
+  if (evidence.addedPartitions === undefined) return undefined;
+  const { sources, obstacle, timeNs } = evidence.addedPartitions;
+  return {
+    sources,
+    inputs: evidence.inputs.filter(({ source }) => sources.includes(source)).length,
+    wasRestarted: evidence.interruptions.some(({ by, fromNs }) => by === 'SIGTERM' && fromNs > timeNs),
+    ...(obstacle && { obstacle }),
+  };
+}
+
+/** Only the new partitions are stuck, and the service has neither been assigned them nor fetched them. */
+export function findUnreadPartitions(evidence: CauseEvidence): Cause[] {
+  const { isStuck, inputs, states, wire, addedPartitions } = evidence;
+  const assigned = states.at(-1)?.members.flatMap(({ partitions }) => partitions) ?? [];
+  const known = new Set([...assigned, ...(wire?.fetches.map(({ source }) => source) ?? [])]);
+  const waiting = inputs.filter(({ copies }) => copies === 0).map(({ source }) => source);
+  const isUnread = (source: string): boolean =>
+    Boolean(addedPartitions?.sources.includes(source)) && !known.has(source);
+  if (!isStuck || waiting.length === 0 || !waiting.every(isUnread)) return [];
+  const { wasRestarted } = measureNewPartitions(evidence)!;
+  return [{ kind: wasRestarted ? 'fixed-partitions' : 'unread-partitions', source: waiting.toSorted()[0] }];
+}

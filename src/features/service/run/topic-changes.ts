@@ -1,0 +1,104 @@
+/** Keeps the inputs and the outputs of a service in step with the faults that change its topics. */
+import { EnvironmentError } from '../../../base/errors.ts';
+import { waitUntil } from '../../../base/promises.ts';
+import { findTopics } from '../../../kafka/requests/own-resources.ts';
+import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
+import { getLibrary, identifyLibraries } from '../../../model/cluster/libraries/index.ts';
+import type { TopicChanges } from '../../../model/cluster/service-control.ts';
+import type { GrowthObstacle } from '../events.ts';
+import type { ServiceTopic } from './topics.ts';
+import type { WarmService } from './turn.ts';
+import { untilFlowing } from './warm-up.ts';
+
+interface TurnState {
+  listRead(): readonly ServiceTopic[];
+  /** Makes the topics begin at their present ends. */
+  reopenTopics(): Promise<void>;
+  /** The input partitions that the members of the group have. */
+  listAssigned(): string[];
+}
+
+export function followTopicChanges(
+  service: WarmService,
+  { listRead, reopenTopics, listAssigned }: TurnState,
+): TopicChanges & { hasChanged(): boolean } {
+  const { stage, wire, admin, inputs, outputs, progress, format, group, patienceMs, signal } = service;
+  let added: string[] = [];
+  let lookupsBefore = 0;
+  let isReopened = false;
+  return {
+    hasChanged: () => isReopened || added.length > 0,
+    async canGrow() {
+      const obstacle = await findObstacle(service, listRead());
+      if (obstacle !== undefined) stage.emit({ kind: 'partitions-added', sources: [], obstacle });
+      return obstacle === undefined;
+    },
+    async useNewPartitions(sizes) {
+      for (const [name, size] of Object.entries(sizes)) {
+        const { partitions } = await admin.topicState(name);
+        if (partitions.filter(({ leader }) => leader !== null).length < size) return false;
+      }
+      added = listRead().flatMap(({ name, firstOffsets }) =>
+        Array.from({ length: sizes[name] ?? 0 }, (_, each) => namePartition(name, each)).slice(
+          firstOffsets.size,
+        ),
+      );
+      if (added.length === 0) return true;
+      lookupsBefore = wire.seen.lookups;
+      stage.emit({ kind: 'partitions-added', sources: added });
+      inputs.entrance.usePartitions?.(added);
+      await outputs.followNewPartitions();
+      return true;
+    },
+    async untilNoticed(atMostMs) {
+      const isNoticed = async (): Promise<boolean> =>
+        added.every((source) => listAssigned().includes(source) || wire.seen.sources.has(source));
+      if (group !== undefined || wire.seen.sources.size > 0)
+        return await waitUntil(isNoticed, { atMostMs, signal });
+      await untilRoundIsSent(service);
+      return await untilFlowing(service, atMostMs);
+    },
+    mayNoticeLater() {
+      const consumers = [...wire.seen.clients.values()].filter((each) => each.group !== undefined);
+      const libraries = identifyLibraries(consumers).map(({ library }) => getLibrary(library ?? 'other'));
+      if (libraries.length === 1 && libraries[0]!.ignoresNewPartitions) return false;
+      // sarama needs up to two intervals. Without a lookup, the service does not use the stated interval.
+      return !(2 * (service.refreshMs ?? Infinity) <= patienceMs && wire.seen.lookups > lookupsBefore);
+    },
+    requireIdle() {
+      if (format.check !== undefined) throw new EnvironmentError('your "check" function needs all inputs');
+      if (!inputs.isPaused() || progress.listMissing().length > 0)
+        throw new EnvironmentError(
+          'the service still has inputs to handle; first use scale-inputs with factor 0',
+        );
+    },
+    async writeUnjudged() {
+      inputs.write('warm-up', service.rate);
+      await untilRoundIsSent(service);
+      await inputs.pause();
+    },
+    async reopen() {
+      isReopened = true;
+      await reopenTopics();
+      await inputs.entrance.reconnect?.();
+    },
+  };
+}
+
+/** Waits until each key has had another input. */
+async function untilRoundIsSent({ progress, format, patienceMs, signal }: WarmService): Promise<void> {
+  const last = progress.next() + format.round;
+  await waitUntil(async () => progress.next() >= last, { atMostMs: patienceMs, signal });
+}
+
+async function findObstacle(
+  { admin, wire, format, group }: WarmService,
+  read: readonly ServiceTopic[],
+): Promise<GrowthObstacle | undefined> {
+  const isOfStreams = (topic: string): boolean =>
+    topic.startsWith(`${group}-`) && /-(changelog|repartition)$/.test(topic);
+  if (format.check !== undefined || (await findTopics(admin)).some(isOfStreams)) return 'state';
+  const fetched = [...wire.seen.sources].map(getTopic);
+  const isReader = wire.seen.clients.size === 0 || read.every(({ name }) => fetched.includes(name));
+  return read.length > 0 && isReader ? undefined : 'other-reader';
+}
