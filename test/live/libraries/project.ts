@@ -1,16 +1,19 @@
 /** The project of a team that has one of the services. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { formatCommand } from '../../../src/base/format-command.ts';
 import { isOfCluster, type SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
+import { writeComposeFile } from './compose.ts';
 import { installService } from './install.ts';
 
 export interface Project {
   library: ServiceLibrary;
   version?: string;
   program?: string;
+  isInCompose?: boolean;
   /** Names or files. */
   experiments: readonly string[];
   /** Further keys of the project file. */
@@ -27,11 +30,12 @@ export async function writeProject(folder: string, project: Project): Promise<st
     return `${role.toUpperCase()}_SETTINGS=${pairs.join(';')}`;
   });
   const set = changes.filter(isOfCluster).map((change) => `${change.target}:${formatPair(change)}`);
-  const command = await installService(library, version, program);
+  const command = `exec env ${formatCommand(variables)} ${await installService(library, version, program)}`;
+  mkdirSync(folder, { recursive: true });
   const content = {
     kafka: '3.9.2',
     mode: 'kraft-combined',
-    'service-command': `exec env ${formatCommand(variables)} ${command}`,
+    ...(project.isInCompose ? await writeComposeFile(folder, command) : { 'service-command': command }),
     // Its requests are those of the Java client. All other libraries have to be recognized.
     ...(library === 'spring' && { 'service-client': library }),
     input: 'orders',
@@ -44,7 +48,6 @@ export async function writeProject(folder: string, project: Project): Promise<st
     ...keys,
   };
   const path = join(folder, 'kafka-chaos.yaml');
-  mkdirSync(folder, { recursive: true });
   writeFileSync(path, stringify(content, { lineWidth: 0 }));
   return path;
 }

@@ -1,0 +1,28 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { connectEngine } from '../../../src/drivers/docker/engine/engine.ts';
+import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
+
+/**
+ * Runs a service in Java or Go in a container, where the brokers have DNS names.
+ * @returns the keys of the project file
+ */
+export async function writeComposeFile(folder: string, command: string): Promise<Record<string, string>> {
+  const docker = await connectEngine({ install: true, say: console.log });
+  const { reference: image } = await findKafkaImage(docker, { version: '3.9.2', say: console.log });
+  const [installed] = /\/[^ ':]*\/test-libraries\/[^/]+/.exec(command)!;
+  const billing = {
+    image,
+    user: 'root',
+    entrypoint: ['sh', '-c', command],
+    environment: { KAFKA_BOOTSTRAP_SERVERS: 'kafka:9092' },
+    volumes: [`${installed}:${installed}:ro`],
+  };
+  const kafka = {
+    image: 'apache/kafka',
+    environment: { KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://kafka:9092' },
+  };
+  writeFileSync(join(folder, 'compose.yaml'), stringify({ services: { billing, kafka } }));
+  return { compose: 'compose.yaml', service: 'billing' };
+}
