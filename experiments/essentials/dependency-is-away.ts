@@ -12,7 +12,7 @@ export default defineEssential({
     // A running service has its schemas in a cache.
     { do: 'inject', fault: 'stop-service', with: { allInstances: true } },
     { do: 'heal', only: 'stop-service' },
-    { do: 'end-session' },
+    { do: 'await-start' },
     { do: 'wait', durationMs: 15_000 },
     { do: 'heal' },
     { do: 'await-output', atMostMs: 15_000 },

@@ -13,7 +13,6 @@ export default defineEssential({
     { do: 'scale-inputs', factor: 1 },
     { do: 'wait', durationMs: 2_000 },
     { do: 'heal' },
-    { do: 'end-session' },
     { do: 'await-output', atMostMs: 15_000 },
   ],
   forcesOutage: true,

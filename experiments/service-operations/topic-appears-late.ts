@@ -11,6 +11,7 @@ export default defineEssential({
     { do: 'inject', fault: 'stop-service', with: { allInstances: true } },
     { do: 'inject', fault: 'delete-input-topic' },
     { do: 'heal', only: 'stop-service' },
+    { do: 'await-start' },
     { do: 'wait', durationMs: 15_000 },
     { do: 'heal' },
     { do: 'scale-inputs', factor: 1 },

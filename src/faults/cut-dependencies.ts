@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { applyDamage } from './damage.ts';
-import { defineFault, NoEffectError } from './fault.ts';
+import { defineFault } from './fault.ts';
 
 export const cutDependencies = defineFault({
   kind: 'cut-dependencies',
@@ -24,7 +24,7 @@ export const cutDependencies = defineFault({
     const switches = service.dependencies.refuse();
     const evidence = { of: 'dependencies', names };
     let rejected = 0;
-    const active = await applyDamage(signal, {
+    return await applyDamage(signal, {
       effect: `connections to ${names} are refused`,
       apply: switches.on,
       // A service with a cache needs them only later.
@@ -35,12 +35,5 @@ export const cutDependencies = defineFault({
       },
       proveHealed: async () => ({ ...evidence, 'rejected packets': rejected }),
     });
-    return {
-      ...active,
-      async awaitHealed() {
-        if (rejected === 0) throw new NoEffectError(`no container tried to reach ${names}`);
-        return await active.awaitHealed();
-      },
-    };
   },
 });

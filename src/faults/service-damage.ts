@@ -4,6 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
+import type { Admin } from '../kafka/requests/admin.ts';
+import { removeMembers, sendToCoordinator } from '../kafka/requests/group-offsets.ts';
+import { isExisting } from '../model/cluster/cluster.ts';
 import type { ControlledProcess, ServiceControl } from '../model/cluster/service-control.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type Fault } from './fault.ts';
@@ -14,7 +17,12 @@ const parameters = z.strictObject({
     .positive()
     .default(1)
     .describe('which instance of the service to affect; the first instance is 1'),
-  allInstances: z.boolean().optional().describe('affect all instances at the same time'),
+  allInstances: z
+    .boolean()
+    .optional()
+    .describe(
+      'affect all instances at the same time; those that end are also removed from their consumer group',
+    ),
 });
 
 /** Outputs that were on their way. */
@@ -46,7 +54,7 @@ export function serviceFault<const Kind extends string>(options: {
     needs: [],
     needsService: 'instance',
     parameters,
-    async inject({ service, signal }, _, { instance: number, allInstances }) {
+    async inject({ service, cluster, admin, signal }, _, { instance: number, allInstances }) {
       const instance = service?.instances[number - 1];
       if (service === undefined || instance === undefined)
         throw new UsageError(
@@ -66,6 +74,7 @@ export function serviceFault<const Kind extends string>(options: {
           pid = instance.pid();
           const [wasRunning] = await Promise.all([instance, ...others].map(apply));
           if (!wasRunning) pid = undefined;
+          if (allInstances && undo === undefined && !isExisting(cluster)) await emptyGroup(service, admin);
         },
         timeoutMs: 10_000,
         async proveEffect() {
@@ -87,4 +96,11 @@ export function serviceFault<const Kind extends string>(options: {
       });
     },
   });
+}
+
+/** Otherwise the new members could wait for the old sessions, or get the old partitions of static members. */
+async function emptyGroup({ group }: ServiceControl, { connections }: Admin): Promise<void> {
+  if (group === undefined) return;
+  // The group protocol of Kafka 4 refuses the request.
+  await sendToCoordinator(connections, group, (each) => removeMembers(each, group)).catch(() => {});
 }

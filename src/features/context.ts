@@ -1,4 +1,5 @@
 /** What features know about the rest of a run. They cannot import `Run`, which consists of their results. */
+import type { Evidence } from '../model/history/entry.ts';
 import type { NamedNode } from '../model/history/measures/recovery.ts';
 import type { Availability, Window } from '../model/history/measures/windows.ts';
 import type { WriteLedger } from '../model/history/write-ledger.ts';
@@ -36,7 +37,12 @@ export interface RunContext {
       }
     | undefined;
   cluster: { nodes: readonly NamedNode[]; images: Readonly<Record<string, string>> };
-  faults: readonly { kind: string; injectedAtMs: number }[];
+  faults: readonly {
+    kind: string;
+    injectedAtMs: number;
+    evidence?: Evidence;
+    healingEvidence?: Evidence | null;
+  }[];
   actions: readonly object[];
   /** null unless `watch` measured the run. */
   change: { maxOutageMs: number | null } | null;

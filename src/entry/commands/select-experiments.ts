@@ -14,7 +14,7 @@ import { removeDuplicates } from '../../runner/experiment/load.ts';
 import { maxPartitions } from '../../runner/experiment/service.ts';
 import { missedService, missesService } from '../../runner/experiment/service-reach.ts';
 import { suites } from '../../runner/experiment/suites.ts';
-import type { CheckedUse } from '../../runner/fault-use.ts';
+import { stopsAllBrokers } from '../../runner/experiment/total-outage.ts';
 import { listFaults } from '../../runner/method.ts';
 import type { Request } from './definitions/index.ts';
 
@@ -68,9 +68,6 @@ async function loadSuite(
 const breaksService = ({ suites, workload }: Experiment): boolean =>
   suites.includes('essentials') && workload.service !== undefined;
 
-const stopsAllBrokers = ({ fault, target }: CheckedUse): boolean =>
-  ['kill', 'cut'].includes(fault) && JSON.stringify(target).includes('allOf');
-
 /** @returns why a suite skips the experiment with these options; undefined if it can run */
 export function explainUnsuitable(
   experiment: Experiment,
@@ -81,7 +78,7 @@ export function explainUnsuitable(
   const { workload, method } = experiment;
   if (breaksService(experiment) && (input ?? builtInService) === undefined)
     return 'there is no service with --service-command, --input and --output';
-  if (request.cluster !== undefined && breaksService(experiment) && listFaults(method).some(stopsAllBrokers))
+  if (request.cluster !== undefined && breaksService(experiment) && stopsAllBrokers(method))
     return 'it takes your whole cluster away from its clients (to run it anyway, name it)';
   const hasGroup = workload.consumer !== false || (workload.service ?? input ?? builtInService ?? clients[0]);
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))

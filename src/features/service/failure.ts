@@ -179,9 +179,11 @@ export function explainWaits(waits: ServiceWaits): ServiceExplanation {
 
 export function listProxyGaps({ restarts, errors = [], clients }: MeasuredService, run: RunContext): Gap[] {
   const closed = errors.filter(({ line }) => line.includes(errorBehindProxy));
-  const { command } = run.workload.service ?? {};
-  // The links of a service refuse connections, except behind the ports that the engine publishes.
-  if (clients !== undefined && !findRemoteControl(command ?? '')) return [];
-  if (closed.length > 0 && restarts > 0) return suspectProxy(run);
-  return closed.some(({ line }) => line.includes('[Consumer] Crash')) ? suspectProxy(run, refusalGap) : [];
+  const { command, composeService } = run.workload.service ?? {};
+  // The ports that the engine publishes refuse nothing.
+  const hasRefusals = clients !== undefined && !findRemoteControl(command ?? '');
+  // The one bootstrap address of a Compose project also leads to dead brokers.
+  if (closed.length > 0 && restarts > 0 && (!hasRefusals || composeService)) return suspectProxy(run);
+  const hasCrashed = closed.some(({ line }) => line.includes('[Consumer] Crash'));
+  return hasCrashed && !hasRefusals ? suspectProxy(run, refusalGap) : [];
 }

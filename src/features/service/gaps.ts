@@ -25,7 +25,18 @@ export const listServiceGaps = (service: MeasuredService, run: RunContext): Gap[
   ...listProxyGaps(service, run),
   ...(service.mayHaveRewound ? [rewindGap] : []),
   ...listPartitionGaps(service),
+  ...(service.state === 'caught-up' ? run.faults.flatMap((fault) => findMissedFault(fault) ?? []) : []),
 ];
+
+function findMissedFault({ evidence = {}, healingEvidence }: RunContext['faults'][number]): Gap | undefined {
+  if (healingEvidence?.['rejected packets'] === 0)
+    return { subject: `an outage of ${evidence.names}`, reason: 'nothing tried to connect during the fault' };
+  if (evidence.moved === 0)
+    return { subject: 'leader changes during a backlog', reason: 'your topics have only one replica' };
+  if (healingEvidence?.service === 'never' && ['JoinGroup', 'OffsetFetch'].includes(`${evidence.api}`))
+    return { subject: `a fault of ${evidence.api} requests`, reason: 'your service sent none' };
+  return undefined;
+}
 
 function listPartitionGaps({ newPartitions, requests, state }: MeasuredService): Gap[] {
   if (newPartitions === undefined) return [];

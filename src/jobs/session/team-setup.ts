@@ -10,6 +10,7 @@ import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readSetup } from '../../kafka/setup/read-setup.ts';
 import { healthOutage } from '../../runner/experiment/expectation.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { selectLimits } from '../../runner/experiment/total-outage.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';
 import type { WorkloadOptions } from '../config/options/workload.ts';
 import { readWorkloadFlags } from '../config/options/workload.ts';
@@ -86,7 +87,8 @@ export async function resolveSetup(
     // Scripts rely on --max-outage with a health check to limit only the application.
     if (!isOfTeam && workload.serviceHealth !== undefined)
       return { ...experiment, expectations: [...expectations, { ...healthOutage, atMost: maxOutageMs }] };
-    const objectives = { maxOutageMs, limits: project?.limits ?? {}, clients, forcesOutage, accepted };
+    const limits = selectLimits(project?.limits ?? {}, experiment);
+    const objectives = { maxOutageMs, limits, clients, forcesOutage, accepted };
     return {
       ...experiment,
       objectives: {

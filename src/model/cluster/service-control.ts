@@ -59,6 +59,8 @@ export interface ProjectControl {
 
 export interface ServiceControl extends ProjectControl {
   topics: TopicChanges;
+  /** From its first start to its first request, or to its first output if requests cannot be seen. */
+  startMs?: number | undefined;
   /** Multiplies the usual rate. 0 also waits until the earlier inputs have come out. */
   scaleInputs(factor: number): Promise<void>;
   /** The topics that it reads. With inputs over HTTP, the topic behind the API; none if that is unknown. */

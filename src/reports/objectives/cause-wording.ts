@@ -86,7 +86,7 @@ const wording: {
   'hanging-api': () => ({
     action: 'Refuse a request that Kafka does not acknowledge in time',
     advice: [
-      "Limit the wait for each send, for example with the producer's delivery timeout, and then answer with status 503. Otherwise, waiting requests use up the threads and connections of the API.",
+      'Wait less than 30 s for each send, and then answer with status 503. Otherwise, waiting requests use up the threads and connections of the API. In Java, pass a timeout to get(), and also lower max.block.ms.',
     ],
   }),
   'service-growth': ({ resource }) => ({ action: growthAdvice[resource] }),

@@ -96,7 +96,8 @@ function isValidForAnyDuration(expectation: WrittenExpectation): boolean {
 export function explainFixedDuration({ method, expectations }: Experiment): string | undefined {
   const period = findPeriod(method);
   if (typeof period === 'string') return period;
-  const momentary = listFaults(method).find(({ fault }) => findFault(fault).isMomentary);
+  const required = method.filter((step) => step.do !== 'inject' || !step.optional);
+  const momentary = listFaults(required).find(({ fault }) => findFault(fault).isMomentary);
   if (momentary !== undefined) return `its fault "${momentary.fault}" is a single event without a duration`;
   if (expectations.some((each) => isAboutRecords(each) && getMinimum(each) > 0))
     return 'it expects lost, duplicated or damaged records, and the number of these records can depend on the duration';

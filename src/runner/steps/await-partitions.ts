@@ -4,7 +4,6 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
-import { removeMembers, sendToCoordinator } from '../../kafka/requests/group-offsets.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import { injectFault } from './inject.ts';
@@ -29,14 +28,11 @@ export const awaitPartitions = defineStep({
     `wait until the service reads the new partitions, at most ${atMostMs / 1000} s${mayRestart ? ', and restart it if its next metadata refresh may be minutes away' : ''}`,
   faults: ({ mayRestart }) => (mayRestart ? [shutdown] : []),
   async execute({ atMostMs, mayRestart }, context) {
-    const { service, admin, faults, enter } = context;
+    const { service, faults, enter } = context;
     if (service === undefined) throw new UsageError('await-partitions needs a service with input and output');
-    const { topics, group } = service;
+    const { topics } = service;
     if ((await topics.untilNoticed(atMostMs)) || !mayRestart || !topics.mayNoticeLater()) return;
     await injectFault(shutdown, context, { optional: false });
-    // A static member would get its old partitions back. The group protocol of Kafka 4 refuses the request.
-    if (group !== undefined)
-      await sendToCoordinator(admin.connections, group, (each) => removeMembers(each, group)).catch(() => {});
     enter('healing');
     await faults.heal(shutdown);
   },

@@ -5,6 +5,7 @@ export { awaitInSync } from './await-in-sync.ts';
 export { awaitLoad } from './await-load.ts';
 export { awaitOutput } from './await-output.ts';
 export { awaitPartitions } from './await-partitions.ts';
+export { awaitStart } from './await-start.ts';
 export { awaitWritable } from './await-writable.ts';
 export { churnTopics } from './churn-topics.ts';
 export { command } from './command.ts';

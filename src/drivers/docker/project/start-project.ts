@@ -82,7 +82,10 @@ export async function startProject(
   );
   const listRejections = async (): Promise<PacketRules[]> => {
     const ids = await Promise.all(dependencies.map((each) => listContainers(docker, name, each)));
-    return ids.flat().map((network) => ({ network, rules: ['input reject'] }));
+    // A registry that stores its schemas in Kafka keeps that connection.
+    const ofKafka = await Promise.all(networks.map(gateways.at(-1)!.findAddress));
+    const rule = ['input reject', ...ofKafka.map((address) => `not-from=${address}`)].join(' ');
+    return ids.flat().map((network) => ({ network, rules: [rule] }));
   };
   return {
     async addInstance(onExit) {

@@ -51,7 +51,7 @@ function findEarlyAnswers({ lost, relay }: CauseEvidence): Cause[] {
 /** A cause is left out if one of these explains the same evidence better. */
 const betterCauses: Partial<Record<Cause['kind'], readonly Cause['kind'][]>> = {
   'commit-before-store': ['swallowed-error'],
-  'early-commit': ['swallowed-error', 'commit-before-store'],
+  'early-commit': ['swallowed-error', 'commit-before-store', 'skipped-offsets'],
   'skipped-record': ['swallowed-error', 'commit-before-store', 'early-commit'],
   'no-commit-on-shutdown': ['rewind'],
   // A consumer that has dropped out of its group cannot commit, and may crash because of that.

@@ -48,6 +48,17 @@ export function createServiceLedger() {
   };
   let began: EventOf<'pipeline-began'> | undefined;
   let wasSlowed = false;
+  const pauses: Span[] = [];
+  /** A service that waits for a full batch is not to blame for the time in which it got no inputs. */
+  const skipPause = (row: TrackedInput): TrackedInput => {
+    const pause = pauses.find(({ fromNs, toNs }) => row.sentNs < fromNs && toNs < (row.first?.timeNs ?? 0));
+    return pause === undefined ? row : { ...row, sentNs: pause.toNs };
+  };
+  const addScaling = ({ factor, timeNs }: EventOf<'inputs-scaled'>): void => {
+    wasSlowed ||= factor < 1;
+    for (const pause of pauses) pause.toNs = Math.min(pause.toNs, timeNs);
+    if (factor === 0) pauses.push({ fromNs: timeNs, toNs: Infinity });
+  };
   const addOutput = (row: TrackedInput, output: Output): void => {
     const { timeNs, defect, outlet = '' } = output;
     if (defect !== undefined) {
@@ -67,7 +78,7 @@ export function createServiceLedger() {
   return {
     add(event: Entry) {
       if (event.kind === 'pipeline-began') began = event;
-      if (event.kind === 'inputs-scaled' && event.factor < 1) wasSlowed = true;
+      if (event.kind === 'inputs-scaled') addScaling(event);
       if (event.kind === 'dead-letter') rowOf(event.number).isDeadLetter = true;
       if (event.kind === 'output') for (const number of event.numbers) addOutput(rowOf(number), event);
       if (event.kind === 'input') {
@@ -98,6 +109,7 @@ export function createServiceLedger() {
       return [...rows]
         .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
         .map((row) => (row.isRelayed || isLowered ? { ...row, isSparse: true } : row))
+        .map(skipPause)
         .sort((a, b) => a.sentNs - b.sentNs);
     },
     countAcknowledged: (numbers: readonly number[]): number =>

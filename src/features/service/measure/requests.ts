@@ -27,6 +27,8 @@ export function measureRequests(): Fold<z.output<typeof requests>> {
   let timedOut = 0;
   return {
     add(entry) {
+      // An API that gets no requests is not unavailable.
+      if (entry.kind === 'inputs-scaled') [acceptedNs, isRefusing] = [undefined, false];
       if (entry.type !== 'event' || entry.kind !== 'input' || entry.role === 'warm-up') return;
       const { role, outcome, sentNs, timeNs } = entry;
       if (role === 'judged') counts[outcome]++;

@@ -2,7 +2,7 @@
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Cause, WireEvidence } from './cause.ts';
 import { isMissing, type JudgedInput } from './ledger.ts';
-import { isUnanswered, type Requests } from './wire-history.ts';
+import { getTopic, isUnanswered, type Requests } from './wire-history.ts';
 
 /** Longer than the longest poll and the longest backoff of any library's defaults. */
 const endingNs = 15_000 * nsPerMs;
@@ -19,6 +19,8 @@ export function findStuckCauses(evidence: WireEvidence): Cause[] {
   const isWaiting = last.some((each) => each.outcome === 'open' && each.fromNs < fromNs);
   if (isWaiting || interruptions.some(({ toNs }) => toNs > fromNs)) return [];
   if (last.length > 0) return findStoppedPart(last, evidence);
+  // An API without a consumer is silent when its producer has stopped.
+  if (wire.fetches.length === 0) return [];
   const silentNs = endNs - wire.requests.reduce((latest, { toNs }) => Math.max(latest, toNs), 0);
   return [{ kind: 'consumer-stopped', waitedMs: ceilMs(Math.min(silentNs, endNs - evidence.healedNs)) }];
 }
@@ -40,11 +42,15 @@ function findRepeatedError(last: readonly Requests[]): Cause | undefined {
 /** The service still sends requests. Its fetch offsets show whether the consumer has stopped. */
 function findStoppedPart(last: readonly Requests[], evidence: WireEvidence): Cause[] {
   const { wire, inputs, endNs, hasStore } = evidence;
-  const stops = listStops(inputs).map(({ source, offset }) => {
-    const fetch = wire.fetches.findLast((each) => each.source === source);
-    const isFetching = fetch !== undefined && fetch.atNs > endNs - endingNs;
-    return { source, offset, isFetching, isReceived: fetch !== undefined && fetch.highest > offset! };
-  });
+  // In a chain, another service may be the reader of the inputs.
+  const read = new Set(wire.fetches.map(({ source }) => getTopic(source)));
+  const stops = listStops(inputs.filter(({ source }) => read.has(getTopic(source)))).map(
+    ({ source, offset }) => {
+      const fetch = wire.fetches.findLast((each) => each.source === source);
+      const isFetching = fetch !== undefined && fetch.atNs > endNs - endingNs;
+      return { source, offset, isFetching, isReceived: fetch !== undefined && fetch.highest > offset! };
+    },
+  );
   const hasSent = (api: string): boolean => last.some((each) => each.api === api);
   const received = stops.find(({ isReceived }) => isReceived);
   const unfetched = stops.find(({ isFetching }) => !isFetching);

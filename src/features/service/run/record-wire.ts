@@ -12,6 +12,8 @@ interface SeenOnWire {
   sources: Set<string>;
   /** Its Metadata requests. */
   lookups: number;
+  /** When its first request was seen, by `performance.now()`. */
+  firstAtMs?: number;
 }
 
 export interface WireRecorder extends AsyncDisposable {
@@ -76,6 +78,7 @@ export async function recordWire(
 }
 
 function remember(event: WireEventBody, seen: SeenOnWire): void {
+  if (event.kind === 'wire-requests') seen.firstAtMs ??= performance.now();
   if (event.kind === 'wire-client') seen.clients.set(event.clientId, event);
   if (event.kind === 'wire-fetch') seen.sources.add(event.source);
   if (event.kind === 'wire-requests' && event.api === 'Metadata') seen.lookups += event.count;

@@ -112,6 +112,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   cleanUp.defer(inputs.close);
   const started =
     runtime && (await startInstances(runtime, { admin, clock, emit, signal, count: options.instances }));
+  const startedAtMs = performance.now();
 
   const cold = { started, inputs, outputs, inputTopics, progress, format, isHttp, patienceMs, signal };
   if (options.schemaRegistry !== undefined)
@@ -136,6 +137,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
   const parts = { ...cold, rate };
   inputs.write('warm-up', rate);
   await requireFlowing(parts);
+  const startMs = Math.max(0, (wire.seen.firstAtMs ?? performance.now()) - startedAtMs);
   const consumed = isHttp ? await openTopics(await groups?.listTopics()) : [];
   await started?.startOthers();
   const abortedInputs = options.abortedInput && !isHttp ? partitions : 0;
@@ -151,13 +153,13 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     format,
   );
   return await takeTurns({
-    ...{ ...parts, stage, wire, admin, access, relay, abortedInputs },
+    ...{ ...parts, stage, wire, admin, access, relay, abortedInputs, startMs },
     group: await groups?.findReader((relay ? [relay] : inputTopics).map(({ name }) => name)),
     output: relay === undefined ? output : [relay.name, ...output],
     store: runtime?.store,
     changeAddress: runtime?.changeAddress,
     dependencies: runtime?.dependencies,
-    refreshMs: findRefreshMs(scene.clientSettings?.consumer),
+    consumerSettings: scene.clientSettings?.consumer,
     hasOtherClients: runtime?.hasOtherClients,
     isBrief: options.isLight === true && expect === 'at-least-once',
     began: {
@@ -170,11 +172,6 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     },
     resources: cleanUp.move(),
   });
-}
-
-function findRefreshMs(consumer: ClientSettings = {}): number | undefined {
-  const ms = Number(consumer['topic.metadata.refresh.interval.ms'] ?? consumer['metadata.max.age.ms']);
-  return ms > 0 ? ms : undefined;
 }
 
 /** @returns undefined for a service that runs already */

@@ -62,15 +62,20 @@ export function followTopicChanges(
       const consumers = [...wire.seen.clients.values()].filter((each) => each.group !== undefined);
       const libraries = identifyLibraries(consumers).map(({ library }) => getLibrary(library ?? 'other'));
       if (libraries.length === 1 && libraries[0]!.ignoresNewPartitions) return false;
+      const isLibrdkafka = libraries.includes(getLibrary('librdkafka'));
+      const refreshMs = Number(
+        service.consumerSettings?.[
+          isLibrdkafka ? 'topic.metadata.refresh.interval.ms' : 'metadata.max.age.ms'
+        ],
+      );
       // sarama needs up to two intervals. Without a lookup, the service does not use the stated interval.
-      return !(2 * (service.refreshMs ?? Infinity) <= patienceMs && wire.seen.lookups > lookupsBefore);
+      return !(2 * refreshMs <= patienceMs && wire.seen.lookups > lookupsBefore);
     },
     requireIdle() {
       if (format.check !== undefined) throw new EnvironmentError('your "check" function needs all inputs');
-      if (!inputs.isPaused() || progress.listMissing().length > 0)
-        throw new EnvironmentError(
-          'the service still has inputs to handle; first use scale-inputs with factor 0',
-        );
+      if (!inputs.isPaused()) throw new EnvironmentError('first use scale-inputs with factor 0');
+      if (progress.listMissing().length > 0)
+        throw new EnvironmentError('the service has not handled its last inputs, so they cannot be deleted');
     },
     async writeUnjudged() {
       inputs.write('warm-up', service.rate);

@@ -6,6 +6,7 @@
 import { EnvironmentError } from '../../../base/errors.ts';
 import { unlessAborted, waitUntil } from '../../../base/promises.ts';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
+import type { ClientSettings } from '../../../kafka/clients/library.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Access } from '../../../model/cluster/access.ts';
@@ -28,7 +29,7 @@ import { defaultStartMs, hasOutput, untilDelivered, untilDrained, untilFlowing }
 /** What the warm-up has started and learned. */
 export interface WarmService
   extends ServiceParts,
-    Pick<ServiceControl, 'group' | 'output' | 'store' | 'hasOtherClients'>,
+    Pick<ServiceControl, 'group' | 'output' | 'store' | 'startMs' | 'hasOtherClients'>,
     ProjectControl {
   stage: Stage;
   wire: WireRecorder;
@@ -40,8 +41,8 @@ export interface WarmService
   abortedInputs: number;
   /** Whether duplicates are allowed, and worth only a brief wait. */
   isBrief: boolean;
-  /** How often its consumers refresh their metadata, if the team has stated that. */
-  refreshMs?: number | undefined;
+  /** As the team has stated them. */
+  consumerSettings?: ClientSettings | undefined;
   resources: AsyncDisposable;
 }
 
@@ -136,6 +137,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       output: warm.output,
       store: warm.store,
       rate: warm.rate,
+      startMs: warm.startMs,
       topics,
       changeAddress: warm.changeAddress,
       dependencies: warm.dependencies,
