@@ -92,8 +92,11 @@ const groups: Group[] = [
 test('every fault is in a group', () => {
   const tested = groups.flatMap(({ injections }) => injections.map(({ fault }) => fault));
   // test/live/kubernetes has the faults of pods, test/live/regions that of MirrorMaker, and
-  // test/live/services those of stores and records.
-  const elsewhere = ['kill-mirror', 'stop-store', 'pause-store', 'odd-record'];
+  // test/live/services those of stores, records, topics and Compose projects.
+  const elsewhere = [
+    ...['kill-mirror', 'stop-store', 'pause-store', 'odd-record', 'change-address', 'cut-dependencies'],
+    ...['add-partitions', 'move-leaders', 'expire-inputs', 'delete-input-topic'],
+  ];
   const ofDocker = faults.filter(
     ({ kind, needs }) => !elsewhere.includes(kind) && !needs.some((each) => podAbilities.includes(each)),
   );

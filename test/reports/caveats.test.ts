@@ -41,3 +41,18 @@ test.each([
   });
   expect(complete).not.toContain(`Run ${experiment}.`);
 });
+
+test.each([
+  [40_000, {}, true],
+  [20_000, {}, false],
+  [40_000, { 'service.resumedMs': 60_000 }, false],
+])(
+  'a service that resumes %i ms after Kafka, with the limits %j, gets a note: %s',
+  (resumedMs, limits, hasNote) => {
+    const notes = listNotes(([run]) => {
+      Object.assign(run!.service!, { resumedMs });
+      Object.assign(run!.objectives!, { forcesOutage: true, maxOutageMs: 30_000, limits });
+    });
+    expect(notes.includes('add service.resumedMs to "limits"')).toBe(hasNote);
+  },
+);

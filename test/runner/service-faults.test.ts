@@ -1,10 +1,12 @@
 /** Which faults can hit which kind of service. */
 import { expect, test } from 'vitest';
+import { explainUnsuitable } from '../../src/entry/commands/select-experiments.ts';
 import { loadExperiments } from '../../src/jobs/config/options/arguments.ts';
 import { readWorkloadFlags, type WorkloadOptions } from '../../src/jobs/config/options/workload.ts';
 import { findLinks } from '../../src/model/cluster/link-targets.ts';
 import { createTopology } from '../../src/model/cluster/topology.ts';
 import type { Experiment } from '../../src/runner/experiment/experiment.ts';
+import { explainUnfit } from '../../src/runner/experiment/fits.ts';
 import { listFaults } from '../../src/runner/method.ts';
 import { plan } from '../../src/runner/suite/plan.ts';
 import { addServiceLinks } from '../../src/runner/suite/service-requests.ts';
@@ -43,6 +45,17 @@ test('behind an API, only the output topic is held back, so that the worker has 
 test.each([
   ['service-dies-before-output', { ...sink, serviceCommand: './sink' }, 'only with --compose and --store'],
   ['service-wrong-password', { ...sink, compose: 'c.yaml', service: 'a', store: 'db' }, 'cannot hit them'],
+  [
+    'dependency-is-away',
+    { ...sink, compose: 'c.yaml', service: 'a', store: 'db' },
+    '--dependency or --schema-registry',
+  ],
+  ['dependency-is-away', { ...sink, serviceCommand: './sink', dependency: 'prices' }, 'requires --compose'],
+  [
+    'partitions-are-added',
+    { serviceCommand: './api', input: 'http://127.0.0.1:1/', output: 'orders' },
+    'knows no topic',
+  ],
   ['store-is-away', {}, 'only with --compose and --store'],
   [
     'record-is-invalid',
@@ -94,4 +107,38 @@ test('a fault of a named link of the clients also hits the service', async () =>
   const topology = createTopology('kraft', (await planRun('service-crashes', {})).sizes);
   const links = findLinks({ link: 'clients->broker-2' }, topology, () => []);
   expect(links.map(({ name }) => name)).toEqual(['clients->broker-2', 'service->broker-2']);
+});
+
+test.each([
+  [relay, ['kill'], false],
+  [{ ...relay, input: 'http://127.0.0.1:1/' }, ['kill'], true],
+  [{ ...sink, compose: 'c.yaml', service: 'a', store: 'db' }, ['kill', 'change-address'], false],
+])('with %j, all-brokers-crash injects %j, and judges an API: %s', async (options, faults, hasApi) => {
+  const { method, expectations } = await equip('all-brokers-crash', options);
+  expect(listFaults(method).map(({ fault }) => fault)).toEqual(faults);
+  const measures = expectations.map(({ measure }) => measure);
+  expect(measures.includes('service.requests.timedOut')).toBe(hasApi);
+  expect(measures).not.toContain('outages.untilHealed');
+});
+
+test.each([
+  'partitions-are-added',
+  'leaders-move-during-backlog',
+  'offsets-are-out-of-range',
+  'topic-appears-late',
+])('%s is refused on an existing cluster', async (name) => {
+  const [experiment] = await loadExperiments([name]);
+  const cluster = { topology: createTopology('kraft', (await planRun(name, relay)).sizes) };
+  expect(explainUnfit(experiment!, cluster as never)).toContain('permanently changes the topics');
+});
+
+test.each([
+  ['all-brokers-crash', 'cluster.yaml', true],
+  ['service-starts-without-kafka', 'cluster.yaml', true],
+  ['broker-stops-while-idle', 'cluster.yaml', false],
+  ['all-brokers-crash', undefined, false],
+])('a suite skips %s with --cluster %s: %s', async (name, cluster, isSkipped) => {
+  const [experiment] = await loadExperiments([name]);
+  const reason = explainUnsuitable(experiment!, { ...relay, cluster } as never, { clients: [] } as never);
+  expect(reason).toEqual(isSkipped ? expect.stringContaining('your whole cluster') : undefined);
 });

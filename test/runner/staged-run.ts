@@ -333,6 +333,9 @@ function replaceWorkloads(
   vi.mocked(startService).mockImplementation(async () => ({
     input: [],
     output: [],
+    topics: {} as never,
+    startMs: 0,
+    scaleInputs: async () => {},
     sendOddInput: async () => undefined,
     rate: 20,
     listMembersBeforeFault: () => [],

@@ -36,7 +36,7 @@ func newTapFixture(t *testing.T, hasGateway bool, pingAddress net.IP) *tapFixtur
 	proxy := toxiproxy.NewProxy(server, "link", "127.0.0.1:0", broker.Addr().String())
 	server.Collection.Add(proxy, true)
 	front.Close()
-	f := &tapFixture{newTap(server, pingAddress), t, tappedLink{"link", "broker-1", front.Addr().String(), hasGateway}, proxy, broker}
+	f := &tapFixture{newTap(server, pingAddress), t, tappedLink{"link", "broker-1", front.Addr().String(), hasGateway, false}, proxy, broker}
 	f.follow(f.link)
 	t.Cleanup(func() { f.disable(); broker.Close() })
 	return f
@@ -114,6 +114,28 @@ func TestTappedLinkRefusesAndResets(t *testing.T) {
 	must(f.proxy.Toxics.AddToxicJson(strings.NewReader(`{"type":"reset_tapped","stream":"upstream"}`)))
 	if _, err := io.ReadAll(f.dial(harmlessRequest)); !errors.Is(err, syscall.ECONNRESET) {
 		t.Fatalf("not reset: %v", err)
+	}
+}
+
+func TestTapRefusesUntilDeadBrokerListens(t *testing.T) {
+	f := newTapFixture(t, false, nil)
+	f.broker.Close()
+	if f.follow(f.link); f.isRefusing("link") {
+		t.Fatal("refuses although the broker was not reported dead")
+	}
+	f.link.WasDead = true
+	f.follow(f.link)
+	f.await(event{"isRefusing": true})
+	if _, err := net.Dial("tcp", f.link.Listen); !errors.Is(err, syscall.ECONNREFUSED) || !f.isRefusing("link") {
+		t.Fatalf("not refused: %v", err)
+	}
+	defer must(net.Listen("tcp", f.proxy.Upstream)).Close()
+	if f.follow(f.link); f.isRefusing("link") {
+		t.Fatal("refuses although the broker is back")
+	}
+	f.dial(nil)
+	if f.disable(); !f.isRefusing("link") {
+		t.Fatal("accepts although the link is cut")
 	}
 }
 

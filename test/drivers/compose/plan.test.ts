@@ -224,3 +224,12 @@ test('init proposes the worker, the API and the database', () => {
     /service: billing\n# input: http:\/\/web:3000\/.*store: pg\n# output-command: psql -U shop /s,
   );
 });
+
+test('a dependency is another service of the project, given by its name or its URL', async () => {
+  const url = 'http://registry:8081';
+  const planWith = (...dependencies: string[]) =>
+    plan({ registry: {}, prices: {} }, { urls: [url], dependencies });
+  expect((await planWith('prices', 'registry', url)).dependencies).toEqual(['prices', 'registry']);
+  await expect(planWith('app')).rejects.toThrow('cannot be its own dependency');
+  await expect(planWith('kafka')).rejects.toThrow('has no service kafka besides Kafka');
+});

@@ -62,7 +62,7 @@ test('a pipe gets every experiment on one line, the essentials first', async () 
   await list();
   const lines = printed.split('\n').map((line) => line.trim().replace(/ +/, ' '));
   expect(lines).toEqual(expect.arrayContaining(experiments.map(({ name, shows }) => `${name} ${shows}`)));
-  expect(/^ {2}(\S+)/m.exec(printed)![1]).toBe('broker-crashes');
+  expect(/^ {2}(\S+)/m.exec(printed)![1]).toBe('all-brokers-crash');
 });
 
 test('lists the suites with their sizes', async () => {

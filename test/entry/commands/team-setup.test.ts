@@ -170,5 +170,13 @@ test.each([
 test('the night attacks the service before the brokers', async () => {
   const { names } = await dryRun('run', '--suite', 'essentials', ...service);
   expect(names[0]).toBe('service-dies-before-output');
-  expect(names.slice(5).filter((name) => /^(service|record)-/.test(name))).toEqual([]);
+  expect(
+    names.slice(names.indexOf('all-brokers-crash')).filter((name) => /^(service|record)-/.test(name)),
+  ).toEqual([]);
+});
+
+test('the night adds partitions after the failures of brokers, because they cannot be removed', async () => {
+  const { names } = await dryRun('run', '--suite', 'essentials', ...service);
+  // The disk faults have their own cluster.
+  expect(names.findLast((name) => !name.startsWith('disk-'))).toBe('partitions-are-added');
 });

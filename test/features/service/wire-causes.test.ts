@@ -1,81 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { explainDamage, findDamage } from '../../../src/features/service/failure.ts';
-import type { WireClient, WireOutcome } from '../../../src/model/cluster/wire.ts';
+import { atOnce, commit, measure, type Outputs, signal, stalled, type Timed } from './timed-history.ts';
 import {
-  atOnce,
-  commit,
-  group,
-  measure,
-  type Outputs,
-  signal,
-  stalled,
-  type Timed,
-} from './timed-history.ts';
-
-const span = (from: number, to: number) => ({ fromNs: from * 1e9, toNs: to * 1e9 });
-const own = { group: 'billing', source: 'in-0' };
-const eachSecond = (from: number, to: number, create: (second: number) => Timed): Timed[] =>
-  Array.from({ length: to - from }, (_, i) => create(from + i));
-
-const client = (settings: Partial<WireClient>): Timed => [
-  0,
-  { kind: 'wire-client', clientId: 'a', ...settings },
-];
-const request = (from: number, to: number, api: string, outcome: WireOutcome, broker = 'b1'): Timed => [
-  to,
-  {
-    kind: 'wire-requests',
-    broker,
-    api,
-    outcome,
-    count: 1,
-    ...span(from, to),
-    ...(api === 'Produce' && { topics: ['out'] }),
-  },
-];
-const sentCommit = (second: number, offset: number, outcome: WireOutcome = 'ok'): Timed => [
-  second,
-  { kind: 'wire-commit', ...own, offset, outcome, openWrites: 0, ...span(second, second) },
-];
-const toldOffset = (second: number, offset: number): Timed => [
-  second,
-  { kind: 'wire-offset', ...own, offset, atNs: second * 1e9 },
-];
-const fetch = (second: number, offset: number): Timed => [
-  second,
-  { kind: 'wire-fetch', source: 'in-0', offset, highest: offset, atNs: second * 1e9 },
-];
-const told = (second: number, about: string, broker: string): Timed => [
-  second,
-  { kind: 'wire-told', about, broker, atNs: second * 1e9 },
-];
-const dials = (from: number, to: number) =>
-  eachSecond(from, to, (second) => [
-    second,
-    { kind: 'wire-connections', broker: 'b1', opened: 9, failed: 9, open: 0 },
-  ]);
-const offline = (second: number, offline: number[], topic = 'in'): Timed => [
-  second,
-  { kind: 'other-topic', topic, replicationFactor: 3, minIsr: 2, offline, refusing: [] },
-];
-const fetchesOfOthers = eachSecond(0, 60, (second) => request(second, second + 0.5, 'Fetch', 'ok', 'b2'));
-
-/** b1 fails at 10 s, and is healed at 55 s. */
-const failure = (failoverAt = 19): Timed[] => [
-  group(0, { a: [0, 1] }),
-  fetch(1, 10),
-  request(1, 1.1, 'Fetch', 'ok'),
-  [10, { kind: 'fault-injected', fault: 'any', nodes: ['b1'], links: [], evidence: {} }],
-  offline(10, [0]),
-  offline(failoverAt, []),
-  [55, { kind: 'phase', name: 'healing' }],
-  [56, { kind: 'fault-healed', fault: 'any', evidence: {} }],
-];
-const explain = (outputs: Outputs, ...events: Timed[]) => measure([outputs], [...failure(), ...events]);
-const lose =
-  (from: number, to: number): Outputs =>
-  (second) =>
-    second >= from && second < to ? [] : [second];
+  client,
+  dials,
+  explain,
+  failure,
+  fetch,
+  fetchesOfOthers,
+  lose,
+  offline,
+  request,
+  sentCommit,
+  told,
+  toldOffset,
+} from './wire-events.ts';
 
 describe('a stall', () => {
   test('is explained by the requests that ended it, one after the other', () => {
@@ -182,6 +121,53 @@ describe('a loss', () => {
     expect(explain(lose(10, 15), toldOffset(14.9, -1), fetch(15, 150)).causes).toMatchObject([
       { kind: 'skipped-offsets', committedOffset: -1, offset: 150 },
     ]);
+  });
+});
+
+describe('a loss after a committed offset that is out of range', () => {
+  const refused = [
+    toldOffset(14.5, 50),
+    fetch(14.6, 50),
+    request(14.6, 14.7, 'Fetch', 'OFFSET_OUT_OF_RANGE'),
+  ];
+
+  test('is blamed on the reset to the latest offset', () => {
+    const service = explain(lose(10, 15), ...refused, fetch(15, 150));
+    expect(service.causes).toMatchObject([
+      { kind: 'skipped-offsets', error: 'OFFSET_OUT_OF_RANGE', committedOffset: 50, offset: 150 },
+    ]);
+  });
+
+  test('is not blamed on a reset to the earliest offset', () => {
+    expect(explain(lose(10, 15), ...refused, fetch(14.8, 100), fetch(15, 150)).kinds).toEqual([]);
+  });
+});
+
+describe('a broker that refuses connections, so that no attempt is seen,', () => {
+  const idle = { kind: 'wire-connections', broker: 'b1', opened: 0, failed: 0, open: 0 } as const;
+  const refusal = (from: number, to: number): Timed[] => [
+    [from, { ...idle, isRefusing: true }],
+    [to, idle],
+  ];
+
+  test('is stale only if it refused throughout the stall, and the client did not ask', () => {
+    const stall = (...events: Timed[]) =>
+      explain(stalled(10, 40), told(39.5, 'in-0', 'b2'), ...fetchesOfOthers, ...events).causes;
+    expect(stall(...refusal(10, 56))).toMatchObject([{ kind: 'stale-broker', broker: 'b1' }]);
+    expect(stall(...refusal(10, 25))).toEqual([]);
+    expect(stall(...refusal(10, 56), request(25, 25.1, 'Metadata', 'ok', 'b2'))).toEqual([]);
+  });
+
+  test('explains a dropped send only until the producer knows the new leader', () => {
+    const events = [request(5, 5.1, 'Produce', 'ok'), ...refusal(10, 56), sentCommit(36, 360)];
+    expect(explain(lose(30, 35), ...events).causes).toMatchObject([{ kind: 'dropped-send', broker: 'b1' }]);
+    expect(explain(lose(30, 35), ...events, told(19, 'out-0', 'b2')).kinds).toEqual(['skipped-record']);
+  });
+
+  test('rules out a backoff only while it refuses', () => {
+    const error = request(17, 17.1, 'Fetch', 'closed');
+    expect(explain(stalled(10, 40), error, ...refusal(10, 56)).kinds).toEqual([]);
+    expect(explain(stalled(10, 40), error, ...refusal(10, 15)).kinds).toEqual(['backoff']);
   });
 });
 

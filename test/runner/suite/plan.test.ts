@@ -123,7 +123,7 @@ describe('a plan', () => {
 
   test('leaves out none of the experiments of the project for their own security', async () => {
     const all = (await loadAllExperiments()).filter(
-      ({ name, suites }) => !suites.includes('kubernetes') && !name.startsWith('store-'),
+      ({ name, suites }) => !suites.includes('kubernetes') && !/^(store|dependency)-/.test(name),
     );
     // Some need ZooKeeper, and others need Kafka 4.
     const planned = ['3.9.2', '4.4.0'].flatMap((kafkaVersion) =>
