@@ -37,5 +37,6 @@ export function toProject(bug: Bug, isFixed: boolean): Project {
     Object.entries({ ...bug[target], ...fix[target] }).map(([name, value]) => ({ target, name, value })),
   );
   // The default would wait two minutes for each service that is stuck.
-  return { ...bug, ...fix, changes, experiments: [bug.experiment], keys: { patience: '40s', ...bug.keys } };
+  const keys = { patience: '40s', 'input-rate': 10, ...bug.keys };
+  return { ...bug, ...fix, changes, experiments: [bug.experiment], keys };
 }
