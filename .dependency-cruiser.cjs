@@ -104,7 +104,7 @@ const mayImport = {
   sweep: [...results, 'clients', 'runner'],
   upgrade: [...results, 'kafka', 'access', 'setup', 'docker', 'faults', 'runner', 'session'],
   project: [...results, 'sweep', 'options', 'risks', 'runner'],
-  explore: [...running, 'text', 'results', 'faults', 'runner', 'compatibility'],
+  explore: [...running, 'features', 'text', 'results', 'faults', 'runner', 'compatibility'],
   risks: [...results, 'access', 'kafka', 'runner', 'setup'],
   patch: [...results, 'access', 'analysis', 'diagnosis', 'risks', 'setup'],
   session: [

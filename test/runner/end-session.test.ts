@@ -17,9 +17,26 @@ test.each([
   vi.resetAllMocks();
   vi.mocked(sendToCoordinator).mockImplementation((_connections, _group, send) => send({} as never));
   vi.mocked(describeGroups).mockResolvedValueOnce(groupOf('old')).mockResolvedValue(groupOf('old', 'new'));
-  const service = { group: 'billing', instances: [{}], listMembersBeforeFault: () => ['old'], ...changes };
+  const service = {
+    group: 'billing',
+    instances: [{ pid: () => 1 }],
+    listMembersBeforeFault: () => ['old'],
+    ...changes,
+  };
   const context = { service, cluster, admin: {}, emit() {} };
   await endSession.execute!({ do: 'end-session' }, context as never, undefined as never);
   expect(vi.mocked(removeMembers).mock.calls.flatMap(([, , ids]) => ids)).toEqual(removed);
   expect(describeGroups).toHaveBeenCalledTimes(2 * removed.length);
+});
+
+test('while the only instance is down, members that joined after the first fault are removed too', async () => {
+  vi.mocked(describeGroups).mockReset().mockResolvedValue(groupOf('second'));
+  vi.mocked(sendToCoordinator).mockImplementation((_connections, _group, send) => send({} as never));
+  const service = { group: 'billing', instances: [{ pid() {} }], listMembersBeforeFault: () => ['first'] };
+  await endSession.execute!(
+    { do: 'end-session' },
+    { service, cluster: {}, admin: {}, emit() {} } as never,
+    undefined as never,
+  );
+  expect(removeMembers).toHaveBeenLastCalledWith({}, 'billing', ['second']);
 });

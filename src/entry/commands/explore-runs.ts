@@ -3,8 +3,9 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
+import { createExperiment } from '../../jobs/explore/create-experiment.ts';
 import { writeBugReport, writeExperiment } from '../../jobs/explore/finding-files.ts';
-import { createExperiment, type Judged, judge } from '../../jobs/explore/judge.ts';
+import { type Judged, judge } from '../../jobs/explore/judge.ts';
 import { giveClientsTime } from '../../jobs/explore/missing-client.ts';
 import type { Seeker } from '../../jobs/explore/search.ts';
 import type { Counterexample } from '../../jobs/explore/search-file.ts';
@@ -20,23 +21,30 @@ import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { runExperiment } from '../../runner/run.ts';
 import { applySetup } from '../../runner/suite/apply-setup.ts';
 import { plan } from '../../runner/suite/plan.ts';
-import { leaveOutUnfitClients } from '../../runner/suite/unfit-clients.ts';
 
 /** Enough to see whether a finding happens always, often or rarely. */
 const repeats = 5;
+/** Each repetition also starts the service, and the reduction has already repeated the violation. */
+const repeatsWithService = 2;
+
+/**
+ * Nothing is timed, so clusters may become old. A new one from time to time shows what depends on their age.
+ */
+export const clusterForMs = 30 * 60_000;
 
 interface SeekerOptions extends Pick<Seeker, 'saved'> {
   driver: Driver;
   /** It has one mode. */
   cluster: WantedCluster;
   session: Session;
+  hasService: boolean;
   equip: TeamSetup['equip'];
 }
 
 /** A schedule gets a cluster that may have served others. Repetitions of a finding get new ones. */
 export function createSeeker(options: SeekerOptions): Seeker {
-  const { driver, cluster, equip, saved, session } = options;
-  const { modes, sizes, settings } = cluster;
+  const { driver, cluster, equip, saved, session, hasService } = options;
+  let renewedMs = performance.now();
   const { say, signal, seed } = session;
   const quiet = { progress() {}, happened() {}, show() {}, say };
   return {
@@ -44,17 +52,13 @@ export function createSeeker(options: SeekerOptions): Seeker {
     saved,
     async run(made, folder) {
       mkdirSync(folder, { recursive: true });
-      const { objectives, ...experiment } = equip(made);
-      const own = {
-        experiment: giveClientsTime(experiment),
-        objectives,
-        mode: modes[0]!,
-        sizes: mergeSizes(sizes),
-        settings,
-      };
-      const runPlan = { ...applySetup(own, cluster.setup), seed, folder };
-      const [fitted] = leaveOutUnfitClients([runPlan], cluster.kafkaVersion, () => {});
-      const run = await runExperiment(driver, fitted!, quiet, signal);
+      // Shared clusters with a service have no age limit of their own.
+      if (hasService && performance.now() - renewedMs > clusterForMs) {
+        await driver.removeIdle?.();
+        renewedMs = performance.now();
+      }
+      const [planned] = plan([giveClientsTime(equip(made))], cluster);
+      const run = await runExperiment(driver, { ...planned!, seed, folder }, quiet, signal);
       // Such a run says nothing about its schedule, and the next one would fail as well.
       const failure = run.harness.troubles.find(({ task }) => task === 'environment');
       if (failure !== undefined) throw new EnvironmentError(failure.what);
@@ -67,14 +71,14 @@ export function createSeeker(options: SeekerOptions): Seeker {
 async function repeatFinding(
   { what, shortest, faults, client }: Counterexample,
   name: string,
-  { driver, cluster, equip, session }: SeekerOptions,
+  { driver, cluster, equip, session, hasService }: SeekerOptions,
 ): Promise<Judged[]> {
   const made = createExperiment(
     name,
     `These faults violated a guarantee: ${what}.`,
     shortest?.faults ?? faults,
     // As in the search: not every fault is possible at its time in each run.
-    { optional: true, healInOrder: shortest?.healInOrder ?? false, client },
+    { optional: true, healInOrder: shortest?.healInOrder ?? false, client, hasService },
   );
   const experiment: Experiment = { ...giveClientsTime(equip(made)), modes: cluster.modes };
   const parent = session.folder;
@@ -83,7 +87,12 @@ async function repeatFinding(
   mkdirSync(folder);
 
   const { settings } = cluster;
-  const planned = plan([experiment], cluster, { repeat: repeats, set: formatSettings(settings) });
+  const planned = plan([experiment], cluster, {
+    repeat: hasService ? repeatsWithService : repeats,
+    set: formatSettings(settings),
+  });
+  // The experiment file has to fail without the earlier faults that this service has been through.
+  if (hasService) await driver.removeIdle?.();
   const { suite } = await session.run(planned, driver, {
     what: name,
     folder,

@@ -6,10 +6,11 @@ import { exitStatus } from '../../base/errors.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { requireOneMode } from '../../jobs/config/options/cluster.ts';
 import { chooseSeed } from '../../jobs/config/options/values.ts';
-import { createExperiment } from '../../jobs/explore/judge.ts';
+import { createExperiment } from '../../jobs/explore/create-experiment.ts';
 import { listChoices } from '../../jobs/explore/menu.ts';
 import { continueSearch, makeUpFirst } from '../../jobs/explore/search.ts';
 import { createSearch, hasSearch, readSearch } from '../../jobs/explore/search-file.ts';
+import { listServiceChoices } from '../../jobs/explore/service-menu.ts';
 import { summarizeSearch } from '../../jobs/explore/summary.ts';
 import {
   type ChosenCluster,
@@ -25,17 +26,15 @@ import { explainUnfit } from '../../runner/experiment/fits.ts';
 import { rejectUnusedDefaults, topicSchema } from '../../runner/experiment/topic.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { plan } from '../../runner/suite/plan.ts';
-import type { Command, Request } from './definitions/index.ts';
-import { createSeeker } from './explore-runs.ts';
-
-/**
- * Nothing is timed, so clusters may become old. A new one from time to time shows what depends on their age.
- */
-const clusterForMs = 30 * 60_000;
+import type { Command } from './definitions/index.ts';
+import { describeOptions, fitToStoredSearch } from './explore-options.ts';
+import { clusterForMs, createSeeker } from './explore-runs.ts';
 
 /** @returns the exit status: failed if a guarantee was broken */
-export const explore: Command<'explore'> = async (flags, { say, handleSignals, project }) => {
+export const explore: Command<'explore'> = async (given, { say, handleSignals, project }) => {
   const signal = handleSignals();
+  const flags = project === undefined ? given : fitToStoredSearch(given, say);
+  const hasService = (flags.input ?? flags.builtInService) !== undefined;
   const { for: forMs = 60 * 60_000, seed, out, yes, dryRun, ...others } = flags;
   const attached = flags.cluster === undefined ? undefined : await readRunningCluster(flags.cluster, flags);
   const { files, equip } = await resolveSetup('explore', flags, { project, say });
@@ -43,22 +42,33 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals, p
     attached ?? (await chooseTestCluster(flags, files, ['kraft'], { say, signal }));
   const { running, file, kafkaVersion, settings } = cluster;
   const mode = requireOneMode(cluster, 'explore works with one mode at a time');
-  if (flags.serviceCommand === undefined) rejectUnusedDefaults(topicSchema.parse({}), settings);
-  const testOf = (use: CheckedUse) => equip(createExperiment('x', 'x', [{ ...use, atMs: 0, forMs: 1 }]));
+  if (!hasService && flags.serviceCommand === undefined)
+    rejectUnusedDefaults(topicSchema.parse({}), settings);
+  const testOf = (use: CheckedUse) =>
+    equip(createExperiment('explore', 'One fault.', [{ ...use, atMs: 0, forMs: 1 }], { hasService }));
   const hasTls = settings.cluster?.security?.includes('SSL') === true;
   const topology = running?.topology ?? createTopology(mode, mergeSizes(cluster.sizes));
-  const choices = listChoices(topology, { hasTls }).filter(
-    (use) => running === undefined || explainUnfit(testOf(use), running) === undefined,
+  const ofKafka = listChoices(topology, { hasTls });
+  const { service } = testOf(ofKafka[0]!).workload;
+  const menu = service === undefined ? ofKafka : listServiceChoices(service, ofKafka);
+  // The planner knows which faults the engine supports, and which can reach this service.
+  const tests = new Map(menu.map((use) => [use, testOf(use)]));
+  const possible = plan([...tests.values()], cluster, { skipUnfit: true }).map(
+    (run) => run.experiment.method,
   );
+  const choices = menu
+    .filter((use) => possible.includes(tests.get(use)!.method))
+    .filter((use) => running === undefined || explainUnfit(testOf(use), running) === undefined);
 
   const request = describeOptions({ ...others, kafka: kafkaVersion });
   const isResumed = out !== undefined && hasSearch(out);
   const search = isResumed
     ? readSearch(out, request)
-    : createSearch({ seed: chooseSeed(seed), kafkaVersion, request });
+    : createSearch({ seed: chooseSeed(seed), kafkaVersion, request, ...(hasService && { hasService }) });
   const wanted = { what: 'explore', out, seed: search.seed, isResumed };
   const first = createExperiment('explored-1', 'The first schedule.', makeUpFirst(search, choices), {
     optional: true,
+    hasService,
   });
   const planned = plan([equip(first)], cluster, { say });
   if (dryRun) {
@@ -80,7 +90,7 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals, p
       ? session.share(await session.boot(cluster), { forMs: clusterForMs })
       : await session.attach(file);
   const saved = () => writeFileSync(join(folder, 'summary.md'), `${summarizeSearch(search, choices)}\n`);
-  const seeker = createSeeker({ driver, cluster, session, equip, saved });
+  const seeker = createSeeker({ driver, cluster, session, equip, saved, hasService });
   try {
     await continueSearch(search, { choices, forMs, folder }, seeker, signal);
   } catch (error) {
@@ -91,9 +101,3 @@ export const explore: Command<'explore'> = async (flags, { say, handleSignals, p
   if (search.findings.length > 0) return exitStatus.failed;
   return signal.aborted ? exitStatus.inconclusive : exitStatus.passed;
 };
-
-/** As the first searches have stored them: numbers and modes as text. */
-const describeOptions = ({ mode, ...others }: Request<'explore'>): string =>
-  JSON.stringify({ ...(mode && { mode: mode.join() }), ...others }, (_, value) =>
-    typeof value === 'number' ? `${value}` : value,
-  );

@@ -1,12 +1,24 @@
 /** What a search has seen: which fault met which other one, and in which situation. */
+import { findFault } from '../../faults/index.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import type { ScheduledFault } from '../../runner/steps/schedule.ts';
 
 export type Coverage = ReturnType<typeof createCoverage>;
 
-const nameTarget = ({ target }: CheckedUse) => JSON.stringify(target);
-const nameFault = (use: CheckedUse) => `${use.fault} ${nameTarget(use)}`;
+const nameTarget = ({ fault, target }: CheckedUse): string =>
+  JSON.stringify(target ?? findFault(fault).needsService);
+
+/** Equal for faults that the search treats as the same. */
+export function nameFault({ fault, target, with: parameters }: CheckedUse): string {
+  if (parameters.client === 'service') {
+    // In a fixed order, because a stored search has its keys in the order of the schema.
+    const sorted = Object.fromEntries(Object.entries(parameters).sort());
+    return findFault(fault).describe!(sorted);
+  }
+  if (target === undefined) return fault;
+  return `${fault} ${typeof target === 'string' ? target : JSON.stringify(target)}`;
+}
 
 /** Each fault with those that begin while it lasts, and with the next one. */
 function listPairs(faults: readonly ScheduledFault[]): [ScheduledFault, ScheduledFault][] {

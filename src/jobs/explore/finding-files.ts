@@ -13,7 +13,7 @@ import { createTopology } from '../../model/cluster/topology.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { describeTopic } from '../../runner/experiment/topic.ts';
 import { describeUse } from '../../runner/fault-use.ts';
-import { allSteps } from '../../runner/method.ts';
+import { allSteps, findStepKind } from '../../runner/method.ts';
 import type { ScheduledFault } from '../../runner/steps/schedule.ts';
 
 interface Found {
@@ -36,6 +36,7 @@ interface Evidence {
 /** @returns the source of an experiment file, with everything that the command line had changed */
 export function writeExperiment({ experiment, settings, sizes }: Found): string {
   const { name, shows, topic, workload, method, recoveryMs, expectations } = experiment;
+  const { forcesOutage, allowOtherRoles, warmUpAtMostMs } = experiment;
   const {
     topic: _ofTopic,
     producer,
@@ -53,6 +54,7 @@ export function writeExperiment({ experiment, settings, sizes }: Found): string 
     workload: { ...workload, clientSettings: { ...workload.clientSettings, ...producer, ...consumer } },
     settings: Object.fromEntries(changed),
     method,
+    ...(workload.service && { forcesOutage, allowOtherRoles, warmUpAtMostMs }),
     // Searches keep it short, except for clients.
     recoveryMs: Math.max(recoveryMs, 4_000),
     expectations,
@@ -73,8 +75,13 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
   const { mode, kafkaVersion, cluster, faults } = run;
   // Only a watch can have an unknown mode.
   const topology = createTopology(mode as Mode, found.sizes);
-  const scheduled = allSteps(experiment.method).flatMap((step) =>
-    step.do === 'schedule' ? (step.faults as ScheduledFault[]) : [],
+  const steps = allSteps(experiment.method).flatMap((step) =>
+    step.do === 'schedule'
+      ? (step.faults as ScheduledFault[]).map(
+          (each) =>
+            `after ${formatDuration(each.atMs)}, for ${formatDuration(each.forMs)}: ${describeUse(each, topology)}`,
+        )
+      : (findStepKind(step).describe?.(step, topology) ?? []),
   );
   const at = (ms: number | null) => (ms === null ? 'never' : formatDuration(ms));
   return [
@@ -92,12 +99,7 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
       `- acks: ${experiment.workload.acks}`,
     ].join('\n'),
     '## Faults',
-    scheduled
-      .map(
-        (each) =>
-          `- after ${formatDuration(each.atMs)}, for ${formatDuration(each.forMs)}: ${describeUse(each, topology)}`,
-      )
-      .join('\n'),
+    steps.map((step) => `- ${step}`).join('\n'),
     '## A run that shows the violation',
     [
       `The run started at ${run.startedAt}. The following times are relative to its start:`,

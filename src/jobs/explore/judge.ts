@@ -3,49 +3,13 @@
 import type { Run } from '../../judge/formats/run-json.ts';
 import { isDuration } from '../../judge/numbers/measures.ts';
 import { explainUnmet } from '../../judge/verdicts/checks/experiment.ts';
-import { intact } from '../../runner/experiment/expectation.ts';
-import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { checkExperiment } from '../../runner/experiment/validate-mode.ts';
-import type { ScheduledFault } from '../../runner/steps/schedule.ts';
-import { backWithinMs, type ClientActivity, findMissingClient, observeMs } from './missing-client.ts';
-import type { Judgement } from './search-file.ts';
+import { explainViolation } from './judge-service.ts';
+import { type ClientActivity, findMissingClient } from './missing-client.ts';
+import type { Counterexample, Judgement } from './search-file.ts';
 
 const heals = 'the cluster heals by itself';
 
-export function createExperiment(
-  name: string,
-  shows: string,
-  faults: readonly ScheduledFault[],
-  {
-    client,
-    ...how
-  }: {
-    optional?: boolean;
-    healInOrder?: boolean;
-    /** Watch the healthy cluster until it is certain whether this client comes back. */
-    client?: ClientActivity | undefined;
-  } = {},
-): Experiment {
-  const beganMs = Math.min(...faults.map(({ atMs }) => atMs));
-  const moved = faults.map((fault) => ({ ...fault, atMs: fault.atMs - beganMs }));
-  const method = [{ do: 'schedule', ...how, faults: moved }];
-  const expectations = [
-    ...intact,
-    { name: 'no duplicates', measure: 'safety.duplicates', equals: 0 },
-    ...(client === undefined ? [] : [{ ...client, atMost: backWithinMs }]),
-  ];
-  // Nothing is timed here, so the phases without a fault can be short.
-  const phases = {
-    warmUpAtMostMs: 10_000,
-    steadyMs: 500,
-    recoveryMs: client === undefined ? 500 : observeMs,
-    catchUpAtMostMs: 1,
-    allowOtherRoles: true,
-  };
-  return checkExperiment({ name, shows, suites: [], ...phases, method, expectations }, name);
-}
-
-export interface Judged {
+export interface Judged extends Pick<Counterexample, 'cause' | 'suspect'> {
   judgement: Judgement;
   /** The broken guarantee. */
   guarantee?: string;
@@ -70,6 +34,7 @@ export function judge(run: Run): Judged {
       guarantee: failed.name,
       id: failed.measure,
       what: explainUnmet(failed, run),
+      ...(failed.measure?.startsWith('service.') && explainViolation(run)),
     };
   // A request that was not sent, because another fault prevented it, hides nothing.
   const troubles = harness.troubles.filter(({ task }) => task !== 'effect');

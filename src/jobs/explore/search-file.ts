@@ -28,6 +28,10 @@ const finding = z.object({
   client: z
     .object({ name: z.string().overwrite(renameLabel), measure: z.string().overwrite(renameMeasurePart) })
     .optional(),
+  /** Why the service violated its guarantee, and what to do. */
+  cause: z.array(z.string()).optional(),
+  /** The position of the fault during which the first input was lost. */
+  suspect: z.int().optional(),
   /** All faults of the first run. */
   faults,
   /** The fewest that still break the guarantee; missing while this is not known. */
@@ -46,6 +50,8 @@ const search = z.object({
   kafkaVersion: z.string(),
   /** The options of the command line that change the runs. */
   request: z.string().overwrite(translateRequest),
+  /** Whether the records of a service are checked. Schedules then consist of rounds (rounds.ts). */
+  hasService: z.boolean().optional(),
   /** How long the search has worked. */
   spentMs: z.number(),
   runs: z.array(
@@ -75,7 +81,9 @@ function maskRequest(request: string): string {
   }
 }
 
-export function createSearch(about: Pick<Search, 'seed' | 'kafkaVersion' | 'request'>): Search {
+export function createSearch(
+  about: Pick<Search, 'seed' | 'kafkaVersion' | 'request' | 'hasService'>,
+): Search {
   const startedAt = new Date().toISOString();
   return {
     schema: schemaVersion,
@@ -89,13 +97,13 @@ export function createSearch(about: Pick<Search, 'seed' | 'kafkaVersion' | 'requ
 }
 
 /** @throws UsageError if the file is damaged, or of another search */
-export function readSearch(folder: string, request: string): Search {
+export function readSearch(folder: string, request?: string): Search {
   const file = fileOf(folder);
   const found = readStored(file, search, schemaVersion, (stored) => ({
     ...maskData(stored),
     request: maskRequest(stored.request),
   }));
-  if (found.request !== maskRequest(request)) {
+  if (request !== undefined && found.request !== maskRequest(request)) {
     throw new UsageError(
       `${folder} contains a search that was started with different options (${found.request}); use the same options to continue it, or choose a new folder`,
     );

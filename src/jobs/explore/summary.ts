@@ -2,7 +2,7 @@
 
 import { formatCount, formatLongDuration, pluralize } from '../../base/text/words.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
-import { createCoverage } from './coverage.ts';
+import { createCoverage, nameFault } from './coverage.ts';
 import type { Counterexample, Search } from './search-file.ts';
 
 /** @param choices everything that a schedule can have */
@@ -32,10 +32,11 @@ function describeFindings({ runs, findings }: Search): string {
   return runs.length === 0 ? 'No schedule has run yet.' : 'No guarantee was violated.';
 }
 
-function describeFinding({ what, shortest, faults, repeats }: Counterexample, index: number): string {
+function describeFinding(
+  { what, shortest, faults, repeats, cause = [] }: Counterexample,
+  index: number,
+): string {
   const number = index + 1;
-  const nameOf = ({ fault, target }: CheckedUse) =>
-    `${fault} ${typeof target === 'string' ? target : JSON.stringify(target)}`;
   const broken = repeats.filter((each) => each === 'broken').length;
   const runs = pluralize(repeats.length, 'run');
   const how =
@@ -44,5 +45,6 @@ function describeFinding({ what, shortest, faults, repeats }: Counterexample, in
       : broken === 0
         ? `not reproduced in ${runs}; the run that found the violation is in the folder found-${number}-first`
         : `reproduced in ${broken} of ${runs}; to reproduce it yourself, run found-${number}.ts`;
-  return `${number}. ${what}\n   ${(shortest?.faults ?? faults).map(nameOf).join(', then ')}: ${how}`;
+  const names = (shortest?.faults ?? faults).map(nameFault).join(', then ');
+  return [`${number}. ${what}`, `${names}: ${how}`, ...cause.map((line) => `- ${line}`)].join('\n   ');
 }

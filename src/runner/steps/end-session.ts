@@ -12,7 +12,7 @@ const joinWithinMs = 45_000;
 export const endSession = defineStep({
   kind: 'end-session',
   summary:
-    'after a killed service has restarted, removes its old consumers from their group, as the session timeout would',
+    'before or after a killed service restarts, removes its old consumers from their group, as the session timeout would',
   schema: z.strictObject({ do: z.literal('end-session') }),
   describe: () => 'remove the killed consumers from their group, instead of waiting for the session timeout',
   async execute(_, { service, cluster, admin, emit, signal }) {
@@ -21,13 +21,14 @@ export const endSession = defineStep({
     // Living members could not be told from dead ones.
     if (instances.length !== 1 || (await service.hasOtherClients?.())) return;
     const before = service.listMembersBeforeFault();
+    const isDown = instances[0]!.pid() === undefined;
     const isEnded = (): Promise<boolean> =>
       sendToCoordinator(admin.connections, group, async (coordinator) => {
         const members = (await describeGroups(coordinator, [group])).flatMap((each) => each.members);
-        const dead = members.map(({ id }) => id).filter((id) => before.includes(id));
+        const dead = members.map(({ id }) => id).filter((id) => isDown || before.includes(id));
         if (dead.length === 0) return true;
         // An empty group would delay its next member by group.initial.rebalance.delay.ms.
-        if (dead.length === members.length) return false;
+        if (!isDown && dead.length === members.length) return false;
         await removeMembers(coordinator, group, dead);
         emit({ kind: 'note', what: `removed the killed consumers from the group ${group}` });
         return true;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createExperiment, judge } from '../../../src/jobs/explore/judge.ts';
+import { createExperiment } from '../../../src/jobs/explore/create-experiment.ts';
+import { judge } from '../../../src/jobs/explore/judge.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 

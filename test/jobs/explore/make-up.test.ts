@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createCoverage } from '../../../src/jobs/explore/coverage.ts';
-import { createExperiment } from '../../../src/jobs/explore/judge.ts';
+import { createExperiment } from '../../../src/jobs/explore/create-experiment.ts';
 import { makeUpSchedule } from '../../../src/jobs/explore/make-up.ts';
 import { listChoices } from '../../../src/jobs/explore/menu.ts';
 import { defaultSizes, standingModes } from '../../../src/model/cluster/mode.ts';

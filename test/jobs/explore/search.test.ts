@@ -180,6 +180,17 @@ describe('a search', () => {
   });
 });
 
+test('a search ends if its runs cannot be judged', async () => {
+  const seeker = { run: async () => ({}) as Run, confirm: async () => [], say() {}, saved() {} };
+  const searching = continueSearch(
+    createSearch(about),
+    { choices, forMs: 1e9, folder },
+    seeker,
+    new AbortController().signal,
+  );
+  await expect(searching).rejects.toThrow(TypeError);
+});
+
 test('a folder of another search is refused', async () => {
   await explore({ until: ({ runs }) => runs.length >= 1 });
   expect(() => readSearch(folder, '{"mode":"zk"}')).toThrow(UsageError);

@@ -195,9 +195,9 @@ export const experimentCommands = {
     project: 'options',
   },
   explore: {
-    summary: "Search for combinations of faults that break Kafka's guarantees.",
+    summary: 'Search for combinations of faults that break Kafka or your service.',
     details:
-      'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover, kafka-chaos looks for the fewest faults that still cause the problem.',
+      'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover, kafka-chaos looks for the fewest faults that still cause the problem. With a service, it also breaks the service, its store and its requests, and checks its records.',
     options: {
       'Search:': {
         for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
@@ -214,6 +214,7 @@ export const experimentCommands = {
       'Clients:': clients,
       'Load:': load,
       'Your service:': serviceOptions,
+      [recordsHeading]: serviceRecords,
     },
     examples: ['explore', 'explore --for 2h --mode zk', 'explore --set topic:min.insync.replicas=1'],
     project: 'options',

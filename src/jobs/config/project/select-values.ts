@@ -37,10 +37,6 @@ export async function selectValues(
   const fitted = command === 'upgrade' ? fitToUpgrade(remaining, top, upper, file) : remaining;
   let values = omit({ ...fitted, ...section }, ['set']);
   const request = { ...implied, ...values, ...typed };
-  // `explore` cannot check the records of a service.
-  const canMeasureAll = names.includes('input') && names.includes('serviceHealth');
-  if (!canMeasureAll && !request.input && !request.serviceHealth && !section.serviceCommand)
-    values = omit(values, ['serviceCommand']);
   values = request.cluster === undefined ? omit(values, ['loadImage']) : fitToExistingCluster(values, typed);
 
   // For `sweep`, the option has the values to compare.
