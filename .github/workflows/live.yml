@@ -35,7 +35,7 @@ jobs:
         with: { node-version: 24 }
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: 17 }
-      - if: matrix.suite == 'faults' || matrix.suite == 'libraries'
+      - if: matrix.suite == 'faults' || matrix.suite == 'libraries' || matrix.suite == 'track-record'
         uses: actions/setup-go@v5
         with:
           go-version-file: docs/examples/go/go.mod

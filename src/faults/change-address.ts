@@ -10,7 +10,7 @@ export const changeAddress = defineFault({
   kind: 'change-address',
   summary: "gives the brokers' names another IP address in a Compose project; needs no healing",
   target: 'cluster',
-  needs: [],
+  needs: ['compose'],
   needsService: 'names',
   isMomentary: true,
   parameters: z.strictObject({}),

@@ -12,7 +12,7 @@ export const cutDependencies = defineFault({
   summary:
     'resets all connections of the schema registry and of each --dependency; healed by accepting them again',
   target: 'cluster',
-  needs: [],
+  needs: ['compose'],
   needsService: 'dependencies',
   parameters: z.strictObject({}),
   async inject({ service, signal }) {

@@ -1,5 +1,7 @@
 /** Lets a service start before its topic exists, as in a new environment. */
+
 import { EnvironmentError } from '../base/errors.ts';
+import { describeConfig } from '../kafka/requests/configuration.ts';
 import { deleteTopics } from '../kafka/requests/own-resources.ts';
 import { addPartitions } from '../kafka/requests/topics.ts';
 import { topicFault } from './topic-damage.ts';
@@ -12,6 +14,8 @@ export const deleteInputTopic = topicFault({
     topics.requireIdle();
     const replicas = (await admin.topicState(name)).partitions.map((each) => [...each.replicas]);
     const countPartitions = async (): Promise<number> => (await admin.topicState(name)).partitions.length;
+    const own = [...(await describeConfig(admin, { topic: name }))].filter(([, each]) => each.isOverridden);
+    const config = Object.fromEntries(own.map(([key, { value }]) => [key, value ?? '']));
     let existing = 0;
     return {
       effect: `the topic ${name} does not exist`,
@@ -20,7 +24,7 @@ export const deleteInputTopic = topicFault({
       async undo() {
         // The brokers may have created it at the request of the service, with their own number of partitions.
         existing = await countPartitions();
-        const shape = { partitions: replicas.length, replicationFactor: replicas[0]!.length, config: {} };
+        const shape = { partitions: replicas.length, replicationFactor: replicas[0]!.length, config };
         if (existing === 0) await admin.createTopic({ name, ...shape, replicas });
         else if (existing < replicas.length)
           await addPartitions(admin.connections, name, existing, replicas.slice(existing));

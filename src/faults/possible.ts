@@ -1,5 +1,6 @@
-import { type Cluster, explainMissing } from '../model/cluster/cluster.ts';
+import { type Cluster, explainMissing, isExisting } from '../model/cluster/cluster.ts';
 import { faults } from './index.ts';
+import { changesTopics } from './topic-damage.ts';
 
 /** Which faults work in a cluster, and why the others do not, by the reason. */
 export function listPossibleFaults(cluster: Cluster): {
@@ -8,7 +9,10 @@ export function listPossibleFaults(cluster: Cluster): {
 } {
   const byReason = Map.groupBy(
     faults,
-    ({ needs, validateTopology }) => validateTopology?.(cluster.topology) ?? explainMissing(cluster, needs),
+    ({ needs, needsService, validateTopology }) =>
+      validateTopology?.(cluster.topology) ??
+      explainMissing(cluster, needs) ??
+      (needsService === 'topics' && isExisting(cluster) ? changesTopics : undefined),
   );
   const listKinds = (reason: string | undefined) => byReason.get(reason)?.map(({ kind }) => kind) ?? [];
   const reasons = [...byReason.keys()].filter((reason) => reason !== undefined);

@@ -8,6 +8,9 @@ import { defineFault, type Fault, type FaultContext } from './fault.ts';
 
 const parameters = z.strictObject({});
 
+/** Why these faults do not work on an existing cluster. */
+export const changesTopics = 'it permanently changes the topics of your service';
+
 export const cannotBeUndone: Pick<Damage, 'undo' | 'proveHealed'> = {
   undo: async () => {},
   proveHealed: async () => ({}),

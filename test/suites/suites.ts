@@ -66,6 +66,7 @@ export const slowSuites: readonly LiveSuite[] = [
     // One test builds a service, and runs three experiments twice.
     timeoutMs: 2 * liveTimeoutMs,
   }),
+  suite('track-record', 'public bugs of client libraries (needs Go 1.26, Python 3.11, a JDK and Maven)'),
   suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)'),
   suite('upgrades', 'upgrades, and a migration to KRaft and back'),
   suite('attached', 'existing clusters: Compose projects, and processes on this machine'),
@@ -96,7 +97,7 @@ export const liveSuites: readonly LiveSuite[] = [
 
 /** No test in these files relies on an earlier one, so they can be resumed in the middle. */
 const resumableFiles = [
-  'test/live/{advice,in-use,libraries,mutants,regions,teams,versions}/*',
+  'test/live/{advice,in-use,libraries,mutants,regions,teams,track-record,versions}/*',
   'test/live/engines/{clocks,each-engine,remote}.test.ts',
   'test/live/real-world/old-releases.test.ts',
 ];

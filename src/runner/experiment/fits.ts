@@ -1,7 +1,9 @@
 /** Whether an experiment can run on a cluster that runs already. */
+
 import { docsPath } from '../../base/installation.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { findFault } from '../../faults/index.ts';
+import { changesTopics } from '../../faults/topic-damage.ts';
 import { type Cluster, explainMissing } from '../../model/cluster/cluster.ts';
 import { formatSettings } from '../../model/cluster/settings.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
@@ -50,7 +52,7 @@ function explainIncapable(experiment: Experiment, cluster: Cluster): string | un
   );
   if (changesBrokers) return 'it changes the configuration of all brokers';
   if (listFaults(method).some(({ fault }) => findFault(fault).needsService === 'topics'))
-    return 'it permanently changes the topics of your service';
+    return changesTopics;
   const needs = [
     ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
     ...listFaultNeeds(method),

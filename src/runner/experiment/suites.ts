@@ -13,7 +13,7 @@ export const suitePurposes = {
   'service-guarantees':
     'Tests whether a service that reads one topic and writes another loses or duplicates records.',
   'service-operations':
-    'Failures that start in a service that reads one topic and writes another: deployments, a crash, a slow handler, and a wrong permission or password.',
+    'Failures that start in a service that reads one topic and writes another: deployments, a crash, a slow handler, a wrong permission or password, expired offsets, a missing topic, and outages of minutes.',
   clients: 'Failures that client libraries handle differently. The "clients" command runs this suite.',
   zones: 'Failures of a whole availability zone, with good and bad placement of replicas and controllers.',
   disks: 'Slow and stalled disks on brokers, controllers and ZooKeeper servers.',

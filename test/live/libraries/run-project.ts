@@ -8,9 +8,11 @@ import { root } from '../../suites/suites.ts';
 import { start } from '../program.ts';
 import { type Project, writeProject } from './project.ts';
 
+export const getProjectFolder = (name: string): string => join(root, 'results/live-tests/libraries', name);
+
 /** Keeps the project, its results and the printed text in results/live-tests/libraries/NAME. */
 export async function runProject(name: string, project: Project): Promise<Results> {
-  const folder = join(root, 'results/live-tests/libraries', name);
+  const folder = getProjectFolder(name);
   rmSync(folder, { recursive: true, force: true });
   const [config, out] = [await writeProject(folder, project), join(folder, 'results')];
   // Each repetition with a fresh service would boot another cluster.

@@ -1,4 +1,4 @@
-/** `npm run reproduce -- ID [--fixed] [options of run]` installs the library of a bug, and runs its experiment. */
+/** Installs a bug's library, and runs its experiment: npm run reproduce -- ID [--fixed] [options of run] */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { exitStatus } from '../../../src/base/errors.ts';

@@ -23,9 +23,10 @@ export function findStoreLosses(evidence: CauseEvidence): Cause[] {
   });
   const losses = held.filter((span) => storeOutages.some((outage) => overlap(span, outage)));
   const skipped = losses.filter((span) => !interruptions.some((ending) => overlap(span, ending)));
-  const { dependencies } = storeOutages[0]!;
+  const first = skipped[0] ?? losses[0];
+  const dependencies = storeOutages.find((outage) => first && overlap(first, outage))?.dependencies;
   if (dependencies !== undefined)
-    return skipped.length > 0 ? [{ kind: 'swallowed-error', inputs: losses.length, dependencies }] : [];
+    return skipped.length > 0 ? [{ kind: 'swallowed-error', inputs: skipped.length, dependencies }] : [];
   if (skipped.length > 0) return [{ kind: 'swallowed-error', inputs: skipped.length }];
   return losses.length > 0 ? [{ kind: 'commit-before-store', inputs: losses.length }] : [];
 }

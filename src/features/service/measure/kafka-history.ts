@@ -7,7 +7,7 @@ import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 
 export interface KafkaHistory {
   /** The probe failed, a `topic` was unavailable, or a fault damaged only the links of clients. */
-  outages: (Span & { topic?: string })[];
+  outages: (Span & { topic?: string; isOfRequests?: boolean })[];
   /** From the fault until it was healed. The broker can be back at any time after `healingNs`. */
   absences: (Span & { broker: string; healingNs: number })[];
   /** When the service tried an IP address that the brokers no longer had. */
@@ -36,13 +36,20 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       if (offline.length + refusing.length > 0) outages.push({ topic, fromNs: timeNs, toNs: Infinity });
     },
     result() {
-      const all = faults.result().map(({ injectedAtMs, healedAtMs, nodes, links }) => {
+      const all = faults.result().map(({ injectedAtMs, healedAtMs, nodes, links, evidence }) => {
         const [fromNs, toNs] = [injectedAtMs * nsPerMs, (healedAtMs ?? Infinity) * nsPerMs];
         const healingNs = healingsNs.findLast((ns) => fromNs < ns && ns <= toNs) ?? toNs;
         const cutOff = links.flatMap((link) => (isClients(link.split('->')[0]!) ? link.split('->')[1]! : []));
         // The cluster does not notice such a fault, so no other broker takes over.
         const isOfClients = nodes.length === 0 && links.length > 0 && cutOff.length === links.length;
-        return { fromNs, toNs, healingNs, nodes: [...nodes, ...cutOff], isOfClients };
+        return {
+          fromNs,
+          toNs,
+          healingNs,
+          nodes: [...nodes, ...cutOff],
+          isOfClients,
+          isOfRequests: 'request' in evidence,
+        };
       });
       return {
         oldAddressDialsNs,

@@ -126,7 +126,7 @@ function findSkippedOffsets(input: LostInput, { wire }: WireEvidence): Cause | u
     return undefined;
   const fetches = wire.fetches.filter((each) => each.source === source && each.atNs > start.atNs - sliceNs);
   const error = 'OFFSET_OUT_OF_RANGE';
-  if (wire.requests.some(({ outcome }) => outcome === error)) {
+  if (start.offset >= 0 && wire.requests.some(({ outcome }) => outcome === error)) {
     const later = fetches
       .flatMap((each) => [each.offset, each.highest])
       .filter((each) => each > start.offset);

@@ -35,10 +35,12 @@ export function findEarlyCommits({ inputs, lost, commits, interruptions }: Cause
         index,
       );
       const last = skipped.at(-1)!;
-      const hasEnded = interruptions.some(
-        ({ fromNs, toNs }) => last.sentNs < toNs && fromNs < (next.first?.timeNs ?? Infinity),
-      );
       const committed = commits.find((each) => each.source === source && each.offset > last.offset!);
+      // A consumer can even commit an input that has not been written yet.
+      const heldNs = Math.min(last.sentNs, (committed?.timeNs ?? Infinity) - observationLagNs);
+      const hasEnded = interruptions.some(
+        ({ fromNs, toNs }) => heldNs < toNs && fromNs < (next.first?.timeNs ?? Infinity),
+      );
       // The next consumer has resumed at the committed offset.
       if (!hasEnded || committed === undefined || committed.offset > next.offset!) return [];
       explained += skipped.length;

@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 import { count, ms } from '../../../model/history/measures/schema.ts';
-import { ceilMs, getLengthNs, merge, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
+import { ceilMs, getLengthNs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 import type { CauseEvidence } from './cause.ts';
 import { findOwner, type GroupHistory, hasMoved, observationLagNs } from './group-history.ts';
 import type { OutputGap } from './ledger.ts';
@@ -40,11 +40,11 @@ const proofNs = 5_000 * nsPerMs;
 
 /** How much longer than Kafka the service needed, after an outage that only the healing ended. */
 export function measureResumption({ outages, stalls, healedNs }: CauseEvidence): { resumedMs?: number } {
-  const last = merge(outages.filter(({ topic }) => !topic)).findLast(
-    ({ fromNs }) => fromNs < healedNs + proofNs,
-  );
-  if (last === undefined || last.toNs < healedNs - proofNs || last.toNs === Infinity) return {};
-  const rests = stalls.map(({ fromNs, toNs }) => ({ fromNs: Math.max(fromNs, last.toNs), toNs }));
+  const backNs = outages
+    .filter(({ topic, isOfRequests }) => !topic && !isOfRequests)
+    .reduce((latest, { toNs }) => Math.max(latest, toNs), -Infinity);
+  if (backNs < healedNs - proofNs || backNs === Infinity) return {};
+  const rests = stalls.map(({ fromNs, toNs }) => ({ fromNs: Math.max(fromNs, backNs), toNs }));
   return { resumedMs: getLongestMs(rests) };
 }
 

@@ -188,7 +188,7 @@ function findStaleBroker(stall: Span, evidence: WireEvidence): Cause | undefined
   const found = { kind: 'stale-broker', source: late?.about, waitedMs: ceilMs(getLengthNs(stall)) } as const;
   if (worst!.attempts >= manyAttempts) return { ...found, ...worst };
   const dead = listRefusals(wire).find(({ fromNs, toNs }) => fromNs < early.fromNs && toNs > early.toNs);
-  return dead && evidence.interruptions.length === 0 ? { ...found, broker: dead.broker } : undefined;
+  return dead && late && evidence.interruptions.length === 0 ? { ...found, broker: dead.broker } : undefined;
 }
 
 /** The service was running, and asked Kafka for nothing. */

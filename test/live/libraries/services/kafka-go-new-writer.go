@@ -32,6 +32,7 @@ func main() {
 		GroupID:        "billing",
 		Topic:          "orders",
 		MinBytes:       1,
+		MaxBytes:       1 << 20,
 		CommitInterval: time.Second,
 		ErrorLogger:    log.Default(),
 	}
