@@ -40,6 +40,10 @@ jobs:
         with:
           go-version-file: docs/examples/go/go.mod
           cache-dependency-path: docs/examples/go/go.sum
+      # Old versions of confluent-kafka have no wheels for a newer Python.
+      - if: matrix.suite == 'track-record'
+        uses: actions/setup-python@v5
+        with: { python-version: '3.11' }
       - if: matrix.suite == 'real-world'
         run: sudo apt-get update && sudo apt-get install --yes haproxy
       - if: matrix.suite == 'records'

@@ -171,7 +171,9 @@ test('the night attacks the service before the brokers', async () => {
   const { names } = await dryRun('run', '--suite', 'essentials', ...service);
   expect(names[0]).toBe('service-dies-before-output');
   expect(
-    names.slice(names.indexOf('all-brokers-crash')).filter((name) => /^(service|record)-/.test(name)),
+    names
+      .slice((names as string[]).indexOf('all-brokers-crash'))
+      .filter((name) => /^(service|record)-/.test(name)),
   ).toEqual([]);
 });
 

@@ -1,14 +1,18 @@
 /** An API while all brokers are away, from the history to the diagnosis. */
+
 import { expect, test } from 'vitest';
 import allBrokersCrash from '../../../experiments/essentials/all-brokers-crash.ts';
 import { measureRequests } from '../../../src/features/service/measure/requests.ts';
 import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
+import { withBound } from '../../../src/runner/experiment/expectation.ts';
 import { parseExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { shopRun, toNight } from './shop-runs.ts';
 
-const { expectations } = parseExperiment(allBrokersCrash, 'all-brokers-crash');
+const expectations = parseExperiment(allBrokersCrash, 'all-brokers-crash').expectations.map((each) =>
+  withBound(each, undefined),
+);
 
 test.each([
   ['times out', 'judged', 'unknown', 30, ['hanging-api']],

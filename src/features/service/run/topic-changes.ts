@@ -7,7 +7,7 @@ import { getLibrary, identifyLibraries } from '../../../model/cluster/libraries/
 import type { TopicChanges } from '../../../model/cluster/service-control.ts';
 import type { GrowthObstacle } from '../events.ts';
 import type { ServiceTopic } from './topics.ts';
-import type { WarmService } from './turn.ts';
+import type { WarmService } from './warm-service.ts';
 import { untilFlowing } from './warm-up.ts';
 
 interface TurnState {

@@ -6,45 +6,20 @@
 import { EnvironmentError } from '../../../base/errors.ts';
 import { unlessAborted, waitUntil } from '../../../base/promises.ts';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
-import type { ClientSettings } from '../../../kafka/clients/library.ts';
-import type { Admin } from '../../../kafka/requests/admin.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import type { Access } from '../../../model/cluster/access.ts';
-import type { ProjectControl, ServiceControl } from '../../../model/cluster/service-control.ts';
-import type { BodyOf } from '../../../model/history/entry.ts';
+import type { ServiceControl } from '../../../model/cluster/service-control.ts';
 import { commandOutlet } from '../outlets.ts';
 import { catchUp, catchUpWithCheck } from './catch-up.ts';
 import { type GroupObserver, observeGroup } from './group.ts';
 import { maxRate } from './inputs.ts';
 import { type Revise, shareOfStragglers } from './late-outputs.ts';
 import { sendOddInput } from './odd-inputs.ts';
-import type { ServiceParts } from './parts.ts';
-import type { WireRecorder } from './record-wire.ts';
 import { recordRelay } from './relay.ts';
-import type { ServiceRun, Stage } from './stage.ts';
+import type { ServiceRun } from './stage.ts';
 import { followTopicChanges } from './topic-changes.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
+import type { WarmService } from './warm-service.ts';
 import { defaultStartMs, hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
-
-/** What the warm-up has started and learned. */
-export interface WarmService
-  extends ServiceParts,
-    Pick<ServiceControl, 'group' | 'output' | 'store' | 'startMs' | 'hasOtherClients'>,
-    ProjectControl {
-  stage: Stage;
-  wire: WireRecorder;
-  admin: Admin;
-  access: Access;
-  relay: ServiceTopic | undefined;
-  began: BodyOf<'pipeline-began'>;
-  /** How many inputs of each run are in an aborted transaction. */
-  abortedInputs: number;
-  /** Whether duplicates are allowed, and worth only a brief wait. */
-  isBrief: boolean;
-  /** As the team has stated them. */
-  consumerSettings?: ClientSettings | undefined;
-  resources: AsyncDisposable;
-}
 
 export interface RunningService extends ServiceControl, AsyncDisposable {
   /** @param endsInstance whether a fault of this run will end a process of the service */
