@@ -63,6 +63,11 @@ export const describeLostInputs = ({ lost, inputs }: MeasuredService): string =>
 export const describeRewind = ({ rewound = 0 }: MeasuredService): string =>
   `went back ${pluralize(rewound, 'record')} behind its committed offsets`;
 
+export const describeStandstill = ({ causes }: MeasuredService): string =>
+  causes.some(({ kind }) => kind === 'unread-partitions' || kind === 'fixed-partitions')
+    ? 'did not read the new partitions'
+    : 'stopped producing output';
+
 /** @returns undefined if the service kept its guarantee */
 export function describeServiceFailure(service: MeasuredService): string | undefined {
   const { inputs, lost, duplicated, expect, problems, malformed, aborted, reordered } = service;
@@ -73,7 +78,7 @@ export function describeServiceFailure(service: MeasuredService): string | undef
     lost: describeLostInputs(service),
     duplicated: `duplicated ${formatCount(duplicated)}${lost ? '' : ` of ${pluralize(inputs, 'input')}`}`,
     rewound: describeRewind(service),
-    stuck: 'stopped producing output',
+    stuck: describeStandstill(service),
     malformed: `wrote malformed output for ${pluralize(malformed, 'input')}`,
     aborted: `processed ${pluralize(aborted ?? 0, 'input')} of an aborted transaction`,
     reordered: `changed the order of ${pluralize(reordered ?? 0, 'input')}`,

@@ -4,7 +4,7 @@ import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts
 import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
 import type { OutputDefect } from './events.ts';
-import { describeLostInputs, describeRewind } from './failure.ts';
+import { describeLostInputs, describeRewind, describeStandstill } from './failure.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 /**
@@ -39,7 +39,7 @@ function describeOutputs(service: MeasuredService, faultAtMs: number | undefined
       : `${waiting}, but may still arrive`;
   const copies = `${ofAll(duplicated)} appeared in the output ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
   const findings = [
-    ...(state === 'stuck' ? [`stuck: the service stopped producing output, and ${waiting}`] : []),
+    ...(state === 'stuck' ? [`stuck: the service ${describeStandstill(service)}, and ${waiting}`] : []),
     ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
     ...(defect ? [`wrong output: ${ofAll(malformed)} appeared ${defectPhrases[defect]}`] : []),
     ...(lost ? [`${describeLostInputs(service)}, ${describePeriod(lostSent!, faultAtMs, fault)}`] : []),

@@ -24,6 +24,11 @@ describe('a stall', () => {
     ]);
   });
 
+  test('is not blamed on a broker that is back, and holds a JoinGroup for the old members', () => {
+    const events = [client({ sessionMs: 20_000 }), request(55.5, 75, 'JoinGroup', 'ok')];
+    expect(measure([stalled(10, 76)], [...failure(55), ...events]).kinds).toEqual(['slow-rebalance']);
+  });
+
   test('is not blamed on a request that hung in the background', () => {
     expect(
       explain(stalled(10, 35), request(10, 50, 'Metadata', 'gave-up'), ...fetchesOfOthers).kinds,

@@ -17,6 +17,7 @@ import { copyFolders } from './copy-folders.ts';
 import { type GatewayTarget, startGateway } from './gateway.ts';
 import { controlContainer } from './instance.ts';
 import { followProject, listContainers, listNetworks, removeProject } from './resources.ts';
+import { startUrlGateway } from './url-gateway.ts';
 import { readContainerUsage } from './usage.ts';
 
 /** All runs of a command test the same images. */
@@ -53,12 +54,14 @@ export async function startProject(
 
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(() => removeProject(docker, name));
-  const gateway = cleanUp.use(await startGateway(docker, target, kafka, { project: name, service, urls }));
+  const routes = { project: name, service, urls };
+  const gateway = cleanUp.use(await startGateway(docker, target, kafka, routes));
+  const urlGateway = urls.length > 0 ? cleanUp.use(await startUrlGateway(docker, target, routes)) : undefined;
   cleanUp.use(await followProject(docker, name, { ...observer, signal }));
   cleanUp.defer(() => closing.abort());
   await runCompose(copy, ['up', '--no-start'], signal);
   const networks = await listNetworks(docker, name);
-  for (const network of networks) await gateway.join(network);
+  for (const network of networks) for (const each of [gateway, urlGateway]) await each?.join(network);
   await copyFolders(docker, target, name, folders);
   await runCompose(copy, ['up', '--detach', '--no-recreate'], signal);
 
@@ -106,7 +109,6 @@ export async function startProject(
     }),
     async changeAddress() {
       const old = gateways.at(-1)!;
-      const routes = { project: name, service, urls: [] };
       const next = running.use(
         await startGateway(docker, target, kafka, routes, `gateway-${gateways.length + 1}`),
       );
@@ -124,7 +126,7 @@ export async function startProject(
     },
     reach: {
       mapCommand: (command) => ['docker', 'exec', storeId!, 'sh', '-c', command],
-      mapUrl: gateway.toLocalUrl,
+      mapUrl: (url) => urlGateway!.toLocalUrl(url),
     },
     [Symbol.asyncDispose]: () => running.disposeAsync(),
   };

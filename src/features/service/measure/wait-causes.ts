@@ -78,8 +78,13 @@ const isToAbsentBroker = (request: Requests, { absences }: WireEvidence): boolea
   absences.some((each) => each.broker === request.broker && overlap(each, request));
 
 /** A coordinator answers these requests only when all members have joined, or their sessions have expired. */
-const isHeldByCoordinator = (request: Requests, evidence: WireEvidence): boolean =>
-  groupApis.includes(request.api) && !isToAbsentBroker(request, evidence);
+const isHeldByCoordinator = (request: Requests, { absences }: WireEvidence): boolean =>
+  groupApis.includes(request.api) &&
+  // A broker can serve requests before its healing is proved.
+  !absences.some(
+    ({ broker, fromNs, healingNs }) =>
+      broker === request.broker && overlap({ fromNs, toNs: healingNs }, request),
+  );
 
 /** Goes back from the end of the stall, each time to the slow request that had just ended. */
 function traceWaits(stall: Span, evidence: WireEvidence): Requests[] {

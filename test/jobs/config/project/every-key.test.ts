@@ -70,6 +70,7 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   compose: ['other.yaml', inCompose],
   service: ['db', inCompose],
   store: ['db', inCompose],
+  dependency: ['db', inCompose],
   input: ['payments', service],
   output: ['receipts', service],
   'output-command': ['cat invoices.txt', service],

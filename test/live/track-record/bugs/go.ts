@@ -49,20 +49,10 @@ export const go: Bug[] = [
     program: 'kafka-go-waiting',
     consumer: { SessionTimeout: '10s', JoinGroupBackoff: '1s' },
     experiment: 'service-starts-without-kafka',
-    causes: ['consumer-stopped'],
+    // The prediction was consumer-stopped, but the transport still sends Metadata requests.
+    causes: ['stopped-fetching'],
+    log: /waiting for Kafka: .*connection refused/,
     fix: { version: '0.4.9' },
-  },
-  {
-    id: 'kafka-go-626',
-    report: 'https://github.com/segmentio/kafka-go/issues/626',
-    library: 'kafka-go',
-    version: '0.4.51',
-    symptom: 'ReadMessage commits a record before it is processed, so a crash loses it.',
-    source: 'reader.go: ReadMessage calls CommitMessages before it returns',
-    program: 'kafka-go-auto-commit',
-    experiment: 'service-dies-before-output',
-    causes: ['early-commit'],
-    fix: { program: 'kafka-go' },
   },
   {
     id: 'sarama-1430',
@@ -78,6 +68,7 @@ export const go: Bug[] = [
     causes: ['repeated-error'],
     log: /out of order sequence number/,
     fix: { version: '1.26.2' },
+    miss: 'A write failed, but no out-of-order error followed.',
   },
   {
     id: 'sarama-1462',

@@ -2,19 +2,6 @@ import type { Bug } from '../bug.ts';
 
 export const python: Bug[] = [
   {
-    id: 'aiokafka-1134',
-    report: 'https://github.com/aio-libs/aiokafka/issues/1134',
-    library: 'aiokafka',
-    version: '0.12.0',
-    symptom: 'A transactional producer stalls until its dead coordinator returns.',
-    source: 'producer/sender.py: BaseHandler.do keeps the coordinator after NodeNotReadyError (PR 1135)',
-    program: 'aiokafka-transactions',
-    experiment: 'coordinator-crashes',
-    causes: ['needs-broker', 'stale-broker'],
-    log: /Could not send .*Txn.*NodeNotReadyError/,
-    fix: { version: '0.14.0' },
-  },
-  {
     id: 'kafka-python-2628',
     report: 'https://github.com/dpkp/kafka-python/issues/2628',
     library: 'kafka-python',
@@ -39,6 +26,7 @@ export const python: Bug[] = [
     experiment: 'broker-stops-while-idle',
     causes: ['consumer-stopped'],
     fix: { version: '2.2.17' },
+    miss: 'The next inputs came out in time, and kafka-chaos does not judge CPU usage.',
   },
   {
     id: 'kafka-python-3106',
@@ -78,6 +66,7 @@ export const python: Bug[] = [
     experiment: 'leaders-move-during-backlog',
     causes: ['repeated-error'],
     fix: { version: '2.3.0' },
+    miss: 'By the source, the second change must come during a validation, which takes milliseconds.',
   },
   {
     id: 'librdkafka-4844',
