@@ -18,7 +18,8 @@ const planted: Project = {
   library: 'librdkafka',
   program: 'librdkafka-hasty-shutdown',
   experiments: [],
-  keys: { patience: '20s' },
+  // It flushes each record, so it could not catch up at the usual rate on a busy machine.
+  keys: { patience: '20s', 'input-rate': 6 },
 };
 
 /** Ends the search when it has reduced and repeated a violation of this guarantee. */
