@@ -6,6 +6,7 @@ import { describeExperimentFormat } from './experiment-format.ts';
 import { describeFaults } from './faults.ts';
 import { describeLibrary } from './library.ts';
 import { describeOptions } from './options.ts';
+import { describeTrackRecord } from './track-record.ts';
 
 const marker = '<!-- The rest is generated from the code: npm run test:unit -- test/reference --update -->';
 
@@ -16,6 +17,7 @@ test.each([
   ['options.md', describeOptions()],
   ['faults.md', describeFaults()],
   ['built-in-experiments.md', await describeBuiltInExperiments()],
+  ['track-record.md', describeTrackRecord()],
 ])(
   'docs/reference/%s is up to date (update it with npm run test:unit -- --update)',
   async (name, generated) => {

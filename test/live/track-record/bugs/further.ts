@@ -17,7 +17,7 @@ export const further: Bug[] = [
     causes: ['repeated-error', 'stopped-fetching'],
     log: /UNKNOWN_TOPIC_ID/,
     fix: { program: 'franz-go-purging' },
-    miss: 'No essential experiment recreates a topic.',
+    miss: 'No essential experiment recreates a topic, so it was not run.',
   },
   {
     id: 'kafka-go-119',
@@ -32,6 +32,7 @@ export const further: Bug[] = [
     experiment: 'broker-crashes',
     causes: ['dropped-send'],
     fix: { producer: { Async: 'false' } },
+    miss: 'The run failed for the lost record, but named no cause, because a commit had failed too.',
   },
   {
     id: 'kafkajs-1362',
@@ -45,6 +46,7 @@ export const further: Bug[] = [
     experiment: 'service-is-deployed',
     causes: ['slow-rebalance', 'consumer-stopped'],
     fix: { version: '2.2.4' },
+    miss: 'The stall stayed within the limit of 30 s.',
   },
   {
     id: 'librdkafka-1122',
@@ -71,6 +73,7 @@ export const further: Bug[] = [
     experiment: 'service-is-deployed',
     causes: ['slow-rebalance', 'no-commit-on-rebalance'],
     fix: { version: '2.16.2' },
+    miss: 'No record was read again.',
   },
   {
     id: 'platformatic-234',
@@ -84,6 +87,7 @@ export const further: Bug[] = [
     experiment: 'broker-crashes',
     causes: ['needs-broker', 'stale-broker'],
     fix: { version: '1.31.0' },
+    miss: 'The fault hit another broker. The run failed because of a TypeError in the library instead.',
   },
   {
     id: 'platformatic-250',
@@ -96,6 +100,7 @@ export const further: Bug[] = [
     experiment: 'leaders-move-during-backlog',
     causes: ['repeated-error', 'crashed'],
     fix: { version: '1.34.0' },
+    miss: 'Our service opens a new stream after an error, and it recovered.',
   },
   {
     id: 'platformatic-376',
@@ -107,6 +112,7 @@ export const further: Bug[] = [
     experiment: 'coordinator-crashes',
     causes: ['consumer-stopped', 'stopped-fetching'],
     fix: { version: '2.11.0' },
+    miss: 'Our service opens a new stream after an error, and it recovered.',
   },
   {
     id: 'sarama-1498',

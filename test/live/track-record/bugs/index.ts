@@ -1,5 +1,4 @@
-/** A model read the reports and the source of the libraries, and wrote each row before its first run. */
-
+/** A model read the reports and the libraries' source, and predicted each result before its first run. */
 import type { Bug } from '../bug.ts';
 import { further } from './further.ts';
 import { go } from './go.ts';
