@@ -43,7 +43,7 @@ jobs:
       # Old versions of confluent-kafka have no wheels for a newer Python.
       - if: matrix.suite == 'track-record'
         uses: actions/setup-python@v5
-        with: { python-version: '3.11' }
+        with: { python-version: "3.11" }
       - if: matrix.suite == 'real-world'
         run: sudo apt-get update && sudo apt-get install --yes haproxy
       - if: matrix.suite == 'records'
