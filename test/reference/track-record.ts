@@ -88,7 +88,7 @@ export function describeTrackRecord(): string[] {
     `**The night found ${unseen} of these ${further.length} at the first try.** Their fixes were not run.`,
     formatAttempts(further),
     '## Current versions',
-    'With default settings, each service ran only `coordinator-is-slow`, `service-starts-without-kafka`, `leaders-move-during-backlog`, `all-brokers-crash`, `broker-stops-while-idle` and `partitions-are-added`, with a patience of 60 s. [The findings](../findings/services.md#the-default-timeouts-of-client-libraries) have the versions, and three further experiments.',
+    'With default timeouts, each service ran only `coordinator-is-slow`, `service-starts-without-kafka`, `leaders-move-during-backlog`, `all-brokers-crash`, `broker-stops-while-idle` and `partitions-are-added`, with a patience of 60 s. [The findings](../findings/services.md#the-default-timeouts-of-client-libraries) have the versions, and three further experiments.',
     formatTable(['library', 'passed', 'other results'], serviceLibraries.map(describeLibrary)),
   ];
 }
