@@ -87,7 +87,7 @@ function formatTimes(found: readonly Alert[]): string {
   const fired = found.filter(({ state }) => state === 'fired');
   const times = (fired.length > 0 ? fired : found).map(({ afterMs }) => afterMs ?? 0);
   const [from, to] = [Math.min(...times), Math.max(...times)];
-  const text = from === to ? formatLongDuration(to) : formatRange(from, to, formatLongDuration);
+  const text = formatRange(from, to, formatLongDuration);
   return fired.length > 0 ? text : `(${text})`;
 }
 

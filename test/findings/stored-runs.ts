@@ -80,8 +80,7 @@ export const longest = (runs: readonly Run[], read: Read): string =>
   formatOutage(Math.max(...readAll(runs, read)));
 
 export function formatSpan(values: readonly number[], format = formatDuration): string {
-  const [from, to] = [Math.min(...values), Math.max(...values)];
-  return format(from) === format(to) ? format(from) : formatRange(from, to, format);
+  return formatRange(Math.min(...values), Math.max(...values), format);
 }
 
 export const range = (runs: readonly Run[], read: Read, format = formatDuration): string =>

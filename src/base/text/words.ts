@@ -39,6 +39,7 @@ export function shortenList(text: string, most = 5): string {
 /** "4.2 to 5.8 s", "900 ms to 1.2 s": one unit is enough if both ends have the same. */
 export function formatRange<T>(from: T, to: T, format: (value: T) => string): string {
   const [first, last] = [format(from), format(to)];
+  if (first === last) return last;
   const unit = / \S+$/.exec(last)?.[0];
   return `${unit !== undefined && first.endsWith(unit) ? first.slice(0, -unit.length) : first} to ${last}`;
 }

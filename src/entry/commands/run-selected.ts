@@ -92,8 +92,9 @@ export async function runSelected(
   const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
   const isFresh = request.clusters === 'fresh' || rules !== undefined;
   if (request.dryRun) {
-    const outline = request.suite === undefined ? '' : outlineSuite(runs, wanted.seed, { parallel, isFresh });
-    process.stdout.write(outline + (await describeSession(wanted, runs, cluster, signal)));
+    process.stdout.write(await describeSession(wanted, runs, cluster, signal));
+    if (request.suite !== undefined)
+      process.stdout.write(outlineSuite(runs, wanted.seed, { parallel, isFresh }));
     if (assessment !== undefined) process.stdout.write(`\n${formatRisks(assessment)}`);
     return { status: exitStatus.passed, results: [] };
   }

@@ -156,7 +156,7 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
     advice: 'Handle each record first, and commit it afterwards.',
     remedies: ['survive-failed-commit'],
   }),
-  'skipped-offsets': (cause) =>
+  'skipped-offsets': (cause, library) =>
     cause.committedOffset! < 0 || cause.error
       ? {
           action: `Start at the earliest offset if the group has ${cause.error ? 'no valid one' : 'none'}`,
@@ -169,7 +169,7 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
       : {
           action: 'Resume at the committed offset',
           evidence: `the group had committed offset ${formatCount(cause.committedOffset!)}, but the consumer resumed at ${describeRecord(cause)}`,
-          advice: 'Look for code or a setting that seeks to the end when a partition is assigned.',
+          advice: `Look for code or a setting that seeks when a partition is assigned. If there is none, try a newer version of ${library}.`,
         },
   'skipped-record': (cause) => ({
     action: 'Find where the service drops a record',

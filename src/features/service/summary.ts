@@ -124,8 +124,7 @@ function describeStalls({ silenceMs, partitions, group }: MeasuredService): Summ
     return [row('service-stall', 'Longest stall', longest)];
   const formatStall = (ms: number) => (ms === 0 ? 'none over 1 s' : formatDuration(ms));
   const totalsMs = partitions.map(({ totalMs }) => totalMs).filter((totalMs) => totalMs > 0);
-  const [leastMs, mostMs] = [Math.min(...totalsMs), Math.max(...totalsMs)];
-  const total = leastMs === mostMs ? formatDuration(mostMs) : formatRange(leastMs, mostMs, formatDuration);
+  const total = formatRange(Math.min(...totalsMs), Math.max(...totalsMs), formatDuration);
   const stalled = `${totalsMs.length} of ${pluralize(partitions.length, 'input partition')}`;
   return [
     row('service-stall', 'Longest stall', [

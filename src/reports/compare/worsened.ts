@@ -172,7 +172,7 @@ const describeOutage = ({ metric, before, now }: Omit<LongerOutage, 'state'>): s
 function formatExtremes(values: readonly MeasuredValue[]): string {
   const sorted = values.map(({ value, ongoing }) => ({ ms: value, ongoing })).sort((a, b) => a.ms - b.ms);
   const [from, to] = [sorted[0]!, sorted.at(-1)!];
-  return formatTime(from) === formatTime(to) ? formatTime(to) : formatRange(from, to, formatTime);
+  return formatRange(from, to, formatTime);
 }
 
 const doubts: Partial<Record<LongerOutage['state'], string>> = {

@@ -51,7 +51,7 @@ export function listSettingLines(
     }),
     ...(fresh.some((each) => each.owner === 'service' && each.library === 'java' && !hasFile(each))
       ? [
-          'In Spring Boot, put each under spring.kafka.producer.properties or spring.kafka.consumer.properties.',
+          'If you use Spring Boot, put each under spring.kafka.producer.properties or spring.kafka.consumer.properties.',
         ]
       : []),
     ...(numbers.length === 0

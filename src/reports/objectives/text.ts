@@ -15,6 +15,10 @@ function wrap(text: string, margin: string): string {
   return margin + wrapText(stripVTControlCharacters(text), width).join(`\n${margin}  `);
 }
 
+/** A single experiment whose outages are not judged has nothing to add to its causes. */
+const isTableEmpty = (rows: ObjectivesAnswer['rows']): boolean =>
+  rows.length === 1 && rows[0]!.reasons.length === 0 && rows[0]!.bars.every((bar) => bar === null);
+
 /** @param folder of the results, as the user would type it */
 export function formatAnswer(
   { outcome, headline, causes, parties, rows, changes = [], briefNotes }: ObjectivesAnswer,
@@ -33,7 +37,7 @@ export function formatAnswer(
   const blocks = [
     `${terminalSigns[outcome]} ${styleText('bold', wrap(headline, ''))}`,
     formatCauses(causes, folder),
-    [`    ${head}`, ...table].join('\n'),
+    isTableEmpty(rows) ? '' : [`    ${head}`, ...table].join('\n'),
     changes.map((line) => wrap(line, '  ')).join('\n'),
     briefNotes.map((note) => wrap(note, '  ')).join('\n'),
   ];
@@ -76,7 +80,7 @@ export function answerMarkdown({
     }),
     'The table shows the longest outages.',
     markdownTable({
-      heads: ['', 'Failure', ...parties, ...(rows[0]?.lost ? ['Lost records'] : []), 'Why'],
+      heads: ['', 'Experiment', ...parties, ...(rows[0]?.lost ? ['Lost records'] : []), 'Why'],
       rows: rows.map(({ outcome, isAccepted, label, outages, lost, reference, reasons }) => [
         isAccepted ? '⚠️' : markdownSigns[outcome],
         label,

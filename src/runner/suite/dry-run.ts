@@ -107,7 +107,7 @@ function listOwnSteps({ preparation, method, checks, notes }: Description, commo
 const formatSection = (title: string, steps: readonly string[]): string =>
   [...wrapText(title, 80), '', ...steps.flatMap(wrapStep)].join('\n');
 
-/** The beginning of a suite's dry run. */
+/** The end of a suite's dry run, which stays on the screen when the steps have scrolled past. */
 export function outlineSuite(planned: readonly Planned[], seed: number, options?: NightOptions): string {
   const { greenMs, redMs } = estimateNight(planned, seed, options);
   const [green, red] = [greenMs, redMs].map((ms) => pluralize(Math.ceil(ms / 60_000), 'minute'));
@@ -115,7 +115,7 @@ export function outlineSuite(planned: readonly Planned[], seed: number, options?
   const title = `${pluralize(planned.length, 'run')} of ${pluralize(names.length, 'experiment')}, roughly ${green} if all pass:`;
   const ifRed = `If runs fail because clients need ${redWaitMs / 1000} s to recover, expect roughly ${red}.`;
   const lines = [title, ...wrapText(names.join(', '), 78).map(indent), ...(red === green ? [] : ['', ifRed])];
-  return `${lines.join('\n')}\n\n`;
+  return `\n${lines.join('\n')}\n`;
 }
 
 /** What all runs take from the team's files. */

@@ -33,7 +33,7 @@ export interface Outages {
 
 /** "3", "3 to 5", "0.9 to 1.2 s". */
 export function formatBounds({ atLeast, atMost }: Bounds, format: (value: number) => string): string {
-  return format(atLeast) === format(atMost) ? format(atMost) : formatRange(atLeast, atMost, format);
+  return formatRange(atLeast, atMost, format);
 }
 
 /** "0.9 to 1.2 s", "≥ 12.0 s" for an ongoing outage. */

@@ -27,11 +27,15 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
     h('h2', outcomeMark(outcome, headline)),
     causeBoxes(answer),
     table(
-      { title: 'longest outages', heads: ['failure', 'result', ...parties, ...ofLosses, 'why'], rows: cells },
+      {
+        title: 'longest outages',
+        heads: ['experiment', 'result', ...parties, ...ofLosses, 'why'],
+        rows: cells,
+      },
       hasEarlier ? 'objectives compared' : 'objectives',
     ),
     aside(
-      'Each bar is the longest outage during that failure, and the line is your limit.',
+      'Each bar is the longest outage in that experiment, and the line is your limit.',
       hasEarlier &&
         ' The small columns are the runs of the baseline and of the last night, the oldest first.',
     ),
