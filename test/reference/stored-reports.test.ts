@@ -1,0 +1,26 @@
+/** The reports beside the stored runs are examples, so they show today's output. Rewrite them with --update. */
+
+import { existsSync, globSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readResults } from '../../src/judge/storage/read-results.ts';
+import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
+import { summaryMd } from '../../src/reports/suite/summary-md.ts';
+import { readRehearsal } from '../../src/reports/upgrade/files.ts';
+import { renderMarkdown } from '../../src/reports/upgrade/render.ts';
+import { reference } from '../findings/stored-runs.ts';
+
+const suites = globSync('**/summary.md', { cwd: reference })
+  .map(dirname)
+  .filter((name) => existsSync(join(reference, name, 'suite.json.gz')));
+
+test.each(suites)('the summary of %s', async (name) => {
+  const folder = join(reference, name);
+  await expect(summaryMd(readResults(folder))).toMatchFileSnapshot(join(folder, 'summary.md'));
+});
+
+test.each(globSync('**/upgrade.json', { cwd: reference }).map(dirname))('the report of %s', async (name) => {
+  const folder = join(reference, name);
+  const rehearsal = readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results);
+  await expect(renderMarkdown(rehearsal)).toMatchFileSnapshot(join(folder, 'upgrade.md'));
+});
