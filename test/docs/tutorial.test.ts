@@ -1,17 +1,12 @@
-/** The README and the tutorial show real outputs, and the tutorial's project file works. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+/** The README and the tutorial show real outputs. test/live/tutorial.test.ts follows the tutorial. */
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { readResults } from '../../src/judge/storage/read-results.ts';
-import { librdkafka } from '../../src/kafka/clients/librdkafka.ts';
 import { answerNight } from '../../src/reports/objectives/answer.ts';
 import { formatAnswer } from '../../src/reports/objectives/text.ts';
-import { summaryMd } from '../../src/reports/suite/summary-md.ts';
 import { formatResults } from '../../src/reports/terminal.ts';
-import { execute } from '../entry/commands/execute.ts';
-import { findCommandLines, read, root, splitWords } from './pages.ts';
+import { read, root } from './pages.ts';
 
 const readme = read('README.md');
 const tutorial = read('docs/getting-started.md');
@@ -35,16 +30,12 @@ test('the first output in the README, and its duration, are those of the stored 
 });
 
 test.each([
-  ['README', 'red', findBlock(readme, '✗ 5 of')],
-  ['tutorial', 'red', findBlock(tutorial, '✗ 5 of')],
-  ['tutorial', 'green', findBlock(tutorial, '✓ 5 of')],
-])("the %s quotes the shop's %s night", (_, night, excerpt) => {
-  expectExcerpt(formatAnswer(answerNight(readStored(`teams/shop/${night}`), undefined)!), excerpt);
-});
-
-test("the night that the tutorial links has today's wording", async () => {
-  const file = join(root, 'results/reference/teams/shop/red/summary.md');
-  await expect(summaryMd(readStored('teams/shop/red'))).toMatchFileSnapshot(file);
+  ['README', 'track-record/platformatic-196/2', findBlock(readme, '✗ service-is-deployed')],
+  ['README', 'teams/shop/red', findBlock(readme, '✗ 5 of')],
+  ['tutorial', 'tutorial', findBlock(tutorial, '✗ service-dies')],
+  ['tutorial', 'teams/shop/red', findBlock(tutorial, '✗ 5 of')],
+])('the %s quotes the answer of %s', (_, folder, excerpt) => {
+  expectExcerpt(formatAnswer(answerNight(readStored(folder), undefined)!), excerpt);
 });
 
 test('the README has the figures of the track record', () => {
@@ -58,24 +49,6 @@ test("the project file in the README is part of the shop's", () => {
   expect(shop).toMatchObject(parse(findBlock(readme, 'kafka:')));
 });
 
-test('the steps of the tutorial plan the experiments of the stored night', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-tutorial-'));
-  onTestFinished(() => {
-    vi.restoreAllMocks();
-    process.chdir(root);
-    rmSync(folder, { recursive: true });
-  });
-  // The package is optional, and a dry run does not start it.
-  vi.spyOn(librdkafka, 'requireInstalled').mockReturnValue();
-  cpSync(join(root, 'docs/examples/tutorial'), folder, { recursive: true });
-  process.chdir(folder);
-
-  const init = await execute(splitWords(findCommandLines(tutorial).find((line) => line.startsWith('init'))!));
-  expectExcerpt(init.stdout, findBlock(tutorial, '✗ Your cluster'));
-
-  const written = parse(readFileSync('kafka-chaos.yaml', 'utf8'));
-  writeFileSync('kafka-chaos.yaml', stringify({ ...written, ...parse(findBlock(tutorial, 'kafka:')) }));
-  const { status, stdout, stderr } = await execute(['run', '--dry-run']);
-  expect(status, stderr).toBe(0);
-  for (const { experiment } of readStored('teams/shop/red').results) expect(stdout).toContain(experiment);
+test("the project file in the tutorial is the example's", () => {
+  expect(findBlock(tutorial, 'mode:')).toBe(read('docs/examples/tutorial/kafka-chaos.yaml'));
 });
