@@ -33,7 +33,9 @@ test("the brokers have the team's settings, and a topic with one replica fails u
   ]);
 
   expect(status, stderr + stdout).toBe(1);
-  expect(stdout).toMatch(/✗ too-few-replicas: .* ledger\s+fail.*[Nn]ot checked:.*vendor.setting/s);
+  const answer = stdout.replaceAll(/\s+/g, ' ');
+  expect(answer).toMatch(/ 1\. Give each partition .* writes to ledger fail .* \(too-few-replicas\)\./);
+  expect(answer).toMatch(/[Nn]ot checked:.*vendor\.setting/);
   const result = readResults(out).results.at(-1)!;
   expect(explainOutcome(result)).toBe('your own cluster does not survive this failure (too-few-replicas)');
   expect(result.run!.cluster.effectiveConfig['node-1']).toMatchObject({

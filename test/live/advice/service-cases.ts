@@ -71,10 +71,14 @@ export const cases: Case[] = [
       consumer: { 'enable.auto.commit': 'true' },
       faults: [crashBeforeOutput],
     },
-    says: /committed before the output.*\nWhat to do: Exactly-once needs transactions/,
+    says: /committed before the output.*\nWhat to do: Exactly-once needs transactions.*such as auto commit/,
     roles: ['consumer'],
-    // A service that has only corrected its commits fails at the second crash.
-    rewrite: { program: ['Service', 'transaction'], faults: [crashBeforeOutput, crashBeforeCommit] },
+    rewrite: {
+      program: ['Service', 'transaction'],
+      consumer: { 'enable.auto.commit': 'false' },
+      // A service that has only corrected its commits fails at the second crash.
+      faults: [crashBeforeOutput, crashBeforeCommit],
+    },
   },
   {
     name: 'duplicates after a crash',
