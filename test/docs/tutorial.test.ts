@@ -50,5 +50,5 @@ test("the project file in the README is part of the shop's", () => {
 });
 
 test("the project file in the tutorial is the example's", () => {
-  expect(findBlock(tutorial, 'mode:')).toBe(read('docs/examples/tutorial/kafka-chaos.yaml'));
+  expect(findBlock(tutorial, 'kafka:')).toBe(read('docs/examples/tutorial/kafka-chaos.yaml'));
 });

@@ -1,3 +1,4 @@
+kafka: 3.9.2
 mode: kraft-combined                  # or kraft, or zk
 
 service-command: node invoices.mjs    # gets KAFKA_BOOTSTRAP_SERVERS
