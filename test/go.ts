@@ -12,7 +12,7 @@ const tools = definitionFolder('fault-tools');
 /** A fixture of the live tests: one file, without a module. */
 const fixture = join(import.meta.dirname, 'live/connect.go');
 /** They need a newer Go than the tools do, so only the live tests compile them. */
-const examples = ['../docs/examples/go', 'live/libraries/services'].map((path) =>
+const examples = ['../docs/examples', 'live/libraries/services'].map((path) =>
   join(import.meta.dirname, path),
 );
 

@@ -3,7 +3,7 @@ import { defineEssential, untilClientsResume } from 'kafka-chaos';
 export default defineEssential({
   name: 'broker-is-cut-off',
   shows:
-    'Drops all packets to and from a broker that is also the group coordinator, like a failed switch, until all clients have recovered.',
+    'Cuts off a broker that is also the group coordinator, until all clients have recovered. As behind a proxy, clients can connect, but get no response.',
   suites: ['essentials', 'timeout-advice'],
   method: [
     {

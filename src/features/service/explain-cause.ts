@@ -274,12 +274,19 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
     evidence: `the consumer has fetched ${describeRecord(cause)}, but the service no longer sends any Produce request`,
     advice: `Its log or a thread dump shows where the record waits. If that is inside the producer or the consumer, try a newer version of ${library}.`,
   }),
-  'needs-broker': ({ broker, attempts = 0, waitedMs = 0 }, library) => ({
-    action: `Try a newer version of ${library}`,
-    evidence: `the output resumed only when ${broker} was back, ${formatDuration(waitedMs)} after the other brokers had taken over${attempts > 1 ? `; the service tried ${broker} ${pluralize(attempts, 'time')} meanwhile` : ''}`,
-    advice:
-      'No timeout explains this wait, so it can last for as long as a broker is down. Also check that the service uses all bootstrap servers, and let it exit when it makes no progress.',
-  }),
+  'needs-broker': ({ broker, api, attempts = 0, waitedMs = 0 }, library) =>
+    api
+      ? {
+          action: 'Ask another broker if one does not respond',
+          evidence: `the service sent ${attempts} ${api} requests to ${broker}, which accepted connections but did not respond, and none to another broker`,
+          advice: `No timeout ends this wait. Check that the service has all bootstrap servers. If it does, and no newer version of ${library} helps, shuffle them at each start, and let the service exit when it makes no progress.`,
+        }
+      : {
+          action: `Try a newer version of ${library}`,
+          evidence: `the output resumed only when ${broker} was back, ${formatDuration(waitedMs)} after the other brokers had taken over${attempts > 1 ? `; the service tried ${broker} ${pluralize(attempts, 'time')} meanwhile` : ''}`,
+          advice:
+            'No timeout explains this wait, so it can last for as long as a broker is down. Also check that the service uses all bootstrap servers, and let it exit when it makes no progress.',
+        },
   'stale-broker': ({ broker, source, attempts = 0, waitedMs = 0 }, library) => ({
     action: 'Look for the new leader or coordinator after an error',
     evidence:

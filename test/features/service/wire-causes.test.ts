@@ -61,6 +61,16 @@ describe('a stall', () => {
     ]);
   });
 
+  test('is not blamed on a timeout if the service asks only the silent broker for its coordinator', () => {
+    const lookups = [20, 30, 40].map((at) => request(at, at + 5, 'FindCoordinator', 'gave-up'));
+    const events = [...lookups, request(25, 25.1, 'Metadata', 'ok', 'b2'), ...fetchesOfOthers];
+    expect(explain(stalled(10, 72), ...events).causes).toMatchObject([
+      { kind: 'needs-broker', broker: 'b1', api: 'FindCoordinator', attempts: 3 },
+    ]);
+    const answered = request(46, 46.1, 'FindCoordinator', 'ok', 'b2');
+    expect(explain(stalled(10, 72), ...events, answered).kinds).not.toContain('needs-broker');
+  });
+
   test('is blamed on old metadata only if the client did not ask', () => {
     const events = [...dials(10, 40), told(39.5, 'in-0', 'b2'), ...fetchesOfOthers];
     expect(explain(stalled(10, 40), ...events).kinds).toEqual(['stale-broker']);

@@ -29,6 +29,8 @@ const heartbeatApis = ['Heartbeat', 'ConsumerGroupHeartbeat'];
 export function findWaitCauses(evidence: WireEvidence): Cause[] {
   const stall = findOwnStall(evidence);
   if (stall === undefined) return [];
+  const onlyAsked = findOnlyAskedBroker(stall, evidence);
+  if (onlyAsked) return [onlyAsked];
   const waits = traceWaits(stall, evidence);
   const { ofGroup = [], silent = [] } = Object.groupBy(waits, (each) =>
     isHeldByCoordinator(each, evidence) ? 'ofGroup' : 'silent',
@@ -172,6 +174,25 @@ function findNeededBroker(stall: Span, evidence: WireEvidence): Cause | undefine
   const { broker } = absence;
   const attempts = countAttempts(broker, stall, evidence);
   return { kind: 'needs-broker', broker, attempts, waitedMs: ceilMs(getLengthNs(stall)) };
+}
+
+/** Until a silent broker was back, the service asked no other one who had taken over. */
+function findOnlyAskedBroker(stall: Span, { absences, wire, isStuck }: WireEvidence): Cause | undefined {
+  const absence = absences.find(
+    ({ fromNs, healingNs }) =>
+      healingNs - Math.max(fromNs, stall.fromNs) > longAbsenceNs && healingNs < stall.toNs,
+  );
+  if (absence === undefined || isStuck) return undefined;
+  const { broker, healingNs } = absence;
+  for (const api of lookupApis) {
+    const lookups = wire.requests.filter(
+      (each) => each.api === api && each.toNs > stall.fromNs && each.toNs < healingNs,
+    );
+    const attempts = lookups.length;
+    if (attempts >= manyAttempts && lookups.every((each) => each.broker === broker && isUnanswered(each)))
+      return { kind: 'needs-broker', broker, api, attempts, waitedMs: ceilMs(getLengthNs(stall)) };
+  }
+  return undefined;
 }
 
 /** The service kept trying the former leader or coordinator, and asked for the new one late or never. */
