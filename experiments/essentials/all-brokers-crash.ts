@@ -3,7 +3,7 @@ import { defineEssential } from 'kafka-chaos';
 export default defineEssential({
   name: 'all-brokers-crash',
   shows:
-    'Kills all brokers for about 45 s. For a Compose project, they return with other IP addresses. Your service has to resume by itself, and its API has to answer or refuse each request.',
+    'Kills all brokers, and starts them again after 35 s. For a Compose project, they return with other IP addresses. Your service has to resume by itself, and its API has to answer or refuse each request.',
   priority: 15,
   workload: { service: { known: 'java-loop' } },
   method: [

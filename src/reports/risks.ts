@@ -1,4 +1,5 @@
 /** The computed risks of a team's cluster, for the terminal, summary.md and report.html. */
+
 import { stripVTControlCharacters, styleText } from 'node:util';
 import { describeGap } from '../base/gap.ts';
 import { programName } from '../base/program-name.ts';
@@ -6,6 +7,7 @@ import { escapeMarkdown } from '../base/text/markup.ts';
 import { formatCount, pluralize, wrapText } from '../base/text/words.ts';
 import type { Assessment, Risk } from '../judge/formats/risks.ts';
 import { isOpenRisk, listMissedRisks, stepsName } from '../judge/formats/risks.ts';
+import { summarizeGaps } from './gap-summary.ts';
 import { markdownSigns, terminalSigns } from './signs.ts';
 
 export interface RiskAnswer {
@@ -33,7 +35,7 @@ export const capitalize = (phrase: string): string =>
 
 const toSentence = (phrase: string): string => `${capitalize(phrase)}.`;
 
-export function answerRisks(assessment: Assessment): RiskAnswer {
+export function answerRisks(assessment: Assessment, { hasReport = false } = {}): RiskAnswer {
   const { risks, isJudged, basis, notChecked, otherService } = assessment;
   const { length: open } = risks.filter(isOpenRisk);
   const items = risks.map(describeRisk).sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state));
@@ -48,7 +50,7 @@ export function answerRisks(assessment: Assessment): RiskAnswer {
     notes: [
       ...describeReassignment(assessment),
       basis,
-      ...notChecked.map(describeGap),
+      ...(hasReport ? summarizeGaps(notChecked) : notChecked.map(describeGap)),
       ...(open > 0 ? [howToAccept] : []),
     ],
   };
@@ -119,9 +121,16 @@ const signs = {
 
 const wrap = (text: string): string => wrapText(stripVTControlCharacters(text), 76).join('\n    ');
 
-/** @param files that have the details */
-export function formatRisks(assessment: Assessment, files: readonly string[] = []): string {
-  const { state, headline, items, notes } = answerRisks(assessment);
+/**
+ * @param files that have the details
+ * @param options with `hasReport`, what was not checked is only summarized
+ */
+export function formatRisks(
+  assessment: Assessment,
+  files: readonly string[] = [],
+  options: { hasReport?: boolean } = {},
+): string {
+  const { state, headline, items, notes } = answerRisks(assessment, options);
   const lines = items.flatMap(({ state, title, lines, command }) => [
     `  ${signs[state]} ${wrap(`${title}: ${lines.join('\n')}`)}`,
     ...(command === undefined ? [] : [`    To see the loss: ${command}`]),

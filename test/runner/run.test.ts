@@ -106,7 +106,7 @@ describe('a run', () => {
       'stop reader',
       'stop zone-a',
       'stop zone-a-reader',
-      'progress: waiting for the remaining output, and for late duplicates',
+      'progress: waiting for the remaining output, and for late duplicates (see --patience)',
       'finish the service',
       'find the end offsets',
       'phase: final-read',

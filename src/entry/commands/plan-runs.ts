@@ -120,7 +120,5 @@ const listSkipped = (
 
 function reportSkipped(skipped: Skipped, say: Say): void {
   for (const [reason, same] of Map.groupBy(skipped, (each) => each.reason))
-    say(
-      wrapForTerminal(`skipped, because ${reason}: ${same.map(({ experiment }) => experiment).join(', ')}`),
-    );
+    say(wrapForTerminal(`skipped ${same.map(({ experiment }) => experiment).join(', ')}, because ${reason}`));
 }

@@ -6,7 +6,7 @@ import { exitStatus, UsageError } from '../../base/errors.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
-import { shortenList } from '../../base/text/words.ts';
+import { pluralize, shortenList } from '../../base/text/words.ts';
 import { riskFileNames } from '../../jobs/risks/risk-files.ts';
 import { createResultsFolder, lockResultsFolder, writeInto } from '../../jobs/session/results-folder.ts';
 import type { EndedSuite } from '../../jobs/session/run-and-report.ts';
@@ -156,10 +156,15 @@ export function printTotals(
 ): void {
   const path = shortenPath(folder);
   const worse = compared && isRegression(compared) ? '; worse than before' : '';
+  // The answer above counts experiments, not runs.
+  const repeats = isSingleExperiment(suite) ? [] : getFinalResults(suite.results).filter(({ n }) => n > 1);
+  const repeated = repeats.length > 0 ? `, including ${pluralize(repeats.length, 'repetition')}` : '';
   const missed = [...new Set(listMissedRisks(suite.assessment).map(({ name }) => name))];
   const lines = [
     ...(missed.length > 0 ? [`  Risks   ${shortenList(missed.join(', '), 3)} (see above)`] : []),
-    ...(suite.results.length > 1 ? [`  Runs    ${formatOutcomeCounts(suite.results)}${worse}`] : []),
+    ...(suite.results.length > 1
+      ? [`  Runs    ${formatOutcomeCounts(suite.results)}${repeated}${worse}`]
+      : []),
     ...(suite.patched ? [`  Patch   ${formatCommand(['git', 'apply', join(path, patchName)])}`] : []),
     hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
     ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),

@@ -137,7 +137,10 @@ export async function runSelected(
 
   const stream = json ? process.stderr : process.stdout;
   const answer = json ? undefined : answerNight(ended.suite, ended.compared);
-  const risks = assessment === undefined || answer ? '' : formatRisks(assessment, riskFiles);
+  const risks =
+    assessment === undefined || answer
+      ? ''
+      : formatRisks(assessment, riskFiles, { hasReport: ended.hasReports });
   // "No risk was found" must not be the last word about runs that did not pass.
   const areRisksFirst =
     risks !== '' && (listMissedRisks(assessment).length > 0 || ended.status !== exitStatus.passed);

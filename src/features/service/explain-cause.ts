@@ -144,10 +144,10 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
     advice: 'Only acks=all waits until the next leader has the record too.',
     remedies: ['acks-all'],
   }),
-  'dropped-send': ({ broker, source, committedOffset = 0, outputOffset = 0 }) => ({
-    action: 'Do not continue after a failed send',
-    evidence: `while writes to ${broker} failed, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service kept running and committed offset ${formatCount(committedOffset)}`,
-    advice: 'Check the result of every send. Retry a failed one, or exit without committing its offset.',
+  'dropped-send': ({ broker, source, committedOffset = 0, outputOffset = 0, isReread }) => ({
+    action: isReread ? 'Do not skip a record after a failed send' : 'Do not continue after a failed send',
+    evidence: `while writes to ${broker} failed, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again' : 'kept running'} and committed offset ${formatCount(committedOffset)}`,
+    advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send. Retry a failed one, or exit without committing its offset.`,
     remedies: ['await-send', 'retry-send'],
   }),
   'skipped-after-commit-error': (cause) => ({

@@ -135,7 +135,26 @@ export interface ServiceExplanation {
   advice: string[];
 }
 
+/** These say only where a service stands still. An error that it keeps printing says why. */
+const symptoms: readonly Cause['kind'][] = ['stopped-fetching', 'stopped-writing'];
+
+export const isStuckAtError = ({ worst, causes, errors }: ServiceDamage): boolean =>
+  worst.includes('stuck') &&
+  errors?.[0]?.isOngoing === true &&
+  causes.every(({ kind }) => symptoms.includes(kind));
+
 export function explainDamage(damage: ServiceDamage): ServiceExplanation {
+  if (isStuckAtError(damage))
+    return {
+      action: 'Fix the error that the service keeps repeating',
+      evidence: [
+        ...quoteErrors(damage),
+        'the error continued after the fault had ended, until the end of the run',
+      ],
+      advice: [
+        'Find the code that logs it. A retry cannot succeed if it reuses an expired deadline or a closed client. If the retry is inside your client library, try a newer version.',
+      ],
+    };
   const explained = damage.causes.map((each) => explainCause(each, damage.expect, damage.libraries));
   return {
     action: explained[0]?.action,

@@ -7,7 +7,7 @@ import type { RunContext } from '../context.ts';
 import { row, type SummaryRow } from '../view.ts';
 import { hasInputCommand } from './endpoint.ts';
 import { explainCause } from './explain-cause.ts';
-import { locateDamage } from './failure.ts';
+import { explainDamage, findDamage, isStuckAtError, locateDamage } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
 import { locateDamagedInputs, locateDelay } from './locate-in-chain.ts';
 import { isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
@@ -34,6 +34,13 @@ export function summarizeService(
   const ofAll = state === 'caught-up' ? '' : '; inputs with no output yet are not included';
   const restarted = `exited ${pluralize(restarts, 'time')} and was restarted`;
   const isWithinLimit = Math.max(service.silenceMs, service.slowestMs ?? 0) < (objectives?.maxOutageMs ?? 0);
+  // While the experiment forces an outage, an exit is a correct way to lose nothing.
+  const mayExit = objectives?.forcesOutage && state === 'caught-up' && service.violations === 0;
+  const damage = findDamage(service);
+  const causes = isStuckAtError(damage)
+    ? []
+    : service.causes.filter(({ kind }) => !(mayExit && kind === 'crashed'));
+  const isOverLimit = objectives?.forcesOutage && objectives.maxOutageMs !== undefined && !isWithinLimit;
   return [
     row(
       'service-result',
@@ -48,7 +55,7 @@ export function summarizeService(
         ? [describeChain(service.chain.hops), ...locateDamagedInputs(service), ...locateDelay(service)]
         : [],
     ),
-    ...service.causes.flatMap((cause) => {
+    ...causes.flatMap((cause) => {
       const blame = isAboutWaiting(cause) ? 'delayedBy' : 'damagedBy';
       const hop = findBlamedHop(service, blame);
       const libraries = identifyLibraries(listOwnClients(service, blame), objectives?.traits?.serviceClient);
@@ -63,7 +70,13 @@ export function summarizeService(
     ...describeInputs(service),
     ...describeOutlets(service),
     row('service-errors', 'Errors', quoteErrors(service)),
+    row('service-advice', 'What to do', isStuckAtError(damage) ? explainDamage(damage).advice : []),
     ...describeStalls(service),
+    row(
+      'service-limit',
+      'Outage limit',
+      isOverLimit ? 'does not apply, because this experiment forces an outage' : [],
+    ),
     row('service-latency', 'Service latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     row('service-restarts', 'Service', restarts === 0 ? [] : restarted),
     ...describeGrowth(service),

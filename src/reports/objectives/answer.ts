@@ -187,7 +187,7 @@ function listGaps({ parties }: Diagnosis, suite: Results, runs: readonly Run[]):
   return [
     ...ofRisks,
     ...listUnchecked(runs, parties),
-    ...(lacksTopics ? [{ subject: 'your topics', step: 'add --topics' }] : []),
+    ...(lacksTopics ? [{ subject: 'the replicas of your production topics', step: 'add --topics' }] : []),
   ];
 }
 

@@ -107,11 +107,15 @@ function describeFault(fault: Run['faults'][number]): string {
   const directories = listFailedDirectories(fault);
   if (directories.length > 0) return directories.map(describeDirectory).join('; ');
   const led = Number(evidence['partitions led'] ?? 0);
-  return [
-    `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim(),
+  const action = `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim();
+  const roles = [
     ...(led > 0 ? [`leader of ${pluralize(led, 'partition')}`] : []),
     ...(evidence['active controller'] === true ? ['active controller'] : []),
-  ].join(', ');
+  ];
+  // Behind a list of nodes, the roles would read like further targets.
+  return roles.length > 0 && action.includes(',')
+    ? `${action} (${roles.join(', ')})`
+    : [action, ...roles].join(', ');
 }
 
 const describeDirectory = ({ node, folder, offline, online }: FailedDirectory): string =>

@@ -82,7 +82,7 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       controls: { service: running },
       prepareForFault: () => running.prepareForFault(endsInstance),
       async catchUp() {
-        report.progress('waiting for the remaining output, and for late duplicates');
+        report.progress('waiting for the remaining output, and for late duplicates (see --patience)');
         await running.finish(cluster.leaveResident && scene.revise).catch(({ message }: Error) => {
           signal.throwIfAborted();
           emit({ kind: 'trouble', what: `the service could not be checked: ${message}` });
@@ -95,7 +95,7 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       },
     });
     if (found === undefined) return;
-    report.progress(`the service is still running, after ${pluralize(failures.length, 'failure')}`);
+    report.progress(`reusing the service from ${pluralize(failures.length, 'earlier run')}`);
     await running.continueIn(toServiceRun(scene), failures);
   },
 };

@@ -14,7 +14,7 @@ export const endSession = defineStep({
   summary:
     'before or after a killed service restarts, removes its old consumers from their group, as the session timeout would',
   schema: z.strictObject({ do: z.literal('end-session') }),
-  describe: () => 'remove the killed consumers from their group, instead of waiting for the session timeout',
+  describe: () => 'remove the old consumers from their group, instead of waiting for the session timeout',
   async execute(_, { service, cluster, admin, emit, signal }) {
     if (service?.group === undefined || isExisting(cluster)) return;
     const { group, instances } = service;

@@ -22,6 +22,6 @@ test('repeats only what was red in the newest results', async () => {
   expect(stdout).toContain('broker-hangs kraft');
   expect(stdout).not.toContain('broker-crashes');
   // Without a service, the suite skips both. Only the first was red, so the user expects it to run.
-  expect(stderr).toMatch(/skipped, because.*service-dies-before-output/);
+  expect(stderr).toMatch(/skipped .*service-dies-before-output.*because/);
   expect(stderr).not.toContain('service-is-deployed');
 });

@@ -317,7 +317,7 @@ test('nightly skips its service experiment for an application that is no service
   const { status, stderr } = await execute(['run', '--suite', 'nightly', ...app, '--dry-run']);
   expect(status).toBe(0);
   expect(stderr).toMatch(
-    /skipped, because experiments that check the records.*kafkajs-service-dies-before-commit/,
+    /skipped .*kafkajs-service-dies-before-commit.*because experiments that check the records/,
   );
 });
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { explainDamage, findDamage } from '../../../src/features/service/failure.ts';
 import type { WireOutcome } from '../../../src/model/cluster/wire.ts';
 import { atOnce, fault, group, measure, signal, type Timed } from './timed-history.ts';
 import { eachSecond, fetch, lose, request } from './wire-events.ts';
@@ -51,4 +52,19 @@ test.each<[string, string, Timed[]]>([
 
 test('a service that has caught up gets none of these causes', () => {
   expect(measure([atOnce], [...start, ...errors, oldAddress(55)]).kinds).toEqual([]);
+});
+
+test.each([
+  [60, 'Fix the error that the service keeps repeating'],
+  [30, 'Find out why the consumer no longer fetches'],
+])('with an error that is printed until second %i, says "%s"', (until, action) => {
+  const line = {
+    kind: 'pipeline-error',
+    service: 'worker',
+    line: 'deadline exceeded',
+    rank: 1,
+    count: 1,
+  } as const;
+  const service = measureStuck([...alive, ...eachSecond(12, until, (second) => [second, line])]);
+  expect(explainDamage(findDamage(service)).action).toBe(action);
 });

@@ -117,6 +117,13 @@ describe('a loss', () => {
     expect(explain(lose(10, 15), ...unanswered).causes).toMatchObject([{ kind: 'dropped-send', inputs: 50 }]);
   });
 
+  test('of records that were fetched a second time points at a filter for duplicates', () => {
+    const advise = (...fetches: Timed[]) =>
+      explainDamage(findDamage(explain(lose(10, 15), ...unanswered, ...fetches))).advice.join();
+    expect(advise(fetch(10, 100), fetch(11, 110), fetch(14, 100))).toContain('skips duplicates');
+    expect(advise(fetch(10, 100), fetch(11, 110))).not.toContain('skips duplicates');
+  });
+
   test('of the one record whose commit failed is told from any other skipped record', () => {
     const skip = (offset: number) =>
       explain(lose(10, 10.05), sentCommit(10, offset, 'closed'), sentCommit(11, 110));

@@ -75,6 +75,7 @@ export const cause = z.object({
     .optional()
     .describe('Whether the service ended the wait, by closing the connection'),
   hasOpenWrite: z.boolean().optional().describe('Whether a write of that time was never acknowledged'),
+  isReread: z.boolean().optional().describe('Whether the service fetched the lost record a second time'),
   sessionMs: z
     .int()
     .optional()

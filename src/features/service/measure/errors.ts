@@ -11,6 +11,7 @@ export const serviceError = z.object({
   count: count(
     'How often it printed the line, also with other numbers; missing if once or unknown',
   ).optional(),
+  isOngoing: z.boolean().optional().describe('Whether it kept printing the line until the end of the run'),
   isBeforeExit: z.boolean().optional().describe('Whether the service exited by itself after this line'),
 });
 type ServiceError = z.output<typeof serviceError>;
@@ -25,17 +26,22 @@ const aroundExitNs = { before: 3_000 * nsPerMs, after: 500 * nsPerMs };
 /** Lines that are this close together belong to one error, such as a chain of exceptions. */
 const burstNs = 200 * nsPerMs;
 
+/** Longer than a usual pause between two retries. */
+const endingNs = 15_000 * nsPerMs;
+
 const countLines = (same: readonly Printed[]): number => same.reduce((sum, { count = 1 }) => sum + count, 0);
 const identify = ({ service, line }: Printed): string => `${service} ${getTemplate(line)}`;
 
 /**
  * The most telling error of each service, the best first: the error before an exit, the last crash, an error
  * that is repeated through a stall, and then any other by its rank.
+ * @param stuckAtNs the end of the run, if the service was stuck then
  */
 export function selectErrors(
   events: readonly (Printed | EventOf<'pipeline-restarted'>)[],
   faultNs: number,
   stalls: readonly Span[],
+  stuckAtNs = Infinity,
 ): ServiceError[] {
   const printed = events
     .filter((each) => each.kind === 'pipeline-error')
@@ -57,14 +63,23 @@ export function selectErrors(
   const beforeExits = events
     .filter(({ kind, timeNs }) => kind === 'pipeline-restarted' && timeNs >= faultNs)
     .flatMap(({ timeNs }) => findErrorBeforeExit(since, timeNs) ?? []);
-  const byService = Map.groupBy([...beforeExits, ...ordered.map(toError)], ({ service }) => service);
+  const byService = Map.groupBy(
+    [...beforeExits, ...ordered.map((same) => toError(same, stuckAtNs))],
+    ({ service }) => service,
+  );
   return Array.from(byService.values(), ([best]) => best!).slice(0, maxServices);
 }
 
-function toError(same: readonly Printed[]): ServiceError {
+function toError(same: readonly Printed[], stuckAtNs: number): ServiceError {
   const [{ service, line, count }] = same as [Printed];
+  const isOngoing = countLines(same) >= minRepeats && same.at(-1)!.timeNs > stuckAtNs - endingNs;
   // Earlier histories have only samples of the lines, without counts.
-  return { service, line, ...(count !== undefined && countLines(same) > 1 && { count: countLines(same) }) };
+  return {
+    service,
+    line,
+    ...(count !== undefined && countLines(same) > 1 && { count: countLines(same) }),
+    ...(isOngoing && { isOngoing }),
+  };
 }
 
 function lastsThrough(same: readonly Printed[], { fromNs, toNs }: Span): boolean {

@@ -266,7 +266,12 @@ export function checkService(): Fold<MeasuredService | null> {
       const isSinceFault = ({ toNs }: OutputGap): boolean => toNs > beganNs || beganNs === Infinity;
       const sinceFault = gaps.filter(isSinceFault);
       const history = group.result();
-      const errors = selectErrors(printed, beganNs, gaps.filter(isStall));
+      const errors = selectErrors(
+        printed,
+        beganNs,
+        gaps.filter(isStall),
+        state === 'stuck' ? lastNs : undefined,
+      );
       const evidence = {
         ...history,
         ...handler.result(),

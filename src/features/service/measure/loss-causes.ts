@@ -109,13 +109,23 @@ function explainLoss(input: LostInput, writes: Writes, evidence: WireEvidence): 
 
   const failedCommit = later.find((each) => each.outcome !== 'ok' && each.offset === offset + 1);
   if (failedCommit) return failedWrite ? undefined : { kind: 'skipped-after-commit-error', source, offset };
-  if (failedWrite) return { kind: 'dropped-send', ...offsets, broker: failedWrite.broker };
+  if (failedWrite) {
+    const isReread = wasFetchedAgain(input, commit.fromNs, evidence);
+    return { kind: 'dropped-send', ...offsets, broker: failedWrite.broker, ...(isReread && { isReread }) };
+  }
   // Either the producer gave up while it waited for a leader, or Kafka has lost the output.
   const hadOutage = outages.some(
     (each) => (!each.topic || outputTopics.includes(each.topic)) && overlap(each, input),
   );
   if (hadOutage && writes.acknowledged.length > 0) return undefined;
   return acks === undefined ? { kind: 'skipped-record', source, offset } : undefined;
+}
+
+/** The consumer had been past the input, and went back to it before that time. */
+function wasFetchedAgain({ source, offset }: LostInput, untilNs: number, { wire }: WireEvidence): boolean {
+  const fetches = wire.fetches.filter((each) => each.source === source && each.atNs < untilNs);
+  const pastNs = fetches.find(({ highest }) => highest > offset)?.atNs ?? Infinity;
+  return fetches.some((each) => each.offset <= offset && each.atNs > pastNs);
 }
 
 /** The consumer began behind the input, although its group had not committed it. */
