@@ -40,7 +40,11 @@ export function summarizeService(
   const causes = isStuckAtError(damage)
     ? []
     : service.causes.filter(({ kind }) => !(mayExit && kind === 'crashed'));
-  const isOverLimit = objectives?.forcesOutage && objectives.maxOutageMs !== undefined && !isWithinLimit;
+  const isOverLimit =
+    state === 'caught-up' &&
+    objectives?.forcesOutage &&
+    objectives.maxOutageMs !== undefined &&
+    !isWithinLimit;
   return [
     row(
       'service-result',

@@ -149,6 +149,8 @@ test('an offsets topic with one replica has one replica in the test cluster', as
   const { plan } = await dryRun('run', 'broker-crashes', '--topics', listed, ...service);
   expect(plan).toContain('offsets.topic.replication.factor=1');
   expect(plan.split('Nothing was started')[0]).not.toContain('min.insync.replicas');
+  // For the topics that the service creates.
+  expect(plan).toContain('default.replication.factor=3');
 });
 
 test('a smaller test cluster does not lower the minimum of a topic that it can copy', async () => {

@@ -84,18 +84,10 @@ export async function readWorkloadFlags(
       ...experiment,
       // A cluster that runs already has its own settings, and so has a team.
       ...((serviceHealth ?? flags.input ?? flags.inputCommand) !== undefined &&
-        (flags.cluster ?? flags.brokerConfig ?? flags.topics) === undefined && {
+        (flags.cluster ?? flags.brokerConfig) === undefined && {
           settings: {
             ...experiment.settings,
-            broker: {
-              ...replicateTopics(flags.brokers ?? experiment.sizes.brokers),
-              // The topic behind an API or inside a chain is often created automatically. A fault of one
-              // broker could miss a single partition.
-              ...((findEndpoint(flags.input) || flags.inputCommand || flags.service?.includes(',')) && {
-                'num.partitions': String(flags.brokers ?? experiment.sizes.brokers ?? defaultSizes.brokers),
-              }),
-              ...experiment.settings.broker,
-            },
+            broker: { ...shapeNewTopics(flags, experiment), ...experiment.settings.broker },
           },
         }),
       topic: { ...experiment.topic, ...(partitions !== undefined && { partitions }) },
@@ -163,4 +155,18 @@ function readHealthCheck(flags: WorkloadFlags, { mayRunAlready = false } = {}): 
   const workload = workloadSchema.safeParse({ serviceHealth: { command, health: serviceHealth } });
   if (workload.success) return workload.data.serviceHealth;
   throw new UsageError(`--service-health ${serviceHealth} is not a URL such as http://127.0.0.1:3000/health`);
+}
+
+/** The settings of brokers for the topics that a service creates automatically. */
+function shapeNewTopics(flags: WorkloadOptions, { sizes }: Experiment): Record<string, string> {
+  const brokers = flags.brokers ?? sizes.brokers ?? defaultSizes.brokers;
+  const { 'min.insync.replicas': minIsr, ...replicas } = replicateTopics(brokers);
+  const hasInnerTopics = findEndpoint(flags.input) || flags.inputCommand || flags.service?.includes(',');
+  return {
+    ...replicas,
+    // The team's own topics would inherit it.
+    ...(flags.topics === undefined && { 'min.insync.replicas': minIsr! }),
+    // A fault of one broker could miss a single partition.
+    ...(hasInnerTopics && { 'num.partitions': String(brokers) }),
+  };
 }
