@@ -1,4 +1,4 @@
-/** The reports beside the stored runs are examples, so they show today's output. Rewrite them with --update. */
+/** The reports beside the stored runs show today's output. Rewrite them with --update. */
 
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -31,11 +31,7 @@ const project = (...lines: string[]) => ['--config', file('project.yaml', ...lin
 async function dryRun(...args: string[]) {
   const { status, stdout, stderr } = await execute([...args, '--dry-run']);
   expect(status, stderr).toBe(0);
-  const names =
-    stdout
-      .split('\n\n')[0]!
-      .split(':')[1]
-      ?.match(/[\w-]+/g) ?? [];
+  const names = /if all pass:\n((?: .*\n)+)/.exec(stdout)?.[1]!.match(/[\w-]+/g) ?? [];
   return { plan: stdout.replaceAll(/\s+/g, ' '), stderr, names };
 }
 
@@ -75,7 +71,7 @@ test('with only a health check, --max-outage limits only the application', async
 
 test('a suite skips what would override the setup, and breaks the service', async () => {
   const { names, plan, stderr } = await dryRun('run', '--suite', 'nightly', ...setup, ...service);
-  expect(plan).toMatch(/^\d+ runs of \d+ experiments, roughly \d+ minutes if all pass:/);
+  expect(plan).toMatch(/Nothing was started\. \d+ runs of \d+ experiments, roughly \d+ minutes if all pass:/);
   expect(names).toEqual(expect.arrayContaining(['kill-leader', 'service-dies-before-output']));
   for (const name of ['unclean-on', 'wrong-certificate', 'zk-all-down']) expect(names).not.toContain(name);
   expect(stderr).toContain('topic:unclean.leader.election.enable=true: unclean-on');
@@ -88,7 +84,7 @@ test('an experiment that the user names runs, and says what it overrides', async
 test('a suite skips what has no room for a load', async () => {
   const { names, stderr } = await dryRun('run', '--suite', 'nightly', '--load', '2MB/s');
   expect(names).not.toContain('broker-disk-full');
-  expect(stderr).toMatch(/no room for a load[^:]*: broker-disk-full/);
+  expect(stderr).toMatch(/broker-disk-full.*no room for a load/);
 });
 
 test('a bare run chooses the essentials that fit the project', async () => {

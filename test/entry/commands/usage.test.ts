@@ -352,7 +352,7 @@ test.each([
   ['run kill-leader --load 4MB/s --capacity 5MB/s --load-consumers 4', 64, 'needs 8 MB/s'],
   ['run kill-leader --load 8MB/s --capacity 5MB/s --brokers 6', 0, 'Nothing was started'],
   ['run end-txn-late-v2 --kafka 3.9.2', 64, 'transaction protocol version 2 needs Kafka 4.0'],
-  ['run --suite requests --kafka 3.9.2', 0, 'not 3.9.2: end-txn-late-v2'],
+  ['run --suite requests --kafka 3.9.2', 0, 'skipped end-txn-late-v2'],
 ])('the dry run of %s exits with %i', async (command, expected, text) => {
   const { status, stdout, stderr } = await execute(`${command} --dry-run`.split(' '));
   expect(stderr + stdout).toContain(text);
