@@ -31,7 +31,7 @@ const project = (...lines: string[]) => ['--config', file('project.yaml', ...lin
 async function dryRun(...args: string[]) {
   const { status, stdout, stderr } = await execute([...args, '--dry-run']);
   expect(status, stderr).toBe(0);
-  const names = /if all pass:\n((?: .*\n)+)/.exec(stdout)?.[1]!.match(/[\w-]+/g) ?? [];
+  const names = /if all pass:\n((?: .*\n)+)/.exec(stdout)?.[1]?.match(/[\w-]+/g) ?? [];
   return { plan: stdout.replaceAll(/\s+/g, ' '), stderr, names };
 }
 
@@ -74,7 +74,7 @@ test('a suite skips what would override the setup, and breaks the service', asyn
   expect(plan).toMatch(/Nothing was started\. \d+ runs of \d+ experiments, roughly \d+ minutes if all pass:/);
   expect(names).toEqual(expect.arrayContaining(['kill-leader', 'service-dies-before-output']));
   for (const name of ['unclean-on', 'wrong-certificate', 'zk-all-down']) expect(names).not.toContain(name);
-  expect(stderr).toContain('topic:unclean.leader.election.enable=true: unclean-on');
+  expect(stderr).toMatch(/skipped unclean-on, because .*topic:unclean.leader.election.enable=true/);
 });
 
 test('an experiment that the user names runs, and says what it overrides', async () => {
