@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatDuration, pluralize } from '../../src/base/text/words.ts';
-import { describeServiceFailure } from '../../src/features/service/failure.ts';
 import type { Run } from '../../src/judge/formats/run-json.ts';
 import { serviceLibraries } from '../../src/model/cluster/libraries/index.ts';
 import { readFolder, reference } from '../findings/stored-runs.ts';
@@ -55,17 +54,28 @@ const formatAttempts = (some: readonly Bug[]): string =>
     some.map((bug) => [...describeBug(bug), describeAttempt(bug)]),
   );
 
-function describeRedRun(run: Run): string {
-  const damage =
-    describeServiceFailure(run.service!) ?? `no output for ${formatDuration(run.service!.silenceMs)}`;
-  return `\`${run.experiment}\` (${run.outcome}): ${damage}; ${formatNames(listCauses(run)) || 'no cause'}.`;
+const ofTimeouts = ['service-crashes', 'broker-hangs', 'broker-is-cut-off'];
+
+function describeOutage({ outcome, service }: Run): string {
+  const mark = { passed: '✓', failed: '✗', inconclusive: '?' }[outcome];
+  return `${mark} ${formatDuration(service!.silenceMs)}`;
 }
 
 function describeLibrary(library: string): string[] {
-  const runs = readRuns(`current/${library}`);
-  const red = runs.filter(({ outcome }) => outcome !== 'passed');
-  const passed = runs.length === 0 ? 'not run' : `${runs.length - red.length} of ${runs.length}`;
-  return [library, passed, red.map(describeRedRun).join(' ')];
+  const all = [...readRuns(`current/${library}`), ...readRuns(`continued/${library}`)];
+  const last = new Map(all.map((run) => [run.experiment, run]));
+  const red = [...last.values()].filter(({ outcome }) => outcome !== 'passed');
+  const remedied = readRuns(`remedied/${library}`);
+  return [
+    library,
+    `${last.size - red.length} of ${last.size}`,
+    ...ofTimeouts.map((name) =>
+      [last.get(name)!, ...remedied.filter(({ experiment }) => experiment === name)]
+        .map(describeOutage)
+        .join(' → '),
+    ),
+    formatNames(red.map(({ experiment }) => experiment).filter((name) => !ofTimeouts.includes(name))),
+  ];
 }
 
 export function describeTrackRecord(): string[] {
@@ -88,8 +98,14 @@ export function describeTrackRecord(): string[] {
     `**The night found ${unseen} of these ${further.length} at the first try.** Their fixes were not run.`,
     formatAttempts(further),
     '## Current versions',
-    'Each service had its default timeouts, a limit of 30 s and a patience of 60 s. Where the table counts six runs, only `coordinator-is-slow`, `service-starts-without-kafka`, `leaders-move-during-backlog`, `all-brokers-crash`, `broker-stops-while-idle` and `partitions-are-added` ran. [The findings](../findings/services.md#the-default-timeouts-of-client-libraries) have the versions, and three further experiments.',
-    formatTable(['library', 'passed', 'other results'], serviceLibraries.map(describeLibrary)),
-    'The unread partitions are [a defect of the library](../findings/services.md#new-partitions). The other named causes are default timeouts, and so is the wait of sarama in `broker-is-cut-off`. The whole nights overloaded the machine, which explains the remaining results, and prevented `disk-is-full` for librdkafka.',
+    'Each service had its default timeouts, a limit of 30 s and a patience of 60 s. The table shows its longest stall, and after an arrow the stall with the advised settings. Most nights ran in two parts, and all shared the machine, which made some results inconclusive (?). Three such runs were within the limit, and were repeated.',
+    formatTable(
+      ['library', 'passed', ...ofTimeouts.map((name) => formatNames([name])), 'also failed'],
+      serviceLibraries.map(describeLibrary),
+    ),
+    [
+      '- **Defects of a library:** [`partitions-are-added`](../findings/services.md#new-partitions) with platformatic, and [`broker-is-cut-off`](../findings/services.md#a-silent-bootstrap-server) with kafkajs and kafka-go. That fault lets clients connect, so a failed switch may do less harm.',
+      '- **Settings:** kafka-go needs `WatchPartitionChanges`. All other misses are [default timeouts](../findings/services.md#the-default-timeouts-of-client-libraries).',
+    ].join('\n'),
   ];
 }

@@ -6,6 +6,7 @@
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import {
   type CodeRemedy,
+  getLibrary,
   type identifyLibraries,
   spellInLibrary,
 } from '../../model/cluster/libraries/index.ts';
@@ -47,7 +48,8 @@ export function explainCause(
     advice: general,
     remedies = [],
   } = wording[cause.kind](cause, nameLibrary(libraries));
-  const advice = [general, ...spellRemedies(remedies, libraries)].join(' ');
+  const workarounds = cause.kind === 'needs-broker' && cause.api ? libraries.flatMap(avoidFirstBroker) : [];
+  const advice = [general, ...spellRemedies(remedies, libraries), ...workarounds].join(' ');
   if (expect === 'at-least-once' || !ofCommits.includes(cause.kind)) return { action, evidence, advice };
   return {
     action: 'Use transactions',
@@ -59,6 +61,9 @@ export function explainCause(
 export const spellRemedies = (remedies: readonly CodeRemedy[], libraries: UsedLibraries): string[] => [
   ...new Set(libraries.flatMap(({ library }) => (library ? spellInLibrary(remedies, library) : []))),
 ];
+
+const avoidFirstBroker = ({ library }: UsedLibraries[number]): string[] =>
+  library ? [getLibrary(library).recovery?.avoidFirstBroker ?? []].flat() : [];
 
 function nameLibrary([only, other]: UsedLibraries): string {
   if (only === undefined || other !== undefined) return 'your client library';
@@ -279,7 +284,7 @@ const wording: Record<Cause['kind'], (cause: Cause, library: string) => Wording>
       ? {
           action: 'Ask another broker if one does not respond',
           evidence: `the service sent ${attempts} ${api} requests to ${broker}, which accepted connections but did not respond, and none to another broker`,
-          advice: `No timeout ends this wait. Check that the service has all bootstrap servers. If it does, and no newer version of ${library} helps, shuffle them at each start, and let the service exit when it makes no progress.`,
+          advice: 'No timeout ends this wait. Check that the service has all bootstrap servers.',
         }
       : {
           action: `Try a newer version of ${library}`,

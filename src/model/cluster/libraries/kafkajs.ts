@@ -36,6 +36,8 @@ export const kafkajs: Library = {
     furtherWaits: 3,
     // Its consumer keeps a dead coordinator until its retries are used up, and then restarts as a new member.
     canLoseMembership: true,
+    avoidFirstBroker:
+      'Put an address first in brokers that leads only to healthy brokers, such as a load balancer with health checks.',
     // After a timeout, it refreshes only metadata that has expired.
     companions: {
       producer: { 'metadata.max.age.ms': 3_000 },
