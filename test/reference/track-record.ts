@@ -100,7 +100,7 @@ export function describeTrackRecord(): string[] {
     '## Current versions',
     'Each service had its default timeouts, a limit of 30 s and a patience of 60 s. The table shows its longest stall, and after an arrow the stall with the advised settings. Most nights ran in two parts, and all shared the machine, which made some results inconclusive (?). Three such runs were within the limit, and were repeated.',
     formatTable(
-      ['library', 'passed', ...ofTimeouts.map((name) => formatNames([name])), 'also failed'],
+      ['library', 'passed', ...ofTimeouts.map((name) => formatNames([name])), 'other misses'],
       serviceLibraries.map(describeLibrary),
     ),
     [

@@ -29,6 +29,15 @@ describe('a stall', () => {
     expect(measure([stalled(10, 76)], [...failure(55), ...events]).kinds).toEqual(['slow-rebalance']);
   });
 
+  test('is not blamed on a broker that was restarted earlier in a rolling restart', () => {
+    const events: Timed[] = [
+      [10, { kind: 'fault-injected', fault: 'restart', nodes: ['b1'], links: [], evidence: {} }],
+      client({ sessionMs: 30_000 }),
+      request(20, 47, 'JoinGroup', 'ok'),
+    ];
+    expect(measure([stalled(15, 48)], events).kinds).toEqual(['slow-rebalance']);
+  });
+
   test('is not blamed on a request that hung in the background', () => {
     expect(
       explain(stalled(10, 35), request(10, 50, 'Metadata', 'gave-up'), ...fetchesOfOthers).kinds,

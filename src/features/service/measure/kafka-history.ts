@@ -22,12 +22,15 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
   const faults = collectFaults();
   const oldAddressDialsNs: number[] = [];
   const healingsNs: number[] = [];
+  /** A restart is recorded when its nodes serve again, but counts as healed only at the end of the run. */
+  const restarts: { nodes: readonly string[]; timeNs: number }[] = [];
   return {
     add(entry) {
       faults.add(entry);
       if (entry.type === 'operation' && isFailedProbe(entry))
         outages.push({ fromNs: entry.invokedNs, toNs: entry.completedNs });
       if (entry.kind === 'phase' && entry.name === 'healing') healingsNs.push(entry.timeNs);
+      if (entry.kind === 'fault-injected' && entry.fault === 'restart') restarts.push(entry);
       if (entry.kind === 'old-address-dialed') oldAddressDialsNs.push(entry.timeNs);
       if (entry.kind !== 'other-topic') return;
       const { topic, offline, refusing, timeNs } = entry;
@@ -36,8 +39,13 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       if (offline.length + refusing.length > 0) outages.push({ topic, fromNs: timeNs, toNs: Infinity });
     },
     result() {
-      const all = faults.result().map(({ injectedAtMs, healedAtMs, nodes, links, evidence }) => {
-        const [fromNs, toNs] = [injectedAtMs * nsPerMs, (healedAtMs ?? Infinity) * nsPerMs];
+      const all = faults.result().map(({ kind, injectedAtMs, healedAtMs, nodes, links, evidence }) => {
+        const fromNs = injectedAtMs * nsPerMs;
+        const restart =
+          kind === 'restart'
+            ? restarts.find((each) => each.nodes[0] === nodes[0] && each.timeNs >= fromNs)
+            : undefined;
+        const toNs = restart?.timeNs ?? (healedAtMs ?? Infinity) * nsPerMs;
         const healingNs = healingsNs.findLast((ns) => fromNs < ns && ns <= toNs) ?? toNs;
         const cutOff = links.flatMap((link) => (isClients(link.split('->')[0]!) ? link.split('->')[1]! : []));
         // The cluster does not notice such a fault, so no other broker takes over.
