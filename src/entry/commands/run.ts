@@ -18,7 +18,18 @@ export const run: Command<'run'> = async (flags, terminal) => {
 async function repeatLastFailed(flags: Request<'run'>, terminal: Terminal): Promise<number> {
   if (flags.explain)
     throw new UsageError('--explain cannot be combined with --last-failed; remove one of them');
-  const { suite, experiments } = findLastFailed(flags.since, terminal.say);
+  const { suite, experiments, hadOwnService } = findLastFailed(flags.since, terminal.say);
+  const hasSetup =
+    (terminal.project ??
+      flags.experiment[0] ??
+      flags.serviceCommand ??
+      flags.compose ??
+      flags.builtInService) !== undefined;
+  // A built-in service would take its place, and pass.
+  if (hadOwnService && !hasSetup)
+    throw new UsageError(
+      'those runs tested your service, but this command names none; add their --config, or their options for the service',
+    );
   const selection =
     flags.experiment.length > 0 ? {} : { suite, experiment: suite === undefined ? experiments : [] };
   return (await runSelected({ ...flags, ...selection }, terminal, { names: experiments })).status;

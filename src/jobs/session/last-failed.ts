@@ -22,6 +22,8 @@ export interface LastFailed {
   suite: string | undefined;
   /** They did not pass, got worse, or came before a miss that may depend on them. */
   experiments: string[];
+  /** They tested a service of the user, and not a built-in one. */
+  hadOwnService: boolean;
 }
 
 /** In a clone, results/ also has the results that come with kafka-chaos. */
@@ -76,6 +78,9 @@ export function findLastFailed(since: string | undefined, say: Say): LastFailed 
   const all = [...new Set(last.results.map(({ experiment }) => experiment))];
   return {
     suite: last.selection?.suite,
+    hadOwnService: red.some(
+      ({ run }) => run?.workload.service?.command ?? run?.workload.service?.composeService,
+    ),
     experiments: all.filter((name) => names.has(name) || earlier.has(name)),
   };
 }

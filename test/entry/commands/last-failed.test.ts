@@ -25,3 +25,12 @@ test('repeats only what was red in the newest results', async () => {
   expect(stderr).toMatch(/skipped .*service-dies-before-output.*because/);
   expect(stderr).not.toContain('service-is-deployed');
 });
+
+test("does not repeat a run of the user's service without that service", async () => {
+  enterProject({});
+  const root = join(import.meta.dirname, '../../..');
+  cpSync(join(root, 'results/reference/tutorial'), 'results/first', { recursive: true });
+  expect(await execute(args)).toMatchObject({ status: 64, stderr: expect.stringContaining('--config') });
+  const config = join(root, 'docs/examples/tutorial/kafka-chaos.yaml');
+  expect((await execute([...args, '--config', config])).stdout).toContain('node invoices.mjs');
+});
