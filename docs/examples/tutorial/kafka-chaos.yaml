@@ -1,10 +1,12 @@
 kafka: 3.9.2
-mode: kraft-combined                  # or kraft, or zk
+mode: kraft-combined # or kraft, or zk
 
-service-command: node invoices.mjs    # gets KAFKA_BOOTSTRAP_SERVERS
-input: orders                         # kafka-chaos creates both topics
+# The command gets KAFKA_BOOTSTRAP_SERVERS, and kafka-chaos creates both topics.
+service-command: node invoices.mjs
+input: orders
 output: invoices
-record: '{"id":"{id}","cents":1990}'  # a valid input; {id} differs in each record
+# A valid input. Each record gets a new {id}.
+record: '{"id":"{id}","cents":1990}'
 
-expect: at-least-once                 # or exactly-once
+expect: at-least-once # or exactly-once
 max-outage: 30s
