@@ -149,7 +149,11 @@ test('after Ctrl-C or kill -9, --last-failed continues with what was red or did 
   });
   expect(diagnose(suite)).toMatchObject({ interrupted: ['a', 'b'], causes: [{ kind: 'service-damage' }] });
   expect(answer!.headline).toMatch(/^1 of 2 experiments .* lost 3 .*; 2 more experiments did not run$/);
-  expect(findLastFailed(since, quiet)).toEqual({ suite: 'essentials', experiments: [second, 'a', 'b'] });
+  expect(findLastFailed(since, quiet)).toEqual({
+    hadOwnService: true,
+    suite: 'essentials',
+    experiments: [second, 'a', 'b'],
+  });
   expect(afterKill.map(({ length }) => length)).toEqual([4, 3, 3]);
 });
 
