@@ -135,7 +135,7 @@ export interface ServiceExplanation {
   advice: string[];
 }
 
-/** These say only where a service stands still. An error that it keeps printing says why. */
+/** These causes name only the part of a service that is stuck. A repeated error is closer to the reason. */
 const symptoms: readonly Cause['kind'][] = ['stopped-fetching', 'stopped-writing'];
 
 export const isStuckAtError = ({ worst, causes, errors }: ServiceDamage): boolean =>
