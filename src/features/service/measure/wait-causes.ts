@@ -176,7 +176,7 @@ function findNeededBroker(stall: Span, evidence: WireEvidence): Cause | undefine
   return { kind: 'needs-broker', broker, attempts, waitedMs: ceilMs(getLengthNs(stall)) };
 }
 
-/** Until a silent broker was back, the service asked no other one who had taken over. */
+/** The service sent all its lookups of leaders or coordinators to a broker that did not respond. */
 function findOnlyAskedBroker(stall: Span, { absences, wire, isStuck }: WireEvidence): Cause | undefined {
   const absence = absences.find(
     ({ fromNs, healingNs }) =>

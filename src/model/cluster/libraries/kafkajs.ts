@@ -37,7 +37,7 @@ export const kafkajs: Library = {
     // Its consumer keeps a dead coordinator until its retries are used up, and then restarts as a new member.
     canLoseMembership: true,
     avoidFirstBroker:
-      'Put an address first in brokers that leads only to healthy brokers, such as a load balancer with health checks.',
+      'Begin the list "brokers" with an address that leads only to healthy brokers, such as a load balancer with health checks.',
     // After a timeout, it refreshes only metadata that has expired.
     companions: {
       producer: { 'metadata.max.age.ms': 3_000 },
