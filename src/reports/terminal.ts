@@ -16,10 +16,10 @@ import { formatRows, labelRows, type Row } from './rows.ts';
 import { describeHappening, formatHappenings } from './run/change.ts';
 import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';
 import { detailRun } from './run/details.ts';
+import { describeFault } from './run/fault-rows.ts';
 import { listMeasures } from './run/measures.ts';
 import { nameCluster, nameTargets } from './run/names.ts';
 import { describeClientOutages, warnOfSilentLeader } from './run/probe-timeout.ts';
-import { describeRequestFault } from './run/request-fault.ts';
 import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
 import { layOutSummary, listSummaryRows } from './run/summary.ts';
 import { terminalSigns } from './signs.ts';
@@ -169,12 +169,11 @@ function formatHeader({
 export function describeEvent(event: Event): string {
   switch (event.kind) {
     case 'fault-injected':
-      return (
-        describeRequestFault(event.evidence) ??
-        [event.fault, nameTargets(event)].filter((part) => part !== '').join(': ')
-      );
+      return 'request' in event.evidence || nameTargets(event) === ''
+        ? describeFault({ ...event, kind: event.fault })
+        : `${event.fault}: ${nameTargets(event)}`;
     case 'fault-healed':
-      return `${event.fault} healed`;
+      return `the fault has ended (${event.fault})`;
     case 'healed':
       return 'the cluster is healthy';
     case 'action':

@@ -139,6 +139,13 @@ describe('an event', () => {
     expect(describeEvent({ ...event, ...fault, nodes: [], links })).toBe('kill: 2 links of broker-1');
   });
 
+  test('of a fault without nodes says what was done', () => {
+    const fault = { kind: 'fault-injected', fault: 'kill-service', evidence: { instance: 1 } } as const;
+    expect(describeEvent({ ...event, ...fault, nodes: [], links: [] })).toBe(
+      'killed instance 1 of the service',
+    );
+  });
+
   test('of a measurement has its value', () => {
     expect(describeEvent({ ...event, kind: 'heap', node: 'controller-2', liveBytes: 52_349_240 })).toBe(
       'live heap of controller-2: 52.3 MB',

@@ -92,7 +92,9 @@ export function listFaultRows({ faults, harness }: Pick<Run, 'faults' | 'harness
   return groups.map(({ text, ...range }) => [`F${nameFaults(range).slice(1)}`, text]);
 }
 
-function describeFault(fault: Run['faults'][number]): string {
+export function describeFault(
+  fault: Pick<Run['faults'][number], 'kind' | 'nodes' | 'links' | 'evidence'>,
+): string {
   const { kind, evidence } = fault;
   if ('request' in evidence) return describeRequestFault(evidence)!;
   if (hasEffect(kind, 'throttles'))

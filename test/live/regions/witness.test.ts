@@ -40,7 +40,7 @@ test.each([
   ]);
   onTestFinished(() => void child.kill('SIGKILL'));
   const witness = follow(child);
-  await program.says(/cut healed/);
+  await program.says(/the fault has ended \(cut\)/);
   child.stdin.end();
 
   const { status, stdout } = await program.ended;

@@ -19,7 +19,7 @@ test.each(['SIGINT', 'SIGKILL'] as const)('after %s, only the unchanged original
   const before = await describeOriginal();
 
   const running = chaos('run', 'service-dies-before-output', '--out', resultsFolder());
-  await running.says(/hold-output/);
+  await running.says(/froze the store/);
   expect((await listResources()).join()).toMatch(/project-db-1.*project_default.*project_invoices/);
   running.process.kill(signal);
   await running.ended;

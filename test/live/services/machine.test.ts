@@ -61,7 +61,7 @@ test('the original reaches this machine in five ways, and the copy in none; its 
 
   const out = resultsFolder();
   const running = chaos('run', 'store-is-away', '--out', out);
-  await running.says(/(pause|stop)-store/);
+  await running.says(/shut down the store/);
   await listen({ path: join(folder, 'late') });
   await expectExit(running, 0);
   const { stdout, stderr } = await running.ended;
