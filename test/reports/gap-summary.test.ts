@@ -12,7 +12,9 @@ const load = { subject: 'overload', step: 'add --load' };
 
 test('names each gap once, and only the step that closes the most', () => {
   const [first, second] = summarizeGaps([load, ...withoutFiles, load]);
-  expect(first).toMatch(/^Not checked: your topics; the loss of a rack; your storage\. .*"init HOST:PORT"/);
+  expect(first).toMatch(
+    /^Not checked: your topics; [^;]+ the loss of a rack; your storage\. .*"init HOST:PORT"/,
+  );
   expect(second).toBe('Also not checked: overload; the acks of your producers; your quorum.');
   expect(summarizeGaps([])).toEqual([]);
 });

@@ -70,7 +70,10 @@ function ofNodes({ nodes }: RealSetup): (Gap | false)[] {
   const racks = mapRacks(nodes);
   const noun = nameVoter(nodes);
   return [
-    racks.size === 0 && { subject: 'the loss of a rack', reason: explainMissingRacks(nodes) },
+    racks.size === 0 && {
+      subject: 'whether your production replicas survive the loss of a rack',
+      reason: explainMissingRacks(nodes),
+    },
     racks.size > 0 &&
       racks.size < brokers && {
         subject: `the racks of ${pluralize(brokers - racks.size, 'broker')}`,
