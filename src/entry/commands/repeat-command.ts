@@ -1,9 +1,12 @@
 /**
- * The command that repeats one run. It keeps the options as the user typed them, so a new option needs no
+ * The commands that repeat runs. They keep the options as the user typed them, so a new option needs no
  * change here.
  */
 
+import { join, sep } from 'node:path';
+import { resultsFolder } from '../../base/installation.ts';
 import { maskCommand } from '../../base/secrets/mask-text.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import { loadExperiment } from '../../runner/experiment/load.ts';
@@ -56,6 +59,23 @@ export function formatRepeatCommand(
     ...(rest.length === 0 ? [] : ['--', ...rest]),
   ];
   return maskCommand(words);
+}
+
+/** @param folder of the results, which the command has to find */
+export function formatLastFailedCommand(
+  { file, ...typed }: TypedCommand,
+  experiments: readonly string[],
+  folder: string,
+): string {
+  return formatRepeatCommand(typed, {
+    // The results have the names of the experiments, but not their paths.
+    args: [...(experiments.some(isPath) ? experiments : []), '--last-failed'],
+    replace: {
+      '--explain': [],
+      '--since': join(folder, sep).startsWith(join(resultsFolder, sep)) ? [] : [shortenPath(folder)],
+      '--out': file?.values.out === undefined ? [] : [`${shortenPath(folder)}-repeated`],
+    },
+  });
 }
 
 /** With the name of the file, the command fails in another folder instead of testing Kafka's defaults. */

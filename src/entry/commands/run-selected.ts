@@ -37,7 +37,7 @@ import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
 import type { ObjectivesAnswer } from '../../reports/objectives/answer.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';
-import { howToContinue } from '../../reports/objectives/next-steps.ts';
+import { explainHowToContinue } from '../../reports/objectives/next-steps.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatRows } from '../../reports/rows.ts';
@@ -51,7 +51,7 @@ import { planSharing } from '../../runner/suite/share-clusters.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 import { type PlanVariation, planRuns } from './plan-runs.ts';
-import { addRepeatCommands } from './repeat-command.ts';
+import { addRepeatCommands, formatLastFailedCommand } from './repeat-command.ts';
 import { selectExperiments } from './select-experiments.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
@@ -122,6 +122,8 @@ export async function runSelected(
     gate,
     wholePlan: whole,
     selection: typed?.name === 'run' || request.suite !== undefined ? { suite: request.suite } : undefined,
+    lastFailedCommand:
+      typed?.name === 'run' ? formatLastFailedCommand(typed, flags.experiment, session.folder) : undefined,
     skipped,
     assessment,
     retry: retry && !keep,
@@ -170,7 +172,7 @@ function formatSuite(
     answer === undefined || verbose || isSingleExperiment(suite)
       ? (format ?? formatResults)(isShortened ? ended : suite.results, { verbose, causes: answer?.causes })
       : '';
-  const hint = isShortened ? `  ${howToContinue}\n\n` : '';
+  const hint = isShortened ? `  ${explainHowToContinue(suite)}\n\n` : '';
   return (
     summaries +
     (answer === undefined ? hint : formatAnswer(answer, shortenPath(folder))) +

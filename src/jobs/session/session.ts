@@ -46,9 +46,16 @@ export interface SessionRequest {
  * By default, a suite has the name, the folder and the start of the session, and its runs are not parallel.
  */
 type SuiteOptions = {
-  [Name in 'what' | 'selection' | 'startedAt' | 'parallel' | 'shard' | 'sweep' | 'skipped' | 'assessment']?:
-    | Results[Name]
-    | undefined;
+  [Name in
+    | 'what'
+    | 'selection'
+    | 'lastFailedCommand'
+    | 'startedAt'
+    | 'parallel'
+    | 'shard'
+    | 'sweep'
+    | 'skipped'
+    | 'assessment']?: Results[Name] | undefined;
 } & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
     patchSetup?: PatchSetup;
     folder?: string;
@@ -96,12 +103,14 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
         startedAt = now.toISOString(),
         parallel = 1,
         selection,
+        lastFailedCommand,
         ...others
       } = options;
       const { shard, sweep, skipped = [], assessment, folder = path, retry = true, begin, ...rest } = others;
       const about = {
         ...{ what, startedAt, seed, parallel },
         ...(selection && { selection }),
+        ...(lastFailedCommand && { lastFailedCommand }),
         ...(shard && { shard }),
         ...(sweep && { sweep }),
         // The schema leaves out the partitions.

@@ -76,6 +76,8 @@ const suite = z.object({
   what: z.string(),
   /** What `run` was asked for: a suite, or else experiments by name. `--last-failed` needs it. */
   selection: z.object({ suite: z.string().optional() }).optional(),
+  /** `run --last-failed` with the options of this run, without the name of the program. */
+  lastFailedCommand: z.string().optional(),
   startedAt: z.iso.datetime(),
   seed: z.int(),
   /** The number of runs at the same time. */

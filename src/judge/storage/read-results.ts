@@ -226,11 +226,13 @@ export function removeCopies(results: readonly Result[]): Result[] {
 export function mergeResults(all: readonly Results[]): Results {
   const [first] = all as [Results, ...Results[]];
   const startedAt = all.map((each) => each.startedAt).sort()[0]!;
-  const { shard, isGated: _, ...common } = first;
+  const { shard, isGated: _, lastFailedCommand, ...common } = first;
   const accepted = [...new Set(all.flatMap((each) => each.accepted ?? []))];
   const { assessment } = all.find((each) => listMissedRisks(each.assessment).length > 0) ?? first;
   const about = {
     ...common,
+    ...(lastFailedCommand &&
+      all.every((each) => each.lastFailedCommand === lastFailedCommand) && { lastFailedCommand }),
     ...(assessment && { assessment }),
     ...(all.every(({ isGated }) => isGated) && { isGated: true, accepted }),
   };

@@ -198,7 +198,7 @@ function listNotes(
   gaps: readonly string[],
 ): string[] {
   const { causes, parties, slowdowns, interrupted } = diagnosis;
-  const { skipped = [], assessment, patched, unpatched } = suite;
+  const { skipped = [], assessment } = suite;
   return [
     ...slowdowns.map(describeSlowdown),
     // The summary of a single run has them already.
@@ -216,12 +216,7 @@ function listNotes(
     ...(assessment ? listRiskNotes(assessment) : []),
     ...(isSingleExperiment(suite) ? [] : describeMissingTopics(runs, parties)),
     ...gaps,
-    ...listNextSteps(
-      causes.filter(({ harm }) => harm !== 'unjudged'),
-      patched,
-      unpatched,
-      interrupted.length > 0,
-    ),
+    ...listNextSteps(causes, suite, interrupted.length > 0),
   ];
 }
 

@@ -1,5 +1,4 @@
 /** The words for each kind of cause. A cause without direct evidence is called probable. */
-import { programName } from '../../base/program-name.ts';
 import { formatDuration, shortenList } from '../../base/text/words.ts';
 import { listCauses, spellChanges } from '../../features/mirror/explain.ts';
 import { explainDamage, explainWaits, selectError } from '../../features/service/failure.ts';
@@ -95,7 +94,6 @@ const wording: {
 
   unjudged: ({ isMachineBusy }) => ({
     action: isMachineBusy ? 'Repeat the run on a less busy machine' : undefined,
-    advice: [`To repeat it: ${programName} run --last-failed`],
   }),
 };
 

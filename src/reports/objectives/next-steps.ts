@@ -4,20 +4,29 @@ import { programName } from '../../base/program-name.ts';
 import { joinWithAnd } from '../../base/text/words.ts';
 import type { Cause } from '../../judge/diagnosis/cause.ts';
 import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
-import type { PatchedFile, UnpatchedPart } from '../../judge/formats/patch.ts';
+import type { PatchedFile } from '../../judge/formats/patch.ts';
 import { patchName } from '../../judge/formats/patch.ts';
+import type { Results } from '../../judge/formats/suite-json.ts';
 import { explainUnpatched } from './explain-unpatched.ts';
 import { findPatchedPath } from './setting-lines.ts';
 
-export const howToContinue = `The runs were interrupted. To continue: ${programName} run --last-failed`;
+type Night = Pick<Results, 'patched' | 'unpatched' | 'lastFailedCommand'>;
 
-export function listNextSteps(
-  causes: readonly Cause[],
-  patched: readonly PatchedFile[] = [],
-  unpatched: readonly UnpatchedPart[] = [],
-  isInterrupted = false,
-): string[] {
-  if (causes.length === 0) return isInterrupted ? [howToContinue] : [];
+const formatLastFailed = ({ lastFailedCommand = 'run --last-failed' }: Night): string =>
+  `${programName} ${lastFailedCommand}`;
+
+export const explainHowToContinue = (night: Night): string =>
+  `The runs were interrupted. To continue: ${formatLastFailed(night)}`;
+
+export function listNextSteps(causes: readonly Cause[], night: Night, isInterrupted: boolean): string[] {
+  const misses = causes.filter(({ harm }) => harm !== 'unjudged');
+  const steps = misses.length === 0 ? [] : listChangeSteps(misses, night);
+  if (isInterrupted) return [...steps, explainHowToContinue(night)];
+  if (misses.length > 0) return [...steps, `After your changes: ${formatLastFailed(night)}`];
+  return causes.length > 0 ? [`To repeat what could not be judged: ${formatLastFailed(night)}`] : [];
+}
+
+function listChangeSteps(causes: readonly Cause[], { patched = [], unpatched = [] }: Night): string[] {
   const changes = causes.flatMap(({ changes }) => changes);
   const copies = patched.filter(({ isCopy }) => isCopy);
   const [ofService] = changes.flatMap(
@@ -50,7 +59,6 @@ export function listNextSteps(
     causes.some(({ harm }) => harm === 'outage') &&
       `To see what shorter timeouts cost: ${programName} recommend`,
     'To live with a weakness, add it to "accept" in the project file.',
-    isInterrupted ? howToContinue : `After your changes: ${programName} run --last-failed`,
   ].filter((line) => typeof line === 'string');
 }
 

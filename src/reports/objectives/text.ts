@@ -9,10 +9,15 @@ import { markdownSigns, terminalSigns } from '../signs.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 import type { WordedCause } from './causes.ts';
 
+const closingCommand = new RegExp(`(?<=:) (${programName} run .*--last-failed.*)`, 's');
+
 /** A command stays on one line, so that it can be copied. */
 function wrap(text: string, margin: string): string {
-  const width = text.startsWith(`${programName} run `) ? Infinity : 78 - margin.length;
-  return margin + wrapText(stripVTControlCharacters(text), width).join(`\n${margin}  `);
+  const plain = stripVTControlCharacters(text);
+  const width = 78 - margin.length;
+  const [words = '', command] = plain.length > width ? plain.split(closingCommand) : [plain];
+  const lines = wrapText(words, words.startsWith(`${programName} run `) ? Infinity : width);
+  return margin + lines.concat(command ?? []).join(`\n${margin}  `);
 }
 
 /** A single experiment whose outages are not judged has nothing to add to its causes. */

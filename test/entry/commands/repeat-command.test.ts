@@ -1,11 +1,13 @@
 /** The command in the report, typed into a real shell, must plan the same run again. */
+
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { resultsFolder } from '../../../src/base/installation.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
-import { formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
+import { formatLastFailedCommand, formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
 import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
@@ -138,4 +140,24 @@ test.each([
 ])('hides the secrets in %j', (rest, hidden) => {
   const command = formatRepeatCommand({ name: 'watch', options: [], known: [] }, { rest });
   expect(splitInShell(command)).toEqual(['watch', '--', ...hidden]);
+});
+
+test('the command for what failed keeps the setup, and finds results outside of results/', async () => {
+  const options = ['--config', 'docs/examples/tutorial/kafka-chaos.yaml', '--max-outage', '9s'];
+  const { about, folder } = await plan(['run', 'service-crashes', ...options]);
+  expect(splitInShell(about.lastFailedCommand!)).toEqual([
+    'run',
+    '--last-failed',
+    ...options,
+    '--since',
+    folder,
+  ]);
+});
+
+test.each([
+  [['kill-leader'], 'run --last-failed'],
+  [['kill-leader', './own.ts'], 'run kill-leader ./own.ts --last-failed'],
+])('after %s, the command for what failed is "%s"', (experiments, command) => {
+  const typed = { name: 'run', options: [], known: ['--since', '--out'] };
+  expect(formatLastFailedCommand(typed, experiments, join(resultsFolder, 'night'))).toBe(command);
 });

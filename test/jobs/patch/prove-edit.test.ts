@@ -158,7 +158,7 @@ test.each(['a=1 b=1 $V # c', 'a=2 b=2 $V # c', 'a=2 b=1 # c', 'a=2 b=1 $V'])(
 test('says that the brokers come first if the patch has only the clients', () => {
   const { patched } = applyPatch('clientConfig', { 'client.properties': 'acks=all\n' }, both);
   const advise = (changes: SettingChange[]): string =>
-    listNextSteps([{ harm: 'outage', changes } as Cause], patched).join();
+    listNextSteps([{ harm: 'outage', changes } as Cause], { patched }, false).join();
   expect(advise([...both, lag])).toContain('Change the brokers before');
   expect(advise(both)).not.toContain('Change the brokers before');
 });
