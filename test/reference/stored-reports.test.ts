@@ -3,8 +3,13 @@
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { listChoices } from '../../src/jobs/explore/menu.ts';
+import { readSearch } from '../../src/jobs/explore/search-file.ts';
+import { summarizeSearch } from '../../src/jobs/explore/summary.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
+import { mergeSizes } from '../../src/model/cluster/mode.ts';
+import { createTopology } from '../../src/model/cluster/topology.ts';
 import { summaryMd } from '../../src/reports/suite/summary-md.ts';
 import { readRehearsal } from '../../src/reports/upgrade/files.ts';
 import { renderMarkdown } from '../../src/reports/upgrade/render.ts';
@@ -23,4 +28,10 @@ test.each(globSync('**/upgrade.json', { cwd: reference }).map(dirname))('the rep
   const folder = join(reference, name);
   const rehearsal = readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results);
   await expect(renderMarkdown(rehearsal)).toMatchFileSnapshot(join(folder, 'upgrade.md'));
+});
+
+test.each(['kraft', 'zk'] as const)('the summary of the search in the mode %s', async (mode) => {
+  const folder = join(reference, `search-${mode}`);
+  const summary = summarizeSearch(readSearch(folder), listChoices(createTopology(mode, mergeSizes())));
+  await expect(`${summary}\n`).toMatchFileSnapshot(join(folder, 'summary.md'));
 });
