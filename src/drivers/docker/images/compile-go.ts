@@ -16,15 +16,19 @@ export const goModules = ['toxiproxy', 'node-host', 'relay', 'slow-disk'] as con
 
 const source = definitionFolder('fault-tools');
 
-async function describeTarget(docker: Docker): Promise<Record<string, string>> {
-  return { CGO_ENABLED: '0', GOOS: 'linux', GOARCH: await readArchitecture(docker) };
+/** Stack traces do not need the debug information, which takes long to link. */
+const withoutDebugInfo = '-ldflags=-w';
+
+async function listGoVariables(docker: Docker): Promise<Record<string, string>> {
+  // GOGC applies to the compiler, which is faster if it collects its garbage less often.
+  return { GOGC: '400', CGO_ENABLED: '0', GOOS: 'linux', GOARCH: await readArchitecture(docker) };
 }
 
 /** @throws EnvironmentError with the output of Go */
 export async function compileLocally(docker: Docker, folder: string): Promise<void> {
-  const env = { ...process.env, ...(await describeTarget(docker)) };
+  const env = { ...process.env, ...(await listGoVariables(docker)) };
   for (const module of goModules) {
-    await runCommand('go', ['build', '-buildvcs=false', '-o', join(folder, module)], {
+    await runCommand('go', ['build', '-buildvcs=false', withoutDebugInfo, '-o', join(folder, module)], {
       cwd: join(source, module),
       env,
       // Meanwhile the Kafka image is built, which takes longer.
@@ -43,9 +47,11 @@ export async function compileInImage(docker: Docker, image: string, folder: stri
     name: `/src/${file}`,
     content: readFileSync(join(source, file)),
   }));
-  const steps = goModules.map((module) => `cd /src/${module} && go build -trimpath -o /tmp/out/${module}`);
+  const steps = goModules.map(
+    (module) => `cd /src/${module} && go build -trimpath ${withoutDebugInfo} -o /tmp/out/${module}`,
+  );
   const { variables, network } = readProxies();
-  const env = { ...variables, ...(await describeTarget(docker)) };
+  const env = { ...variables, ...(await listGoVariables(docker)) };
   const program = { image, command: ['sh', '-c', steps.join(' && ')], files, env, network };
   await runOnce(docker, program, async ({ status, lines, container }) => {
     if (status !== 0) {

@@ -26,7 +26,9 @@ const complaint = (output: string): string => /^\[ERROR\] (.*)$/m.exec(output)?.
 export type Maven = (args: readonly string[], folder: string) => Promise<void>;
 
 export const runMaven: Maven = async (args, folder) => {
-  await runCommand('mvn', [...quiet, ...args], { cwd: folder, complaint });
+  // Maven ends before the JVM's optimizing compiler pays off.
+  const env = { ...process.env, MAVEN_OPTS: `-XX:TieredStopAtLevel=1 ${process.env.MAVEN_OPTS ?? ''}` };
+  await runCommand('mvn', [...quiet, ...args], { cwd: folder, env, complaint });
 };
 
 /**
