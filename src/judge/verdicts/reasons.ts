@@ -15,8 +15,17 @@ export function listReasons(run: Run): { outcome: Outcome; reason: string }[] {
   const doubts = collectReasons(statements, 'inconclusive');
   return [
     ...failures.map((reason) => ({ outcome: 'failed' as const, reason })),
-    ...doubts.map((reason) => ({ outcome: 'inconclusive' as const, reason })),
+    ...joinByCause(doubts).map((reason) => ({ outcome: 'inconclusive' as const, reason })),
   ];
+}
+
+/** "A, but the machine was busy" and "B, but the machine was busy" name their cause once. */
+function joinByCause(doubts: readonly string[]): string[] {
+  const cause = /, but .*$/;
+  const groups = Map.groupBy(doubts, (doubt) => cause.exec(doubt)?.[0] ?? doubt);
+  return Array.from(groups.values(), (same) =>
+    [...same.slice(0, -1).map((doubt) => doubt.replace(cause, '')), same.at(-1)].join(', and '),
+  );
 }
 
 /** Says in one line why a run has its outcome; empty if it passed. */
