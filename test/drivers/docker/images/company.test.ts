@@ -100,7 +100,7 @@ test("the Go image gets the user's proxies, and the host's network only to reach
 
 test('the Go of this machine compiles for the engine', async () => {
   vi.stubEnv('GOOS', 'darwin');
-  install('go', 'echo $GOOS/$GOARCH > "$4"');
+  install('go', 'echo $GOOS/$GOARCH > "$5"');
   await compileLocally({ version: async () => ({ Arch: 's390x' }) } as Docker, folder);
   expect(readFileSync(join(folder, 'node-host'), 'utf8')).toBe('linux/s390x\n');
 });
