@@ -104,7 +104,7 @@ export function describeTrackRecord(): string[] {
       serviceLibraries.map(describeLibrary),
     ),
     [
-      '- **Defects of a library:** [`partitions-are-added`](../findings/services.md#new-partitions) with platformatic, and [`broker-is-cut-off`](../findings/services.md#a-silent-bootstrap-server) with kafkajs and kafka-go. That fault lets clients connect, so a failed switch may do less harm.',
+      '- **Defects of a library:** [`partitions-are-added`](../findings/services.md#new-partitions) with platformatic, and [`broker-is-cut-off`](../findings/services.md#a-silent-bootstrap-server) with kafkajs and kafka-go. That fault accepts connections; a dead network may do less harm.',
       '- **Settings:** kafka-go needs `WatchPartitionChanges`. All other misses are [default timeouts](../findings/services.md#the-default-timeouts-of-client-libraries).',
     ].join('\n'),
   ];
