@@ -8,6 +8,7 @@ import { resultsFolder } from '../../base/installation.ts';
 import { maskCommand } from '../../base/secrets/mask-text.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
+import type { Results } from '../../judge/formats/suite-json.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import { loadExperiment } from '../../runner/experiment/load.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
@@ -30,6 +31,7 @@ const notRepeated = [
   '--since',
   '--accept-worse',
   '--last-failed',
+  '--last-failed-in',
 ];
 
 interface Repeated {
@@ -61,21 +63,23 @@ export function formatRepeatCommand(
   return maskCommand(words);
 }
 
-/** @param folder of the results, which the command has to find */
-export function formatLastFailedCommand(
-  { file, ...typed }: TypedCommand,
+/** A check of a fix needs the same baseline, and as many runs. */
+const notForFailed = new Set([...notRepeated, '--explain']).difference(new Set(['--since', '--repeat']));
+
+/** What `run --last-failed` needs to repeat the runs in `folder`. */
+export function describeRepetition(
+  { options, file }: TypedCommand,
   experiments: readonly string[],
   folder: string,
-): string {
-  return formatRepeatCommand(typed, {
+): Results['repetition'] {
+  const args = maskCommand([
     // The results have the names of the experiments, but not their paths.
-    args: [...(experiments.some(isPath) ? experiments : []), '--last-failed'],
-    replace: {
-      '--explain': [],
-      '--since': join(folder, sep).startsWith(join(resultsFolder, sep)) ? [] : [shortenPath(folder)],
-      '--out': file?.values.out === undefined ? [] : [`${shortenPath(folder)}-repeated`],
-    },
-  });
+    ...(experiments.some(isPath) ? experiments : []),
+    ...options.flatMap(([flag, value]) => (notForFailed.has(flag) ? [] : [flag].concat(value ?? []))),
+    ...(file?.values.out === undefined ? [] : ['--out', `${shortenPath(folder)}-repeated`]),
+  ]);
+  const isFound = join(folder, sep).startsWith(join(resultsFolder, sep));
+  return isFound ? { args } : { args, folder: shortenPath(folder) };
 }
 
 /** With the name of the file, the command fails in another folder instead of testing Kafka's defaults. */

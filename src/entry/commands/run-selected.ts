@@ -51,7 +51,7 @@ import { planSharing } from '../../runner/suite/share-clusters.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 import { type PlanVariation, planRuns } from './plan-runs.ts';
-import { addRepeatCommands, formatLastFailedCommand } from './repeat-command.ts';
+import { addRepeatCommands, describeRepetition } from './repeat-command.ts';
 import { selectExperiments } from './select-experiments.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
@@ -122,8 +122,8 @@ export async function runSelected(
     gate,
     wholePlan: whole,
     selection: typed?.name === 'run' || request.suite !== undefined ? { suite: request.suite } : undefined,
-    lastFailedCommand:
-      typed?.name === 'run' ? formatLastFailedCommand(typed, flags.experiment, session.folder) : undefined,
+    repetition:
+      typed?.name === 'run' ? describeRepetition(typed, flags.experiment, session.folder) : undefined,
     skipped,
     assessment,
     retry: retry && !keep,

@@ -8,7 +8,7 @@ import { explain } from './explain.ts';
 import { runSelected } from './run-selected.ts';
 
 export const run: Command<'run'> = async (flags, terminal) => {
-  if (flags.lastFailed) return await repeatLastFailed(flags, terminal);
+  if (flags.lastFailed || flags.lastFailedIn !== undefined) return await repeatLastFailed(flags, terminal);
   const isBare = terminal.project !== undefined && flags.experiment.length === 0;
   const request = isBare ? { ...flags, suite: flags.suite ?? 'essentials' } : flags;
   return request.explain ? explain(request, terminal) : (await runSelected(request, terminal)).status;
@@ -18,7 +18,11 @@ export const run: Command<'run'> = async (flags, terminal) => {
 async function repeatLastFailed(flags: Request<'run'>, terminal: Terminal): Promise<number> {
   if (flags.explain)
     throw new UsageError('--explain cannot be combined with --last-failed; remove one of them');
-  const { suite, experiments, hadOwnService } = findLastFailed(flags.since, terminal.say);
+  const { suite, experiments, hadOwnService, seed, areUngatedInBaseline } = findLastFailed(
+    flags.since,
+    terminal.say,
+    flags.lastFailedIn,
+  );
   const hasSetup =
     (terminal.project ??
       flags.experiment[0] ??
@@ -32,5 +36,7 @@ async function repeatLastFailed(flags: Request<'run'>, terminal: Terminal): Prom
     );
   const selection =
     flags.experiment.length > 0 ? {} : { suite, experiment: suite === undefined ? experiments : [] };
-  return (await runSelected({ ...flags, ...selection }, terminal, { names: experiments })).status;
+  const request = { seed, ...flags, ...selection };
+  if (areUngatedInBaseline && !flags.acceptWorse?.length) delete request.since;
+  return (await runSelected(request, terminal, { names: experiments })).status;
 }

@@ -1,7 +1,7 @@
 /** `run --last-failed`: what was red or did not run in the newest results. */
 
 import { existsSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/installation.ts';
 import type { Say } from '../../base/say.ts';
@@ -24,6 +24,9 @@ export interface LastFailed {
   experiments: string[];
   /** They tested a service of the user, and not a built-in one. */
   hadOwnService: boolean;
+  seed: number;
+  /** As the baseline, they would make their own failures count as known. */
+  areUngatedInBaseline: boolean;
 }
 
 /** In a clone, results/ also has the results that come with kafka-chaos. */
@@ -32,8 +35,10 @@ const shipped = join(resultsFolder, 'reference', sep);
 const listPlaces = (since = resultsFolder): string[] => [...new Set([resultsFolder, since])];
 
 /** The folders with results of `run`, the newest first. */
-export function listNewestResults(since: string | undefined): string[] {
-  return listPlaces(since)
+export const listNewestResults = (since: string | undefined): string[] => listResultsIn(listPlaces(since));
+
+function listResultsIn(places: readonly string[]): string[] {
+  return places
     .filter((place) => existsSync(place))
     .flatMap((place) =>
       findSuites(place).filter((path) => place !== resultsFolder || !path.startsWith(shipped)),
@@ -52,20 +57,25 @@ export function listNewestResults(since: string | undefined): string[] {
 
 /**
  * @param since the folder of the nights, besides results/
+ * @param only the only place to search
  * @throws UsageError if there are no results, or nothing to repeat
  */
-export function findLastFailed(since: string | undefined, say: Say): LastFailed {
-  const [folder] = listNewestResults(since);
+export function findLastFailed(since: string | undefined, say: Say, only?: string): LastFailed {
+  const places = only === undefined ? listPlaces(since) : [only];
+  const [folder] = listResultsIn(places);
   if (folder === undefined)
     throw new UsageError(
-      `there are no results of "run" in ${listPlaces(since).join(' or ')}; if they are in another folder, add --since with it`,
+      `there are no results of "run" in ${places.join(' or ')}; specify their folder on this machine with --last-failed-in`,
     );
   const last = readResults(folder, 'not run');
   const worse = mapWorseRuns(last.isGated ? compareFolders(readStoredBaseline([folder]), last) : undefined);
   const red = getFinalResults(last.results).filter(
     ({ outcome, run }) => outcome !== 'passed' || worse.has(run!),
   );
-  if (red.length === 0) throw new UsageError(`every run in ${folder} passed; remove --last-failed`);
+  if (red.length === 0)
+    throw new UsageError(
+      `every run in ${folder} passed; remove --last-failed${only === undefined ? '' : '-in'}`,
+    );
   const names = new Set(red.map(({ experiment }) => experiment));
   const earlier = new Set(
     red
@@ -78,6 +88,8 @@ export function findLastFailed(since: string | undefined, say: Say): LastFailed 
   const all = [...new Set(last.results.map(({ experiment }) => experiment))];
   return {
     suite: last.selection?.suite,
+    seed: last.seed,
+    areUngatedInBaseline: !last.isGated && since !== undefined && !relative(since, folder).startsWith('..'),
     hadOwnService: red.some(
       ({ run }) => run?.workload.service?.command ?? run?.workload.service?.composeService,
     ),

@@ -49,7 +49,7 @@ type SuiteOptions = {
   [Name in
     | 'what'
     | 'selection'
-    | 'lastFailedCommand'
+    | 'repetition'
     | 'startedAt'
     | 'parallel'
     | 'shard'
@@ -103,14 +103,14 @@ export async function openSession(request: SessionRequest, say: Say, signal: Abo
         startedAt = now.toISOString(),
         parallel = 1,
         selection,
-        lastFailedCommand,
+        repetition,
         ...others
       } = options;
       const { shard, sweep, skipped = [], assessment, folder = path, retry = true, begin, ...rest } = others;
       const about = {
         ...{ what, startedAt, seed, parallel },
         ...(selection && { selection }),
-        ...(lastFailedCommand && { lastFailedCommand }),
+        ...(repetition && { repetition }),
         ...(shard && { shard }),
         ...(sweep && { sweep }),
         // The schema leaves out the partitions.

@@ -76,8 +76,15 @@ const suite = z.object({
   what: z.string(),
   /** What `run` was asked for: a suite, or else experiments by name. `--last-failed` needs it. */
   selection: z.object({ suite: z.string().optional() }).optional(),
-  /** `run --last-failed` with the options of this run, without the name of the program. */
-  lastFailedCommand: z.string().optional(),
+  /** For the command that repeats what failed. */
+  repetition: z
+    .object({
+      /** What the user typed after `run`, quoted for a shell. */
+      args: z.string(),
+      /** The folder of these results, unless it is in results/. */
+      folder: z.string().optional(),
+    })
+    .optional(),
   startedAt: z.iso.datetime(),
   seed: z.int(),
   /** The number of runs at the same time. */

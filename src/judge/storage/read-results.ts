@@ -226,13 +226,13 @@ export function removeCopies(results: readonly Result[]): Result[] {
 export function mergeResults(all: readonly Results[]): Results {
   const [first] = all as [Results, ...Results[]];
   const startedAt = all.map((each) => each.startedAt).sort()[0]!;
-  const { shard, isGated: _, lastFailedCommand, ...common } = first;
+  const { shard, isGated: _, repetition, ...common } = first;
   const accepted = [...new Set(all.flatMap((each) => each.accepted ?? []))];
   const { assessment } = all.find((each) => listMissedRisks(each.assessment).length > 0) ?? first;
   const about = {
     ...common,
-    ...(lastFailedCommand &&
-      all.every((each) => each.lastFailedCommand === lastFailedCommand) && { lastFailedCommand }),
+    // Only the reader knows where the merged results are.
+    ...(repetition && { repetition: all.length === 1 ? repetition : { ...repetition, folder: 'FOLDER' } }),
     ...(assessment && { assessment }),
     ...(all.every(({ isGated }) => isGated) && { isGated: true, accepted }),
   };

@@ -1,5 +1,6 @@
 /** What a team does with the list of causes. */
 
+import { formatCommand } from '../../base/format-command.ts';
 import { programName } from '../../base/program-name.ts';
 import { joinWithAnd } from '../../base/text/words.ts';
 import type { Cause } from '../../judge/diagnosis/cause.ts';
@@ -10,20 +11,29 @@ import type { Results } from '../../judge/formats/suite-json.ts';
 import { explainUnpatched } from './explain-unpatched.ts';
 import { findPatchedPath } from './setting-lines.ts';
 
-type Night = Pick<Results, 'patched' | 'unpatched' | 'lastFailedCommand'>;
+type Night = Pick<Results, 'patched' | 'unpatched' | 'repetition'>;
 
-const formatLastFailed = ({ lastFailedCommand = 'run --last-failed' }: Night): string =>
-  `${programName} ${lastFailedCommand}`;
+function suggestRepetition(when: string, { repetition: { args, folder } = { args: '' } }: Night): string {
+  const selection = formatCommand(folder === undefined ? ['--last-failed'] : ['--last-failed-in', folder]);
+  const secrets = args.includes('***') ? ' (replace *** with your secrets)' : '';
+  return `${when}${secrets}: ${programName} run ${selection} ${args}`.trimEnd();
+}
+
+/** Separates the command of such a suggestion, which must not be wrapped or escaped. */
+export function splitSuggestion(step: string): [words: string, command?: string] {
+  const colon = step.indexOf(`: ${programName} run --last-failed`);
+  return colon === -1 ? [step] : [step.slice(0, colon + 1), step.slice(colon + 2)];
+}
 
 export const explainHowToContinue = (night: Night): string =>
-  `The runs were interrupted. To continue: ${formatLastFailed(night)}`;
+  suggestRepetition('The runs were interrupted. To continue', night);
 
 export function listNextSteps(causes: readonly Cause[], night: Night, isInterrupted: boolean): string[] {
   const misses = causes.filter(({ harm }) => harm !== 'unjudged');
   const steps = misses.length === 0 ? [] : listChangeSteps(misses, night);
   if (isInterrupted) return [...steps, explainHowToContinue(night)];
-  if (misses.length > 0) return [...steps, `After your changes: ${formatLastFailed(night)}`];
-  return causes.length > 0 ? [`To repeat what could not be judged: ${formatLastFailed(night)}`] : [];
+  if (misses.length > 0) return [...steps, suggestRepetition('After your changes', night)];
+  return causes.length > 0 ? [suggestRepetition('To repeat what could not be judged', night)] : [];
 }
 
 function listChangeSteps(causes: readonly Cause[], { patched = [], unpatched = [] }: Night): string[] {

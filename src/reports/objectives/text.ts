@@ -1,4 +1,5 @@
 /** The answer about a team's objectives in the terminal and in Markdown. */
+
 import { join } from 'node:path';
 import { stripVTControlCharacters, styleText } from 'node:util';
 import { programName } from '../../base/program-name.ts';
@@ -8,14 +9,13 @@ import { wrapText } from '../../base/text/words.ts';
 import { markdownSigns, terminalSigns } from '../signs.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 import type { WordedCause } from './causes.ts';
-
-const closingCommand = new RegExp(`(?<=:) (${programName} run .*--last-failed.*)`, 's');
+import { splitSuggestion } from './next-steps.ts';
 
 /** A command stays on one line, so that it can be copied. */
 function wrap(text: string, margin: string): string {
   const plain = stripVTControlCharacters(text);
   const width = 78 - margin.length;
-  const [words = '', command] = plain.length > width ? plain.split(closingCommand) : [plain];
+  const [words, command] = plain.length > width ? splitSuggestion(plain) : [plain];
   const lines = wrapText(words, words.startsWith(`${programName} run `) ? Infinity : width);
   return margin + lines.concat(command ?? []).join(`\n${margin}  `);
 }
@@ -95,6 +95,11 @@ export function answerMarkdown({
       ]),
     }),
     ...changes.map(escapeMarkdown),
-    ...notes.map(escapeMarkdown),
+    ...notes.map(noteMarkdown),
   ];
+}
+
+function noteMarkdown(note: string): string {
+  const [words, command] = splitSuggestion(note);
+  return [escapeMarkdown(words)].concat(command?.replaceAll(/^/gm, '    ') ?? []).join('\n\n');
 }

@@ -7,8 +7,9 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { resultsFolder } from '../../../src/base/installation.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
-import { formatLastFailedCommand, formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
+import { describeRepetition, formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
 import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
+import { explainHowToContinue, splitSuggestion } from '../../../src/reports/objectives/next-steps.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../../src/base/missing-program.ts');
@@ -142,22 +143,18 @@ test.each([
   expect(splitInShell(command)).toEqual(['watch', '--', ...hidden]);
 });
 
-test('the command for what failed keeps the setup, and finds results outside of results/', async () => {
-  const options = ['--config', 'docs/examples/tutorial/kafka-chaos.yaml', '--max-outage', '9s'];
-  const { about, folder } = await plan(['run', 'service-crashes', ...options]);
-  expect(splitInShell(about.lastFailedCommand!)).toEqual([
-    'run',
-    '--last-failed',
-    ...options,
-    '--since',
-    folder,
-  ]);
+test('the command for what failed keeps the setup and the baseline, and names results outside of results/', async () => {
+  const config = 'docs/examples/tutorial/kafka-chaos.yaml';
+  const options = ['--config', config, '--repeat', '2', '--since', join(folder, 'no nights')];
+  const planned = await plan(['run', 'service-crashes', ...options]);
+  const command = splitSuggestion(explainHowToContinue(planned.about))[1]!.replace(/^.* -- /, '');
+  expect(splitInShell(command)).toEqual(['run', '--last-failed-in', planned.folder, ...options]);
 });
 
 test.each([
-  [['kill-leader'], 'run --last-failed'],
-  [['kill-leader', './own.ts'], 'run kill-leader ./own.ts --last-failed'],
-])('after %s, the command for what failed is "%s"', (experiments, command) => {
-  const typed = { name: 'run', options: [], known: ['--since', '--out'] };
-  expect(formatLastFailedCommand(typed, experiments, join(resultsFolder, 'night'))).toBe(command);
+  [['kill-leader'], ''],
+  [['kill-leader', './own.ts'], 'kill-leader ./own.ts'],
+])('after %s, the command for what failed has the arguments "%s"', (experiments, args) => {
+  const typed = { name: 'run', options: [], known: [] };
+  expect(describeRepetition(typed, experiments, join(resultsFolder, 'night'))).toEqual({ args });
 });

@@ -149,7 +149,7 @@ test('after Ctrl-C or kill -9, --last-failed continues with what was red or did 
   });
   expect(diagnose(suite)).toMatchObject({ interrupted: ['a', 'b'], causes: [{ kind: 'service-damage' }] });
   expect(answer!.headline).toMatch(/^1 of 2 experiments .* lost 3 .*; 2 more experiments did not run$/);
-  expect(findLastFailed(since, quiet)).toEqual({
+  expect(findLastFailed(since, quiet)).toMatchObject({
     hadOwnService: true,
     suite: 'essentials',
     experiments: [second, 'a', 'b'],

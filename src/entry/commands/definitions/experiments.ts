@@ -89,6 +89,7 @@ export const experimentCommands = {
         lastFailed: yes(
           'run only the experiments that did not pass, did not run, or got worse in the newest results in results/ or --since. Repeat any other options that you used then',
         ),
+        lastFailedIn: text('<dir>', 'like --last-failed, for the results in this folder'),
         acceptWorse: list(
           '<names>',
           'use the new results of these experiments as their baseline, even if they are worse; a comma-separated list, or "all"',

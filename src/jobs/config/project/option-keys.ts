@@ -22,6 +22,7 @@ export const typedOnly: ReadonlyMap<string, string> = new Map([
   ['accept-worse', 'it would accept every future regression'],
   ['dry-run', 'every command would pass without testing anything'],
   ['last-failed', 'experiments that passed once would never run again'],
+  ['last-failed-in', 'the other experiments would never run'],
   ['shard', 'every job would run the same part'],
 ]);
 
