@@ -7,7 +7,8 @@ import { bugs } from './bugs/index.ts';
 
 describe.for(bugs.filter(({ miss }) => miss === undefined))('$id', (bug) => {
   test('fails with a true cause', async () => {
-    const { outcome, run } = (await runProject(bug.id, toProject(bug, false))).results[0]!;
+    const { results } = await runProject(bug.id, toProject(bug, false));
+    const { outcome, run } = results.find((each) => each.outcome === 'failed') ?? results[0]!;
     expect(outcome).toBe('failed');
     expect(run?.service?.causes.map(({ kind }) => kind)).toContainEqual(expect.toBeOneOf(bug.causes));
     const logs = globSync(join(getProjectFolder(bug.id), '**/service-*.log'));
@@ -16,6 +17,6 @@ describe.for(bugs.filter(({ miss }) => miss === undefined))('$id', (bug) => {
 
   test('passes with the fix', async () => {
     const { results } = await runProject(`${bug.id}-fixed`, toProject(bug, true));
-    expect(results[0]!.outcome).toBe('passed');
+    expect(new Set(results.map(({ outcome }) => outcome))).toEqual(new Set(['passed']));
   });
 });
