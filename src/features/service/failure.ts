@@ -197,7 +197,7 @@ export function explainWaits(waits: ServiceWaits): ServiceExplanation {
       blindMs !== undefined &&
         `the output command gave no result for up to ${formatDuration(blindMs)}, so the real delay may be shorter`,
       hasWaitedForMember &&
-        'its partitions waited until a consumer had joined the group again (session.timeout.ms, or a slow start)',
+        'its partitions waited until a consumer had joined the group again (session.timeout.ms, a slow start, or a frozen process)',
       ...quoteErrors(waits),
     ].filter((line) => line !== false),
     // For timeouts, the diagnosis has the values.

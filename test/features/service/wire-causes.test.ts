@@ -189,6 +189,11 @@ describe('a broker that refuses connections, so that no attempt is seen,', () =>
     expect(stall(...refusal(10, 56), request(25, 25.1, 'Metadata', 'ok', 'b2'))).toEqual([]);
   });
 
+  test('is not stale for a frozen service, which sent nothing to any broker', () => {
+    const before = request(9, 9.1, 'Fetch', 'ok', 'b2');
+    expect(explain(stalled(10, 40), told(39.5, 'in-0', 'b2'), before, ...refusal(10, 56)).causes).toEqual([]);
+  });
+
   test('explains a dropped send only until the producer knows the new leader', () => {
     const events = [request(5, 5.1, 'Produce', 'ok'), ...refusal(10, 56), sentCommit(36, 360)];
     expect(explain(lose(30, 35), ...events).causes).toMatchObject([{ kind: 'dropped-send', broker: 'b1' }]);
