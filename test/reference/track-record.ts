@@ -97,7 +97,7 @@ export function describeTrackRecord(): string[] {
     'These ran once, and without their fix.',
     formatAttempts(chosen.filter((bug) => !proved.includes(bug))),
     '## Reports that were chosen afterwards',
-    `**The night found ${unseen} of these ${further.length} at the first try.** They passed with their fixes.`,
+    `**The night found ${unseen} of these ${further.length} at the first try.** Those passed with their fixes.`,
     formatAttempts(further),
     '## Current versions',
     'Each service had its default timeouts, a limit of 30 s and a patience of 60 s. The table shows its longest stall, and after an arrow the stall with the advised settings. Most nights ran in two parts, and all shared the machine, which made some results inconclusive (?). Three such runs were within the limit, and were repeated.',

@@ -27,6 +27,8 @@ export interface Bug extends Variant, Pick<Project, 'keys' | 'isInCompose'> {
   log?: RegExp;
   /** The fixed version, or the remedy from the report. */
   fix: Variant;
+  /** Why the bug appears only in some runs. */
+  race?: string;
   /** Why kafka-chaos does not find it. */
   miss?: string;
 }

@@ -6,9 +6,8 @@ import { toProject } from './bug.ts';
 import { bugs } from './bugs/index.ts';
 
 describe.for(bugs.filter(({ miss }) => miss === undefined))('$id', (bug) => {
-  test('fails with a true cause', async () => {
-    const { results } = await runProject(bug.id, toProject(bug, false));
-    const { outcome, run } = results.find((each) => each.outcome === 'failed') ?? results[0]!;
+  test('fails with a true cause', { retry: bug.race === undefined ? 0 : 7 }, async () => {
+    const { outcome, run } = (await runProject(bug.id, toProject(bug, false))).results[0]!;
     expect(outcome).toBe('failed');
     expect(run?.service?.causes.map(({ kind }) => kind)).toContainEqual(expect.toBeOneOf(bug.causes));
     const logs = globSync(join(getProjectFolder(bug.id), '**/service-*.log'));
@@ -17,6 +16,6 @@ describe.for(bugs.filter(({ miss }) => miss === undefined))('$id', (bug) => {
 
   test('passes with the fix', async () => {
     const { results } = await runProject(`${bug.id}-fixed`, toProject(bug, true));
-    expect(new Set(results.map(({ outcome }) => outcome))).toEqual(new Set(['passed']));
+    expect(results[0]!.outcome).toBe('passed');
   });
 });

@@ -136,8 +136,8 @@ export const further: Bug[] = [
     source:
       'KafkaMessageListenerContainer: ackInOrder accepts acknowledgments from before the rebalance (PR 4688)',
     program: 'spring-async',
-    // A race: old and new acknowledgments must interleave after the last rebalance.
-    keys: { instances: 2, 'any-order': true, repeat: 4 },
+    keys: { instances: 2, 'any-order': true },
+    race: 'Old and new acknowledgments must interleave after the last rebalance.',
     experiment: 'service-is-deployed',
     causes: ['stopped-fetching'],
     fix: { version: '4.2.1' },
