@@ -213,7 +213,7 @@ function findStaleBroker(stall: Span, evidence: WireEvidence): Cause | undefined
     .sort((a, b) => b.attempts - a.attempts);
   const found = { kind: 'stale-broker', source: late?.about, waitedMs: ceilMs(getLengthNs(stall)) } as const;
   if (worst!.attempts >= manyAttempts) return { ...found, ...worst };
-  // A process that sent nothing to the other brokers either may have been frozen or blocked.
+  // A process that sent nothing to any broker may have been frozen or blocked.
   if (getLengthNs(findUncovered(stall, wire.requests)) > getLengthNs(stall) / 2) return undefined;
   const dead = listRefusals(wire).find(({ fromNs, toNs }) => fromNs < early.fromNs && toNs > early.toNs);
   return dead && late && evidence.interruptions.length === 0 ? { ...found, broker: dead.broker } : undefined;
