@@ -36,7 +36,7 @@ export async function buildKafkaImage(
   const definition = defineKafkaImage(kafkaVersion);
   const { reference, hash } = definition;
   await buildOnce(docker, definition, async (folder) => {
-    say(`building ${reference} (first time only, takes about a minute)`);
+    say(`building ${reference} (first time only, takes a minute or two)`);
     const context = join(folder, 'context');
     const [java, libs] = await allSettledOrThrow([
       findJavaImage(docker, chooseJava(kafkaVersion), say),

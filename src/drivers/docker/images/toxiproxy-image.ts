@@ -91,7 +91,7 @@ async function takeFromMirror(docker: Docker, say: Say): Promise<boolean> {
 
 async function buildToxiproxyImage(docker: Docker, folder: string, say: Say): Promise<void> {
   const { reference, hash } = defineToxiproxyImage();
-  const announcement = `building ${reference} (first time only, takes about half a minute)`;
+  const announcement = `building ${reference} (first time only, takes a minute or two)`;
   const build = async () => {
     await ensurePrograms([{ program: 'go', package: 'golang-go' }], 'to build images', say);
     say(announcement);
