@@ -2,7 +2,7 @@
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';
-import { collectReasons } from './checks/decision.ts';
+import { collectReasons, joinByCause } from './checks/decision.ts';
 import { listExperimentStatements } from './checks/experiment.ts';
 
 /** Why a run did not pass, the reasons for its outcome first; empty if it passed. */
@@ -17,15 +17,6 @@ export function listReasons(run: Run): { outcome: Outcome; reason: string }[] {
     ...failures.map((reason) => ({ outcome: 'failed' as const, reason })),
     ...joinByCause(doubts).map((reason) => ({ outcome: 'inconclusive' as const, reason })),
   ];
-}
-
-/** "A, but the machine was busy" and "B, but the machine was busy" name their cause once. */
-function joinByCause(doubts: readonly string[]): string[] {
-  const cause = /, but .*$/;
-  const groups = Map.groupBy(doubts, (doubt) => cause.exec(doubt)?.[0] ?? doubt);
-  return Array.from(groups.values(), (same) =>
-    [...same.slice(0, -1).map((doubt) => doubt.replace(cause, '')), same.at(-1)].join(', and '),
-  );
 }
 
 /** Says in one line why a run has its outcome; empty if it passed. */

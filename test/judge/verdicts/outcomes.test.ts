@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { decide } from '../../../src/judge/verdicts/checks/decision.ts';
 import { describeExpectation } from '../../../src/judge/verdicts/checks/experiment.ts';
 import { explainOutcome } from '../../../src/judge/verdicts/reasons.ts';
 import { literalResult, literalRun } from '../literal-results.ts';
@@ -29,6 +30,14 @@ test('two doubts with the same cause name it once', () => {
   expect(explainOutcome({ run })).toBe(
     'writes: measured 2.0 s, expected ≤ 1.0 s, and reads: measured 2.0 s, expected ≤ 1.0 s, but the CPUs of the test machine were saturated',
   );
+});
+
+test('an inconclusive upgrade or watch names each cause once', () => {
+  const doubts = ['no writes, but it was busy', 'no topics, but it stalled', 'no reads, but it was busy'];
+  const { reasons } = decide(
+    doubts.map((id) => ({ id, title: id, finding: id, state: 'inconclusive', reasons: [id] })),
+  );
+  expect(reasons).toEqual(['no writes, and no reads, but it was busy', 'no topics, but it stalled']);
 });
 
 test('an expectation that a cluster beside the run may have broken names it', () => {

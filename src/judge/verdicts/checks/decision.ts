@@ -16,7 +16,7 @@ export function decide(statements: readonly Statement[], troubles: readonly stri
   const isBroken = objections.some(({ state }) => state === 'broken');
   const reasons = isBroken
     ? collectReasons(statements, 'broken')
-    : [...new Set([...troubles, ...collectReasons(statements, 'inconclusive')])];
+    : [...new Set([...troubles, ...joinByCause(collectReasons(statements, 'inconclusive'))])];
   const gaps = statements.flatMap(({ gaps = [] }) => gaps);
   return {
     verdict: isBroken ? 'no-go' : objections.length + troubles.length > 0 ? 'inconclusive' : 'go',
@@ -43,6 +43,15 @@ export const collectReasons = (
   statements: readonly Statement[],
   state: 'broken' | 'inconclusive',
 ): string[] => [...new Set(statements.flatMap((each) => (each.state === state ? each.reasons : [])))];
+
+/** "A, but the machine was busy" and "B, but the machine was busy" name their cause once. */
+export function joinByCause(doubts: readonly string[]): string[] {
+  const cause = /, but .*$/;
+  const groups = Map.groupBy(doubts, (doubt) => cause.exec(doubt)?.[0] ?? doubt);
+  return Array.from(groups.values(), (same) =>
+    [...same.slice(0, -1).map((doubt) => doubt.replace(cause, '')), same.at(-1)].join(', and '),
+  );
+}
 
 /** For a failure that kafka-chaos or the test machine may have caused. */
 export const doubtFailure = (statement: Statement): Statement =>
