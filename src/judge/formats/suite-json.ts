@@ -162,3 +162,6 @@ export interface AboutExperiment {
   /** One sentence: what the experiment does, and what it shows. */
   shows: string;
 }
+
+/** The `repetition.folder` of merged results. Only their reader knows where they are. */
+export const unknownFolder = 'FOLDER';

@@ -15,6 +15,7 @@ import {
   type Results,
   suiteSchema,
   suiteSchemaVersion,
+  unknownFolder,
 } from '../formats/suite-json.ts';
 import { type Timeline, timelineVersion } from '../formats/timeline-json.ts';
 import { getValue } from '../numbers/measures.ts';
@@ -231,8 +232,9 @@ export function mergeResults(all: readonly Results[]): Results {
   const { assessment } = all.find((each) => listMissedRisks(each.assessment).length > 0) ?? first;
   const about = {
     ...common,
-    // Only the reader knows where the merged results are.
-    ...(repetition && { repetition: all.length === 1 ? repetition : { ...repetition, folder: 'FOLDER' } }),
+    ...(repetition && {
+      repetition: all.length === 1 ? repetition : { ...repetition, folder: unknownFolder },
+    }),
     ...(assessment && { assessment }),
     ...(all.every(({ isGated }) => isGated) && { isGated: true, accepted }),
   };

@@ -7,7 +7,7 @@ import type { Cause } from '../../judge/diagnosis/cause.ts';
 import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import type { PatchedFile } from '../../judge/formats/patch.ts';
 import { patchName } from '../../judge/formats/patch.ts';
-import type { Results } from '../../judge/formats/suite-json.ts';
+import { type Results, unknownFolder } from '../../judge/formats/suite-json.ts';
 import { explainUnpatched } from './explain-unpatched.ts';
 import { findPatchedPath } from './setting-lines.ts';
 
@@ -15,8 +15,12 @@ type Night = Pick<Results, 'patched' | 'unpatched' | 'repetition'>;
 
 function suggestRepetition(when: string, { repetition: { args, folder } = { args: '' } }: Night): string {
   const selection = formatCommand(folder === undefined ? ['--last-failed'] : ['--last-failed-in', folder]);
-  const secrets = args.includes('***') ? ' (replace *** with your secrets)' : '';
-  return `${when}${secrets}: ${programName} run ${selection} ${args}`.trimEnd();
+  const placeholders = [
+    ...(folder === unknownFolder ? [`${unknownFolder} with the folder of these results`] : []),
+    ...(args.includes('***') ? ['*** with your secrets'] : []),
+  ];
+  const hint = placeholders.length === 0 ? '' : ` (replace ${placeholders.join(', and ')})`;
+  return `${when}${hint}: ${programName} run ${selection} ${args}`.trimEnd();
 }
 
 /** Separates the command of such a suggestion, which must not be wrapped or escaped. */

@@ -9,6 +9,7 @@ import { resultsFolder } from '../../../src/base/installation.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
 import { describeRepetition, formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
 import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
+import { mergeResults } from '../../../src/judge/storage/read-results.ts';
 import { explainHowToContinue, splitSuggestion } from '../../../src/reports/objectives/next-steps.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
@@ -157,4 +158,11 @@ test.each([
 ])('after %s, the command for what failed has the arguments "%s"', (experiments, args) => {
   const typed = { name: 'run', options: [], known: [] };
   expect(describeRepetition(typed, experiments, join(resultsFolder, 'night'))).toEqual({ args });
+});
+
+test('the command for merged results explains its placeholders', () => {
+  const night = { results: [], repetition: { args: '--set password=***' } } as never;
+  expect(explainHowToContinue(mergeResults([night, night]))).toMatch(
+    /replace FOLDER with the folder of these results, and \*{3} with your secrets.*--last-failed-in FOLDER/,
+  );
 });
