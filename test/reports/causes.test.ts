@@ -58,6 +58,22 @@ test('a wait within the limit has a cause, but asks for no shorter timeout', () 
   expect(text).not.toContain('What to do');
 });
 
+test('a wait to which the limit does not apply asks for no shorter timeout', () => {
+  const run = shopRun('service-crashes');
+  const text = formatRun({ ...run, objectives: { ...run.objectives!, forcesOutage: true } });
+  expect(text).toMatch(/Cause.*does not apply/s);
+  expect(text).not.toContain('What to do');
+});
+
+test('the cause of a stall follows the stall, and not the lost inputs', () => {
+  const { causes } = shopRun('service-crashes').service!;
+  const run = shopRun('service-crashes', { ...loss, causes: [...causes, { kind: 'weak-acks', acks: 1 }] });
+  const [ofOutput, ofStall] = formatRun(run).split('Longest stall');
+  expect(ofOutput).toMatch(/Cause.*acks/s);
+  expect(ofOutput).not.toContain('session');
+  expect(ofStall).toMatch(/Cause.*session/s);
+});
+
 test('the headline says that the service exited', () => {
   const { headline } = answer(shopRun('disk-is-slow', { ...stall(50_000), restarts: 3 }));
   expect(headline).toContain('exited by itself 3 times');

@@ -10,7 +10,7 @@ import { explainCause } from './explain-cause.ts';
 import { explainDamage, findDamage, isStuckAtError, locateDamage } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
 import { locateDamagedInputs, locateDelay } from './locate-in-chain.ts';
-import { isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
+import { type Cause, isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
 import { findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { listRises } from './measure/resources.ts';
@@ -40,11 +40,26 @@ export function summarizeService(
   const causes = isStuckAtError(damage)
     ? []
     : service.causes.filter(({ kind }) => !(mayExit && kind === 'crashed'));
-  const isOverLimit =
+  const isExempt =
     state === 'caught-up' &&
     objectives?.forcesOutage &&
     objectives.maxOutageMs !== undefined &&
     !isWithinLimit;
+  // Directly below lost or duplicated inputs, the cause of a stall would be read as their cause.
+  const { ofOutput = [], ofStall = [] } = Object.groupBy(causes, (cause) =>
+    state === 'caught-up' && isAboutWaiting(cause) && cause.kind !== 'crashed' ? 'ofStall' : 'ofOutput',
+  );
+  const describeCause = (cause: Cause): SummaryRow[] => {
+    const blame = isAboutWaiting(cause) ? 'delayedBy' : 'damagedBy';
+    const hop = findBlamedHop(service, blame);
+    const libraries = identifyLibraries(listOwnClients(service, blame), objectives?.traits?.serviceClient);
+    const { evidence, advice } = explainCause(cause, service.expect, libraries);
+    const isHarmless = (isWithinLimit || isExempt) && isTimeoutWait(cause);
+    return [
+      row('service-cause', 'Cause', hop ? `${hop.service}: ${evidence}` : evidence),
+      row('service-advice', 'What to do', isHarmless ? [] : advice),
+    ];
+  };
   return [
     row(
       'service-result',
@@ -59,27 +74,18 @@ export function summarizeService(
         ? [describeChain(service.chain.hops), ...locateDamagedInputs(service), ...locateDelay(service)]
         : [],
     ),
-    ...causes.flatMap((cause) => {
-      const blame = isAboutWaiting(cause) ? 'delayedBy' : 'damagedBy';
-      const hop = findBlamedHop(service, blame);
-      const libraries = identifyLibraries(listOwnClients(service, blame), objectives?.traits?.serviceClient);
-      const { evidence, advice } = explainCause(cause, service.expect, libraries);
-      const needsAdvice = !(isWithinLimit && isTimeoutWait(cause));
-      return [
-        row('service-cause', 'Cause', hop ? `${hop.service}: ${evidence}` : evidence),
-        row('service-advice', 'What to do', needsAdvice ? advice : []),
-      ];
-    }),
+    ...ofOutput.flatMap(describeCause),
     ...nameFirstInputs(service.firstAffected).map(([label, text]) => row('service-affected', label, text)),
     ...describeInputs(service),
     ...describeOutlets(service),
     row('service-errors', 'Errors', quoteErrors(service)),
     row('service-advice', 'What to do', isStuckAtError(damage) ? explainDamage(damage).advice : []),
     ...describeStalls(service),
+    ...ofStall.flatMap(describeCause),
     row(
       'service-limit',
       'Outage limit',
-      isOverLimit ? 'does not apply, because this experiment forces an outage' : [],
+      isExempt ? 'does not apply, because this experiment forces an outage' : [],
     ),
     row('service-latency', 'Service latency', times.length === 0 ? [] : `${times.join(', ')}${ofAll}`),
     row('service-restarts', 'Service', restarts === 0 ? [] : restarted),
