@@ -43,7 +43,7 @@ export async function createNodes(version: string) {
     classFolder: join(folder, 'classes'),
     /** Returns before the node is ready. Does nothing if it runs. */
     async start(id: number) {
-      const { Running, Paused } = await getState(id);
+      const { Running, Paused, Status } = await getState(id);
       if (Paused) await getContainer(id).unpause();
       if (Running) return;
       const settings = {
@@ -53,7 +53,8 @@ export async function createNodes(version: string) {
       };
       const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
       writeFileSync(join(folder, `${id}.properties`), `\n${lines.join('')}`);
-      await getContainer(id).start();
+      // Compose 5 copies the configs into a container when it starts the container.
+      await (Status === 'created' ? runCompose('start', getService(id)) : getContainer(id).start());
     },
     /** A controlled shutdown. */
     async stop(id: number) {
