@@ -125,7 +125,7 @@ const changes: Change[] = [
     name: 'the leader of refunds is stopped right after a write, and its stopped follower is elected',
     verdict: 'no-go',
     why: '500 acknowledged records are lost, although no poll may have seen them, and the log grows past them again.',
-    says: [/topic refunds lost at least|refunds-0 may have lost its newest records/],
+    says: [/topic refunds lost at least|refunds-0 may have lost (its|their) newest records/],
     options: [...allowLongOutages, ...waitBriefly],
     loses: ['payments'],
     incomparable:
