@@ -72,7 +72,7 @@ export type {
   Operation,
 } from './model/history/entry.ts';
 export { defineEssential, type EssentialInput, untilClientsResume } from './runner/experiment/essential.ts';
-export { intact } from './runner/experiment/expectation.ts';
+export { intact, recoversAfterHealing } from './runner/experiment/expectation.ts';
 export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
 export { allCopied, defineRegionExperiment, groupsResume, regionLink } from './runner/experiment/region.ts';
 

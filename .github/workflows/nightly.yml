@@ -39,7 +39,7 @@ jobs:
           SEED: ${{ inputs.seed || github.run_number }}
           ACCEPT_WORSE: ${{ inputs.accept-worse }}
         run: >-
-          npm run chaos -- run --suite nightly --shard ${{ matrix.shard }}/4 --seed "$SEED"
+          npm run chaos -- run --suite extended --shard ${{ matrix.shard }}/4 --seed "$SEED"
           --since nights --accept-worse "$ACCEPT_WORSE" --out results/shard
       - uses: actions/upload-artifact@v4
         if: always()

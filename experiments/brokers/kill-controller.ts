@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'kill-controller',
   shows:
     'Kills the active controller of the KRaft quorum. Admin requests wait for the next controller, but writes and reads continue.',
-  suites: ['smoke', 'nightly'],
+  suites: ['smoke', 'extended'],
   modes: ['kraft'],
   workload: { administer: { intervalMs: 200 } },
   method: [

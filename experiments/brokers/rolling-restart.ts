@@ -10,7 +10,7 @@ export default defineExperiment({
   name: 'rolling-restart',
   shows:
     'Restarts the brokers one at a time with a controlled shutdown. At least two replicas stay in sync, and writes wait only for short leader elections.',
-  suites: ['nightly', 'clients'],
+  suites: ['extended', 'clients'],
   // The nodes have other names in kraft-combined.
   modes: ['zk', 'kraft'],
   method: [

@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'stop-leader',
   shows:
     'Stops the leader of partition 0 with a controlled shutdown (SIGTERM). The broker hands over its partitions first, so writes do not have to wait for a session timeout.',
-  suites: ['smoke', 'nightly', 'clients'],
+  suites: ['smoke', 'extended', 'clients'],
   method: [
     { do: 'inject', fault: 'stop', target: { leaderOf: 0 } },
     { do: 'await-writable', atMostMs: 30_000 },

@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'group-coordinator-killed',
   shows:
     "Kills the broker that is the consumer group's coordinator. The consumer finds the new coordinator and rejoins, without skipping records or losing its committed offsets.",
-  suites: ['nightly', 'clients'],
+  suites: ['extended', 'clients'],
   // In kraft-combined, the coordinator can also be the active controller. Killing it would cause a second
   // election.
   modes: ['zk', 'kraft'],

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'none',
   shows: 'Injects no fault. The run must not report any outage, error or damaged record.',
-  suites: ['nightly', 'controls'],
+  suites: ['extended', 'controls'],
   method: [{ do: 'wait', durationMs: 10_000 }],
   expectations: [
     { name: 'writes stay available', measure: 'produce.longestMs', equals: 0 },

@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'safe-producers',
   shows:
     'Kills a leader, isolates the next leader, and pauses a third. With acks=all, idempotence and read_committed, kafka-chaos must not find any lost or duplicate record.',
-  suites: ['nightly', 'controls'],
+  suites: ['extended', 'controls'],
   workload: {
     applications: [{ client: 'java', idempotent: true }],
     transactions: {},

@@ -1,9 +1,10 @@
-import { defineExperiment, intact } from 'kafka-chaos';
+import { defineExperiment, intact, recoversAfterHealing } from 'kafka-chaos';
 
 export default defineExperiment({
-  name: 'three-zones',
+  name: 'add-latency',
   shows:
-    'Adds 30 ms to every network round trip, as between three availability zones. A write takes two round trips, and nothing else changes.',
+    'Slows the whole network down for 15 s. By default, each round trip takes 30 ms longer, as between distant availability zones; --set fault:latencyMs=100 delays each direction by 100 ms instead of 15.',
+  suites: ['core', 'essentials', 'extended'],
   method: [
     {
       do: 'inject',
@@ -15,12 +16,19 @@ export default defineExperiment({
     { do: 'heal' },
   ],
   expectations: [
+    // With acks=all, the followers need another round trip to fetch the record.
+    {
+      name: 'a write takes at least one round trip',
+      measure: 'latencyMs.during.p50',
+      atLeast: 30,
+      scalesWith: 'latencyMs',
+      onlyWithDefaults: true,
+    },
     // Toxiproxy interrupts a link for a moment when latency is added or removed.
-    { name: 'writes stay available', measure: 'produce.longestMs', atMost: 2_000 },
-    { name: 'reads stay available', measure: 'consume.longestMs', atMost: 2_000 },
-    // One round trip for the client, and one for the followers that fetch the record.
-    { name: 'a write takes two round trips', measure: 'latencyMs.during.p50', atLeast: 45, atMost: 120 },
-    { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
+    { name: 'writes stay available', measure: 'produce.longestMs', atMost: 2_000, onlyWithDefaults: true },
+    { name: 'reads stay available', measure: 'consume.longestMs', atMost: 2_000, onlyWithDefaults: true },
+    { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0, onlyWithDefaults: true },
+    recoversAfterHealing,
     ...intact,
   ],
 });

@@ -1,30 +1,38 @@
-import { defineExperiment, intact } from 'kafka-chaos';
+import { defineExperiment, intact, recoversAfterHealing, untilClientsResume } from 'kafka-chaos';
+
+// Combined nodes are brokers too, so they take their replicas with them.
+const ofSeparateQuorum = { modes: ['zk', 'kraft'] as ['zk', 'kraft'], onlyWithDefaults: true };
 
 export default defineExperiment({
-  name: 'controller-majority-down',
+  name: 'drop-quorum',
   shows:
-    'Kills two of three controllers for 12 s, longer than the broker session timeout. Topics cannot be created, but writes and reads continue, because no broker can be fenced.',
-  modes: ['kraft'],
-  workload: { administer: { intervalMs: 200 } },
+    'Kills a majority of the ZooKeeper servers or KRaft controllers for 22 s. Without a quorum, topics cannot be created and no leader can be elected, but writes and reads continue.',
+  suites: ['core', 'essentials', 'extended'],
+  // In ZooKeeper mode, each waiting request blocks one of the controller's request handlers. More requests
+  // would stop its partitions (zk-majority-down-administered).
+  workload: { administer: { intervalMs: 500, isSequential: true } },
   method: [
-    { do: 'inject', fault: 'kill', target: { majorityOf: 'controller' } },
-    // A broker session lasts 9 s, and the controllers notice its end up to an eighth later.
-    { do: 'wait', durationMs: 12_000 },
+    { do: 'inject', fault: 'kill', target: { majorityOf: 'quorum' } },
+    // Longer than the default session of a broker in both modes, which is up to 20 s with ZooKeeper.
+    { do: 'wait', durationMs: 22_000 },
     { do: 'heal' },
-    { do: 'await-writable', atMostMs: 60_000 },
+    untilClientsResume,
   ],
+  forcesOutage: true,
   expectations: [
     { name: 'admin requests are blocked', measure: 'admin.longestMs', atLeast: 11_500 },
-    // 10 s for the start of the controllers, 4 s for the election, and 10 s for client backoffs.
-    { name: 'admin requests continue when the quorum is back', measure: 'admin.longestMs', atMost: 40_000 },
-    { name: 'a new controller is elected', measure: 'controllers.changes', atLeast: 1 },
     // Several JVMs that start at once can block two CPUs for more than 1 s.
-    { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000 },
-    { name: 'reads continue', measure: 'consume.longestMs', atMost: 2_000 },
-    // A new active controller starts a new session for every broker, so it fences no broker for the time
-    // without a quorum.
-    { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0 },
-    { name: 'every replica stays in sync', measure: 'replication.isrShrinks', equals: 0 },
+    { name: 'writes continue', measure: 'produce.longestMs', atMost: 2_000, ...ofSeparateQuorum },
+    { name: 'reads continue', measure: 'consume.longestMs', atMost: 2_000, ...ofSeparateQuorum },
+    // No session can expire without a quorum, and every session starts again when the quorum is back.
+    { name: 'no leader changes', measure: 'replication.leaderChanges', equals: 0, ...ofSeparateQuorum },
+    {
+      name: 'every replica stays in sync',
+      measure: 'replication.isrShrinks',
+      equals: 0,
+      ...ofSeparateQuorum,
+    },
+    recoversAfterHealing,
     ...intact,
   ],
 });

@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'kill-leader',
   shows:
     'Kills the leader of partition 0, as in a crash. Partitions with other leaders become unavailable too, because acks=all waits for the dead replica.',
-  suites: ['smoke', 'nightly', 'clients'],
+  suites: ['core', 'smoke', 'extended', 'clients'],
   method: [
     { do: 'inject', fault: 'kill', target: { leaderOf: 0 } },
     { do: 'await-writable', atMostMs: 90_000 },

@@ -5,7 +5,7 @@ export default defineExperiment({
   shows:
     'Stalls the disk of the leader of partition 0 for 20 s. To make the disk slow instead of stalled, add --set fault:delayMs=200.',
 
-  suites: ['nightly', 'disks'],
+  suites: ['extended', 'disks'],
   // Writes to a slow disk take longer than 2 s, and this is about how long.
   workload: { probeTimeoutMs: 30_000 },
   method: [

@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'controller-changes-often',
   shows:
     'Pauses the active controller five times, so that the other controllers elect a new one each time. Writes and reads continue.',
-  suites: ['nightly'],
+  suites: ['extended'],
   modes: ['kraft'],
   method: [
     {

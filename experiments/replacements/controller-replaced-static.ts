@@ -5,9 +5,9 @@ export default defineExperiment({
   shows:
     'Kills the active controller permanently and replaces it in a static quorum. Every node restarts once with the new list of voters.',
   modes: ['kraft'],
-  // Unlike controller-replaced, it does not need Kafka 3.9, so the nightly suite still works with older
+  // Unlike controller-replaced, it does not need Kafka 3.9, so the extended suite still works with older
   // versions.
-  suites: ['nightly', 'replacements'],
+  suites: ['extended', 'replacements'],
   sizes: { spares: ['controller'] },
   workload: { administer: {} },
   method: [

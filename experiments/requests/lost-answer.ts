@@ -6,7 +6,7 @@ export default defineExperiment({
   name: 'lost-answer',
   shows:
     'Drops the response to a produce request, ten times for each client library. Without idempotence, each retry writes a duplicate.',
-  suites: ['nightly', 'requests'],
+  suites: ['extended', 'requests'],
   workload: {
     applications: libraries.map((client) => ({ client, idempotent: false, reads: false, intervalMs: 250 })),
   },

@@ -4,7 +4,7 @@ export default defineExperiment({
   name: 'load-1000-partitions',
   shows:
     'Creates 1,000 partitions and kills the active controller. Measures the time until the new controller has loaded the metadata and handles admin requests.',
-  // Not in the nightly suite: this run only shows how the time of load-3000-partitions grows with the number
+  // Not in the extended suite: this run only shows how the time of load-3000-partitions grows with the number
   // of partitions.
   suites: ['claims'],
   modes: ['zk', 'kraft'],

@@ -5,7 +5,7 @@ export default defineExperiment({
   shows:
     'Kills every node in one of three availability zones, and then restarts them. Writes recover in the other two zones while the zone is down.',
   modes: ['zk', 'kraft'],
-  suites: ['nightly', 'zones'],
+  suites: ['extended', 'zones'],
   sizes: { zones: 3 },
   method: [
     { do: 'inject', fault: 'kill', target: { zone: 'a' } },

@@ -58,7 +58,7 @@ export const findUnnoticed = (results: readonly Result[]) =>
 export function findGateObstacle(results: readonly Result[]): string | undefined {
   const noticeable = listRuns(results).filter(isNoticeable);
   if (noticeable.length === 0) {
-    return `no failure made writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, so --gate is inconclusive; use --suite nightly to test more failures`;
+    return `no failure made writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, so --gate is inconclusive; use --suite extended to test more failures`;
   }
   const unknown = noticeable.filter(({ alerts }) => alerts === null).map(nameRun);
   return unknown.length === 0

@@ -39,7 +39,13 @@ export const faults = {
   'pause-app': 'pause-service',
 } as const;
 export const targets = { 'pipeline-coordinator': 'service-coordinator' } as const;
-const suites: Names = { pipelines: 'service-guarantees', applications: 'service-operations' };
+const suites: Names = {
+  pipelines: 'service-guarantees',
+  applications: 'service-operations',
+  nightly: 'extended',
+};
+/** These built-in suites are newer than project files, whose own suites of the same name take precedence. */
+export const laterSuites: readonly string[] = ['core', 'extended'];
 
 const steps: Names = { hold: 'wait', furnish: 'seed' };
 const options: Names = {
@@ -69,7 +75,20 @@ const experiments: Names = {
   'app-rolling-deploy-forced': 'service-rolling-deploy-forced',
   'app-slow-handler': 'service-slow-handler',
   'app-wrong-password': 'service-wrong-password',
+  'broker-disk-full': 'fill-disk',
+  'min-isr-refuses-then-heals': 'not-enough-replicas',
+  'three-zones': 'add-latency',
 };
+
+/**
+ * Experiments that have become one mode of another experiment. They still run under their own name, and with
+ * their own fault duration, so that their results can be compared with earlier ones.
+ */
+export const mergedExperiments = new Map<string, { into: string; mode: 'zk' | 'kraft'; faultForMs: number }>([
+  ['zk-majority-down', { into: 'drop-quorum', mode: 'zk', faultForMs: 25_000 }],
+  ['controller-majority-down', { into: 'drop-quorum', mode: 'kraft', faultForMs: 12_000 }],
+]);
+
 const guarantees: Names = { 'no-unseen': 'no-undelivered' };
 const outcomes: Names = { pass: 'passed', fail: 'failed', unknown: 'inconclusive' };
 
@@ -111,12 +130,16 @@ export const renameClient = renameWith({ pipeline: 'service' });
 /** The argument of `list`. */
 export const renameListed = renameWith({
   ...experiments,
+  ...Object.fromEntries(Array.from(mergedExperiments, ([name, { into }]) => [name, into])),
   ...faults,
   ...targets,
   ...suites,
   pipelines: 'services',
 });
 export const renameExperiment = renameWith(experiments);
+/** The built-in experiment that does today what the one of this name did. */
+export const findSuccessor = (name: string): string =>
+  mergedExperiments.get(name)?.into ?? renameExperiment(name);
 export const renameGuarantee = renameWith(guarantees);
 export const renameOutcome = renameWith(outcomes);
 const renameStep = renameWith(steps);

@@ -1,5 +1,6 @@
 /** The experiments of `run`: those that the user names, or those of a suite that fit the request. */
 
+import { renameSuite } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { loadExperiments } from '../../jobs/config/options/arguments.ts';
@@ -15,7 +16,7 @@ import { removeDuplicates } from '../../runner/experiment/load.ts';
 import { maxPartitions } from '../../runner/experiment/service.ts';
 import { missedService, missesService } from '../../runner/experiment/service-reach.ts';
 import { suites } from '../../runner/experiment/suites.ts';
-import { stopsAllBrokers } from '../../runner/experiment/total-outage.ts';
+import { exceedsTolerance } from '../../runner/experiment/tolerance.ts';
 import { listFaults } from '../../runner/method.ts';
 import type { Request } from './definitions/index.ts';
 
@@ -39,7 +40,9 @@ export async function selectExperiments(
       `specify an experiment, such as "${programName} run kill-leader"; "${programName} list" shows more`,
     );
   }
-  const named = [...suites, ...Object.keys(project?.suites ?? {})].find((each) => names.includes(each));
+  const named = [...suites, ...Object.keys(project?.suites ?? {})].find((each) =>
+    names.map(renameSuite).includes(each),
+  );
   if (named !== undefined) throw new UsageError(`${named} is a suite; use --suite ${named}`);
   const experiments = await loadExperiments(names.map((name) => splitAttackName(name).experiment));
   return { experiments, what: experiments.map(({ name }) => name).join(', ') };
@@ -50,21 +53,24 @@ async function loadSuite(
   { input }: Request<'run'>,
   project: Project | undefined,
 ): Promise<Experiment[]> {
-  // The default suite has its own folder, so it does not wait for hundreds of other files.
-  const known = await loadKnownExperiments(project, suite === 'essentials' ? suite : undefined);
+  // The most common suites do not wait for hundreds of other files.
+  const known = await loadKnownExperiments(project, mainSuites.includes(suite) ? mainSuites : undefined);
   const listed = new Map(Object.entries(project?.suites ?? {}));
-  oneOf([...new Set([...suites, ...listed.keys(), ...known.flatMap((each) => each.suites)])])(
-    suite,
-    '--suite',
-  );
-  // A night with the user's service has to break that service, too.
+  const declared = known.own.flatMap((each) => each.suites);
+  oneOf([...new Set([...suites, ...listed.keys(), ...declared])])(suite, '--suite');
+  // A regular test with the user's service has to break that service, too.
   const isAdded = (each: Experiment): boolean =>
-    suite === 'nightly' && input !== undefined && breaksService(each);
-  return removeDuplicates([
-    ...(await loadExperiments(listed.get(suite) ?? [])),
-    ...known.filter((each) => each.suites.includes(suite) || isAdded(each)),
-  ]);
+    suite === 'extended' && input !== undefined && breaksService(each);
+  const select = (experiments: readonly Experiment[]): Experiment[] =>
+    experiments.filter((each) => each.suites.includes(suite) || isAdded(each));
+  // A project's suites and experiments may be older than the built-in ones of the same name.
+  const own = removeDuplicates([...(await loadExperiments(listed.get(suite) ?? [])), ...select(known.own)]);
+  const builtIn = listed.has(suite) ? [] : select(known.builtIn);
+  return [...builtIn.filter(({ name }) => own.every((each) => each.name !== name)), ...own];
 }
+
+/** Their experiments are in the folders of the same names. */
+const mainSuites = ['core', 'essentials'];
 
 const breaksService = ({ suites, workload }: Experiment): boolean =>
   suites.includes('essentials') && workload.service !== undefined;
@@ -79,8 +85,9 @@ export function explainUnsuitable(
   const { workload, method } = experiment;
   if (breaksService(experiment) && (input ?? builtInService) === undefined)
     return 'there is no service with --service-command, --input and --output';
-  if (request.cluster !== undefined && breaksService(experiment) && stopsAllBrokers(method))
-    return 'it takes your whole cluster away from its clients (to run it anyway, name it)';
+  const isNight = suite === 'essentials' || breaksService(experiment);
+  if (request.cluster !== undefined && isNight && exceedsTolerance(experiment))
+    return 'it stops more nodes than your cluster can tolerate (to run it anyway, name it)';
   const hasGroup = workload.consumer !== false || (workload.service ?? input ?? builtInService ?? clients[0]);
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
     return 'kafka-chaos knows no consumer group of yours without --client or --input';

@@ -19,7 +19,7 @@ const rows: [name: string, essential: string, difference: string][] = [
   ['zk-controller-killed', 'controller-broker-crashes', untilWritable],
   ['kill-controller', 'controller-crashes', 'for 10 s'],
   ['group-coordinator-killed', 'coordinator-crashes', untilWritable],
-  ['broker-disk-full', 'disk-is-full', untilWritable],
+  ['fill-disk', 'disk-is-full', untilWritable],
   ['slow-disk-leader', 'disk-is-slow', 'the disk stalls for 20 s'],
   ['service-instance-crashes', 'service-crashes', 'a second instance takes over'],
   ['streams-service-dies-before-commit', 'service-dies-before-commit', withStreams],

@@ -9,6 +9,7 @@ import { isOpenRisk, listMissedRisks } from '../../judge/formats/risks.ts';
 import { findCandidates, nodeTarget } from '../../model/cluster/targets.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import { exceedsTolerance } from '../../runner/experiment/tolerance.ts';
 import { listFaults } from '../../runner/method.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 import type { FullAssessment } from './assess.ts';
@@ -59,7 +60,7 @@ const outageFaults = ['kill', 'stop', 'restart', 'pause', 'wipe', 'disk-full', '
 
 function listTestedFailures({ experiment, mode, sizes }: Planned): Risk['failure'][] {
   const { method, workload } = experiment;
-  if (isDemonstration(experiment)) return [];
+  if (isDemonstration(experiment) || exceedsTolerance(experiment)) return [];
   if (workload.mirror !== undefined) return ['region'];
   if (method.some((step) => step.do === 'restart-brokers')) return ['broker'];
   return listFaults(method).flatMap(({ fault, target }): Risk['failure'][] => {

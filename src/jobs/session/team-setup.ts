@@ -10,9 +10,10 @@ import { isDuration } from '../../judge/numbers/measures.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readSetup } from '../../kafka/setup/read-setup.ts';
 import { attackEachService } from '../../runner/experiment/each-service.ts';
+import { fitToTeam } from '../../runner/experiment/essential.ts';
 import { healthOutage } from '../../runner/experiment/expectation.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { selectLimits } from '../../runner/experiment/total-outage.ts';
+import { selectLimits } from '../../runner/experiment/tolerance.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';
 import type { WorkloadOptions } from '../config/options/workload.ts';
 import { readWorkloadFlags } from '../config/options/workload.ts';
@@ -66,6 +67,7 @@ export async function resolveSetup(
     (brokerConfig ?? topics ?? (project && (clientConfig ?? mirrorConfig))) !== undefined;
   const assessment = isAssessed ? assessRisks(command, files, options, project) : undefined;
   const isChange = plannedChanges.includes(command);
+  const isComparison = comparisons.includes(command);
   const isOfTeam =
     isChange ||
     suite === 'essentials' ||
@@ -84,10 +86,11 @@ export async function resolveSetup(
     const isPlanned = isChange ? options.faultIn === undefined : plannedMs !== undefined;
     const general = [accept.get('all') ?? []]
       .flat()
+      .map((each) => ({ ...each, limits: selectLimits(each.limits, experiment) }))
       .map((each) => (isPlanned ? { ...each, isGeneral: true } : each));
     const names = new Set(isChange ? [command] : [splitAttackName(name).experiment, name]);
     const accepted = [...general, ofReplicas, ...names.values().map((each) => accept.get(each) ?? [])].flat();
-    if (comparisons.includes(command)) return { ...experiment, ...acceptInComparison(accepted) };
+    if (isComparison) return { ...experiment, ...acceptInComparison(accepted) };
     if (!isOfTeam && maxOutageMs === undefined) return experiment;
     // Scripts rely on --max-outage with a health check to limit only the application.
     if (!isOfTeam && workload.serviceHealth !== undefined)
@@ -104,6 +107,8 @@ export async function resolveSetup(
       },
     };
   };
+  const prepare = (experiment: Experiment): Experiment =>
+    addWorkload(isOfTeam ? fitToTeam(experiment, { isComparison }) : experiment);
   const complete = (experiment: Experiment): EquippedExperiment => {
     const equipped = addObjectives(experiment);
     return assessment === undefined ? equipped : fitDemonstration(equipped, assessment.setup);
@@ -112,8 +117,8 @@ export async function resolveSetup(
     files,
     assessment,
     clients,
-    equip: (experiment) => complete(addWorkload(experiment)),
-    equipForEachService: (experiment, only) => attackEachService(addWorkload(experiment), only).map(complete),
+    equip: (experiment) => complete(prepare(experiment)),
+    equipForEachService: (experiment, only) => attackEachService(prepare(experiment), only).map(complete),
   };
 }
 

@@ -7,7 +7,7 @@
 
 import { z } from 'zod';
 import { addEarlierRunFields } from '../../base/compatibility/library.ts';
-import { renameLabel } from '../../base/compatibility/names.ts';
+import { renameExperiment, renameLabel } from '../../base/compatibility/names.ts';
 import { gapSchema } from '../../base/gap.ts';
 import { storedModes } from '../../model/cluster/mode.ts';
 import { outcome, verdict } from '../../model/history/checkers/checker.ts';
@@ -149,7 +149,7 @@ export const runSchemaVersion = 'kafka-chaos/run/4';
 export const runSchema = z
   .object({
     schema: z.literal(runSchemaVersion).describe('Format and version of this file'),
-    experiment: z.string().describe('Name of the experiment'),
+    experiment: z.string().overwrite(renameExperiment).describe('Name of the experiment'),
     mode: z
       .enum(storedModes)
       .describe(

@@ -1,6 +1,7 @@
 /** The results of a suite and their format in `suite.json`, which is written again after every run. */
 import { z } from 'zod';
 import { translate } from '../../base/compatibility/formats.ts';
+import { renameExperiment, renameSuite } from '../../base/compatibility/names.ts';
 import { storedModes } from '../../model/cluster/mode.ts';
 import type { Measure } from '../numbers/measures.ts';
 import { patchedFile, unpatchedPart } from './patch.ts';
@@ -10,10 +11,12 @@ import type { Timeline } from './timeline-json.ts';
 
 export const suiteSchemaVersion = 'kafka-chaos/suite/5';
 
+const experiment = z.string().overwrite(renameExperiment);
+
 const plannedRun = z.object({
   /** The position in the plan of the whole suite. A shard keeps these positions. */
   index: z.int().nonnegative(),
-  experiment: z.string(),
+  experiment,
   mode: z.enum(storedModes),
   /** The number of the repeat, from 1. */
   n: z.int().positive(),
@@ -59,11 +62,11 @@ const sweep = z.object({
   /** The number of all combinations, if only some were tried. */
   gridSize: z.int().positive().optional(),
   /** Experiments with a fault, which measure the length of the outage. */
-  speed: z.array(z.string()),
+  speed: z.array(experiment),
   /** The measure of that length. */
   measure: z.string() as z.ZodType<Measure>,
   /** Experiments in which no node fails, so that every failover is a false one. */
-  steadiness: z.array(z.string()),
+  steadiness: z.array(experiment),
   /** The measures that count false failovers. Their sum is used. */
   alarms: z.array(z.string() as z.ZodType<Measure>),
   /** Kafka's defaults for these settings, each `role:key=value`, if they are known. */
@@ -72,10 +75,10 @@ const sweep = z.object({
 export type Sweep = z.output<typeof sweep>;
 
 const suite = z.object({
-  /** The name of the suite: `kill-leader`, `suite nightly`. */
+  /** The name of the suite: `kill-leader`, `suite core`. */
   what: z.string(),
   /** What `run` was asked for: a suite, or else experiments by name. `--last-failed` needs it. */
-  selection: z.object({ suite: z.string().optional() }).optional(),
+  selection: z.object({ suite: z.string().overwrite(renameSuite).optional() }).optional(),
   /** For the command that repeats what failed. */
   repetition: z
     .object({
@@ -95,7 +98,7 @@ const suite = z.object({
   /** It was made with `run --since`: its folder has a baseline, and the gate decides its exit status. */
   isGated: z.boolean().optional(),
   /** Experiments whose results replace their baseline, even if they are worse. */
-  accepted: z.array(z.string()).optional(),
+  accepted: z.array(experiment).optional(),
   /** Experiments of the suite that do not fit the setup or the options. */
   skipped: z.array(z.object({ experiment: z.string(), reason: z.string() })).optional(),
   /** The risks of the team's own cluster. */

@@ -19,6 +19,7 @@ import {
   listFragileTopics,
   listReplicatedTopics,
 } from './fragile-topics.ts';
+import { measureRecoveryMs } from './recovery-time.ts';
 import { listUnavailableUntilHealed } from './until-healed.ts';
 
 /** Settings of the run, and the state of the test machine: numbers that do not measure Kafka. */
@@ -48,6 +49,14 @@ const computed = {
       const creations = actions.filter(({ what }) => what === 'create-topics');
       return creations.length === 0 ? null : creations.reduce((sum, { tookMs }) => sum + tookMs, 0);
     },
+  },
+  'recovery.afterHealingMs': {
+    description:
+      'The recovery time, in ms: from the start of the last healing until the nodes are back, all replicas are in sync, and writes, reads and admin requests succeed; null if that never happened',
+    unit: 'ms',
+    isAwaited: true,
+    needsFault: true,
+    compute: measureRecoveryMs,
   },
   'topics.fragile': {
     description: 'Topics that cannot be written to while a single broker is down',

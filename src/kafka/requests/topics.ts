@@ -216,8 +216,9 @@ export interface TopicRequests {
 
 const describePollMs = 20;
 
-export function topicRequests(access: Access, clientId: string): TopicRequests {
-  const connections = brokerConnections(access, { clientId });
+/** @param timeoutMs how long the controller may take to create or delete a topic */
+export function topicRequests(access: Access, clientId: string, timeoutMs = requestTimeoutMs): TopicRequests {
+  const connections = brokerConnections(access, { clientId, requestTimeoutMs: timeoutMs + 1_000 });
   const attempt = async (request: Request<unknown>): Promise<Attempt> => {
     let isSent = false;
     try {
@@ -234,9 +235,7 @@ export function topicRequests(access: Access, clientId: string): TopicRequests {
   return {
     create(name) {
       const topic = toWire({ name, partitions: 1, replicationFactor: 1, config: {} });
-      return attempt((connection) =>
-        sendRequest(connection, 'CreateTopics', [topic], requestTimeoutMs, false),
-      );
+      return attempt((connection) => sendRequest(connection, 'CreateTopics', [topic], timeoutMs, false));
     },
     async describe(topic) {
       const deadline = performance.now() + requestTimeoutMs;
@@ -253,8 +252,7 @@ export function topicRequests(access: Access, clientId: string): TopicRequests {
         await sleep(describePollMs);
       }
     },
-    delete: (name) =>
-      attempt((connection) => sendRequest(connection, 'DeleteTopics', [{ name }], requestTimeoutMs)),
+    delete: (name) => attempt((connection) => sendRequest(connection, 'DeleteTopics', [{ name }], timeoutMs)),
     close: () => connections.close(),
   };
 }

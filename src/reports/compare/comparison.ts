@@ -75,7 +75,7 @@ function describeFolders(compared: ComparedFolders, all: boolean, isBrief: boole
   ];
 }
 
-/** "suite nightly, started 2026-11-25 02:00: 97 runs; not used: 2 inconclusive, 1 not run". */
+/** "suite core, started 2026-11-25 02:00: 97 runs; not used: 2 inconclusive, 1 not run". */
 function describeSide({ what, startedAt, runs }: ComparedFolders['base']): string {
   const unused = describeUnusedRuns(runs);
   const start = formatTimestamp(startedAt);

@@ -5,11 +5,13 @@
 
 import type { StepInput } from '../method.ts';
 import { intact } from './expectation.ts';
-import type { ExperimentInput } from './experiment.ts';
+import type { Experiment, ExperimentInput } from './experiment.ts';
 import { lightWorkload } from './workload.ts';
 
 /** A step that waits until all clients work again, for longer than the default timeout of any library. */
 export const untilClientsResume: StepInput = { do: 'await-clients', atMostMs: 90_000 };
+
+const warmUpAtMostMs = 45_000;
 
 const recovers = {
   name: 'Kafka recovers while the fault lasts',
@@ -35,7 +37,22 @@ export function defineEssential(essential: EssentialInput): ExperimentInput {
     ...experiment,
     // Objectives are in seconds, so a slow probe is enough. It leaves the CPUs to the team's own software.
     workload: { ...lightWorkload, ...workload },
-    warmUpAtMostMs: 45_000,
+    warmUpAtMostMs,
     expectations: [...(stopsKafka ? [] : [recovers]), ...expectations, ...intact],
+  };
+}
+
+/**
+ * Prepares an experiment for a team's own settings and software.
+ * @param options.isComparison the runs are compared with each other, which needs the exact probe
+ */
+export function fitToTeam(experiment: Experiment, { isComparison }: { isComparison: boolean }): Experiment {
+  const { suites, workload, expectations } = experiment;
+  // In a night, the experiments of `core` share their cluster and service with the other essentials.
+  const isOfNight = !isComparison && suites.includes('essentials') && suites.includes('core');
+  return {
+    ...experiment,
+    ...(isOfNight && { workload: { ...workload, ...lightWorkload }, warmUpAtMostMs }),
+    expectations: expectations.filter(({ onlyWithDefaults }) => !onlyWithDefaults),
   };
 }

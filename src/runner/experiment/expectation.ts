@@ -31,6 +31,10 @@ export const expectationSchema = z.strictObject(
     since: release.optional(),
     /** Only before this release of Kafka. */
     before: release.optional(),
+    /** Only without your own setup and objectives, because the limit follows from the default settings. */
+    onlyWithDefaults: z.boolean().optional(),
+    /** A parameter of the fault. If `--set fault:…` doubles its value, the limits are doubled too. */
+    scalesWith: z.string().optional(),
   },
   {
     error: ({ code, keys }) =>
@@ -52,14 +56,22 @@ export const intact = [
   { name: 'all replicas hold the same records', measure: 'safety.divergent', equals: 0 },
 ] satisfies WrittenExpectation[];
 
+/** The expectation that Kafka recovers soon after the last fault has been healed. */
+export const recoversAfterHealing = {
+  name: 'Kafka recovers after the fault is healed',
+  measure: 'recovery.afterHealingMs',
+  // A restarted broker may have to wait until its previous session has expired.
+  atMost: 90_000,
+} satisfies WrittenExpectation;
+
 /** What `run --max-outage` limits. */
 export const healthOutage = {
   name: "the service's longest outage",
   measure: 'serviceHealth.longestMs',
 } as const;
 
-export function isGeneral({ modes, since, before }: WrittenExpectation): boolean {
-  return modes === undefined && since === undefined && before === undefined;
+export function isGeneral({ modes, since, before, onlyWithDefaults }: WrittenExpectation): boolean {
+  return modes === undefined && since === undefined && before === undefined && !onlyWithDefaults;
 }
 
 export function isExpected(

@@ -28,8 +28,8 @@ export const experimentSchema = z.strictObject({
     .array(z.enum(modes))
     .nonempty()
     .default([...standingModes]),
-  /** Built-in suites, or suites of your own. Default: `nightly`, or `upgrades` with `migration()`. */
-  suites: z.array(kebabCase).default(['nightly']),
+  /** Built-in suites, or suites of your own. Default: `extended`, or `upgrades` with `migration()`. */
+  suites: z.array(kebabCase).default(['extended']),
   /** A suite begins with the highest priority, so that likely findings come first. Default: 0. */
   priority: z.number().optional(),
   /** How many nodes it needs. Options of the command line override it. */

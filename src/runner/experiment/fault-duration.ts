@@ -88,7 +88,7 @@ function isValidForAnyDuration(expectation: WrittenExpectation): boolean {
   const { name, measure, atMost } = expectation;
   if (renameLabel(name) === healthOutage.name) return true;
   if (getMinimum(expectation) > 0) return false;
-  if (measure === 'processes.down') return true;
+  if (measure === 'processes.down' || measure === 'recovery.afterHealingMs') return true;
   return isAboutRecords(expectation) || (measure === 'produce.longestMs' && atMost === 'predicted');
 }
 
@@ -135,6 +135,10 @@ export function changeFaultDuration(experiment: Experiment, settings: Settings):
     expectations: experiment.expectations.filter(isValidForAnyDuration),
   };
 }
+
+/** The method with another duration of its fault, which must have exactly one. */
+export const resizeFault = ({ method }: Experiment, ms: number): Step[] =>
+  (findPeriod(method) as Period).resize(ms);
 
 /** Applies `--longest-pause`. */
 export function changePauses(method: readonly Step[], durationMs: number): Step[] {

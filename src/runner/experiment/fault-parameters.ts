@@ -8,6 +8,7 @@ import { parseData } from '../../base/text/parse-data.ts';
 import { findFault } from '../../faults/index.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { Step } from '../method.ts';
+import type { WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
 import { changeFaultDuration } from './fault-duration.ts';
 
@@ -16,6 +17,7 @@ export function changeFaults(original: Experiment, settings: Settings): Experime
   const experiment = changeFaultDuration(original, settings);
   const { forMs: _, ...values } = settings.fault ?? {};
   const unused = new Set(Object.keys(values));
+  const factors = new Map<string, number>();
   const change = (step: Step): Step => {
     if ('steps' in step) return { ...step, steps: step.steps.map(change) };
     const changed = 'meanwhile' in step ? { ...step, meanwhile: step.meanwhile?.map(change) } : step;
@@ -27,12 +29,26 @@ export function changeFaults(original: Experiment, settings: Settings): Experime
       ...changed.with,
       ...Object.fromEntries(own.map(([name, text]) => [name, parseValue(text)])),
     };
+    for (const [name] of own) factors.set(name, Number(wanted[name]) / Number(changed.with[name]));
     return { ...changed, with: parseData(parameters, wanted, `--set fault:… of ${kind}`, 'parameter') };
   };
   const method = unused.size === 0 ? experiment.method : experiment.method.map(change);
+  const expectations = experiment.expectations.map((each) => scaleLimits(each, factors));
   const [name] = unused;
-  if (name === undefined) return { ...experiment, method };
+  if (name === undefined) return { ...experiment, method, expectations };
   throw new UsageError(`--set fault:${name}: no fault of ${experiment.name} has the parameter "${name}"`);
+}
+
+/** @param factors by how much each parameter has changed */
+function scaleLimits(expectation: WrittenExpectation, factors: Map<string, number>): WrittenExpectation {
+  const { scalesWith = '', atLeast, atMost } = expectation;
+  const factor = factors.get(scalesWith) ?? Number.NaN;
+  if (!Number.isFinite(factor)) return expectation;
+  return {
+    ...expectation,
+    ...(atLeast !== undefined && { atLeast: Math.floor(atLeast * factor) }),
+    ...(typeof atMost === 'number' && { atMost: Math.ceil(atMost * factor) }),
+  };
 }
 
 /** A number, or JSON; any other text stays as it is. */

@@ -3,14 +3,14 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { renameExperiment } from '../../base/compatibility/names.ts';
+import { findSuccessor, mergedExperiments } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { findFaultDurationMs } from '../../judge/formats/fault-duration.ts';
 import type { AboutExperiment, PlannedRun } from '../../judge/formats/suite-json.ts';
 import { findByName, isPath, loadDefaultExport } from './data-file.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
-import { qualifyDescription } from './fault-duration.ts';
+import { qualifyDescription, resizeFault } from './fault-duration.ts';
 
 const experimentsFolder = fileURLToPath(new URL('../../../experiments', import.meta.url));
 /** Studies are sweeps as data, not experiments. */
@@ -27,9 +27,9 @@ async function loadBuiltIn(files = experimentFiles()): Promise<[string, Experime
   return files.map((file) => [file, builtIn.get(file)!]);
 }
 
-/** @param folder loads only this folder of experiments/ */
-export async function loadAllExperiments(folder?: string): Promise<Experiment[]> {
-  const files = folder === undefined ? experimentFiles() : modulesIn(join(experimentsFolder, folder));
+/** @param folders loads only these folders of experiments/ */
+export async function loadAllExperiments(folders?: readonly string[]): Promise<Experiment[]> {
+  const files = folders?.flatMap((folder) => modulesIn(join(experimentsFolder, folder))) ?? experimentFiles();
   const experiments = (await loadBuiltIn(files)).map(([, experiment]) => experiment);
   return experiments.sort((a, b) => a.name.localeCompare(b.name, 'en'));
 }
@@ -72,7 +72,13 @@ export async function loadAbout(
 export async function loadExperiment(nameOrPath: string): Promise<Experiment> {
   if (isPath(nameOrPath)) return await loadFile(resolve(nameOrPath));
   const files = experimentFiles().map((path) => ({ name: basename(path, extname(path)), path }));
-  return await loadFile(findByName(files, renameExperiment(nameOrPath), 'experiment').path);
+  const experiment = await loadFile(findByName(files, findSuccessor(nameOrPath), 'experiment').path);
+  const merged = mergedExperiments.get(nameOrPath);
+  if (merged === undefined) return experiment;
+  const { mode, faultForMs } = merged;
+  const shows = qualifyDescription(experiment.shows, [faultForMs]);
+  const method = resizeFault(experiment, faultForMs);
+  return { ...experiment, name: nameOrPath, shows, modes: [mode], suites: [], method };
 }
 
 /**

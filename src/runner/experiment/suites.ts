@@ -1,10 +1,11 @@
 /** The suites, and what each is for. An experiment lists the suites that it belongs to. */
 export const suitePurposes = {
+  core: 'The basic failures, in ZooKeeper mode and in KRaft mode: a killed leader, a lost quorum, a full disk, a slow network and too few replicas.',
   essentials:
-    'The failures that a well-run cluster must survive, with your own settings, clients and objectives. "run" uses this suite if there is a project file.',
+    'The failures that a well-run cluster must survive, with your own settings, clients and objectives. This is your night: "run" uses this suite if there is a project file.',
   smoke: 'A quick check before a merge: a killed broker, a controlled shutdown and a killed controller.',
-  nightly:
-    'Regular runs that cover failures of brokers, controllers, ZooKeeper, networks, disks, zones, security, requests and services, and the replacement of nodes.',
+  extended:
+    'Tests for hours that Kafka itself behaves as predicted. It covers failures of brokers, controllers, ZooKeeper, networks, disks, zones, security, requests and services, and the replacement of nodes.',
   claims: 'Tests common claims about Kafka. The results depend only on the Kafka version.',
   upgrades: 'Rolling upgrades and migrations to KRaft, including rollbacks and failures along the way.',
   controls:

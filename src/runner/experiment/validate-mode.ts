@@ -1,7 +1,8 @@
 import { UsageError } from '../../base/errors.ts';
 import { type Mode, mergeSizes, type RequestedSizes, type Sizes } from '../../model/cluster/mode.ts';
 import { createTopology, listZones, type Topology } from '../../model/cluster/topology.ts';
-import { validateMethod } from '../method.ts';
+import type { CheckedUse } from '../fault-use.ts';
+import { listFaults, validateMethod } from '../method.ts';
 import { listDeclarations, participantKinds } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';
 import { parseExperiment } from './experiment.ts';
@@ -14,6 +15,8 @@ export function checkExperiment(data: unknown, source: string): Experiment {
   if (!problems.includes(undefined)) throw new UsageError(`${source}: ${problems[0]}`);
   return experiment;
 }
+
+const hitsFollowers = ({ target }: CheckedUse): boolean => /followers?Of/.test(JSON.stringify(target ?? ''));
 
 /** @param requested overrides the sizes of the experiment */
 export const chooseSizes = (experiment: Experiment, requested: RequestedSizes): Sizes =>
@@ -41,6 +44,8 @@ export function validateMode(
     const advice = running === undefined ? `; use --brokers ${replicationFactor}` : '';
     return `it needs ${replicationFactor} brokers for its replicas, but the cluster has ${sizes.brokers}${advice}`;
   }
+  if (replicationFactor === 1 && listFaults(method).some(hitsFollowers))
+    return 'it breaks the followers of a partition, but the test topic has only one replica';
   const topology = running ?? createTopology(mode, sizes);
   const lost = workload.applications.find(
     ({ zone }) => zone !== undefined && !listZones(topology).includes(zone),

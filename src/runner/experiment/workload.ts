@@ -104,7 +104,13 @@ export const workloadSchema = z.strictObject({
     })
     .optional(),
   /** Create, describe and delete a topic in this interval. */
-  administer: z.strictObject({ intervalMs: milliseconds.default(500) }).optional(),
+  administer: z
+    .strictObject({
+      intervalMs: milliseconds.default(500),
+      /** Send one request at a time, and wait up to 60 s for its response, as Kafka's tools do. */
+      isSequential: z.boolean().optional(),
+    })
+    .optional(),
   /** Start a new client in this interval, which connects and requests the metadata of the topic. */
   newClients: z.strictObject({ intervalMs: milliseconds.default(1_000) }).optional(),
   /** Your own service, which gets the broker addresses in `KAFKA_BOOTSTRAP_SERVERS`. */

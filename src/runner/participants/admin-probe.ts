@@ -3,6 +3,9 @@ import { topicRequests } from '../../kafka/requests/topics.ts';
 import { startAdminProbe } from '../../kafka/workloads/admin-probe.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 
+/** The default of `default.api.timeout.ms` in Kafka's admin client. */
+const apiTimeoutMs = 60_000;
+
 export const adminProbe: ParticipantKind = {
   measures: { part: 'admin', addedBy: 'workload.administer' },
   declare: ({ workload: { administer } }) =>
@@ -10,7 +13,10 @@ export const adminProbe: ParticipantKind = {
   async start({ experiment, cluster, clock, record }, join) {
     const wanted = experiment.workload.administer;
     if (wanted === undefined) return;
-    const connect = () => topicRequests(cluster.access, 'kafka-chaos-admin-probe');
-    join(asWriter(startAdminProbe(clock, { ...wanted, connect, record })));
+    const { intervalMs, isSequential } = wanted;
+    const connect = () =>
+      topicRequests(cluster.access, 'kafka-chaos-admin-probe', isSequential ? apiTimeoutMs : undefined);
+    const options = { intervalMs, ...(isSequential && { maxInFlight: 1 }), connect, record };
+    join(asWriter(startAdminProbe(clock, options)));
   },
 };

@@ -88,7 +88,7 @@ export const clientTraces: Traces = {
       selectKraft('frozen-leader'),
       selectKraft('clients-cut-off'),
       selectKraft('rolling-restart'),
-      selectKraft('min-isr-refuses-then-heals'),
+      selectKraft('not-enough-replicas'),
     ];
     const groups = [...libraries, 'java-kip848', 'java-share'];
     const producerCells = (runs: Run[]) =>
@@ -114,7 +114,7 @@ export const clientTraces: Traces = {
       'rolling-restart',
       'clients-cut-off',
       'group-coordinator-killed',
-      'min-isr-refuses-then-heals',
+      'not-enough-replicas',
     ].flatMap((experiment) => select('clients', experiment));
     const totals = (read: (library: string) => Read) =>
       cells(libraries, (library) => total(all, read(library)));

@@ -114,7 +114,7 @@ export const applicationTraces: Traces = {
       'clients-cut-off',
       'group-coordinator-killed',
       'rolling-restart',
-      'min-isr-refuses-then-heals',
+      'not-enough-replicas',
     ].map((name) => select('go-and-spring/clients', name));
     const [killed, stopped, frozen, cutOff, coordinator, restart] = failures;
     const producerCells = (runs: Run[]) =>

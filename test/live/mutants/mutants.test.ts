@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import stopLeader from '../../../experiments/brokers/stop-leader.ts';
-import minIsrRefuses from '../../../experiments/replication/min-isr-refuses-then-heals.ts';
+import minIsrRefuses from '../../../experiments/core/not-enough-replicas.ts';
 import { buildImage } from '../../../src/drivers/docker/images/build.ts';
 import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
@@ -40,7 +40,7 @@ test.each([
   {
     mutant: 'min.insync.replicas=1',
     run: [withMinIsrOne(minIsrRefuses), withMinIsrOne(stopLeader)],
-    outcomes: { 'min-isr-refuses-then-heals': 'failed', 'stop-leader': 'passed' },
+    outcomes: { 'not-enough-replicas': 'failed', 'stop-leader': 'passed' },
   },
   {
     mutant: 'a producer with acks=1',

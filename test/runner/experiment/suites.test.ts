@@ -4,9 +4,9 @@ import { hasDynamicQuorum } from '../../../src/model/cluster/cluster-settings.ts
 import { loadAbout, loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 
 const experiments = await loadAllExperiments();
-const nightly = experiments.filter(({ suites }) => suites.includes('nightly'));
+const extended = experiments.filter(({ suites }) => suites.includes('extended'));
 
-const notInNightly = {
+const notInExtended = {
   'service-operations': 'its experiments need a JDK and Maven, or an application of the user',
   essentials: "its experiments check a team's objectives, and predict nothing",
   kubernetes: 'its experiments need an existing cluster on Kubernetes',
@@ -18,28 +18,28 @@ const notInNightly = {
   upgrades: 'its experiments need several Kafka versions, and belong before an upgrade',
 };
 
-test('nightly has an experiment of every subject, except for those with a reason', async () => {
+test('extended has an experiment of every subject, except for those with a reason', async () => {
   const about = await loadAbout();
   const listSubjects = (some: typeof experiments) =>
     new Set(some.map(({ name }) => about.get(name)!.subject));
-  const missing = listSubjects(experiments).difference(listSubjects(nightly));
-  expect([...missing].sort()).toEqual(Object.keys(notInNightly).sort());
+  const missing = listSubjects(experiments).difference(listSubjects(extended));
+  expect([...missing].sort()).toEqual(Object.keys(notInExtended).sort());
 });
 
-test('the guide to nightly runs states the size of nightly', () => {
+test('the guide to nightly runs states the size of extended', () => {
   const guide = readFileSync(new URL('../../../docs/guides/nightly-runs.md', import.meta.url), 'utf8');
-  const runs = nightly.flatMap(({ modes }) => modes.filter((mode) => mode === 'zk' || mode === 'kraft'));
-  expect(guide).toContain(`${nightly.length} experiments in ${runs.length} runs`);
+  const runs = extended.flatMap(({ modes }) => modes.filter((mode) => mode === 'zk' || mode === 'kraft'));
+  expect(guide).toContain(`${extended.length} experiments in ${runs.length} runs`);
 });
 
-test('nightly needs neither a JDK nor the dynamic quorum of Kafka 3.9', () => {
-  const services = nightly.flatMap(({ workload }) => workload.service?.known ?? []);
+test('extended needs neither a JDK nor the dynamic quorum of Kafka 3.9', () => {
+  const services = extended.flatMap(({ workload }) => workload.service?.known ?? []);
   expect(services).toEqual(['kafkajs-loop']);
-  expect(nightly.filter(({ settings }) => hasDynamicQuorum(settings))).toEqual([]);
+  expect(extended.filter(({ settings }) => hasDynamicQuorum(settings))).toEqual([]);
 });
 
-test('the folder of the essentials has the whole suite, because "run" loads no other', async () => {
-  expect(await loadAllExperiments('essentials')).toEqual(
-    experiments.filter(({ suites }) => suites.includes('essentials')),
+test('two folders have the suites core and essentials, because "run" loads no other', async () => {
+  expect(await loadAllExperiments(['core', 'essentials'])).toEqual(
+    experiments.filter(({ suites }) => suites.includes('core') || suites.includes('essentials')),
   );
 });

@@ -1,5 +1,6 @@
 /** The experiments that a project file can refer to. */
 
+import { findSuccessor } from '../../../base/compatibility/names.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { suggestNames } from '../../../base/text/suggest.ts';
 import { splitAttackName } from '../../../judge/formats/attack-name.ts';
@@ -10,15 +11,15 @@ import { loadExperiments } from '../options/arguments.ts';
 import type { Project } from './project.ts';
 import { plannedChanges } from './project.ts';
 
-/** The built-in experiments (of one folder, or all), and those that the suites of the project file name. */
+/** The built-in experiments (of some folders, or all), and those that the suites of the project file name. */
 export async function loadKnownExperiments(
   project: Project | undefined,
-  folder?: string,
-): Promise<Experiment[]> {
-  return [
-    ...(await loadAllExperiments(folder)),
-    ...(await loadExperiments(Object.values(project?.suites ?? {}).flat())),
-  ];
+  folders?: readonly string[],
+): Promise<{ builtIn: Experiment[]; own: Experiment[] }> {
+  return {
+    builtIn: await loadAllExperiments(folders),
+    own: await loadExperiments(Object.values(project?.suites ?? {}).flat()),
+  };
 }
 
 /** @throws UsageError if `accept` has a misspelt name, which would accept nothing */
@@ -31,8 +32,9 @@ export async function checkAcceptedNames(
     .map((name) => splitAttackName(name).experiment)
     .filter((name) => !general.includes(name) && selected.every((each) => each.name !== name));
   if (project === undefined || others.length === 0) return;
-  const names = [...general, ...(await loadKnownExperiments(project)).map(({ name }) => name)];
-  const unknown = others.find((name) => !names.includes(name));
+  const { builtIn, own } = await loadKnownExperiments(project);
+  const names = [...general, ...[...builtIn, ...own].map(({ name }) => name)];
+  const unknown = others.find((name) => !names.includes(findSuccessor(name)));
   if (unknown === undefined) return;
   throw new UsageError(
     `${project.path}: "accept" names ${unknown}, but there is no such experiment; ${suggestNames(unknown, names) || 'if it is your own, add its file to "suites"'}`,

@@ -2,7 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { renameExperiment, renameKey } from '../../../base/compatibility/names.ts';
+import {
+  findSuccessor,
+  laterSuites,
+  renameExperiment,
+  renameKey,
+  renameSuite,
+} from '../../../base/compatibility/names.ts';
 import { nameInErrors, UsageError } from '../../../base/errors.ts';
 import { docsPath } from '../../../base/installation.ts';
 import { rememberSecrets } from '../../../base/secrets/mask-data.ts';
@@ -87,14 +93,14 @@ const readEach = <Value>(
   Object.fromEntries(readMap(field).map((child) => [rename(child.key), read(child)]));
 
 function readSuite(field: Field, folder: string): string[] {
-  if (Object.hasOwn(suitePurposes, field.key))
+  if (Object.hasOwn(suitePurposes, renameSuite(field.key)) && !laterSuites.includes(field.key))
     throw refuse(field, 'is a built-in suite; choose another name');
   if (!kebabCase.safeParse(field.key).success)
     throw refuse(field, 'is not a valid name for a suite; use kebab-case, such as before-merge');
   const builtIn = listExperimentNames().map((name) => ({ name }));
   return readNames(field, (written) => {
     const experiment = relocateNameOrPath(written, folder);
-    if (!isPath(experiment)) findByName(builtIn, renameExperiment(experiment), 'experiment');
+    if (!isPath(experiment)) findByName(builtIn, findSuccessor(experiment), 'experiment');
     else if (!existsSync(experiment)) throw new UsageError(`there is no file ${experiment}`);
     return experiment;
   });

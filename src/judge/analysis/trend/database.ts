@@ -242,7 +242,12 @@ export async function prepareSchema(db: DuckDBConnection, file: string): Promise
       `${file} was written by a newer kafka-chaos: use that version, or specify another file with --db`,
     );
   }
-  if (current === migrations.length) return;
+  if (current < migrations.length) await migrate(db, current);
+  // An experiment can get a new name without a new schema.
+  await renameValues(db, 'runs', 'experiment', renameExperiment);
+}
+
+async function migrate(db: DuckDBConnection, current: number): Promise<void> {
   await db.run('DROP VIEW IF EXISTS nights; DROP VIEW IF EXISTS run_measures');
   for (const migration of migrations.slice(current)) {
     if (typeof migration === 'string') await db.run(migration);

@@ -41,8 +41,8 @@ export const controllers: readonly Claim[] = [
     id: 'kraft-quorum-lost',
     says: 'Without a majority of controllers, metadata cannot change and the cluster is unavailable.',
     evidence: [
-      { experiment: 'controller-majority-down', measure: 'admin.longestMs', atLeast: 10_000 },
-      { experiment: 'controller-majority-down', measure: 'produce.longestMs', atLeast: 10_000 },
+      { ...inMode('drop-quorum', 'kraft'), measure: 'admin.longestMs', atLeast: 10_000 },
+      { ...inMode('drop-quorum', 'kraft'), measure: 'produce.longestMs', atLeast: 10_000 },
     ],
   },
   {

@@ -30,9 +30,9 @@ export const replication: readonly Claim[] = [
     id: 'min-isr-refuses',
     says: 'With one in-sync replica and min.insync.replicas=2, writes with acks=all fail with NotEnoughReplicas until the other replicas have caught up.',
     evidence: [
-      { experiment: 'min-isr-refuses-then-heals', measure: 'errors.NOT_ENOUGH_REPLICAS', atLeast: 1 },
-      { experiment: 'min-isr-refuses-then-heals', measure: 'safety.lost', atMost: 0 },
-      { experiment: 'min-isr-refuses-then-heals', measure: 'recovery.fullIsrMs', atMost: 120_000 },
+      { experiment: 'not-enough-replicas', measure: 'errors.NOT_ENOUGH_REPLICAS', atLeast: 1 },
+      { experiment: 'not-enough-replicas', measure: 'safety.lost', atMost: 0 },
+      { experiment: 'not-enough-replicas', measure: 'recovery.fullIsrMs', atMost: 120_000 },
     ],
   },
   {

@@ -6,6 +6,7 @@ const sessionOf = (ms: number, study = 'zookeeper-session-timeout') => ({
   set: [`broker:zookeeper.session.timeout.ms=${ms}`],
 });
 const pausesAt = (ms: number) => ({ experiment: 'controller-broker-pauses', at: sessionOf(ms) });
+const withoutMajority = { experiment: 'drop-quorum', modes: ['zk'] } as const;
 
 export const zookeeper: readonly Claim[] = [
   {
@@ -14,7 +15,7 @@ export const zookeeper: readonly Claim[] = [
     evidence: [
       { experiment: 'zk-one-of-three-down', measure: 'admin.longestMs', atMost: 15_000 },
       { experiment: 'zk-two-of-five-down', measure: 'admin.longestMs', atMost: 15_000 },
-      { experiment: 'zk-majority-down', measure: 'admin.longestMs', atLeast: 15_000 },
+      { ...withoutMajority, measure: 'admin.longestMs', atLeast: 15_000 },
     ],
   },
   {
@@ -32,17 +33,17 @@ export const zookeeper: readonly Claim[] = [
     id: 'zk-majority-total-outage',
     says: 'Without a majority of ZooKeeper servers, the whole cluster is down: reads and writes fail.',
     evidence: [
-      { experiment: 'zk-majority-down', measure: 'produce.longestMs', atLeast: 15_000 },
-      { experiment: 'zk-majority-down', measure: 'groups.kafkajs.longestMs', atLeast: 15_000 },
+      { ...withoutMajority, measure: 'produce.longestMs', atLeast: 15_000 },
+      { ...withoutMajority, measure: 'groups.kafkajs.longestMs', atLeast: 15_000 },
     ],
   },
   {
     id: 'zk-majority-cached',
     says: 'Without a majority of ZooKeeper servers, reads and writes still work for a while, but no topic can be created.',
     evidence: [
-      { experiment: 'zk-majority-down', measure: 'produce.longestMs', atMost: 2 * negligibleMs },
-      { experiment: 'zk-majority-down', measure: 'groups.kafkajs.longestMs', atMost: 2 * negligibleMs },
-      { experiment: 'zk-majority-down', measure: 'admin.longestMs', atLeast: 15_000 },
+      { ...withoutMajority, measure: 'produce.longestMs', atMost: 2 * negligibleMs },
+      { ...withoutMajority, measure: 'groups.kafkajs.longestMs', atMost: 2 * negligibleMs },
+      { ...withoutMajority, measure: 'admin.longestMs', atLeast: 15_000 },
     ],
   },
   {

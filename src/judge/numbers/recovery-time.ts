@@ -1,0 +1,35 @@
+/**
+ * The recovery time, as all reports show it. It begins when kafka-chaos starts to heal the last fault, such
+ * as by restarting a broker. It ends when the nodes are back, all replicas of the test topic are in sync, and
+ * the last outage of writes, reads or admin requests is over.
+ */
+import type { Run } from '../formats/run-json.ts';
+
+type RecoveringRun = Pick<Run, 'faults' | 'phases' | 'recovery' | 'produce' | 'consume' | 'admin'>;
+
+/** When the healing of the last fault began. A fault that is never healed ends with its injection. */
+export function findHealingStartMs({ faults, phases }: Pick<Run, 'faults' | 'phases'>): number {
+  const startsMs = faults.map(({ injectedAtMs, healedAtMs }) => {
+    if (healedAtMs === null) return injectedAtMs;
+    const healing = phases.findLast(({ name, atMs }) => name === 'healing' && atMs <= healedAtMs);
+    return Math.max(injectedAtMs, healing?.atMs ?? injectedAtMs);
+  });
+  return Math.max(...startsMs);
+}
+
+/** @returns null without a fault, or if Kafka had not recovered when the run ended */
+export function measureRecoveryMs(run: RecoveringRun): number | null {
+  const { faults, recovery, produce, consume, admin } = run;
+  if (faults.length === 0) return null;
+  const outages = [produce, consume, admin].flatMap((activity) =>
+    (activity?.partitions ?? []).flatMap(({ windows }) => windows),
+  );
+  const startMs = findHealingStartMs(run);
+  const endMs = Math.max(
+    startMs,
+    faults[0]!.injectedAtMs + (recovery.fullIsrMs ?? Infinity),
+    ...faults.flatMap(({ healedAtMs }) => healedAtMs ?? []),
+    ...outages.map(({ toMs }) => toMs ?? Infinity),
+  );
+  return endMs === Infinity ? null : Math.ceil(endMs - startMs);
+}
