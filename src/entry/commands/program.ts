@@ -25,7 +25,7 @@ import { type CommandName, commandGroups, commands, type Request } from './defin
 import { findHint } from './hints.ts';
 import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from './layout.ts';
 import { loadCommand } from './load-command.ts';
-import { formatShortHelp } from './short-help.ts';
+import { formatShortHelp, formatShortOverview } from './short-help.ts';
 
 /** @returns the exit status */
 export async function runProgram(args: readonly string[], unmasked: Terminal): Promise<number> {
@@ -131,14 +131,14 @@ export function createProgram(
       formatItem: (term, termWidth, description) => formatTerm(term, termWidth, description, width),
     })
     .configureOutput({ outputError: () => {} })
-    .exitOverride()
-    .addHelpText('after', formatExamples(['run kill-leader', 'init localhost:9092', 'run -h', '--version']))
-    .addHelpText(
-      'after',
-      ['\nExit status:', ...exitStatuses.map(([code, meaning]) => formatTerm(code, 2, meaning, width))].join(
-        '\n',
-      ),
-    );
+    .exitOverride();
+  const examples = ['run kill-leader', 'run --suite core', 'init localhost:9092', 'run -h', '--version'];
+  if (isHelpShort)
+    program.configureHelp({ formatHelp: () => formatShortOverview(program.description(), examples) });
+  else {
+    const statuses = exitStatuses.map(([code, meaning]) => formatTerm(code, 2, meaning, width));
+    program.addHelpText('after', [formatExamples(examples), '\nExit status:', ...statuses].join('\n'));
+  }
   // Commander would list --version above the commands, so the examples show it instead.
   for (const option of program.options) option.hideHelp();
   for (const [heading, definitions] of Object.entries(commandGroups)) {
@@ -190,8 +190,7 @@ const exitStatuses = [
 function defineCommand(command: Command, definition: CommandDefinition, isHelpShort: boolean): Command {
   const { summary, details = '', examples, options = {}, commonOptions = {} } = definition;
   command.summary(summary).description(`${summary} ${details}`.trim());
-  if (isHelpShort && definition.commonOptions)
-    command.configureHelp({ formatHelp: () => formatShortHelp(command.name(), definition) });
+  if (isHelpShort) command.configureHelp({ formatHelp: () => formatShortHelp(command.name(), definition) });
   else command.addHelpText('after', formatExamples(examples));
   for (const [name, meaning] of Object.entries(definition.arguments ?? {})) command.argument(name, meaning);
   const byName = new Map(listOptions(options));

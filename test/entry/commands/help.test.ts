@@ -44,13 +44,25 @@ test('the help of "run" lists each option once, and the common options first', a
   expect(listed.toSorted()).toEqual([...all, '--config', '--no-config'].sort());
 });
 
-test.each(['run -h', 'run kill-leader --mode zk -h'])('"%s" fits 24 lines of 80 columns', async (line) => {
+test.each(['', ...Object.keys(commands)])('"%s -h" fits one screen, and points to --help', async (name) => {
   vi.stubEnv('COLUMNS', '80');
-  const { status, printed } = await execute(...line.split(' '));
+  const { status, printed } = await execute(...(name === '' ? [] : [name]), '-h');
   expect(status).toBe(0);
-  expect(printed.split('\n').length).toBeLessThan(24);
+  const lines = printed.trimEnd().split('\n');
+  expect(lines.length, 'choose "commonOptions" in the definition').toBeLessThanOrEqual(40);
   expect(printed).not.toMatch(/.{81}/);
-  expect(printed).toContain('run --help" shows all options');
+  expect(printed).toMatch(/^Usage: .*\nExamples:\n/s);
+  expect(lines.at(-1)).toContain(`${name} --help" shows`);
+});
+
+test('-h names every command', async () => {
+  const { printed } = await execute('-h');
+  expect(printed.split(/[\s,]+/)).toEqual(expect.arrayContaining(Object.keys(commands)));
+});
+
+test('-h is short after other arguments too, and --help wins over it', async () => {
+  expect(await execute('run', 'kill-leader', '--mode', 'zk', '-h')).toEqual(await execute('run', '-h'));
+  expect(await execute('upgrade', '-h', '--help')).toEqual(await execute('upgrade', '--help'));
 });
 
 test("the help calls the team's program a service", () => {

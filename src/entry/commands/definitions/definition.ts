@@ -37,9 +37,12 @@ export interface CommandDefinition {
   /** What each argument means: `<name>` is needed, `[name]` is not, and `[name...]` can be several. */
   arguments?: Readonly<Record<string, string>>;
   options?: OptionGroups;
-  /** `-h` shows only these options, with these short texts. `--help` shows them first. */
+  /**
+   * For a command whose options do not fit one screen: `-h` shows only these, with these short texts.
+   * `--help` shows them first.
+   */
   commonOptions?: Readonly<Record<string, string>>;
-  /** Without the name of the program. */
+  /** Without the name of the program. `-h` shows the first four. */
   examples: readonly string[];
   /** What it takes from kafka-chaos.yaml. A command that only shows the suites works with a broken file. */
   project?: 'options' | 'suites';

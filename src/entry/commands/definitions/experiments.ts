@@ -38,6 +38,8 @@ import { defaultKafkaVersion } from '../../../model/cluster/mode.ts';
 import { suites } from '../../../runner/experiment/suites.ts';
 import type { CommandDefinition } from './definition.ts';
 
+const verbose = yes('show all details of each run; with --dry-run, show all steps of a suite');
+
 export const experimentCommands = {
   run: {
     summary: 'Run experiments and measure the impact on clients.',
@@ -53,13 +55,13 @@ export const experimentCommands = {
       since: 'compare with the earlier results in this folder',
       lastFailed: 'repeat what did not pass in the newest results',
       out: 'new folder for the results',
-      dryRun: 'print the steps without starting anything',
+      dryRun: 'print the plan without starting anything',
     },
     options: {
       'Runs:': {
         suite: option(
           '<name>',
-          'run all experiments of a suite, such as essentials, smoke, nightly or one of your own (see "list suites")',
+          'run all experiments of a suite, such as core, essentials, extended or one of your own (see "list suites")',
           renameSuite,
         ),
         faultFor: option(
@@ -121,7 +123,7 @@ export const experimentCommands = {
       },
       'Output:': {
         out: newFolder,
-        verbose: yes('show all details of each run'),
+        verbose,
         json: yes('print the results as JSON'),
         explain: yes(
           'if a client recovers later than the cluster, find the client setting that caused the delay, and confirm the cause with a second run that uses a different value',
@@ -130,11 +132,12 @@ export const experimentCommands = {
     },
     examples: [
       'run kill-leader',
+      'run --suite core',
       'run kill-leader --mode kraft --kafka 4.3.1 --repeat 3',
+      'run --since nights --out nights/tuesday',
       'run pause-leader --fault-for 20s',
       'run kill-leader --load 10MB/s',
       'run --suite smoke --out results/smoke',
-      'run --suite nightly --since nights --out nights/tuesday',
     ],
     project: 'options',
   },
@@ -143,6 +146,16 @@ export const experimentCommands = {
     details:
       'For each value, the experiments that you specify measure the outage after a failure. The experiments that you pass to --against count false failovers: elections that happen although no node has died. "recommend" then chooses a value from the results.',
     arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
+    commonOptions: {
+      study: 'run a predefined sweep (see "list studies")',
+      set: 'a setting and the values to compare',
+      against: 'count false failovers with this experiment',
+      repeat: 'number of runs for each value',
+      mode: 'zk, kraft or kraft-combined',
+      kafka: 'Kafka version',
+      out: 'folder for the results; reuse it to resume',
+      dryRun: 'print the plan without starting anything',
+    },
     options: {
       'Sweep:': {
         study: text('<name>', 'run a predefined sweep (see "list studies")'),
@@ -199,6 +212,15 @@ export const experimentCommands = {
     summary: 'Search for combinations of faults that break Kafka or your service.',
     details:
       'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover, kafka-chaos looks for the fewest faults that still cause the problem. With a service, it also breaks the service, its store and its requests, and checks its records.',
+    commonOptions: {
+      for: 'how long to search (default: 1h)',
+      mode: 'zk, kraft or kraft-combined',
+      kafka: 'Kafka version',
+      set: 'change a setting of Kafka or its clients',
+      seed: 'repeat the random choices of an earlier search',
+      out: 'folder for the findings; reuse it to resume',
+      dryRun: 'print the first fault schedule, and exit',
+    },
     options: {
       'Search:': {
         for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
@@ -225,6 +247,14 @@ export const experimentCommands = {
     details:
       'Like git bisect, it measures --good and --bad first, and then does a binary search over the releases or settings between them.',
     arguments: { '[experiment]': 'an experiment name (see "list"), or a file such as ./mine.ts' },
+    commonOptions: {
+      good: 'version or server.properties with the shorter outage',
+      bad: 'version or server.properties with the longer outage',
+      measure: 'the metric that got worse (default: produce.longestMs)',
+      mode: 'zk, kraft or kraft-combined',
+      out: 'folder for the results; reuse it to resume',
+      dryRun: 'print the plan without starting anything',
+    },
     options: {
       'Search:': {
         good: text('<version>', 'the Kafka version or server.properties file that has the shorter outage'),
@@ -267,6 +297,15 @@ export const experimentCommands = {
     details:
       'It runs the "clients" suite, or the experiments that you specify, with every installed library.',
     arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
+    commonOptions: {
+      client: 'test only these libraries (see "list clients")',
+      clientConfig: 'your client.properties or application.yml',
+      mode: 'one or more of zk, kraft and kraft-combined',
+      kafka: 'Kafka version',
+      repeat: 'number of runs of each experiment',
+      out: 'new folder for the results',
+      dryRun: 'print the plan without starting anything',
+    },
     options: {
       client: commaSeparated(
         text('<libraries>', 'test only these libraries, such as java,librdkafka (see "list clients")'),
@@ -279,6 +318,7 @@ export const experimentCommands = {
       retry: runOptions.retry,
       out: newFolder,
       dryRun: runOptions.dryRun,
+      verbose,
     },
     examples: ['clients', 'clients kill-leader --client java,librdkafka', 'clients --mode kraft --repeat 3'],
     project: 'options',
@@ -288,6 +328,14 @@ export const experimentCommands = {
     details:
       'It runs a suite while Prometheus evaluates your rules. It accepts Prometheus rule files and Kubernetes PrometheusRule resources.',
     arguments: { '<file...>': 'files with alert rules, or patterns such as "rules/*.yml"' },
+    commonOptions: {
+      suite: 'the suite to run (default: smoke)',
+      gate: 'fail if no alert fires in a write outage of 10 s or more',
+      mode: 'one or more of zk, kraft and kraft-combined',
+      kafka: 'Kafka version',
+      out: 'new folder for the results',
+      dryRun: 'print the plan without starting anything',
+    },
     options: {
       suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, (name, flag) =>
         oneOf(suites)(renameSuite(name), flag),
@@ -300,14 +348,30 @@ export const experimentCommands = {
       gate: yes('exit with status 1 if writes are unavailable for 10 s or more and no alert fires'),
       out: newFolder,
       dryRun: runOptions.dryRun,
+      verbose,
     },
-    examples: [`alerts ${docsPath('alerts/kafka.rules.yml')}`, 'alerts "rules/*.yml" --suite nightly --gate'],
+    examples: [
+      `alerts ${docsPath('alerts/kafka.rules.yml')}`,
+      'alerts "rules/*.yml" --suite extended --gate',
+    ],
     project: 'options',
   },
   upgrade: {
     summary: 'Rehearse an upgrade or a KRaft migration, and get a Go or No-go.',
     details:
       'It upgrades a test cluster one node at a time while clients write and read, and then writes a report. Your own cluster is not touched.',
+    commonOptions: {
+      from: 'your Kafka version, or "zk" for a migration',
+      to: 'the new Kafka version, or "kraft" for a migration',
+      mode: 'zk, kraft or kraft-combined',
+      brokerConfig: "your brokers' server.properties",
+      topics: 'output of kafka-topics.sh --describe',
+      client: 'also measure these client libraries, such as java',
+      maxOutage: 'No-go if an outage is longer (default: 10s)',
+      rollbackAfter: 'also roll back after this phase, such as brokers',
+      out: 'new folder for the results',
+      dryRun: 'print the plan without starting anything',
+    },
     options: {
       'Upgrade:': {
         from: option(

@@ -14,6 +14,15 @@ export const initCommands = {
     details:
       'It reads the settings and topics of a running cluster, or your files, and prints their risks. It does not change the cluster, copy secrets, or overwrite your files.',
     arguments: attach.arguments,
+    commonOptions: {
+      clientConfig: 'client.properties with your login and settings',
+      namespace: "Kubernetes namespace of Strimzi's Kafka resource",
+      kafkaUser: "Strimzi's KafkaUser to log in as",
+      brokerConfig: 'without a cluster: your server.properties',
+      topics: 'without a cluster: output of kafka-topics.sh --describe',
+      ci: 'also write a nightly workflow for github or gitlab',
+      refresh: 'read the cluster again, and show what has changed',
+    },
     options: {
       clientConfig: text(
         '<file>',

@@ -94,6 +94,15 @@ export const resultCommands = {
       '[dir...]':
         'the name of a setting, folders with the results of a sweep, or the name of a study whose results come with kafka-chaos, such as broker-session-timeout',
     },
+    commonOptions: {
+      maxOutage: 'the longest outage that you accept, such as 15s',
+      longestPause: 'the longest pause of your brokers, such as 3s',
+      gcLog: "read the longest pause from a broker's GC log",
+      client: 'your client libraries (default: java)',
+      brokerConfig: "your brokers' server.properties",
+      clientConfig: 'your client.properties or application.yml',
+      out: 'also write the advice to this Markdown file',
+    },
     options: {
       longestPause: option(
         '<duration>',

@@ -17,6 +17,16 @@ export const watchCommands = {
       ...attach.arguments,
       '[command...]': 'the command that makes the change, such as your upgrade script; put "--" before it',
     },
+    commonOptions: {
+      clientConfig: 'client.properties with your TLS or SASL login',
+      for: 'stop watching after this time, such as 10m',
+      maxOutage: 'No-go if an outage is longer than this, such as 5s',
+      allow: 'a topic, group or setting that may stop or change',
+      client: 'also measure these client libraries, such as java',
+      namespace: "Kubernetes namespace of Strimzi's Kafka resource",
+      out: 'new folder for the results',
+      dryRun: 'check the permissions and print the plan',
+    },
     options: {
       'Change:': {
         for: option(

@@ -50,7 +50,7 @@ export const runOptions = {
   parallel: option('<n>', 'run n clusters at a time; each cluster needs two CPUs', count),
   retry: no('do not retry inconclusive runs'),
   seed: option('<n>', 'seed for random choices; use the seed of an earlier run to repeat its choices', seed),
-  dryRun: yes('print the steps without starting anything'),
+  dryRun: yes('print the plan without starting anything'),
 };
 
 export const sizeOptions = {
