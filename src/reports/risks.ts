@@ -35,7 +35,14 @@ export const capitalize = (phrase: string): string =>
 
 const toSentence = (phrase: string): string => `${capitalize(phrase)}.`;
 
-export function answerRisks(assessment: Assessment, { hasReport = false } = {}): RiskAnswer {
+interface RiskOptions {
+  /** What was not checked is only summarized, because the report has the details. */
+  hasReport?: boolean;
+  /** What was not checked is summarized if one step closes all of these gaps. */
+  isBrief?: boolean;
+}
+
+export function answerRisks(assessment: Assessment, { hasReport, isBrief }: RiskOptions = {}): RiskAnswer {
   const { risks, isJudged, basis, notChecked, otherService } = assessment;
   const { length: open } = risks.filter(isOpenRisk);
   const items = risks.map(describeRisk).sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state));
@@ -43,6 +50,7 @@ export function answerRisks(assessment: Assessment, { hasReport = false } = {}):
     ? 'To accept a risk, add its name and "why" under "accept" in the project file.'
     : 'Without a project file, risks do not change the exit status.';
   const hasUnreadValues = notChecked.some(({ isUnreadValue }) => isUnreadValue);
+  const summary = summarizeGaps(notChecked);
   return {
     state: items[0]?.state ?? (otherService || hasUnreadValues ? 'listed' : 'none'),
     headline: createHeadline(risks, otherService, hasUnreadValues),
@@ -50,7 +58,7 @@ export function answerRisks(assessment: Assessment, { hasReport = false } = {}):
     notes: [
       ...describeReassignment(assessment),
       basis,
-      ...(hasReport ? summarizeGaps(notChecked) : notChecked.map(describeGap)),
+      ...(hasReport || (isBrief && summary.length === 1) ? summary : notChecked.map(describeGap)),
       ...(open > 0 ? [howToAccept] : []),
     ],
   };
@@ -121,14 +129,11 @@ const signs = {
 
 const wrap = (text: string): string => wrapText(stripVTControlCharacters(text), 76).join('\n    ');
 
-/**
- * @param files that have the details
- * @param options with `hasReport`, what was not checked is only summarized
- */
+/** @param files that have the details */
 export function formatRisks(
   assessment: Assessment,
   files: readonly string[] = [],
-  options: { hasReport?: boolean } = {},
+  options: RiskOptions = {},
 ): string {
   const { state, headline, items, notes } = answerRisks(assessment, options);
   const lines = items.flatMap(({ state, title, lines, command }) => [

@@ -61,7 +61,7 @@ test('leaves no container behind', async () => {
 });
 
 test('writes long output completely, and a closed pipe is no error', async () => {
-  const args = ['run', '--suite', 'nightly', '--dry-run', '--seed', '1'];
+  const args = ['run', '--suite', 'nightly', '--dry-run', '--verbose', '--seed', '1'];
   const { status, stdout } = await execute(args);
   expect(status).toBe(0);
   // More than a pipe holds at once.

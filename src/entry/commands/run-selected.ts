@@ -45,7 +45,6 @@ import { formatResults } from '../../reports/terminal.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { describeUnchecked } from '../../runner/experiment/fault-duration.ts';
 import { listVersions } from '../../runner/method.ts';
-import { outlineSuite } from '../../runner/suite/dry-run.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 import { planSharing } from '../../runner/suite/share-clusters.ts';
 import type { Terminal } from './definitions/definition.ts';
@@ -53,6 +52,7 @@ import type { Request } from './definitions/index.ts';
 import { type PlanVariation, planRuns } from './plan-runs.ts';
 import { addRepeatCommands, describeRepetition } from './repeat-command.ts';
 import { selectExperiments } from './select-experiments.ts';
+import { formatSummaryEnd, outlineSuite, summarizeSuite } from './summarize-suite.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
 export const defaultModes = ['zk', 'kraft'] as const;
@@ -92,10 +92,14 @@ export async function runSelected(
   const wanted = { what: selection.what, out, seed: chooseSeed(request.seed) };
   const isFresh = request.clusters === 'fresh' || rules !== undefined;
   if (request.dryRun) {
-    process.stdout.write(await describeSession(wanted, runs, cluster, signal));
+    const isBrief = request.suite !== undefined && !verbose;
+    const describe = isBrief ? summarizeSuite : undefined;
+    process.stdout.write(await describeSession(wanted, runs, cluster, signal, describe));
     if (request.suite !== undefined)
       process.stdout.write(outlineSuite(runs, wanted.seed, { parallel, isFresh }));
-    if (assessment !== undefined) process.stdout.write(`\n${formatRisks(assessment)}`);
+    if (assessment !== undefined) process.stdout.write(`\n${formatRisks(assessment, [], { isBrief })}`);
+    if (isBrief)
+      process.stdout.write(`${assessment === undefined ? '\n' : ''}${formatSummaryEnd(wanted.seed)}`);
     return { status: exitStatus.passed, results: [] };
   }
 

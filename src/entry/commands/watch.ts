@@ -20,7 +20,7 @@ import { narrate } from '../../jobs/watch/narrate.ts';
 import { announceWatch, planWatch, type WatchRequest } from '../../jobs/watch/plan.ts';
 import { type Changer, type Ending, watchChange } from '../../jobs/watch/watch-change.ts';
 import { formatResults } from '../../reports/terminal.ts';
-import { describeObjectives } from '../../runner/suite/dry-run.ts';
+import { describeObjectives } from '../../runner/suite/describe-runs.ts';
 import type { Command } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
 import { formatRepeatCommand } from './repeat-command.ts';

@@ -145,6 +145,7 @@ export async function requireServices(planned: readonly Planned[], signal: Abort
 
 /**
  * What a session would do, instead of opening it.
+ * @param describe formats the runs; by default with all their steps
  * @throws UsageError for what the session would refuse
  */
 export async function describeSession(
@@ -152,13 +153,14 @@ export async function describeSession(
   planned: readonly Planned[],
   cluster: WantedCluster,
   signal: AbortSignal,
+  describe: typeof dryRun = dryRun,
 ): Promise<string> {
   if (out !== undefined && !isResumed) refuseUsedFolder(out);
   const lines = (await inspectParticipants(planned, signal)).map(
     (line) => `  ${wrapText(maskText(line), 76).join('\n    ')}\n`,
   );
   return (
-    (lines.length > 0 ? `To start your service:\n${lines.join('')}\n` : '') + dryRun(planned, cluster, seed)
+    (lines.length > 0 ? `To start your service:\n${lines.join('')}\n` : '') + describe(planned, cluster, seed)
   );
 }
 

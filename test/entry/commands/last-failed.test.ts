@@ -20,7 +20,7 @@ test('repeats only what was red in the newest results', async () => {
     recursive: true,
   });
   const { stdout, stderr } = await execute(args);
-  expect(stdout).toContain('broker-hangs kraft');
+  expect(stdout).toContain('broker-hangs');
   expect(stdout).not.toContain('broker-crashes');
   // Without a service, the suite skips both. Only the first was red, so the user expects it to run.
   expect(stderr).toMatch(/skipped .*service-dies-before-output.*because/);

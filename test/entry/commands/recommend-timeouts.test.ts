@@ -79,7 +79,7 @@ test('kafkajs gets no promise for a broker that hangs, and is tested with its ow
   const { status, stdout } = await recommend('--max-outage 20s --client kafkajs');
   expect(status).toBe(1);
   expect(stdout).toMatch(/^No timeout limits the outage if a broker hangs/);
-  const planned = await execute([...readProofCommand(stdout), '--dry-run']);
+  const planned = await execute([...readProofCommand(stdout), '--dry-run', '--verbose']);
   expect(planned.stdout).toContain('kafkajs-transactions');
   expect(planned.stdout).not.toContain('java-');
 });
@@ -107,7 +107,11 @@ test.each(['--mode kraft', '--mode zk', '--mode kraft-combined', '--client kafka
   'run accepts the printed command, and pauses for the stated time: %s',
   async (options) => {
     const advice = await recommend(`--max-outage 20s --longest-pause 3.3s ${options}`);
-    const { status, stdout, stderr } = await execute([...readProofCommand(advice.stdout), '--dry-run']);
+    const { status, stdout, stderr } = await execute([
+      ...readProofCommand(advice.stdout),
+      '--dry-run',
+      '--verbose',
+    ]);
     expect(status, stderr).toBe(0);
     expect(stderr).not.toContain('skipped');
     expect(stdout).toContain('wait 3.3 s');

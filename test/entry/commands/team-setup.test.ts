@@ -71,7 +71,7 @@ test('with only a health check, --max-outage limits only the application', async
 
 test('a suite skips what would override the setup, and breaks the service', async () => {
   const { names, plan, stderr } = await dryRun('run', '--suite', 'nightly', ...setup, ...service);
-  expect(plan).toMatch(/Nothing was started\. \d+ runs of \d+ experiments, roughly \d+ minutes if all pass:/);
+  expect(plan).toMatch(/\d+ runs of \d+ experiments, roughly \d+ minutes if all pass:/);
   expect(names).toEqual(expect.arrayContaining(['kill-leader', 'service-dies-before-output']));
   for (const name of ['unclean-on', 'wrong-certificate', 'zk-all-down']) expect(names).not.toContain(name);
   expect(stderr).toMatch(/skipped unclean-on, because .*topic:unclean.leader.election.enable=true/);

@@ -47,7 +47,7 @@ for (const { name, cluster, resources, topics, weakIn } of teams) {
     rmSync(project.file);
     const notes = await expectStatus(project.start('init', ...source), 0);
     expect(parse(readFileSync(project.file, 'utf8'))).toMatchObject({ kafka: '3.9.2', ...cluster });
-    const plan = await expectStatus(project.start('run', '--dry-run'), 0);
+    const plan = await expectStatus(project.start('run', '--dry-run', '--verbose'), 0);
     // The login of `up` is that of an application, which may not describe brokers.
     if (cluster.security) expect(notes).toContain('Not checked: your broker settings');
     else expect(plan).toContain('replica.lag.time.max.ms=7000');
