@@ -6,17 +6,13 @@ import { hasLeftCluster } from '../judge/formats/features.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import { type Activity, getAvailability } from '../judge/numbers/activities.ts';
-import {
-  computeSpread,
-  formatSpreadParts,
-  getRecoveryTime,
-  type Spread,
-  sumFindings,
-} from '../judge/numbers/repeats.ts';
+import { computeSpread, formatSpreadParts, type Spread, sumFindings } from '../judge/numbers/repeats.ts';
 import { countOutcomes, filterConclusive } from '../judge/verdicts/outcomes.ts';
 import { formatNoOutage, formatOutage, getLongestOutage } from '../model/history/measures/outages.ts';
+import { formatRecovery } from './impact/figures.ts';
 import { type ClientRow, listClients, tabulateClients } from './run/clients.ts';
 import { isLossExpected } from './run/expected-findings.ts';
+import { findMilestones } from './run/milestones.ts';
 
 /** "passed", or "1 failed, 4 passed" for repeated runs. */
 export function formatOutcomes(results: readonly Pick<Result, 'outcome'>[]): string {
@@ -33,11 +29,12 @@ export function formatOutages(runs: readonly Run[], activity: Activity): string 
   return formatSpread(computeSpread(served.map(getLongestOutage)), formatNoOutage(served));
 }
 
-/** When a step of the recovery was reached, or the median of repeated runs. */
-export function formatStep(runs: readonly Run[], step: keyof Run['recovery']): string {
-  if (runs.length > 0 && runs.every(hasLeftCluster)) return '–';
-  const broken = selectMeasured(runs).filter(({ faults }) => faults.length > 0);
-  return formatSpread(computeSpread(broken.map((run) => getRecoveryTime(run, step))));
+/** The recovery time of a run, or the median of repeated runs. */
+export function formatRecoveries(runs: readonly Run[]): string {
+  const { median = '–', interval = '' } = runs.some(hasLeftCluster)
+    ? {}
+    : (formatRecovery(selectMeasured(runs)) ?? {});
+  return interval === '' ? median : `${median} (${interval})`;
 }
 
 /** Inconclusive runs would distort a median. */
@@ -67,18 +64,17 @@ export function compareClients(run: Run): string {
   if (hasLeftCluster(run)) return '';
   const clients = listClients(run);
   if (clients.length === 1) return '';
-  const formatMs = (ms: number | null) => formatKnown(ms, formatDuration, '–');
+  const formatMs = (ms: number | null = null) => formatKnown(ms, formatDuration, '–');
   const recovery: ClientRow[] = [
-    ['Found new leader', (each) => formatMs(each.recovery.clientMs)],
-    ['All writable', (each) => formatMs(each.recovery.firstAckMs)],
-    ['Back to normal', (each) => formatMs(each.recovery.steadyMs)],
+    ['Found new leader', (each) => formatMs(findMilestones(run, each).clientMs)],
+    ['Back to normal', (each) => formatMs(findMilestones(run, each).steadyMs)],
   ];
   const rows: ClientRow[] = [
     ['Writes unavailable', (each) => formatOutage(each.produce)],
     ['Longest send', (each) => formatMs(each.longestSendMs)],
     // These count from the first fault, and may end after any other.
     ...(run.faults.length > 1 ? [] : recovery),
-    ['Acknowledged', (each) => formatCount(each.produce.ok)],
+    ['Succeeded', (each) => formatCount(each.produce.ok)],
     ['Rejected', (each) => formatCount(each.produce.fail)],
     ['Outcome unknown', (each) => formatCount(each.produce.unknown)],
     [

@@ -10,7 +10,10 @@ import { hasSilentLeader } from '../judge/diagnosis/failover.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import { groupRepeats } from '../judge/numbers/repeats.ts';
+import { isSingleExperiment } from '../judge/verdicts/outcomes.ts';
 import type { Event } from '../model/history/entry.ts';
+import { describeLatency } from './impact/figures.ts';
+import { formatImpact } from './impact/table.ts';
 import type { ObjectivesAnswer } from './objectives/answer.ts';
 import { formatRows, labelRows, type Row } from './rows.ts';
 import { describeHappening, formatHappenings } from './run/change.ts';
@@ -21,10 +24,10 @@ import { listMeasures } from './run/measures.ts';
 import { nameCluster, nameTargets } from './run/names.ts';
 import { describeClientOutages, warnOfSilentLeader } from './run/probe-timeout.ts';
 import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
-import { layOutSummary, listSummaryRows } from './run/summary.ts';
+import { layOutSummary, listFeatureRows, listSummaryRows } from './run/summary.ts';
 import { terminalSigns } from './signs.ts';
 import { describeTime } from './suite/time-spent.ts';
-import { compareClients } from './tables.ts';
+import { compareClients, selectMeasured } from './tables.ts';
 
 export interface ResultsFormat {
   /** Shows everything that is known of each run, and where the time went. */
@@ -37,39 +40,69 @@ export interface ResultsFormat {
 const maxSummaries = 6;
 
 /**
- * The summary of each run, and after it the runs of an experiment side by side. If an experiment passed on a
- * few different clusters, they share one summary. Of many runs, those that did not pass come last, where the
- * reader looks first.
+ * Several experiments share one table. The runs of a single experiment are shown side by side, and share one
+ * summary if they passed on a few different clusters. Of many runs, those that did not pass come last, where
+ * the reader looks first.
  */
 export function formatResults(results: readonly Result[], format: ResultsFormat = {}): string {
-  const isBrief = results.length > maxSummaries && !format.verbose;
-  const isPassed = ({ outcome }: Result) => outcome === 'passed';
-  const sorted = isBrief ? results.toSorted((a, b) => Number(isPassed(b)) - Number(isPassed(a))) : results;
-  const byExperiment = Map.groupBy(
-    results.flatMap(({ run }) => run ?? []),
-    ({ experiment }) => experiment,
-  );
-  const [runs = []] = byExperiment.values();
-  const areAlike = runs.length === results.length && results.every(isPassed) && !hasRepeats(runs);
-  if (areAlike && runs.length > 1 && !isBrief && !format.verbose) return formatTogether(runs);
-  const tables = [...byExperiment.values()]
-    .filter((runs) => runs.length > 1 && (!isBrief || byExperiment.size === 1))
-    .map(
-      (runs) =>
-        `\n${byExperiment.size === 1 ? '' : `${runs[0]!.experiment}\n`}${compareRuns(runs)}\n${isBrief ? formatSilentLeader(runs) : ''}`,
-    );
-  const summaries = sorted.map((result) =>
-    isBrief && isPassed(result) ? formatBriefly(result) : `\n${formatResult(result, format)}\n`,
-  );
+  const isComparison = !isSingleExperiment({ results }) && listRuns(results).length > 0;
+  const blocks = (isComparison ? formatExperiments : formatExperiment)(results, format);
   const time = format.verbose ? [`\n${formatRows([['Time', describeTime(results)]])}\n`] : [];
-  return `${[...summaries, ...tables, ...time].join('\n').replaceAll(/\n{3,}/g, '\n\n')}\n`;
+  return `${[...blocks, ...time].join('\n').replaceAll(/\n{3,}/g, '\n\n')}\n`;
 }
 
+const listRuns = (results: readonly Result[]): Run[] => results.flatMap(({ run }) => run ?? []);
+const isPassed = ({ outcome }: Result): boolean => outcome === 'passed';
+
+function formatExperiment(results: readonly Result[], format: ResultsFormat): string[] {
+  const runs = listRuns(results);
+  const isBrief = results.length > maxSummaries && !format.verbose;
+  const areAlike = runs.length === results.length && results.every(isPassed) && !hasRepeats(runs);
+  if (areAlike && runs.length > 1 && !isBrief && !format.verbose) return [formatTogether(runs)];
+  const summaries = isBrief
+    ? [...results.filter(isPassed).map(formatBriefly), ...formatOthers(results, format)]
+    : results.map((result) => formatSummary(result, format));
+  const notes = isBrief ? formatLatency(runs) + formatSilentLeader(runs) : '';
+  return runs.length > 1 ? [...summaries, `\n${compareRuns(runs)}\n${notes}`] : summaries;
+}
+
+function formatExperiments(results: readonly Result[], format: ResultsFormat): string[] {
+  const runs = listRuns(results);
+  const table = `\n${formatImpact(results)}\n`;
+  // The table has no figures of a service, a load or a mirror.
+  const hasFeatures = runs.some((run) => listFeatureRows(run, 'own').length > 0);
+  if (format.verbose || (hasFeatures && results.length <= maxSummaries))
+    return [...results.map((result) => formatSummary(result, format)), table];
+  const qualified = results.filter((result) => isPassed(result) && listEssentialRows(result).length > 0);
+  return [
+    ...qualified.map(formatBriefly),
+    table + formatSilentLeader(runs),
+    ...formatOthers(results, format),
+  ];
+}
+
+const formatSummary = (result: Result, format: ResultsFormat): string =>
+  `\n${formatResult(result, format)}\n`;
+
+/** The summaries of the runs that did not pass. */
+const formatOthers = (results: readonly Result[], format: ResultsFormat): string[] =>
+  results.filter((result) => !isPassed(result)).map((result) => formatSummary(result, format));
+
 /** A run can pass although its service duplicated records, or was unavailable. */
-function formatBriefly({ run, ...result }: Result): string {
-  const rows =
-    run === undefined ? [] : layOutSummary(listSummaryRows(run).filter(({ isEssential }) => isEssential));
+const listEssentialRows = ({ run }: Result): Row[] =>
+  run === undefined ? [] : layOutSummary(listSummaryRows(run).filter(({ isEssential }) => isEssential));
+
+function formatBriefly(result: Result): string {
+  const rows = listEssentialRows(result);
   return [formatHeader(result), ...(rows.length === 0 ? [] : [formatTexts(rows)])].join('\n');
+}
+
+function formatLatency(runs: readonly Run[]): string {
+  const texts = groupRepeats(runs).flatMap((repeats) => {
+    const latency = describeLatency(selectMeasured(repeats));
+    return latency === undefined ? [] : `${nameCluster(repeats[0]!)}: ${latency}`;
+  });
+  return texts.length === 0 ? '' : `\n${formatTexts(labelRows('Latency', texts))}\n`;
 }
 
 /** For a table whose runs have no summaries. */
@@ -88,7 +121,7 @@ function formatTogether(runs: readonly Run[]): string {
     return table === '' ? [] : `  Clients with ${nameCluster(run)}\n${table}`;
   });
   const header = `${terminalSigns.passed} ${styleText('bold', runs[0]!.experiment)}`;
-  return `\n${[header, compareRuns(runs), formatTexts(explainRuns(runs)), ...clients].join('\n\n')}\n\n`;
+  return `\n${[header, compareRuns(runs), formatTexts(explainRuns(runs)), ...clients].join('\n\n')}\n`;
 }
 
 function formatResult(result: Result, format: ResultsFormat): string {

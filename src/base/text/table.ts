@@ -89,13 +89,17 @@ ${rows.map((row) => renderRow('td', row)).join('\n')}
  * are wrapped.
  * @returns for each row its text, of one or more lines
  */
-export function layOutRows(rows: readonly (readonly string[])[], maxWidth = Infinity): string[] {
+export function layOutRows(
+  rows: readonly (readonly string[])[],
+  maxWidth = Infinity,
+  widestGap = '   ',
+): string[] {
   const longest = (texts: readonly string[]) => Math.max(...texts.map(({ length }) => length));
   const columns = rows[0]!.map((_, column) => rows.map((row) => row[column]!));
   const widths = columns.map(longest);
   const leastWidths = columns.map((texts) => longest(texts.flatMap((text) => wrapText(text, 0))));
   const total = (gap: string) => widths.reduce((sum, width) => sum + width + gap.length, -gap.length);
-  const gap = total('   ') <= maxWidth ? '   ' : '  ';
+  const gap = total(widestGap) <= maxWidth ? widestGap : '  ';
   while (total(gap) > maxWidth) {
     const shrinkable = widths.map((width, column) => (width > leastWidths[column]! ? width : 0));
     const widest = Math.max(...shrinkable);

@@ -24,6 +24,7 @@ import type { Results, Sweep } from '../../judge/formats/suite-json.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
+import { formatImpact } from '../../reports/impact/table.ts';
 import { explainIncomparable } from '../../reports/tradeoff/sentences.ts';
 import { formatTradeoff } from '../../reports/tradeoff/text.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -195,5 +196,7 @@ function formatSweep(results: Results): string {
     sweep === undefined
       ? `No recommendation: ${explainIncomparable(results)}.`
       : formatTradeoff(results.what, analyzeTradeoff(results, sweep));
-  return `\n${tradeoff}\n\n`;
+  // An experiment without a fault has no outage to recover from.
+  const broken = results.results.filter(({ experiment }) => results.sweep?.speed.includes(experiment));
+  return `\n${broken.some(({ run }) => run) ? `${formatImpact(broken)}\n\n` : ''}${tradeoff}\n\n`;
 }

@@ -30,9 +30,21 @@ const getIdleMs = ({ service, workload }: Run, measure: string): number =>
 const isSparse = (measure: string): boolean => /^(admin|newClients)\./.test(measure);
 
 /** @returns null if the runs judged no outage of this party */
-export function findPartyOutage(runs: readonly Run[], party: Party): PartyOutage | null {
+export const findPartyOutage = (runs: readonly Run[], party: Party): PartyOutage | null =>
+  findLongestOutage(
+    runs.filter(({ objectives }) => !objectives?.forcesOutage),
+    party,
+  );
+
+/** The same for runs whose experiment decides how long the outage lasts, so that no limit applies. */
+export const findForcedOutage = (runs: readonly Run[], party: Party): PartyOutage | null =>
+  findLongestOutage(
+    runs.filter(({ objectives }) => objectives?.forcesOutage),
+    party,
+  );
+
+function findLongestOutage(runs: readonly Run[], party: Party): PartyOutage | null {
   const outages = runs
-    .filter(({ objectives }) => !objectives?.forcesOutage)
     .flatMap((run) =>
       listJudgedOutages(run)
         .filter((each) => each.party === party)

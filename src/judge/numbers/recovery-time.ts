@@ -3,19 +3,24 @@
  * as by restarting a broker. It ends when the nodes are back, all replicas of the test topic are in sync, and
  * the last outage of writes, reads or admin requests is over.
  */
+import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { Run } from '../formats/run-json.ts';
 
 type RecoveringRun = Pick<Run, 'faults' | 'phases' | 'recovery' | 'produce' | 'consume' | 'admin'>;
 
-/** When the healing of the last fault began. A fault that is never healed ends with its injection. */
+/** When the healing of the last fault began. A restart heals itself, as soon as its process has ended. */
 export function findHealingStartMs({ faults, phases }: Pick<Run, 'faults' | 'phases'>): number {
-  const startsMs = faults.map(({ injectedAtMs, healedAtMs }) => {
-    if (healedAtMs === null) return injectedAtMs;
+  const startsMs = faults.map(({ kind, injectedAtMs, healedAtMs }) => {
+    if (healedAtMs === null || hasEffect(kind, 'restarts')) return injectedAtMs;
     const healing = phases.findLast(({ name, atMs }) => name === 'healing' && atMs <= healedAtMs);
     return Math.max(injectedAtMs, healing?.atMs ?? injectedAtMs);
   });
   return Math.max(...startsMs);
 }
+
+/** The healing of other faults takes only the time in which kafka-chaos verifies it. */
+const waitsForNodes = ({ kind, nodes }: Run['faults'][number]): boolean =>
+  nodes.length > 0 && !hasEffect(kind, 'restarts');
 
 /** @returns null without a fault, or if Kafka had not recovered when the run ended */
 export function measureRecoveryMs(run: RecoveringRun): number | null {
@@ -28,7 +33,7 @@ export function measureRecoveryMs(run: RecoveringRun): number | null {
   const endMs = Math.max(
     startMs,
     faults[0]!.injectedAtMs + (recovery.fullIsrMs ?? Infinity),
-    ...faults.flatMap(({ healedAtMs }) => healedAtMs ?? []),
+    ...faults.filter(waitsForNodes).flatMap(({ healedAtMs }) => healedAtMs ?? []),
     ...outages.map(({ toMs }) => toMs ?? Infinity),
   );
   return endMs === Infinity ? null : Math.ceil(endMs - startMs);

@@ -76,13 +76,6 @@ export function formatSpread(spread: Spread | undefined, nothing?: string): stri
   return `${median} (${around})`;
 }
 
-/** "after 8.4 s (8.1 to 8.6 s, 5 runs)": when several runs reached a recovery step. */
-export function formatRecoveryStep(runs: readonly Pick<Run, 'recovery'>[], step: RecoveryStep): string {
-  const spread = computeSpread(runs.map((run) => getRecoveryTime(run, step)));
-  const text = formatSpread(spread);
-  return spread === undefined || spread.median.ms === Infinity ? text : `after ${text}`;
-}
-
 /** The median, its interval (empty if it has no length), and both the interval and the number of runs. */
 export function formatSpreadParts(
   { median, from, to, runs }: Spread,

@@ -139,7 +139,7 @@ function deriveRecovery(run: Run, number: number): FaultRecovery {
  * The end of the longest write outage of a fault, on all partitions. Infinity if it is ongoing, undefined
  * without an outage.
  */
-function findWritableAtMs(run: Run, number: number): number | undefined {
+export function findWritableAtMs(run: Faults & Pick<Run, 'produce'>, number: number): number | undefined {
   const own = groupOutagesByFault(run, run.produce).find(
     ({ first, last }) => first <= number && number <= last,
   );

@@ -20,6 +20,8 @@ export const faultsByEffect = {
   /** The fault is over when its effect is proved. */
   restarts: ['restart'],
   freezes: ['pause'],
+  /** Requests take longer, so reports show their latency. */
+  slows: ['latency', 'bandwidth', 'packet-loss', 'slice', 'flap', 'slow-disk', 'cpu-starve'],
   /** Its healing closes them, which frees a client that would never have reconnected. */
   'forgets connections': ['forget-idle'],
   /** Its evidence has the `client ids` and their `producer_byte_rate`. */

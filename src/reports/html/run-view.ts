@@ -28,7 +28,7 @@ export interface RunView {
 
 export function viewRun(run: Run): RunView {
   const own = listFeatureRows(run, 'own');
-  // These rows have a section of their own. The staircase of the recovery can show only one fault.
+  // These rows have a section of their own. The staircase after the fault can show only one fault.
   const elsewhere = [
     'reason',
     'prediction',

@@ -1,8 +1,11 @@
 /** The diagnosis of a night in words. The terminal, summary.md, report.html and junit.xml lay it out. */
 
 import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import { allParties } from '../../features/feature.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { type Diagnosis, diagnose, isOnlyForTopics } from '../../judge/diagnosis/diagnose.ts';
+import { findForcedOutage } from '../../judge/diagnosis/party-outage.ts';
+import { hasLeftCluster } from '../../judge/formats/features.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
@@ -11,6 +14,7 @@ import { listUsedAcceptances } from '../../judge/verdicts/objectives/acceptances
 import { type AnyOutcome, getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
 import { listWorsened, listWorsenings } from '../compare/worsened.ts';
 import { type ListedGap, summarizeGaps } from '../gap-summary.ts';
+import { aboutRecovery, addUpErrors, formatErrors } from '../impact/figures.ts';
 import { listRiskNotes } from '../risks.ts';
 import { partyNames } from '../run/names.ts';
 import { describeCauses, describeHarm, type WordedCause } from './causes.ts';
@@ -21,7 +25,7 @@ import {
   listUnchecked,
 } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
-import { type AnswerRow, listRows } from './rows.ts';
+import { type AnswerRow, forcedSign, listRows } from './rows.ts';
 import { describeLeaks, describeLoweredRate, describeSlowdown } from './service-life.ts';
 
 export interface ObjectivesAnswer {
@@ -33,6 +37,10 @@ export interface ObjectivesAnswer {
   /** Whose longest outage each column shows. */
   parties: string[];
   rows: AnswerRow[];
+  /** The errors of all runs, for a table without their column. */
+  errors: string;
+  /** How to read the table. */
+  legend: string[];
   /** What got better or worse. The first line is the answer of the gate. */
   changes?: string[];
   /** What the answer does not cover. */
@@ -80,11 +88,20 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
     causes,
     parties: diagnosis.parties.map((party) => partyNames[party]),
     rows,
+    errors: formatErrors(addUpErrors(runs.filter((run) => !hasLeftCluster(run))), 5),
+    legend: explainRows(rows),
     ...(compared && { changes: listChanges(diagnosis, compared) }),
     notes: listNotes(diagnosis, suite, runs, [...new Set(gaps.map(describeUnchecked))]),
     briefNotes: listNotes(diagnosis, suite, runs, summarizeGaps(gaps)),
   };
 }
+
+const explainRows = (rows: readonly AnswerRow[]): string[] =>
+  [
+    rows.some(({ outages }) => outages.some((text) => text.endsWith(forcedSign))) &&
+      `${forcedSign} The experiment forces this outage, so your limit does not apply.`,
+    rows.some(({ recovery }) => recovery !== '–') && aboutRecovery,
+  ].filter((line) => line !== false);
 
 /** @param damage to records, which is worse than any outage */
 function createHeadline(
@@ -109,15 +126,14 @@ function createHeadline(
       run.mirror?.lost ||
       listMetrics(run).some(({ role, measure }) => role === 'guarantee' && getValue(run, measure)),
   );
-  // The limit does not apply where an experiment forces the outage, and a note reports a slow return.
-  const isSlowToResume = runs.some(
-    ({ service, objectives }) =>
-      objectives?.forcesOutage && (service?.resumedMs ?? 0) > (maxOutageMs ?? Infinity),
+  // The limit does not apply where an experiment forces the outage.
+  const hasLongerOutage = allParties.some(
+    (party) => (findForcedOutage(runs, party)?.ms ?? 0) > (maxOutageMs ?? Infinity),
   );
   const objectives = [
     maxOutageMs === undefined
       ? 'no limit for outages'
-      : `no outage over ${formatDuration(maxOutageMs)}${isSlowToResume ? ' unless all of Kafka was down' : ''}`,
+      : `no outage over ${formatDuration(maxOutageMs)}${hasLongerOutage ? ' unless an experiment forced it' : ''}`,
     ...(plannedMs === undefined || plannedMs === maxOutageMs
       ? []
       : [`none over ${formatDuration(plannedMs)} in a rolling restart`]),

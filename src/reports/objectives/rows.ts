@@ -4,13 +4,18 @@ import type { Party } from '../../features/feature.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { listExcludedRuns } from '../../judge/analysis/compare/improvements.ts';
 import type { DiagnosedExperiment, Diagnosis } from '../../judge/diagnosis/diagnose.ts';
-import { findPartyOutage, type PartyOutage } from '../../judge/diagnosis/party-outage.ts';
+import { findForcedOutage, findPartyOutage, type PartyOutage } from '../../judge/diagnosis/party-outage.ts';
+import { hasLeftCluster } from '../../judge/formats/features.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
+import { getValue } from '../../judge/numbers/measures.ts';
+import { getRepeatKey } from '../../judge/numbers/repeats.ts';
 import { explainInexactness } from '../../judge/verdicts/checks/inexactness.ts';
 import { isKafkaAcceptedImplicitly } from '../../judge/verdicts/objectives/acceptances.ts';
 import { expectLimits } from '../../judge/verdicts/objectives/expectations.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
+import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery } from '../impact/figures.ts';
+import { selectMeasured } from '../tables.ts';
 import { describeOutcome } from './cause-wording.ts';
 import { labelRun } from './causes.ts';
 
@@ -21,6 +26,11 @@ export interface AnswerRow extends Pick<DiagnosedExperiment, 'experiment' | 'ind
   outages: string[];
   /** The same with their numbers; null where nothing was judged. */
   bars: (OutageBar | null)[];
+  recovery: string;
+  /** The most frequent errors of producers. */
+  errors: string;
+  /** What the outages do not show, such as a higher latency. */
+  remarks: string[];
   /** The number of lost records, or "?". Missing in all rows if no run lost any. */
   lost?: string;
   /** Without those that are among the causes of the answer. */
@@ -46,6 +56,9 @@ export function listRows(
   return diagnosis.experiments.map((diagnosed) => {
     const { experiment, index, outcome, causes, accepted, outages } = diagnosed;
     const worst = results.find((each) => each.index === index)!;
+    const repeats = results.filter((each) => getRepeatKey(each) === getRepeatKey(worst));
+    const runs = selectMeasured(repeats.flatMap(({ run }) => run ?? []));
+    const probed = runs.filter((run) => !hasLeftCluster(run));
     const earlierRuns = compared && listEarlierRuns(worst, compared);
     const bars = diagnosis.parties.map((party) => {
       const outage = outages.find((each) => each.party === party);
@@ -60,13 +73,35 @@ export function listRows(
       causes,
       label: labelRun(worst, results),
       isAccepted: outcome === 'passed' && accepted.length > 0,
-      outages: bars.map((bar) => bar?.text ?? '–'),
+      outages: bars.map((bar, i) => bar?.text ?? formatForcedOutage(runs, diagnosis.parties[i]!)),
       bars,
+      recovery: formatRecovery(probed)?.median ?? '–',
+      errors: probed.length === 0 ? '–' : formatErrors(countErrorsPerRun(probed), 2),
+      remarks: [describeUnavailable(probed) ?? [], describeLatency(probed) ?? []].flat(),
       ...(hasLosses && { lost: formatKnown(diagnosed.lost, formatCount, '?') }),
       reasons: listReasons(diagnosed, worst),
       reference: numbers.length === 0 ? '' : `see ${numbers.join(', ')}`,
     };
   });
+}
+
+/** Marks an outage that no limit applies to. */
+export const forcedSign = '*';
+
+function formatForcedOutage(runs: readonly Run[], party: Party): string {
+  const outage = findForcedOutage(runs, party);
+  return outage === null ? '–' : `${toBar(outage).text}${forcedSign}`;
+}
+
+/** Kafka's column has its longest outage, which readers take for one of writes and reads. */
+function describeUnavailable(runs: readonly Run[]): string | undefined {
+  const names = { produce: 'writes', consume: 'reads', admin: 'admin requests' } as const;
+  const [only, ...others] = (['produce', 'consume', 'admin'] as const).filter((activity) =>
+    runs.some((run) => run[activity]?.longestMs),
+  );
+  const hasOtherOutage = runs.some((run) => getValue(run, 'topics.longestOutageMs'));
+  if (only === undefined || others.length > 0 || (only !== 'produce' && hasOtherOutage)) return undefined;
+  return `Kafka was unavailable only for ${names[only]}`;
 }
 
 export function findOutageBar(run: Run, party: Party): OutageBar | null {

@@ -26,23 +26,35 @@ const isTableEmpty = (rows: ObjectivesAnswer['rows']): boolean =>
 
 /** @param folder of the results, as the user would type it */
 export function formatAnswer(
-  { outcome, headline, causes, parties, rows, changes = [], briefNotes }: ObjectivesAnswer,
+  { outcome, headline, causes, parties, rows, errors, legend, changes = [], briefNotes }: ObjectivesAnswer,
   folder = '',
 ): string {
-  // With one more column, the full names would not fit into 80 characters.
-  const heads = rows[0]?.lost ? [...parties.map((name) => name.replace('your ', '')), 'Lost'] : parties;
-  const [head, ...lines] = layOutRows([
-    ['Longest outage of', ...heads, ''],
-    ...rows.map(({ label, outages, lost = [], reference }) => [label, outages, lost, reference].flat()),
-  ]);
-  const table = rows.flatMap(({ outcome, isAccepted, reasons }, i) => [
+  const heads = [
+    ...parties.map((name) => name.replace('your ', '')),
+    'Recovery',
+    ...(rows[0]?.lost ? ['Lost'] : []),
+  ];
+  const [head, ...lines] = layOutRows(
+    [
+      ['Longest outage of', ...heads, ''],
+      ...rows.map(({ label, outages, recovery, lost = [], reference }) =>
+        [label, outages, recovery, lost, reference].flat(),
+      ),
+    ],
+    Infinity,
+    '  ',
+  );
+  const table = rows.flatMap(({ outcome, isAccepted, reasons, remarks }, i) => [
     `  ${isAccepted ? styleText('yellow', '~') : terminalSigns[outcome]} ${lines[i]}`,
-    ...reasons.map((reason) => wrap(reason, '      ')),
+    ...[...reasons, ...remarks].map((line) => wrap(line, '      ')),
   ]);
+  // The summary of a single experiment has its errors and its recovery already.
+  const belowTable = rows.length === 1 ? [] : [`Producer errors: ${errors}.`, ...legend];
   const blocks = [
     `${terminalSigns[outcome]} ${styleText('bold', wrap(headline, ''))}`,
     formatCauses(causes, folder),
     isTableEmpty(rows) ? '' : [`    ${head}`, ...table].join('\n'),
+    belowTable.map((line) => wrap(line, '  ')).join('\n'),
     changes.map((line) => wrap(line, '  ')).join('\n'),
     briefNotes.map((note) => wrap(note, '  ')).join('\n'),
   ];
@@ -74,6 +86,7 @@ export function answerMarkdown({
   causes,
   parties,
   rows,
+  legend,
   changes = [],
   notes,
 }: ObjectivesAnswer): string[] {
@@ -85,15 +98,28 @@ export function answerMarkdown({
     }),
     'The table shows the longest outages.',
     markdownTable({
-      heads: ['', 'Experiment', ...parties, ...(rows[0]?.lost ? ['Lost records'] : []), 'Why'],
-      rows: rows.map(({ outcome, isAccepted, label, outages, lost, reference, reasons }) => [
-        isAccepted ? '⚠️' : markdownSigns[outcome],
-        label,
-        ...outages,
-        ...(lost ? [lost] : []),
-        [reference, ...reasons].filter(Boolean).join('; '),
-      ]),
+      heads: [
+        '',
+        'Experiment',
+        ...parties,
+        'Recovery',
+        'Producer errors',
+        ...(rows[0]?.lost ? ['Lost records'] : []),
+        'Notes',
+      ],
+      rows: rows.map(
+        ({ outcome, isAccepted, label, outages, recovery, errors, lost, reference, reasons, remarks }) => [
+          isAccepted ? '⚠️' : markdownSigns[outcome],
+          label,
+          ...outages,
+          recovery,
+          errors,
+          ...(lost ? [lost] : []),
+          [reference, ...reasons, ...remarks].filter(Boolean).join('; '),
+        ],
+      ),
     }),
+    ...legend.map(escapeMarkdown),
     ...changes.map(escapeMarkdown),
     ...notes.map(noteMarkdown),
   ];

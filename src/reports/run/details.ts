@@ -17,7 +17,7 @@ import {
   describeTrial,
 } from './describe.ts';
 import { nameTargets } from './names.ts';
-import { describeRecovery } from './recovery.ts';
+import { describeMilestones } from './recovery.ts';
 import { describeRecords } from './summary.ts';
 
 /** Everything about a run that its summary leaves out. */
@@ -30,12 +30,12 @@ export function detailRun(run: Run): Row[] {
     ['Check', (trials?.tried ?? []).map(describeTrial)],
     ['Servers', describeServerLoad(run)],
     ['Outage bounds', listActivities([run]).flatMap((activity) => describeBounds(run, activity))],
-    ['Recovery', describeRecovery(run, true)],
+    ['After the fault', describeMilestones(run, true)],
     ['Elections', describeChanges(run)],
     [
       'Write attempts',
       [
-        `${formatCount(produce.ok)} acknowledged, ${formatCount(produce.fail)} rejected, ${formatCount(produce.unknown)} with unknown outcome`,
+        `of the probe, after the warm-up: ${formatCount(produce.ok)} succeeded, ${formatCount(produce.fail)} rejected, ${formatCount(produce.unknown)} with unknown outcome`,
         `errors: ${formatCounts(errors)}`,
       ],
     ],

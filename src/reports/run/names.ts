@@ -47,15 +47,16 @@ export function nameTimeOfFaults(range: FaultRange): string {
   return `${range.first === range.last ? 'after' : 'during'} ${nameFaults(range)}`;
 }
 
-export const recoverySteps = [
+/** @param election such as "new leader" */
+export const listRecoverySteps = (election: string): [step: keyof Run['recovery'], name: string][] => [
   ['detectedMs', 'detected'],
-  ['electedMs', 'new leader'],
+  ['electedMs', election],
   ['clientMs', 'client found the new leader'],
   ['firstAckMs', 'all partitions writable'],
   ['steadyMs', 'probe back to normal'],
   ['lagDrainedMs', 'consumer caught up'],
   ['fullIsrMs', 'full ISR'],
-] as const;
+];
 
 export const findingNames = {
   lost: 'lost',

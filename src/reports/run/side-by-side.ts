@@ -7,7 +7,8 @@ import { dividedTable } from '../../base/text/table.ts';
 import { hasLeftCluster } from '../../judge/formats/features.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { listActivities } from '../../judge/numbers/activities.ts';
-import { computeSpread, getRecoveryTime, groupRepeats } from '../../judge/numbers/repeats.ts';
+import { findHealingStartMs } from '../../judge/numbers/recovery-time.ts';
+import { computeSpread, groupRepeats } from '../../judge/numbers/repeats.ts';
 import {
   getRecoveryAfter,
   type RecoveryAfterFault,
@@ -16,19 +17,22 @@ import {
 import { isStrained } from '../../judge/numbers/strain.ts';
 import { nameRecords } from '../../judge/numbers/test-records.ts';
 import { filterConclusive } from '../../judge/verdicts/outcomes.ts';
-import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { MeasuredTime } from '../../model/history/measures/outages.ts';
 import { listFigureGroups, listLeadingColumns } from '../figures.ts';
+import { addUpErrors, countErrorsPerRun, hasKafkaFault } from '../impact/figures.ts';
+import { tabulateErrors } from '../impact/table.ts';
 import { labelRows, type Row } from '../rows.ts';
 import {
   formatOutages,
   formatOutcomes,
+  formatRecoveries,
   formatSpread,
   formatTotal,
   selectMeasured,
   sortServiceFirst,
 } from '../tables.ts';
 import { isOfKafkajsGroup } from './delays.ts';
+import { findFaultStartMs, findMilestones, nameElection, toMeasuredTime } from './milestones.ts';
 import { nameCluster, outageLabels } from './names.ts';
 import { summarizeBesideTable } from './summary.ts';
 
@@ -45,14 +49,23 @@ export function compareRuns(runs: readonly Run[]): string {
   const hasOneFault = runs.every(({ faults }) => faults.length === 1);
   const section = (title: string, rows: string[][]) =>
     rows.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...rows];
+  const probed = columns.map((column) => selectMeasured(column).filter((run) => !hasLeftCluster(run)));
+  const hasRecovery = probed.flat().some(hasKafkaFault);
+  const errors = tabulateErrors(addUpErrors(probed.flat()), probed.map(countErrorsPerRun));
   const rows = [
     ...(runs.every(({ outcome }) => outcome === 'passed') ? [] : [row('Result', formatResult)]),
     ...listLeadingColumns(runs).map(([name, format]) => row(name, format)),
     ...sortServiceFirst(listActivities(runs, hasOneFault ? ['kafkajs group'] : [])).map((activity) =>
       row(outageLabels[activity], (column) => formatOutages(column, activity)),
     ),
+    ...(hasRecovery ? [row('Recovery', formatRecoveries)] : []),
     row(`${nameRecords(runs)} lost`, (column) => formatTotal(column, 'lost')),
     row(`${nameRecords(runs)} acknowledged`, (column) => formatTotal(column, 'acknowledged')),
+    ...(errors.length === 0 && hasRecovery ? [row('Producer errors', () => 'none')] : []),
+    ...section(
+      `Producer errors${hasRepeats(runs) ? ' per run' : ''}`,
+      errors.map(([name, ...counts]) => [`  ${name}`, ...counts]),
+    ),
     ...listSections(runs).flatMap(([title, events]) => section(title, tabulateEvents(columns, events))),
     ...listFigureGroups(runs).flatMap(({ title, columns: figures }) => {
       const indented = figures.map(([name, format]) => row(`  ${name}`, format));
@@ -88,10 +101,13 @@ const formatResult = (runs: readonly Run[]): string =>
 /** Its time is null if it did not have to happen. Then the table has `otherwise`. */
 type RunEvent = readonly [name: string, getTime: (run: Run) => MeasuredTime | null, otherwise?: string];
 
-const stepNames: readonly [name: string, step: keyof RecoveryAfterFault][] = [
+/** After a single fault, the outage says the same. */
+const writable: [name: string, step: 'firstAckMs'] = ['all partitions writable', 'firstAckMs'];
+
+const listSteps = (runs: readonly Run[], number = 1): [name: string, step: keyof RecoveryAfterFault][] => [
   ['broker declared dead', 'detectedMs'],
-  ['new leader', 'electedMs'],
-  ['all partitions writable', 'firstAckMs'],
+  [nameElection(runs, number), 'electedMs'],
+  ...(runs.some(({ faults }) => faults.length > 1) ? [writable] : []),
   ['all replicas in sync', 'fullIsrMs'],
 ];
 
@@ -102,30 +118,32 @@ function listSections(runs: readonly Run[]): [title: string, events: RunEvent[]]
   }
   const numbers = [...new Set(runs.flatMap(selectFaults))].sort((a, b) => a - b);
   // The recovery from one of several faults is that of the test topic alone.
-  const steps = stepNames.filter(([, step]) => step !== 'fullIsrMs' || !runs.some(isStrained));
+  const isShown = ([, step]: [string, string]): boolean => step !== 'fullIsrMs' || !runs.some(isStrained);
   return numbers.map((number) => [
     `After fault ${number}`,
-    steps.map(([name, step]) => [
-      name,
-      (run) => {
-        const ms = number > run.faults.length ? undefined : getRecoveryAfter(run, number)[step];
-        return ms === undefined ? null : { ms: ms ?? Infinity, ongoing: false };
-      },
-    ]),
+    listSteps(runs, number)
+      .filter(isShown)
+      .map(([name, step]) => [
+        name,
+        (run) => toMeasuredTime(number > run.faults.length ? undefined : getRecoveryAfter(run, number)[step]),
+      ]),
   ]);
 }
 
 /** Of runs with one fault. */
 function listEvents(runs: readonly Run[]): RunEvent[] {
-  const steps = stepNames.map(([name, step]): RunEvent => [name, (run) => getRecoveryTime(run, step)]);
-  const sinceFault = ({ faults }: Run, atMs: number | null): MeasuredTime => ({
-    ms: atMs === null ? Infinity : Math.max(0, atMs - faults[0]!.injectedAtMs),
+  const getStep = (run: Run, step: keyof RecoveryAfterFault): MeasuredTime | null => {
+    const ms = findMilestones(run)[step];
+    // The ISR has stayed full.
+    return step === 'fullIsrMs' && ms === 0 ? null : toMeasuredTime(ms);
+  };
+  const sinceFault = (run: Run, atMs: number | null): MeasuredTime => ({
+    ms: atMs === null ? Infinity : Math.max(0, atMs - findFaultStartMs(run)),
     ongoing: false,
   });
-  const hasEnded = runs.every(({ faults }) => hasEffect(faults[0]!.kind, 'keeps down'));
   return [
-    ...steps,
-    [hasEnded ? 'node restarted' : 'fault healed', (run) => sinceFault(run, run.faults[0]!.healedAtMs)],
+    ...listSteps(runs).map(([name, step]): RunEvent => [name, (run) => getStep(run, step)]),
+    ['healing began', (run) => sinceFault(run, run.faults[0]!.healedAtMs && findHealingStartMs(run))],
     [
       'kafkajs group resumed',
       (run) => {

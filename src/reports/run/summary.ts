@@ -11,6 +11,7 @@ import {
   isPerPartition,
   listActivities,
 } from '../../judge/numbers/activities.ts';
+import { measureRecoveryMs } from '../../judge/numbers/recovery-time.ts';
 import {
   getRecoveryAfter,
   groupOutagesByFault,
@@ -25,6 +26,13 @@ import { listReasons } from '../../judge/verdicts/reasons.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import { getOwnMs } from '../../model/history/measures/delays/own-time.ts';
 import { formatOutage, formatOutageOfPartitions, isOngoing } from '../../model/history/measures/outages.ts';
+import {
+  addUpErrors,
+  describeLatency,
+  formatErrors,
+  formatRecovery,
+  hasKafkaFault,
+} from '../impact/figures.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { describeBudget, describeWidenedBounds } from './budget.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
@@ -35,7 +43,7 @@ import { listFaultRows } from './fault-rows.ts';
 import { findingNames, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
 import { summarizeProbeTimeout } from './probe-timeout.ts';
-import { describeRecovery } from './recovery.ts';
+import { describeMilestones } from './recovery.ts';
 import { describeStuckClients } from './stuck-clients.ts';
 import { describeTestMachine } from './test-machine.ts';
 import { findVerdictWord } from './verdict-word.ts';
@@ -92,7 +100,10 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     ...addId('probe-timeout', summarizeProbeTimeout(run)),
     ...listFeatureRows(run, 'clients'),
     row('zones', 'Clients in zones', describeZones(run)),
-    row('recovery', 'Recovery', faults.every(isOfService) ? [] : describeRecovery(run), inTable),
+    row('latency', 'Latency', describeLatency([run])),
+    row('errors', 'Producer errors', describeErrors(run), inTable),
+    row('recovery-time', 'Recovery', describeRecovery(run), inTable),
+    row('recovery', 'After the fault', hasKafkaFault(run) ? describeMilestones(run) : [], inTable),
     row('delays', 'Client delays', describeDelays(delayed), { besideTable: summarizeDelays(delayed) }),
     row('stuck', 'Client stuck', describeStuckClients(run)),
     row('crashes', 'Client crashed', describeCrashes(run)),
@@ -129,9 +140,18 @@ const qualifyOutcome = (run: Run): SummaryRow[] =>
 const addId = (id: string, rows: readonly Row[]): SummaryRow[] =>
   rows.map(([label, text]) => row(id, label, text));
 
-/** Kafka has nothing to recover from. */
-const isOfService = ({ evidence }: Run['faults'][number]) =>
-  'instance' in evidence || evidence.of === 'service';
+function describeRecovery(run: Run): string | undefined {
+  const time = formatRecovery([run])?.median;
+  if (time === undefined) return undefined;
+  if (measureRecoveryMs(run) === null) return 'not seen before the run ended';
+  return `${time} after the ${run.faults.length > 1 ? 'last ' : ''}healing began`;
+}
+
+/** Without a fault in Kafka, "none" would go without saying. */
+function describeErrors(run: Run): string | undefined {
+  const errors = addUpErrors([run]);
+  return errors.length > 0 || hasKafkaFault(run) ? formatErrors(errors, 4) : undefined;
+}
 
 /** Whether the kafkajs group did not wait, or the row of slower clients has all of its waiting. */
 function isGroupSaid({ groups, delays }: Run): boolean {

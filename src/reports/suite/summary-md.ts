@@ -20,6 +20,7 @@ import { isRegression } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import { hasSilentLeader } from '../../judge/diagnosis/failover.ts';
 import { findFaultDurationMs } from '../../judge/formats/fault-duration.ts';
+import { hasLeftCluster } from '../../judge/formats/features.ts';
 import { listMissedRisks } from '../../judge/formats/risks.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result, Results } from '../../judge/formats/suite-json.ts';
@@ -46,6 +47,13 @@ import { alertTables } from '../alerts.ts';
 import { clientTables } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import { listLeadingColumns } from '../figures.ts';
+import {
+  aboutRecovery,
+  countErrorsPerRun,
+  describeLatency,
+  formatErrors,
+  hasKafkaFault,
+} from '../impact/figures.ts';
 import { answerNight } from '../objectives/answer.ts';
 import { answerMarkdown } from '../objectives/text.ts';
 import { risksMarkdown } from '../risks.ts';
@@ -56,7 +64,7 @@ import { markdownSigns } from '../signs.ts';
 import {
   formatOutages,
   formatOutcomes,
-  formatStep,
+  formatRecoveries,
   formatTotal,
   selectMeasured,
   sortServiceFirst,
@@ -116,6 +124,8 @@ function runsMd(suite: Results): string[] {
     ...sweep,
     ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),
     runsTable(repeats),
+    ...repeats.flatMap(describeLatencyOf),
+    ...(listRuns(last).some(hasKafkaFault) ? [aboutRecovery] : []),
     ...(last.some((result) => findFaultDurationMs(result) !== undefined) ? [aboutFaultDuration] : []),
     ...last
       .filter(({ run }) => run !== undefined && hasEarlyHealthOutage(run))
@@ -139,14 +149,20 @@ const aboutFaultDuration =
   'fault:forMs sets the duration of the fault. Expectations that were written for a different duration are not checked, so they cannot fail the run. junit.xml lists them for each run.';
 
 const aboutRepeats =
-  'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from the median and the interval. Record counts are totals over the repeated runs.';
+  'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from the median and the interval. Errors are counted per run, and records are totals over the repeated runs.';
 
 const aboutSeveralFaults =
-  'In runs with several faults, the table shows the longest outage after any fault, and "Full ISR after" is measured from the first fault.';
+  'In runs with several faults, the table shows the longest outage after any fault, and the recovery from the last fault.';
 
 const listRuns = (results: readonly Result[]) => results.flatMap(({ run }) => run ?? []);
 
 const nameExperiment = ({ experiment, set = [] }: Result) => [experiment, ...set].join(' ');
+
+function describeLatencyOf(repeats: readonly Result[]): string[] {
+  const [first] = repeats as [Result];
+  const latency = describeLatency(selectMeasured(listRuns(repeats)));
+  return latency ? [escapeMarkdown(`${nameExperiment(first)}, ${nameCluster(first)}: ${latency}.`)] : [];
+}
 
 /** Marks the outages that are longer for clients with default settings. */
 const footnoteSign = '†';
@@ -178,7 +194,7 @@ function runsTable(repeats: readonly Result[][]): string {
     ...['', 'Experiment', 'Cluster'],
     ...leading.map(([head]) => head),
     ...activities.map((activity) => outageLabels[activity]),
-    ...['Full ISR after', `${records} acknowledged`, `${records} lost`],
+    ...['Recovery', 'Producer errors', `${records} acknowledged`, `${records} lost`],
   ];
   const rows = repeats.map((results) => {
     const [first] = results as [Result];
@@ -190,7 +206,8 @@ function runsTable(repeats: readonly Result[][]): string {
         (activity) =>
           `${tellApart(runs, activity) ?? formatOutages(runs, activity)}${activity === 'writes' ? footnote : ''}`,
       ),
-      formatStep(runs, 'fullIsrMs'),
+      formatRecoveries(runs),
+      runs.some(hasLeftCluster) ? '–' : formatErrors(countErrorsPerRun(selectMeasured(runs)), 3),
       formatTotal(runs, 'acknowledged'),
       formatTotal(runs, 'lost'),
     ];

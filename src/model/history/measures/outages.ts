@@ -79,16 +79,15 @@ export function formatOutageOfPartitions(
     .join(', ');
 }
 
-/**
- * "none over 250 ms": shorter outages cannot be seen. A busy machine, a quota or a long interval raises the
- * number.
- */
-export function formatNoOutage(
-  served: readonly Pick<Availability, 'thresholdMs' | 'longestMaskedMs' | 'longestThrottledMs'>[],
-): string {
-  const resolutionMs = Math.max(
+type Resolved = Pick<Availability, 'thresholdMs' | 'longestMaskedMs' | 'longestThrottledMs'>;
+
+/** Shorter outages cannot be seen. A busy machine, a quota or a long interval raises the number. */
+export const getResolutionMs = (served: readonly Resolved[]): number =>
+  Math.max(
     0,
     ...served.flatMap((each) => [each.thresholdMs, each.longestMaskedMs, each.longestThrottledMs ?? 0]),
   );
-  return served.length === 0 ? 'not measured' : `none over ${formatDuration(resolutionMs)}`;
-}
+
+/** "none over 250 ms". */
+export const formatNoOutage = (served: readonly Resolved[]): string =>
+  served.length === 0 ? 'not measured' : `none over ${formatDuration(getResolutionMs(served))}`;

@@ -6,7 +6,6 @@
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import {
   computeSpread,
-  formatRecoveryStep,
   formatSpread,
   formatSpreadParts,
   groupRepeats,
@@ -18,8 +17,10 @@ import {
   getLongestOutage,
   type MeasuredTime,
 } from '../../../model/history/measures/outages.ts';
+import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery } from '../../impact/figures.ts';
 import { isLossExpected, listExpectedFindings } from '../../run/expected-findings.ts';
-import { nameCluster, recoverySteps } from '../../run/names.ts';
+import { findMilestones, nameElection, toMeasuredTime } from '../../run/milestones.ts';
+import { listRecoverySteps, nameCluster } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { answerList, hasOwnResults } from './answers.ts';
 import { type Child, h, list, section, table } from './dom.ts';
@@ -89,7 +90,7 @@ function comparisonTable(title: string, groups: readonly FinishedResult[][]): HT
   const hasSeveralFaults = groups.flat().some(({ run }) => run.faults.length > 1);
   const steps: Steps = hasSeveralFaults
     ? [['fullIsrMs', 'full ISR (measured from the first fault)']]
-    : recoverySteps;
+    : listRecoverySteps(nameElection(groups.flat().map(({ run }) => run)));
   const names = [
     ...[
       'outcome',
@@ -98,6 +99,10 @@ function comparisonTable(title: string, groups: readonly FinishedResult[][]): HT
       outageLabel('writes'),
       'lower bound of the write outage',
       outageLabel('reads'),
+      outageLabel('administration'),
+      'recovery',
+      'producer errors per run',
+      'latency during a fault that slows',
     ],
     ...['predicted maximum outage', ...steps.map(([, name]) => name)],
     ...[
@@ -140,12 +145,23 @@ function comparisonColumn(results: readonly FinishedResult[], steps: Steps): Chi
     outage(runs.map(({ produce }) => produce)),
     median(runs.map(({ produce }) => toTime(outageOf(produce)?.atLeastMs))),
     outage(runs.flatMap(({ consume }) => consume ?? [])),
+    outage(runs.flatMap(({ admin }) => admin ?? [])),
+    formatRecovery(runs)?.median ?? '–',
+    formatErrors(countErrorsPerRun(runs)),
+    describeLatency(runs) ?? '–',
     first.predicted === null ? '–' : formatDuration(first.predicted.atMostMs),
-    ...steps.map(([step]) => (isSingle ? recoveryText(first, step) : formatRecoveryStep(broken, step))),
+    ...steps.map(([step]) => (isSingle ? recoveryText(first, step) : formatMilestone(broken, step))),
     ...[counts.acknowledged, counts.refused, counts.unknown].map(findingText),
     `${findingText(counts.lost)}${expectedText(results.some(({ run }) => isLossExpected(run)))}`,
     findingText(counts.duplicates),
   ];
+}
+
+/** "after 8.4 s (8.1 to 8.6 s, 5 runs)". */
+function formatMilestone(runs: readonly PageRun[], step: keyof PageRun['recovery']): string {
+  const spread = computeSpread(runs.map((run) => toMeasuredTime(findMilestones(run)[step])));
+  const text = formatSpread(spread);
+  return spread === undefined || spread.median.ms === Infinity ? text : `after ${text}`;
 }
 
 const drawnOf = ({ run, timeline }: FinishedResult) => (timeline === undefined ? [] : [{ run, timeline }]);

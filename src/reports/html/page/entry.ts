@@ -4,7 +4,6 @@ import { getAvailability, listActivities } from '../../../judge/numbers/activiti
 import {
   computeSpread,
   formatSpreadParts,
-  getRecoveryTime,
   getRepeatKey,
   type Spread,
   sumFindings,
@@ -16,6 +15,7 @@ import {
   outcomeOrder,
 } from '../../../judge/verdicts/outcomes.ts';
 import { getLongestOutage, type MeasuredTime } from '../../../model/history/measures/outages.ts';
+import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery } from '../../impact/figures.ts';
 import { listExpectedFindings } from '../../run/expected-findings.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
 import { listAnswers } from './answers.ts';
@@ -162,7 +162,7 @@ function entryText(
   ];
 }
 
-/** Outages of other activities than writes, and the time to a full ISR: medians if there are several runs. */
+/** Outages of other activities than writes, the recovery, the errors and the latency: medians if there are several runs. */
 function runDetails(runs: readonly PageRun[]): string[] {
   if (runs.some(({ view }) => view.afterSwitch)) return [];
   const text = (spread: Spread) => {
@@ -175,12 +175,15 @@ function runDetails(runs: readonly PageRun[]): string[] {
     );
     return spread === undefined || spread.median.ms === 0 ? [] : [`${outageLabel(activity)} ${text(spread)}`];
   });
-  const broken = runs.filter(({ faults }) => faults.length > 0);
-  const fullIsr = computeSpread(broken.map((run) => getRecoveryTime(run, 'fullIsrMs')));
+  const recovery = formatRecovery(runs);
+  const errors = countErrorsPerRun(runs);
   return [
     ...outages,
-    ...(fullIsr === undefined || fullIsr.to.ms === 0 ? [] : [`full ISR after ${text(fullIsr)}`]),
-  ];
+    recovery && `recovery ${recovery.median}${recovery.interval && ` (${recovery.interval})`}`,
+    (recovery || errors.length > 0) &&
+      `errors${runs.length > 1 ? ' per run' : ''}: ${formatErrors(errors, 2)}`,
+    describeLatency(runs),
+  ].filter((text) => typeof text === 'string');
 }
 
 /** Solid up to the lower bound, pale up to the upper bound, with a line at the predicted end. */

@@ -9,7 +9,7 @@ import { getScaleMs, judgedBar } from './outage-bars.ts';
 import { outcomeClass, outcomeMark, runAddress } from './run-text.ts';
 
 export function objectivesSection(answer: ObjectivesAnswer, { results, previous }: PageData): HTMLElement {
-  const { outcome, headline, parties, rows, changes: [ofGate, ...changes] = [], notes } = answer;
+  const { outcome, headline, parties, rows, legend, changes: [ofGate, ...changes] = [], notes } = answer;
   const final = getFinalResults(results);
   const bars = rows.flatMap((row) => row.bars);
   const cells = rows
@@ -29,7 +29,7 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
     table(
       {
         title: 'longest outages',
-        heads: ['experiment', 'result', ...parties, ...ofLosses, 'why'],
+        heads: ['experiment', 'result', ...parties, 'recovery', ...ofLosses, 'errors and notes'],
         rows: cells,
       },
       hasEarlier ? 'objectives compared' : 'objectives',
@@ -38,6 +38,7 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
       'Each bar is the longest outage in that experiment, and the line is your limit.',
       hasEarlier &&
         ' The small columns are the runs of the baseline and of the last night, the oldest first.',
+      ` ${legend.join(' ')}`,
     ),
     previous &&
       h(
@@ -84,7 +85,8 @@ const markCode = (line: string): HTMLElement =>
   );
 
 function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] {
-  const { label, outcome, isAccepted, bars, lost, reference, reasons } = row;
+  const { label, outcome, isAccepted, bars, outages, recovery, errors, lost, reference, reasons, remarks } =
+    row;
   const view = result.run?.view;
   // These runs are about records, which no bar shows.
   const isAboutRecords = view?.afterSwitch || bars.every((bar) => bar === null);
@@ -92,8 +94,11 @@ function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] 
   return [
     h('a', { href: runAddress(result) }, label),
     outcomeMark(outcome, isAccepted ? 'accepted' : outcome),
-    ...bars.map((bar) => (bar === null ? '–' : judgedBar(bar, scaleMs))),
+    ...bars.map((bar, i) => (bar === null ? outages[i] : judgedBar(bar, scaleMs))),
+    recovery,
     ...(lost ? [lost === '0' ? lost : h('b', lost)] : []),
-    [reference, ...ofRecords, ...reasons].filter(Boolean).join('; '),
+    [reference, ...ofRecords, ...reasons, ...remarks, ...(['none', '–'].includes(errors) ? [] : [errors])]
+      .filter(Boolean)
+      .join('; '),
   ];
 }

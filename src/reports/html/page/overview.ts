@@ -10,6 +10,7 @@ import {
   outcomeOrder,
 } from '../../../judge/verdicts/outcomes.ts';
 import { storedModes } from '../../../model/cluster/mode.ts';
+import { aboutRecovery } from '../../impact/figures.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
 import { aside, type Child, h, list, section, table } from './dom.ts';
@@ -159,6 +160,7 @@ function legend({ results }: PageData): HTMLElement {
       'The outage lasted at least to the end of the solid part, and at most to the end of the pale part. The thin line is the predicted maximum. ',
       '“≥” means that the outage had not ended when the run ended. After a switch to a standby cluster, the bar shows the time until clients resumed there.',
     ),
+    aside(aboutRecovery),
     hasRepeats &&
       aside(
         'Repeated runs share one entry, which you can expand. It shows the median and its 95 % confidence interval, or the whole range if there are fewer than six runs. ',

@@ -1,28 +1,28 @@
-/** The steps of recovery after a fault, as a staircase: each step begins where the previous step ended. */
+/** The steps after a fault, as a staircase: each step begins where the previous step ended. */
 
 import { formatDuration } from '../../../base/text/words.ts';
-import { getRecoveryTime } from '../../../judge/numbers/repeats.ts';
-import { recoverySteps } from '../../run/names.ts';
+import { findMilestones, nameElection } from '../../run/milestones.ts';
+import { listRecoverySteps } from '../../run/names.ts';
 import type { PageRun } from '../page-data.ts';
 import { h } from './dom.ts';
 
 /** "after 13.4 s"; "not observed", or "–" if the step was not necessary. */
 export function recoveryText(run: PageRun, step: keyof PageRun['recovery']): string {
-  if (run.faults.length === 0) return '–';
-  const ms = run.recovery[step];
+  const ms = findMilestones(run)[step];
+  if (ms === undefined) return '–';
   if (ms !== null) return `after ${formatDuration(ms)}`;
   // It may have caught up later: the step needs three calm seconds.
-  if (step === 'lagDrainedMs') return 'not confirmed before the run ended';
-  return getRecoveryTime(run, step) === null ? '–' : 'not observed';
+  return step === 'lagDrainedMs' ? 'not confirmed before the run ended' : 'not observed';
 }
 
 export function recoveryStairs(run: PageRun): HTMLElement {
-  const scaleMs = Math.max(0, ...Object.values(run.recovery).map((ms) => ms ?? 0));
+  const [milestones, recoverySteps] = [findMilestones(run), listRecoverySteps(nameElection([run]))];
+  const scaleMs = Math.max(0, ...Object.values(milestones).map((ms) => ms ?? 0));
   const percent = (ms: number) => `${((100 * ms) / Math.max(1, scaleMs)).toFixed(2)}%`;
   const row = (kind: string, name: string, ...cells: HTMLElement[]) =>
     h('tr', { class: kind }, h('th', { scope: 'row' }, name), ...cells);
   const completed = recoverySteps
-    .flatMap(([step, name]) => (run.recovery[step] === null ? [] : { name, ms: run.recovery[step] }))
+    .flatMap(([step, name]) => (typeof milestones[step] === 'number' ? { name, ms: milestones[step] } : []))
     .toSorted((a, b) => a.ms - b.ms)
     .map(({ name, ms }, index, steps) => {
       const previousMs = steps[index - 1]?.ms ?? 0;
@@ -36,8 +36,8 @@ export function recoveryStairs(run: PageRun): HTMLElement {
       );
     });
   const missed = recoverySteps
-    .filter(([step]) => run.recovery[step] === null)
+    .filter(([step]) => typeof milestones[step] !== 'number')
     .map(([step, name]) => row('missed', name, h('td', { colspan: '3' }, recoveryText(run, step))));
-  const caption = h('caption', { class: 'unseen' }, 'steps of recovery, measured from the first fault');
+  const caption = h('caption', { class: 'unseen' }, 'steps after the fault, measured from its start');
   return h('div', { class: 'stairs' }, h('table', caption, h('tbody', ...completed, ...missed)));
 }

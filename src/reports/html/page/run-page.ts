@@ -128,7 +128,7 @@ function findings(run: PageRun): Child[] {
       { class: 'pair' },
       run.faults.length === 1 &&
         section(
-          hasOwnResults(run) ? 'Recovery of Kafka and the probe' : 'Recovery',
+          hasOwnResults(run) ? 'Kafka and the probe after the fault' : 'After the fault',
           recoveryStairs(run),
           ...elections,
         ),

@@ -7,6 +7,7 @@ import { type AnyOutcome, outcomeOrder } from '../../../judge/verdicts/outcomes.
 import { type ClientRow, listClients, tabulateClients } from '../../run/clients.ts';
 import { describeAction, describeFirstLoss, describeServerLoad, describeTrial } from '../../run/describe.ts';
 import { isLossExpected, listExpectedFindings } from '../../run/expected-findings.ts';
+import { findMilestones } from '../../run/milestones.ts';
 import type { PageRun } from '../page-data.ts';
 import { aside, type Child, collapsible, h, list, table } from './dom.ts';
 import {
@@ -163,11 +164,11 @@ export function alertTable({ rules }: NonNullable<PageRun['alerts']>): Child {
 /** The probe and the applications side by side. */
 export function clientTable(run: PageRun): Child {
   const clients = listClients(run);
-  const after = (ms: number | null) => (ms === null ? '–' : `after ${formatDuration(ms)}`);
+  const after = (ms: number | null = null) => (ms === null ? '–' : `after ${formatDuration(ms)}`);
   const latency = (ms: number | null) => (ms === null ? '–' : formatDuration(ms));
   const sinceFault: ClientRow[] = [
-    ['all partitions writable', ({ recovery }) => after(recovery.firstAckMs)],
-    ['back to normal', ({ recovery }) => after(recovery.steadyMs)],
+    ['all partitions writable', (each) => after(findMilestones(run, each).firstAckMs)],
+    ['back to normal', (each) => after(findMilestones(run, each).steadyMs)],
   ];
   // Of the probe alone, the summary of the run has these.
   const compared: ClientRow[] = [
@@ -196,10 +197,11 @@ export function clientTable(run: PageRun): Child {
   const rows: ClientRow[] = [
     ['how it sends', ({ sends }) => sends],
     ...(clients.length === 1 ? [] : compared),
-    ['writes acknowledged after the warm-up', ({ produce }) => formatCount(produce.ok)],
+    ['successful writes after the warm-up', ({ produce }) => formatCount(produce.ok)],
     ['writes rejected', ({ produce }) => formatCount(produce.fail)],
     ['writes with an unknown outcome', ({ produce }) => formatCount(produce.unknown)],
     ['p50 latency before the fault', ({ latencyMs }) => latency(latencyMs.before.p50)],
+    ['p50 latency during the fault', ({ latencyMs }) => latency(latencyMs.during.p50)],
     ['p99 latency before the fault', ({ latencyMs }) => latency(latencyMs.before.p99)],
     ['p99 latency during the fault', ({ latencyMs }) => latency(latencyMs.during.p99)],
     ['maximum latency during the fault', ({ latencyMs }) => latency(latencyMs.during.max)],

@@ -97,7 +97,7 @@ export function safetyText(safety: Record<string, number | null>, expected: read
     .join(', ');
 }
 
-/** Charts and tables count from the moment when the first fault took effect, as the recovery does. */
+/** Charts and tables count from the moment when the first fault took effect. */
 export const originMs = ({ faults, change }: PageRun): number =>
   change?.beganAtMs ?? faults[0]?.injectedAtMs ?? 0;
 

@@ -1,0 +1,77 @@
+/**
+ * What every answer says besides the outages: the recovery time, the errors, and the latency. Each function
+ * takes one run, or its repetitions. report.html uses them too, so they need no schemas.
+ */
+import { formatCount, formatDuration } from '../../base/text/words.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
+import { computeMedianInterval } from '../../judge/numbers/median.ts';
+import { measureRecoveryMs } from '../../judge/numbers/recovery-time.ts';
+import { computeSpread, formatSpreadParts } from '../../judge/numbers/repeats.ts';
+import { hasEffect } from '../../model/history/fault-effects.ts';
+
+type MeasuredRun = Omit<Run, 'cluster'>;
+
+export const aboutRecovery =
+  'Recovery is the time from the start of the healing, such as a restart, until all nodes are back, all replicas are in sync, and Kafka serves all requests.';
+
+/** Kafka has nothing to recover from if only the user's service was broken. */
+export const hasKafkaFault = ({ faults }: MeasuredRun): boolean =>
+  faults.some(({ evidence }) => !('instance' in evidence) && evidence.of !== 'service');
+
+/** Shorter times say more about the test machine than about Kafka. */
+const resolutionMs = 1_000;
+
+/** "6.1 s", "< 1 s" or "not seen", and the interval of repeated runs; undefined without a fault in Kafka. */
+export function formatRecovery(
+  runs: readonly MeasuredRun[],
+): { median: string; interval: string } | undefined {
+  const times = runs.filter(hasKafkaFault).map((run) => measureRecoveryMs(run) ?? Infinity);
+  const spread = computeSpread(times.map((ms) => ({ ms, ongoing: false })));
+  if (spread === undefined) return undefined;
+  return spread.median.ms < resolutionMs ? { median: '< 1 s', interval: '' } : formatSpreadParts(spread);
+}
+
+/** By name, the most frequent first. */
+export type ErrorCounts = readonly (readonly [name: string, count: number])[];
+
+/** The errors of the probe, and after its name those of each client library. */
+export function addUpErrors(runs: readonly MeasuredRun[]): ErrorCounts {
+  const all = runs.flatMap(({ errors, clients }) => [
+    ...listErrors(errors, ''),
+    ...Object.entries(clients).flatMap(([client, { errors }]) => listErrors(errors, ` (${client})`)),
+  ]);
+  return Array.from(
+    Map.groupBy(all, ([name]) => name),
+    ([name, same]) => [name, same.reduce((sum, [, count]) => sum + count, 0)] as const,
+  ).sort(([, a], [, b]) => b - a);
+}
+
+/** A send that was still open at the end of the run has seen no error. */
+const listErrors = ({ UNANSWERED: _, ...errors }: Run['errors'], suffix: string): ErrorCounts =>
+  Object.entries(errors).map(([name, count]) => [`${name}${suffix}`, count]);
+
+/** Rounds up, so that an error of a single repetition does not disappear. */
+export const countErrorsPerRun = (runs: readonly MeasuredRun[]): ErrorCounts =>
+  addUpErrors(runs).map(([name, count]) => [name, Math.ceil(count / runs.length)]);
+
+/** "1,948 NOT_ENOUGH_REPLICAS, 12 CLIENT_TIMEOUT, 3 others", or "none". */
+export function formatErrors(errors: ErrorCounts, mostNames = Infinity): string {
+  const shown = errors.length > mostNames + 1 ? errors.slice(0, mostNames) : errors;
+  const others = errors.slice(shown.length).reduce((sum, [, count]) => sum + count, 0);
+  const counted = [...shown, ...(others > 0 ? [['others', others] as const] : [])];
+  return counted.map(([name, count]) => `${formatCount(count)} ${name}`).join(', ') || 'none';
+}
+
+/** "the median write took 76 ms instead of 14 ms (p99: …)"; undefined unless a fault slowed Kafka down. */
+export function describeLatency(runs: readonly MeasuredRun[]): string | undefined {
+  const slowed = runs.filter(
+    ({ faults, latencyMs: { before, during } }) =>
+      faults.some(({ kind }) => hasEffect(kind, 'slows')) && before.count > 0 && during.count > 0,
+  );
+  if (slowed.length === 0) return undefined;
+  const format = (period: 'before' | 'during', quantile: 'p50' | 'p99'): string =>
+    formatDuration(computeMedianInterval(slowed.map((run) => run.latencyMs[period][quantile]!)).median);
+  const compare = (quantile: 'p50' | 'p99'): string =>
+    `${format('during', quantile)} instead of ${format('before', quantile)}`;
+  return `the median write took ${compare('p50')} (p99: ${compare('p99')})`;
+}
