@@ -18,10 +18,12 @@ import {
   type Requests,
   socketPath,
 } from './background.ts';
-import type { ChaosCluster } from './cluster.ts';
-import type { InjectedFault } from './inject.ts';
-import { startCluster } from './start-cluster.ts';
+import { type ChaosCluster, operateCluster } from './cluster.ts';
+import { type FaultScene, healAll, type InjectedFault } from './inject.ts';
+import { requireQuorumToStart, selectFaults } from './select-faults.ts';
+import { provideCluster } from './start-cluster.ts';
 import type { FaultArguments } from './target.ts';
+import { trackHealth } from './track-health.ts';
 
 type Handlers = {
   [Command in keyof Requests]: (body: Requests[Command]['arguments']) => Promise<Requests[Command]['result']>;
@@ -37,16 +39,18 @@ process.once('SIGTERM', interrupt);
 process.once('disconnect', interrupt);
 
 try {
-  const cluster = await startCluster({
+  const { cluster: booted, seed } = await provideCluster({
     ...options,
     keep: true,
     signal: interruption.signal,
     say: (line: string) => tell({ say: line }),
   });
+  const active: FaultScene['active'] = new Map();
+  const cluster = operateCluster(booted, { seed, active });
   const files = writeClientFiles(cluster.access, cluster.id);
   process.off('disconnect', interrupt).off('SIGTERM', interrupt);
   try {
-    await serve(cluster, files);
+    await serve(cluster, files, { cluster: booted, active });
   } catch (error) {
     // The first error says more.
     await Promise.allSettled([cluster[Symbol.asyncDispose]()]);
@@ -59,7 +63,11 @@ try {
   if (process.connected) process.disconnect();
 }
 
-async function serve(cluster: ChaosCluster, files: ClientFiles): Promise<void> {
+async function serve(
+  cluster: ChaosCluster,
+  files: ClientFiles,
+  { cluster: booted, active }: Pick<FaultScene, 'cluster' | 'active'>,
+): Promise<void> {
   const path = socketPath(cluster.id);
   let latest: Promise<unknown> = Promise.resolve();
   /** One after the other, so that `heal` sees a fault whose `inject` was interrupted. */
@@ -68,21 +76,23 @@ async function serve(cluster: ChaosCluster, files: ClientFiles): Promise<void> {
     latest = result.catch(() => {});
     return result;
   };
+  const { checkHealth, rememberMinIsr } = trackHealth(booted);
   const handlers: Handlers = {
-    status: async () => statusOf(cluster, files),
+    status: async () => ({ ...statusOf(cluster, files), health: await checkHealth() }),
     inject: ({ fault, target, with: parameters }) =>
       inTurn(async () => {
+        // The fault may take ZooKeeper away.
+        if (cluster.mode === 'zk' && active.size === 0) await rememberMinIsr();
         const args = [target, parameters] as unknown as FaultArguments<FaultKind>;
         return describeFault(await cluster.inject(fault, ...args));
       }),
     heal: ({ fault }) =>
       inTurn(async () => {
-        const active = cluster.faults().reverse();
-        const newest = active.find((each) => each.fault === fault);
-        if (fault !== undefined && newest === undefined)
-          throw new UsageError(`there is no active "${fault}" fault`);
-        if (newest === undefined) await cluster.heal();
-        const healed = newest === undefined ? active : [newest];
+        const healed = selectFaults(cluster.faults(), fault, cluster.nodes);
+        if (fault !== undefined && cluster.nodes.includes(fault))
+          requireQuorumToStart(fault, healed, await checkHealth(), booted.topology);
+        if (fault === undefined) await cluster.heal();
+        else await healAll(new Map([...active].filter(([each]) => healed.includes(each))));
         // What is healed already returns the same proof.
         return await Promise.all(
           healed.map(async (each) => ({ ...describeFault(each), evidence: await each.heal() })),

@@ -12,6 +12,7 @@ import { describeEnding, launchModule } from '../../base/launch.ts';
 import { programName } from '../../base/program-name.ts';
 import { nameSocketFile } from '../../base/socket-file.ts';
 import type { FaultKind } from '../../faults/index.ts';
+import type { Health } from './health.ts';
 import type { InjectedFault } from './inject.ts';
 import type { ClusterOptions } from './start-cluster.ts';
 
@@ -27,6 +28,8 @@ export interface ClusterStatus {
   toxiproxy: string;
   nodes: string[];
   faults: FaultStatus[];
+  /** Only from `status`, and not if an earlier version started the cluster. */
+  health?: Health;
 }
 
 export type FaultStatus = Pick<InjectedFault, 'fault' | 'nodes' | 'links' | 'evidence'>;
@@ -35,7 +38,7 @@ export type FaultStatus = Pick<InjectedFault, 'fault' | 'nodes' | 'links' | 'evi
 export interface Requests {
   status: { arguments: Record<never, never>; result: ClusterStatus };
   inject: { arguments: { fault: FaultKind; target: unknown; with?: unknown }; result: FaultStatus };
-  /** Heals all faults, or the newest of a kind. The evidence is that of the healing. */
+  /** Heals all faults, the newest of a kind, or those of a node. The evidence is that of the healing. */
   heal: { arguments: { fault?: string }; result: FaultStatus[] };
   /** Ends the process. The cluster stays. */
   end: { arguments: Record<never, never>; result: null };

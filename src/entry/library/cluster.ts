@@ -112,13 +112,18 @@ export interface ChaosCluster
 
 const healthyWithinMs = 120_000;
 
-/** The operations on a cluster that runs. */
-export function operateCluster(cluster: Cluster, { seed }: { seed: number }): ChaosCluster {
+/**
+ * The operations on a cluster that runs.
+ * @param options `active` receives the active faults, for a caller that heals some of them together
+ */
+export function operateCluster(
+  cluster: Cluster,
+  { seed, active = new Map() }: { seed: number; active?: FaultScene['active'] },
+): ChaosCluster {
   const { topology } = cluster;
   const brokers = findNodes(topology, 'broker').length;
   const admin = openAdmin(cluster.access, 'kafka-chaos');
   const end = new AbortController();
-  const active: FaultScene['active'] = new Map();
   /** Injections that have not taken effect yet, such as that of a test that ended by its timeout. */
   const injecting = new Set<Promise<unknown>>();
   const watches = new Set<FaultAwareWatch>();

@@ -11,6 +11,7 @@ import { createMissingTopics } from '../../kafka/setup/create-topics.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import { readSetup } from '../../kafka/setup/read-setup.ts';
 import { chooseRepresentatives } from '../../kafka/setup/representative-topics.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
 import { defaultDiskBytes } from '../../model/cluster/driver.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { mergeSettings, replicateTopics, type Settings } from '../../model/cluster/settings.ts';
@@ -58,11 +59,17 @@ export const sayOnStandardError = (line: string) => process.stderr.write(`kafka-
  * @throws UsageError for invalid options, such as a Kafka version that does not support the mode
  * @throws EnvironmentError if there is no Docker engine, or a node does not start
  */
-export async function startCluster({
+export async function startCluster(options: ClusterOptions = {}): Promise<ChaosCluster> {
+  const { cluster, seed } = await provideCluster(options);
+  return operateCluster(cluster, { seed });
+}
+
+/** Like `startCluster`, but returns the cluster with its abilities. */
+export async function provideCluster({
   say = sayOnStandardError,
   signal = new AbortController().signal,
   ...rest
-}: ClusterOptions = {}): Promise<ChaosCluster> {
+}: ClusterOptions): Promise<{ cluster: Cluster; seed: number }> {
   const options = parseData(optionsSchema, rest, 'startCluster', 'option');
   const { mode, brokers } = options;
   const requested = wantCluster([mode], options, options.settings as Settings);
@@ -88,5 +95,5 @@ export async function startCluster({
     throw error;
   }
   if (keep) await cluster.release({ keep });
-  return operateCluster(cluster, { seed });
+  return { cluster, seed };
 }

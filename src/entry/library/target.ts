@@ -73,10 +73,12 @@ export function readTarget(written: unknown): ReadTarget {
   };
   const read = (value: unknown): unknown => {
     if (value === 'group-coordinator')
-      throw new UsageError("specify the consumer group: { groupCoordinator: 'your-group' }");
+      throw new UsageError(
+        "specify the consumer group: { groupCoordinator: 'your-group' }, or groupCoordinator=your-group on the command line",
+      );
     if (value === 'transaction-coordinator') {
       throw new UsageError(
-        "specify the transactional id: { transactionCoordinator: 'your-transactional-id' }",
+        "specify the transactional id: { transactionCoordinator: 'your-transactional-id' }, or transactionCoordinator=your-transactional-id on the command line",
       );
     }
     if (typeof value !== 'object' || value === null) return value;
@@ -92,7 +94,9 @@ export function readTarget(written: unknown): ReadTarget {
       Object.entries(value).map(([key, inner]) => {
         if (!/^(leader|follower|followers|isr)Of$/.test(key)) return [key, read(inner)];
         if (isTopicPartition(inner)) return [key, readPartition(inner)];
-        throw new UsageError(`${key} needs a topic and a partition: { ${key}: ${example} }`);
+        throw new UsageError(
+          `${key} needs a topic and a partition: { ${key}: ${example} }, or ${key}=orders/0 on the command line`,
+        );
       }),
     );
   };

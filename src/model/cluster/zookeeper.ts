@@ -86,5 +86,8 @@ export async function findZooKeeperLeader(
       return { node, status: result?.text ?? '' };
     }),
   );
-  return servers.find(({ status }) => /^Mode: (leader|standalone)$/m.test(status));
+  return servers.find(({ status }) => isZooKeeperLeader(status));
 }
+
+/** @param status a server's answer to `srvr` */
+export const isZooKeeperLeader = (status: string): boolean => /^Mode: (leader|standalone)$/m.test(status);
