@@ -1,7 +1,6 @@
 /** `inject`, `heal` and `status`: faults in the clusters of `up`, for tests in any language. */
 
 import { existsSync } from 'node:fs';
-import { parse } from 'yaml';
 import { EnvironmentError, exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
@@ -9,27 +8,25 @@ import { maskData } from '../../base/secrets/mask-data.ts';
 import { repairInterrupted } from '../../drivers/attached/repair.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { findClusterResources } from '../../drivers/docker/engine/leftovers.ts';
-import type { FaultKind } from '../../faults/index.ts';
-import { parseTarget } from '../../model/cluster/link-targets.ts';
-import { parseValue } from '../../runner/experiment/fault-parameters.ts';
-import { ask, type ClusterStatus, type FaultStatus, socketPath } from '../library/background.ts';
-import { readFault } from '../library/inject.ts';
+import { ask, type FaultStatus, socketPath } from '../library/background.ts';
 import { describeLeftovers } from './clusters.ts';
 import type { Command, Request } from './definitions/index.ts';
+import { formatStatus } from './format-status.ts';
+import { readInjection } from './read-injection.ts';
 
 /** Injects a fault, and returns when its effect is proved. */
 export const inject: Command<'inject'> = async (
   { fault, target, with: parameters = [], ...flags },
   { say },
 ) => {
-  const body = { fault: fault as FaultKind, target: readTarget(target), with: readParameters(parameters) };
-  readFault(body.fault, body.target, body.with); // A mistake is reported even if no cluster is running.
+  // A mistake is reported even if no cluster is running.
+  const body = await readInjection(fault, target, parameters);
   const injected = maskData(await ask(await chooseCluster(flags.cluster, say), 'inject', body));
   print(flags, injected, formatFaults([injected], 'injected'));
   return exitStatus.passed;
 };
 
-/** Heals the newest fault of a kind, or all faults, and returns when that is proved. */
+/** Heals the newest fault of a kind, the faults of a node, or all faults, and returns when that is proved. */
 export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
   const hasRepaired = (await repairInterrupted(say)) > 0;
   if (hasRepaired && flags.cluster === undefined) {
@@ -43,7 +40,7 @@ export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
   return exitStatus.passed;
 };
 
-/** Shows the clusters that run, and their faults. */
+/** Shows the clusters that run, their health and their faults. */
 export const status: Command<'status'> = async (flags, { say }) => {
   const ids =
     flags.cluster === undefined ? await findClusters(say) : [await chooseCluster(flags.cluster, say)];
@@ -57,25 +54,6 @@ export const status: Command<'status'> = async (flags, { say }) => {
   print(flags, clusters, clusters.map(formatStatus).join('\n') || nothing);
   return clusters.length === ids.length ? exitStatus.passed : exitStatus.inconclusive;
 };
-
-function formatStatus({
-  cluster,
-  mode,
-  kafkaVersion,
-  bootstrapServers,
-  clientProperties,
-  nodes,
-  faults,
-}: ClusterStatus) {
-  return [
-    `cluster            ${cluster}, ${mode}, Kafka ${kafkaVersion}`,
-    `bootstrap servers  ${bootstrapServers.join(',')}`,
-    ...(clientProperties === null ? [] : [`login              ${clientProperties}`]),
-    `nodes              ${nodes.join(', ')}`,
-    `active faults      ${faults.map(describeFault).join(', ') || 'none'}`,
-    '',
-  ].join('\n');
-}
 
 const formatFaults = (faults: readonly FaultStatus[], done: string) =>
   faults.map((fault) => `${done}: ${describeFault(fault)}\n${formatEvidence(fault)}`).join('');
@@ -113,45 +91,5 @@ async function chooseCluster(wanted: string | undefined, say: Say): Promise<stri
   if (others.length === 0) return cluster;
   throw new UsageError(
     `these clusters are running: ${[cluster, ...others].join(', ')}; choose one with --cluster`,
-  );
-}
-
-const targetHint =
-  'specify a node such as broker-1, a role such as active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, or JSON';
-
-/**
- * Reads a target: JSON as the library writes it, `orders/0`, `leaderOf=orders/0`, `groupCoordinator=billing`,
- * or a short form of `parseTarget`.
- * @throws UsageError if it is none of them
- */
-export function readTarget(text: string | undefined): unknown {
-  if (text === undefined) return 'cluster';
-  if (text.startsWith('{')) {
-    try {
-      // The documentation writes targets as TypeScript does: without quotes. YAML only needs a space after
-      // each colon.
-      return parse(text.replaceAll(/([{,]\s*\w+):/g, '$1: '));
-    } catch (error) {
-      throw new UsageError(`the target ${text} cannot be parsed: ${(error as Error).message}`);
-    }
-  }
-  const [, key, value] = /^(?:(\w+)=)?(.+)$/.exec(text) ?? [];
-  if (value === undefined) throw new UsageError(`"${text}" is not a valid target; ${targetHint}`);
-  const [, topic, partition] = /^(.+)\/(\d+)$/.exec(value) ?? [];
-  const named = topic === undefined ? value : { topic, partition: Number(partition) };
-  if (key !== undefined) return { [key]: named };
-  return topic === undefined ? parseTarget(value) : named;
-}
-
-/** `latencyMs=200` as `{ latencyMs: 200 }`. Values are JSON, or else text. */
-export function readParameters(texts: readonly string[]): Record<string, unknown> {
-  return Object.fromEntries(
-    texts.map((text) => {
-      const [, key, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
-      if (key === undefined || value === undefined) {
-        throw new UsageError(`--with ${text}: use the form NAME=VALUE, such as latencyMs=200`);
-      }
-      return [key, parseValue(value)];
-    }),
   );
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readParameters, readTarget } from '../../../src/entry/commands/control.ts';
+import { readParameters } from '../../../src/entry/commands/read-injection.ts';
+import { readTypedTarget } from '../../../src/entry/commands/typed-target.ts';
 import { ask } from '../../../src/entry/library/background.ts';
 
 describe('targets on the command line', () => {
@@ -14,19 +15,25 @@ describe('targets on the command line', () => {
     ['allOf=controller', { allOf: 'controller' }],
     ['orders/0', { topic: 'orders', partition: 0 }],
     ['{"any":2,"of":"broker"}', { any: 2, of: 'broker' }],
+    ['groupCoordinator=a,b=c', { groupCoordinator: 'a,b=c' }],
+    ['any=2,of=broker', { any: 2, of: 'broker' }],
+    ['isolate=broker-2,clients=true', { isolate: { node: 'broker-2' }, clients: true }],
+    ['isolate=leaderOf=a/1', { isolate: { leaderOf: { topic: 'a', partition: 1 } } }],
+    ['from=broker,to=others,service=quorum', { from: { allOf: 'broker' }, to: 'others', service: 'quorum' }],
+    ['all-links', { from: 'everyone', to: 'everyone' }],
     [undefined, 'cluster'],
   ])('%s', (text, target) => {
-    expect(readTarget(text)).toEqual(target);
+    expect(readTypedTarget(text)).toEqual(target);
   });
 
   test('as the documentation writes them, without quotes', () => {
     const target = { leaderOf: { topic: 'orders', partition: 0 } };
-    expect(readTarget("{ leaderOf: { topic: 'orders', partition: 0 } }")).toEqual(target);
-    expect(readTarget('{leaderOf:{topic:orders,partition:0}}')).toEqual(target);
+    expect(readTypedTarget("{ leaderOf: { topic: 'orders', partition: 0 } }")).toEqual(target);
+    expect(readTypedTarget('{leaderOf:{topic:orders,partition:0}}')).toEqual(target);
   });
 
   test('that are incomplete', () => {
-    expect(() => readTarget('{leaderOf')).toThrow(/cannot be parsed/);
+    expect(() => readTypedTarget('{leaderOf')).toThrow(/cannot be parsed/);
   });
 });
 

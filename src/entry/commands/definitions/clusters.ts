@@ -86,25 +86,35 @@ export const clusterCommands = {
     arguments: {
       '<fault>': 'the kind of fault, such as kill (see "list faults")',
       '[target]':
-        'where to inject the fault: a node such as broker-1, active-controller, leaderOf=TOPIC/PARTITION, groupCoordinator=GROUP, TOPIC/PARTITION, or JSON (see "list targets")',
+        'where to inject the fault: nodes such as broker-1, leaderOf=orders/0 or majorityOf=quorum, or network links such as isolate=broker-1 or clients/broker (see "list targets")',
     },
     options: {
       with: list('<name=value>', 'set a parameter of the fault, such as latencyMs=200; can be repeated'),
       ...control,
     },
-    examples: ['inject kill leaderOf=orders/0', 'inject cut broker-1/controller'],
+    examples: [
+      'inject kill leaderOf=orders/0',
+      'inject kill majorityOf=quorum',
+      'inject cut broker-1/controller',
+      'inject latency all-links --with latencyMs=200',
+    ],
   },
   heal: {
     summary: 'Heal the faults in a cluster that "up" started.',
     details:
       'The command returns after it has verified that the faults are gone. It also heals faults that an interrupted run left in an attached cluster.',
-    arguments: { '[fault]': 'heal only the most recent fault of this kind (default: all faults)' },
+    arguments: {
+      '[fault]':
+        'a kind of fault, to heal only the most recent fault of this kind; or a node, to heal its faults (default: all faults)',
+    },
     options: control,
-    examples: ['heal', 'heal kill'],
+    examples: ['heal', 'heal kill', 'heal broker-1'],
     repairs: true,
   },
   status: {
-    summary: 'Show the clusters that "up" started, and their active faults.',
+    summary: 'Show the clusters that "up" started, their health and their faults.',
+    details:
+      'The command shows which nodes answer, the active controller or the missing quorum, and the partitions that are offline or below min.insync.replicas.',
     options: control,
     examples: ['status', 'status --json'],
   },

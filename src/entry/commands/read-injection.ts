@@ -1,0 +1,136 @@
+/** Reads the arguments of `inject`, and answers a mistake with what to type instead. */
+
+import { renameFault } from '../../base/compatibility/names.ts';
+import { renameService } from '../../base/compatibility/service.ts';
+import { UsageError } from '../../base/errors.ts';
+import { formatCommand } from '../../base/format-command.ts';
+import { programName } from '../../base/program-name.ts';
+import { editDistance, suggestNames } from '../../base/text/suggest.ts';
+import type { Fault } from '../../faults/fault.ts';
+import { type FaultKind, faults, findFault } from '../../faults/index.ts';
+import { linkTarget } from '../../model/cluster/link-targets.ts';
+import { nodeTarget } from '../../model/cluster/targets.ts';
+import { isPath } from '../../runner/experiment/data-file.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { parseValue } from '../../runner/experiment/fault-parameters.ts';
+import { loadExperiment } from '../../runner/experiment/load.ts';
+import type { CheckedUse } from '../../runner/fault-use.ts';
+import { listFaults } from '../../runner/method.ts';
+import type { Requests } from '../library/background.ts';
+import { readFault } from '../library/inject.ts';
+import { readTarget } from '../library/target.ts';
+import { formatCommandLine, getTextWidth } from './layout.ts';
+import { formatTypedTarget, readTypedTarget } from './typed-target.ts';
+
+/** @throws UsageError if the fault, its target or its parameters are invalid */
+export async function readInjection(
+  name: string,
+  typedTarget: string | undefined,
+  typedParameters: readonly string[],
+): Promise<Requests['inject']['arguments']> {
+  const fault = faults.find(({ kind }) => kind === renameFault(name));
+  if (fault === undefined) throw new UsageError(await explainUnknownFault(name, typedTarget));
+  const [target, parameters] = [readTypedTarget(typedTarget), readParameters(typedParameters)];
+  if (!acceptsTarget(fault, target)) throw new UsageError(explainTarget(fault, typedTarget));
+  const missing = Object.keys(fault.parameters.shape).find(
+    (key) => !(key in parameters) && !fault.parameters.shape[key].safeParse(undefined).success,
+  );
+  if (missing !== undefined) {
+    const { description } = fault.parameters.shape[missing];
+    throw new UsageError(
+      `${fault.kind} needs --with ${missing}=VALUE${description ? `: ${description}` : ''}`,
+    );
+  }
+  readFault(name, target, parameters);
+  return { fault: name as FaultKind, target, with: parameters };
+}
+
+/** `latencyMs=200` as `{ latencyMs: 200 }`. Values are JSON, or else text. */
+export function readParameters(texts: readonly string[]): Record<string, unknown> {
+  return Object.fromEntries(
+    texts.map((text) => {
+      const [, key, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
+      if (key === undefined || value === undefined) {
+        throw new UsageError(`--with ${text}: use the form NAME=VALUE, such as latencyMs=200`);
+      }
+      return [key, parseValue(value)];
+    }),
+  );
+}
+
+/** @throws UsageError if the target lacks a topic or a group */
+function acceptsTarget(fault: Fault, written: unknown): boolean {
+  const target = renameService(readTarget(written).target, 'target');
+  if (target === 'cluster') return fault.target === 'cluster' || fault.defaultTarget !== undefined;
+  if (fault.target === 'partition') return Object.hasOwn(Object(target), 'partition');
+  if (fault.target === 'cluster') return false;
+  return (fault.target === 'nodes' ? nodeTarget : linkTarget).safeParse(target).success;
+}
+
+function explainTarget({ kind, target }: Fault, typed: string | undefined): string {
+  if (target === 'cluster') return `${kind} takes no target; remove "${typed}"`;
+  const node = typed !== undefined && /^\w+-\d+$/.test(typed) ? typed : 'broker-1';
+  const wanted = {
+    nodes: 'nodes as its target, such as broker-1, leaderOf=orders/0 or majorityOf=quorum',
+    links: `network links as its target, such as isolate=${node}, clients/${node} or all-links`,
+    partition: 'a partition as its target, such as orders/0',
+  }[target];
+  const given = typed === undefined ? '' : `, not "${typed}"`;
+  return `${kind} needs ${wanted}${given}; "${programName} list targets" shows all targets`;
+}
+
+async function explainUnknownFault(name: string, typedTarget: string | undefined): Promise<string> {
+  const experiment = isPath(name) ? undefined : await loadExperiment(name).catch(() => undefined);
+  if (experiment !== undefined) return explainExperiment(name, experiment, typedTarget);
+  return `"${name}" is not a known fault; ${suggestFaults(name) || `"${programName} list faults" shows all faults`}`;
+}
+
+/** Prefers the faults that share most words with the name, and then those with the fewest other words. */
+export function suggestFaults(name: string): string {
+  const typed = name.toLowerCase().split(/[-_ ]/);
+  const kinds = faults.map(({ kind }) => kind);
+  const rate = (kind: string): number => {
+    const words = kind.split('-');
+    const count = (isSame: (a: string, b: string) => boolean) =>
+      words.filter((word) => typed.some((each) => isSame(each, word))).length;
+    const similar = count((a, b) => editDistance(a, b) <= 1);
+    return similar === 0 ? 0 : similar + count((a, b) => a === b) - words.length / 10;
+  };
+  const best = Math.max(...kinds.map(rate));
+  if (best === 0) return suggestNames(name, kinds);
+  return `did you mean ${kinds.filter((kind) => rate(kind) === best).join(' or ')}?`;
+}
+
+const maxCommands = 4;
+
+/** @param typedTarget replaces the target of the experiment's only fault, if that fault accepts it */
+export function explainExperiment(name: string, { method }: Experiment, typedTarget?: string): string {
+  // A cluster of `up` has no service that such a fault could act on.
+  const uses = listFaults(method).filter(({ fault }) => findFault(fault).needsService === undefined);
+  const formatAll = (target?: string) => [...new Set(uses.map((use) => formatInjection(use, target)))];
+  const isReplaced =
+    typedTarget !== undefined &&
+    formatAll().length === 1 &&
+    acceptsTarget(findFault(uses[0]!.fault), readTypedTarget(typedTarget));
+  const commands = formatAll(isReplaced ? typedTarget : undefined);
+  const shown = commands.length > maxCommands ? [] : commands;
+  return [
+    `"${name}" is an experiment, not a fault.`,
+    ...(shown.length === 0 ? [] : [`To inject its ${shown.length === 1 ? 'fault' : 'faults'} by hand:`]),
+    ...shown.map((command) => formatCommandLine(command, getTextWidth())),
+    'To run the whole experiment on a cluster of its own:',
+    `  ${programName} run ${name}`,
+  ].join('\n');
+}
+
+function formatInjection({ fault, target, with: parameters }: CheckedUse, typedTarget?: string): string {
+  const { shape } = findFault(fault).parameters;
+  const options = Object.entries(parameters)
+    .filter(([key, value]) => JSON.stringify(shape[key].safeParse(undefined).data) !== JSON.stringify(value))
+    .flatMap(([key, value]) => [
+      '--with',
+      `${key}=${parseValue(`${value}`) === value ? value : JSON.stringify(value)}`,
+    ]);
+  const where = target === undefined ? [] : [typedTarget ?? formatTypedTarget(target)];
+  return `${programName} ${formatCommand(['inject', fault, ...where, ...options])}`;
+}
