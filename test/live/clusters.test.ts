@@ -5,6 +5,7 @@ import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
 import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
 import { findKafkaImage, type KafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
+import type { ClusterStatus } from '../../src/entry/library/background.ts';
 import { startCluster } from '../../src/index.ts';
 import { openAdmin } from '../../src/kafka/requests/admin.ts';
 import { describeConfig } from '../../src/kafka/requests/configuration.ts';
@@ -14,6 +15,7 @@ import { parseSettings, type Settings } from '../../src/model/cluster/settings.t
 import { createTopology } from '../../src/model/cluster/topology.ts';
 import { docker, listResources } from './engine.ts';
 import { buildOfficialLike } from './official-like.ts';
+import { execute } from './program.ts';
 
 const say = () => {};
 
@@ -104,3 +106,45 @@ test.each(['zk', 'kraft'] as const)(
     await admin.close();
   },
 );
+
+test.each([
+  ['zk', '1 of 3 servers answers'],
+  ['kraft', '1 of 3 controllers answers'],
+])('a game day by hand in %s mode', async (mode, voters) => {
+  const booted: ClusterStatus = JSON.parse((await execute(['up', '--mode', mode, '--json'])).stdout);
+  const type = async (line: string, expectedStatus = 0) => {
+    const { status, stdout, stderr } = await execute([...line.split(' '), '--cluster', booted.cluster]);
+    expect(status, stderr).toBe(expectedStatus);
+    return stdout + stderr;
+  };
+  const awaitStatus = (pattern: RegExp) =>
+    expect.poll(() => type('status'), { timeout: 60_000 }).toMatch(pattern);
+  const healthy = /6 of 6 answer.* is active.*3 online, with all replicas in sync\nactive faults +none/s;
+  try {
+    await using admin = openAdmin(booted, 'test');
+    const config = { 'min.insync.replicas': '3' };
+    await admin.createTopic({ name: 'orders', partitions: 3, replicationFactor: 3, config });
+    await awaitStatus(healthy);
+
+    await type('inject partition isolate=broker-1');
+    expect(await type('status')).toContain('cut off from the other nodes: broker-1\n');
+    expect(await type('heal broker-2', 64)).toContain('broker-2 has no active fault');
+    expect(await type('heal broker-1')).toContain('healed: partition');
+    await awaitStatus(healthy);
+
+    // Without a quorum, the metadata keeps naming the dead broker.
+    await type('inject kill majorityOf=quorum');
+    const [leader] = JSON.parse(await type('inject kill leaderOf=orders/0 --json')).nodes;
+    const beganMs = performance.now();
+    const broken = await type('status');
+    expect(performance.now() - beganMs).toBeLessThan(10_000);
+    expect(broken).toContain('3 of 6 answer');
+    expect(broken).toContain(`no quorum: ${voters}`);
+    expect(broken).toMatch(/offline: orders-0.*below min\.insync\.replicas/s);
+    expect(await type(`heal ${leader}`, 64)).toContain('without a quorum');
+    await type('heal');
+    await awaitStatus(healthy);
+  } finally {
+    await execute(['down', booted.cluster]);
+  }
+});

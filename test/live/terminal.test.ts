@@ -17,6 +17,7 @@ const masks: readonly [RegExp, string][] = [
   [/(?<=cores +)\S.*/g, 'N'],
   [/(?<=storage +)\S.*/g, 'DRIVER in FOLDER'],
   [/(?<=^image: +|(Kafka \S+|Toxiproxy) +)[\w./-]+:\d\S+.*$/gm, 'IMAGE'],
+  [/(?<=^controller +)\S.*/gm, 'CONTROLLER'],
   [/(?<=pid: )\d+/g, 'PID'],
   [/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'TIME'],
   [/(?<=Docker )\d[\w.+~-]*/g, 'VERSION'],
