@@ -35,6 +35,7 @@ import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { completeVersion } from '../../model/cluster/mode.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import type { Command, Request } from './definitions/index.ts';
 
@@ -67,6 +68,7 @@ export const bisect: Command<'bisect'> = async (
     // The first point has the oldest Kafka, which supports the fewest clients.
     plan([experiment], { ...cluster, kafkaVersion, settings }, { say: i === 0 ? say : undefined }),
   );
+  refuseUnmeasured(measure, plans.flat(), cluster);
 
   const { out } = flags;
   const isResumed = readEarlierResults(out && join(out, points[0]!.folder)) !== undefined;

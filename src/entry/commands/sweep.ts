@@ -29,6 +29,7 @@ import { explainIncomparable } from '../../reports/tradeoff/sentences.ts';
 import { formatTradeoff } from '../../reports/tradeoff/text.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { removeDuplicates } from '../../runner/experiment/load.ts';
+import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { printTotals } from './report.ts';
@@ -60,6 +61,10 @@ export const sweep: Command<'sweep'> = async (flags, terminal) => {
     seed,
     say,
   });
+  const selectRuns = (experiments: readonly Experiment[]) =>
+    planned.filter(({ experiment }) => experiments.some(({ name }) => name === experiment.name));
+  refuseUnmeasured(requested.measure, selectRuns(speed), cluster);
+  for (const alarm of requested.alarms) refuseUnmeasured(alarm, selectRuns(steadiness), cluster);
   const completed =
     before && findCompletedRuns(planned, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
   const wanted = { what, out, seed, isResumed: before !== undefined };

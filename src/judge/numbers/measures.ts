@@ -12,6 +12,7 @@ import { merge, nsPerMs, type Span, toSpan } from '../../model/history/measures/
 import { type NumberPath, type Traits, traits } from '../../model/history/measures/traits.ts';
 import { type Availability, sumOutages, type Window } from '../../model/history/measures/windows.ts';
 import { type Run, runSchema } from '../formats/run-json.ts';
+import { explainUnknownError, includesMeasure, parseErrorMeasure } from './error-measures.ts';
 import {
   boundTopicOutage,
   getOutageMs,
@@ -102,7 +103,7 @@ const computed = {
 export type Measure = NumberPath<Omit<Run, (typeof settings)[number]>> | keyof typeof computed;
 
 interface MeasureInfo extends Traits {
-  /** `NAME` stands for the name of an error or of a client library. */
+  /** `NAME` stands for the name of an error, a client library or a zone. */
   path: string;
   description: string;
 }
@@ -132,7 +133,10 @@ const measuresByPart = Map.groupBy(
   ({ keys }) => keys[0],
 );
 
-const splitPath = memoize((path): readonly string[] => path.split('.'));
+const splitPath = memoize((path): readonly string[] => {
+  const parsed = parseErrorMeasure(path);
+  return parsed ? [...parsed.counts.split('.'), parsed.prefix + parsed.error] : path.split('.');
+});
 
 const findMeasure = memoize((measure): MeasureInfo | undefined => {
   const wanted = splitPath(measure);
@@ -147,9 +151,9 @@ export const getTraits = (measure = ''): Traits => findMeasure(measure) ?? {};
 export const isDuration = (measure: string | undefined): boolean => getTraits(measure).unit === 'ms';
 const isTotal = (measure: Measure): boolean => getTraits(measure).outages === 'total';
 
-/** Returns a sentence with similar measures if there is no measure of this name. */
+/** Returns a sentence with similar measures if there is no measure, or no error, of this name. */
 export function explainUnknownMeasure(text: string): string | undefined {
-  if (findMeasure(text) !== undefined) return undefined;
+  if (findMeasure(text) !== undefined) return explainUnknownError(text);
   const paths = measures.map(({ path }) => path);
   return `there is no metric "${text}"; ${suggestNames(text, paths) || `${docsPath('reference/metrics.md')} lists all metrics`}`;
 }
@@ -157,10 +161,10 @@ export function explainUnknownMeasure(text: string): string | undefined {
 const listNames = (run: MeasuredRun): Measure[] =>
   measures.flatMap(({ path }) => insertNames(run, path) as Measure[]);
 
-/** Lists every measure that the run has a value of. */
+/** Lists every measure that the run has a value of. Each spelling of an error has only its own count. */
 export function listValues(run: MeasuredRun): { measure: Measure; value: number }[] {
   return listNames(run).flatMap((measure) => {
-    const value = getValue(run, measure);
+    const value = getTraits(measure).countsErrors ? (read(run, measure) as number) : getValue(run, measure);
     return value === null ? [] : [{ measure, value }];
   });
 }
@@ -194,12 +198,20 @@ function read(run: MeasuredRun, path: string, levelsUp = 0): unknown {
 /** Returns null if the value is unknown. An error that did not occur has the value 0. */
 export function getValue(run: MeasuredRun, measure: Measure): number | null {
   if (measure in computed) return computed[measure as keyof typeof computed].compute(run);
+  if (getTraits(measure).countsErrors) return sumErrors(run, measure);
   const value = read(run, measure);
-  if (typeof value === 'number') return value;
-  if (!getTraits(measure).countsErrors) return null;
-  const client = read(run, measure, 2) as { produce?: Availability } | null | undefined;
+  return typeof value === 'number' ? value : null;
+}
+
+function sumErrors(run: MeasuredRun, measure: Measure): number | null {
+  const client = read(run, measure, 2) as { produce?: Availability; errors?: Record<string, number> } | null;
   if (!client) return null;
-  const { produce: writes } = client;
+  const { produce: writes, errors = {} } = client;
+  const { counts } = parseErrorMeasure(measure)!;
+  const found = Object.entries(errors).filter(([name]) => includesMeasure(measure, `${counts}.${name}`));
+  if (found.length > 0) return found.reduce((sum, [, count]) => sum + count, 0);
+  // A stored history can have a misspelt name, whose absence proves nothing.
+  if (explainUnknownError(measure) !== undefined) return null;
   return writes !== undefined && writes.ok + writes.fail + writes.unknown === 0 ? null : 0;
 }
 

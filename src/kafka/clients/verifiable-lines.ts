@@ -5,6 +5,8 @@
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import type { OperationError } from '../../model/history/entry.ts';
+import { errorsByException } from '../../model/history/errors/kafka-errors.ts';
+import { toKafkaStyle } from '../../model/history/errors/spellings.ts';
 import type { Attempt } from '../requests/attempt.ts';
 import { partitionOfKey } from '../requests/keyed-producer.ts';
 import { type Delivery, decodePayload } from '../requests/payload.ts';
@@ -115,20 +117,6 @@ function isNeverSent(className: string, message: string): boolean {
   return className === 'BufferExhaustedException' || className === 'IllegalStateException';
 }
 
-/** Exceptions whose name differs from Kafka's error name. Source: org.apache.kafka.common.protocol.Errors. */
-const errorNames: Readonly<Record<string, string>> = {
-  CorruptRecordException: 'CORRUPT_MESSAGE',
-  RecordTooLargeException: 'MESSAGE_TOO_LARGE',
-  RecordBatchTooLargeException: 'RECORD_LIST_TOO_LARGE',
-  NetworkException: 'NETWORK_EXCEPTION',
-  InvalidTopicException: 'INVALID_TOPIC_EXCEPTION',
-  OutOfOrderSequenceException: 'OUT_OF_ORDER_SEQUENCE_NUMBER',
-  DuplicateSequenceException: 'DUPLICATE_SEQUENCE_NUMBER',
-  KafkaStorageException: 'KAFKA_STORAGE_ERROR',
-  TopicAuthorizationException: 'TOPIC_AUTHORIZATION_FAILED',
-  ClusterAuthorizationException: 'CLUSTER_AUTHORIZATION_FAILED',
-};
-
 /**
  * The message of a broker's timeout. The client's own timeout (`delivery.timeout.ms`) has another message.
  */
@@ -138,11 +126,7 @@ function javaError(className: string, message: string): OperationError {
   if (className === 'TimeoutException') {
     return { name: message === brokerTimeout ? 'REQUEST_TIMED_OUT' : 'CLIENT_TIMEOUT' };
   }
-  const inKafkaStyle = className
-    .replace(/Exception$/, '')
-    .replace(/(?<=[a-z])(?=[A-Z])/g, '_')
-    .toUpperCase();
-  return { name: errorNames[className] ?? inKafkaStyle };
+  return { name: errorsByException[className] ?? toKafkaStyle(className) };
 }
 
 /**

@@ -6,6 +6,7 @@ import { z } from 'zod';
 
 const letters = 'abcdefghi';
 export const maxZones = letters.length;
+export const zoneNames: readonly string[] = [...letters];
 const zoneOfEach = z.string().regex(/^[a-i]+$/, 'must have one zone letter (a to i) per node, such as aab');
 
 /**

@@ -12,6 +12,7 @@ import { explainUnbootable, type WantedCluster } from '../../model/cluster/wante
 import type { Experiment } from '../experiment/experiment.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { rejectUnusedDefaults } from '../experiment/topic.ts';
+import { listDoubtfulNames, refuseUnmeasuredExpectations } from '../experiment/unmeasured.ts';
 import { chooseSizes, validateMode } from '../experiment/validate-mode.ts';
 import type { RunPlan } from '../loop/plan.ts';
 import { listSeededTopics } from '../method.ts';
@@ -105,7 +106,9 @@ export function plan(
       onSkip(experiment.name, obstacle.reason);
       return [];
     }
-    for (const { mode, settings } of runs) {
+    for (const run of runs) {
+      const { mode, settings } = run;
+      refuseUnmeasuredExpectations(run, cluster);
       if (!cluster.running) rejectUnsupportedCluster(mode, cluster.kafkaVersion, requested);
       refuseMissingGroupProtocol(experiment.workload, settings, mode, cluster);
       for (const { checkSettings } of listDeclarations(experiment)) checkSettings?.(settings);
@@ -117,6 +120,7 @@ export function plan(
     ).flat();
   });
   if (planned.length === 0 && refusals.length > 0) throw new UsageError(refusals[0]!);
+  for (const warning of listDoubtfulNames(planned, cluster)) say(warning);
   return leaveOutUnfitClients(planned, cluster.kafkaVersion, say).map((each, index) => ({ index, ...each }));
 }
 

@@ -70,7 +70,6 @@ test('says which expectations have nobody who measures them', () => {
   const workload = { applications: [{ client: 'java' }] };
   const expectations = [
     ['serviceHealth.longestMs', ': cannot be measured without --service-health'],
-    ['clients.python.produce.longestMs', ': cannot be measured without --client python'],
     ['newClients.longestMs', ': cannot be measured without workload.newClients'],
     ['clients.java.produce.longestMs', ''],
     ['groups.java.longestMs', ''],

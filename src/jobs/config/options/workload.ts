@@ -113,6 +113,14 @@ function readApplications(client: string | undefined): (ClientChoice & { interva
   return choices.map((choice) => ({ ...choice, ...intervalMs }));
 }
 
+/** The programs in these values of `--client`, and then all libraries. */
+export const listPossibleClients = (values: readonly string[]): ClientChoice[] => [
+  ...values.flatMap((value) => value.split(',').filter(isPath).map(chooseProgram)),
+  ...libraryNames.map((client) => ({ client })),
+];
+
+const chooseProgram = (path: string): ClientChoice => ({ client: nameProgram(path), program: path });
+
 /** More of them would overload a machine of two processors with 10 records a second for each partition. */
 const fewClients = 2;
 
@@ -124,9 +132,7 @@ const listInstalled = (): ClientChoice[] => listInstalledLibraries().map(({ name
 function readClient(text: string): ClientChoice & { zone?: string } {
   const [, name, zone] = /^([\w-]+)@(\w+)$/.exec(text) ?? [];
   if (name !== undefined) return { ...readClient(name), zone: zone! };
-  const choice = isPath(text)
-    ? { client: nameProgram(text), program: text }
-    : { client: oneOf(libraryNames)(text, '--client') };
+  const choice = isPath(text) ? chooseProgram(text) : { client: oneOf(libraryNames)(text, '--client') };
   findLibrary(choice)!.requireInstalled?.();
   return choice;
 }

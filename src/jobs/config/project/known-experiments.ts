@@ -8,6 +8,7 @@ import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import { loadAllExperiments } from '../../../runner/experiment/load.ts';
 import { riskNames } from '../../risks/rules/index.ts';
 import { loadExperiments } from '../options/arguments.ts';
+import { checkLimitedNames } from './limited-names.ts';
 import type { Project } from './project.ts';
 import { plannedChanges } from './project.ts';
 
@@ -22,16 +23,18 @@ export async function loadKnownExperiments(
   };
 }
 
-/** @throws UsageError if `accept` has a misspelt name, which would accept nothing */
+/** @throws UsageError if `accept` or `limits` has a misspelt name, which would have no effect */
 export async function checkAcceptedNames(
   project: Project | undefined,
   selected: readonly Experiment[],
 ): Promise<void> {
+  if (project === undefined) return;
+  await checkLimitedNames(project, selected);
   const general = ['all', ...plannedChanges, ...riskNames];
-  const others = Object.keys(project?.accept ?? {})
+  const others = Object.keys(project.accept)
     .map((name) => splitAttackName(name).experiment)
     .filter((name) => !general.includes(name) && selected.every((each) => each.name !== name));
-  if (project === undefined || others.length === 0) return;
+  if (others.length === 0) return;
   const { builtIn, own } = await loadKnownExperiments(project);
   const names = [...general, ...[...builtIn, ...own].map(({ name }) => name)];
   const unknown = others.find((name) => !names.includes(findSuccessor(name)));

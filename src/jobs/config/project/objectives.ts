@@ -7,6 +7,7 @@ import { parseBytes, parseRate } from '../../../base/text/bytes.ts';
 import { removeControls } from '../../../base/text/markup.ts';
 import { lineError } from '../../../base/text/parse-yaml.ts';
 import { allParties } from '../../../features/feature.ts';
+import { normalizeMeasure } from '../../../judge/numbers/error-measures.ts';
 import { explainUnknownMeasure, getTraits } from '../../../judge/numbers/measures.ts';
 import { isRiskName } from '../../risks/rules/index.ts';
 import { decimal, duration, oneOf } from '../options/values.ts';
@@ -23,14 +24,16 @@ import {
 import type { Acceptance, Limits } from './project.ts';
 
 export function readLimits(field: Field): Limits {
-  return Object.fromEntries(
-    readMap(field).map((limit) => {
-      const key = renameMeasurePart(limit.key);
-      const problem = explainUnknownMeasure(key);
-      if (problem !== undefined) throw lineError(limit.line, problem);
-      return [key, readValue({ ...limit, key }, readLimit)];
-    }),
-  );
+  const limits: Record<string, number> = {};
+  for (const limit of readMap(field)) {
+    const key = renameMeasurePart(limit.key);
+    const problem = explainUnknownMeasure(key);
+    if (problem !== undefined) throw lineError(limit.line, problem);
+    // An acceptance has to replace the limit of an error, however each of them spells it.
+    const measure = normalizeMeasure(key);
+    limits[measure] = Math.min(readValue({ ...limit, key }, readLimit), limits[measure] ?? Infinity);
+  }
+  return limits;
 }
 
 function readLimit(text: string, measure: string): number {

@@ -67,22 +67,25 @@ export async function selectValues(
   ];
   const unset = Object.keys(values).filter((name) => values[name] === undefined);
   const { path, suites, limits, accept } = file;
-  return {
-    values: omit(values, unset),
-    used: entries.filter(isUsed),
-    project: {
-      path,
-      set,
-      suites,
-      limits,
-      accept,
-      maxPlannedOutageMs: planned?.value as number | undefined,
-      service: file.entries.findLast(
-        ({ name, section = 'run' }) => section === 'run' && ['serviceCommand', 'service'].includes(name),
-      )?.value as string | undefined,
-      unused,
-    },
+  const clientOptions = [...file.entries, { name: 'client', value: typed.client }].flatMap(
+    ({ name, value }) => (name === 'client' && value !== undefined ? `${value}` : []),
+  );
+  const project: Project = {
+    path,
+    set,
+    suites,
+    limits,
+    accept,
+    maxPlannedOutageMs: planned?.value as number | undefined,
+    service: file.entries.findLast(
+      ({ name, section = 'run' }) => section === 'run' && ['serviceCommand', 'service'].includes(name),
+    )?.value as string | undefined,
+    ...(clientOptions.length > 0 && { clientOptions }),
+    unused,
   };
+  // `run` checks these names when it has loaded its experiments. The import loads the whole runner.
+  if (plannedChanges.includes(command)) await (await import('./limited-names.ts')).checkLimitedNames(project);
+  return { values: omit(values, unset), used: entries.filter(isUsed), project };
 }
 
 /** They say how the service is judged, and neither start it nor write to its topics. */

@@ -8,8 +8,9 @@ import { placeholder } from '../../../base/secrets/names.ts';
 import type { StoredMode } from '../../../model/cluster/mode.ts';
 import type { Outcome } from '../../../model/history/checkers/checker.ts';
 import { allFeatures } from '../../formats/features.ts';
+import { includesMeasure } from '../../numbers/error-measures.ts';
 import { nameIdentityKey, unused } from '../../numbers/identity.ts';
-import { explainUnknownMeasure, type Measure } from '../../numbers/measures.ts';
+import { explainUnknownMeasure, getTraits, type Measure } from '../../numbers/measures.ts';
 import { computeOpenMedian } from '../../numbers/median.ts';
 
 /** A run with its value. */
@@ -80,20 +81,31 @@ export async function readPoints(
   const pairs = [...instead].flatMap(([experiment, measures]) =>
     measures.map((name) => `${experiment} ${name}`),
   );
+  const stored = await db.runAndReadAll('SELECT DISTINCT name FROM measures');
+  const spellings = stored
+    .getRowsJS()
+    .flat()
+    .filter((name) => includesMeasure(measure, name as string));
   const rows = await db.runAndReadAll(
     `SELECT night, started_at AS "startedAt", experiment, mode, kafka_version AS "kafkaVersion", settings,
        probe_timeout_ms AS "probeTimeoutMs", repeat, attempt, outcome, value, coalesce(ongoing, false) AS ongoing,
        (SELECT identity FROM identities WHERE identities.run_id = id) AS identity
      FROM runs LEFT JOIN (
-       SELECT run_id, max(value) AS value, bool_or(ongoing) AS ongoing
+       SELECT run_id, CASE WHEN $isCount THEN sum(value) ELSE max(value) END AS value,
+         bool_or(ongoing) AS ongoing
        FROM run_measures JOIN runs ON run_id = id
        WHERE CASE WHEN experiment IN (SELECT unnest(string_split($experiments, chr(10))))
          THEN experiment || ' ' || name IN (SELECT unnest(string_split($pairs, chr(10))))
-         ELSE name = $measure END
+         ELSE name IN (SELECT unnest(string_split($spellings, chr(10)))) END
        GROUP BY run_id
      ) ON run_id = id
      ORDER BY night, started_at, id`,
-    { measure, experiments: [...instead.keys()].join('\n'), pairs: pairs.join('\n') },
+    {
+      spellings: spellings.join('\n'),
+      isCount: getTraits(measure).countsErrors === true,
+      experiments: [...instead.keys()].join('\n'),
+      pairs: pairs.join('\n'),
+    },
   );
   const points = rows
     .getRowObjectsJS()

@@ -66,6 +66,7 @@ describe('runs of many nights', () => {
     writeNight(join(root, 'a'), 25, [met!, spared!, { ...idle!, run: { ...idle!.run!, produce: none } }]);
     await ingestAll(root, file);
     expect((await points('errors.NOT_ENOUGH_REPLICAS')).map(({ value }) => value)).toEqual([12, 0, null]);
+    expect((await points('errors.NotEnoughReplicas')).map(({ value }) => value)).toEqual([12, 0, null]);
     expect((await points('errors.NEVER_MET')).map(({ value }) => value)).toEqual([null, null, null]);
     expect(
       await ask(file, "SELECT n::INTEGER, median FROM nights WHERE measure = 'errors.NOT_ENOUGH_REPLICAS'"),
