@@ -16,10 +16,47 @@ export const resolutionMs = 1_000 / recordsPerSecond + 1_000;
 export interface IndependentProducer {
   /** Stops the producer. Returns when each record was acknowledged, in ms by its own clock. */
   end(): Promise<number[]>;
+  /** The exceptions of the sends that failed, by their class. It is filled by `end`. */
+  exceptions: string[];
 }
 
 /** Starts the producer on the only running cluster. */
 export async function startIndependentProducer(): Promise<IndependentProducer> {
+  const servers = await createTopic();
+  const tool = await startTool('VerifiableProducer', [
+    ...['--bootstrap-server', servers.join(','), '--topic', topic],
+    ...['--throughput', String(recordsPerSecond), '--acks', '-1'],
+  ]);
+  const exceptions: string[] = [];
+  return {
+    exceptions,
+    async end() {
+      const events = (await tool.end()).flatMap(({ line }) => (line.startsWith('{') ? JSON.parse(line) : []));
+      const select = (wanted: string) => events.filter(({ name }) => name === wanted);
+      exceptions.push(...select('producer_send_error').map(({ exception }) => exception.split('.').at(-1)));
+      return select('producer_send_success').map(({ timestamp }) => timestamp);
+    },
+  };
+}
+
+/** Starts Kafka's performance tool. `end` returns the average latency of each period of five seconds. */
+export async function startLatencyMeter() {
+  const servers = await createTopic();
+  const tool = await startTool('ProducerPerformance', [
+    ...['--topic', topic, '--num-records', '100000', '--record-size', '100', '--throughput', '5'],
+    ...['--producer-props', `bootstrap.servers=${servers.join(',')}`, 'acks=all'],
+  ]);
+  return {
+    end: async () =>
+      (await tool.end()).flatMap(({ line, atMs }) => {
+        const average = /([\d.]+) ms avg latency/.exec(line)?.[1];
+        return average === undefined ? [] : { fromMs: atMs - 5_200, toMs: atMs, latencyMs: Number(average) };
+      }),
+  };
+}
+
+/** @returns the bootstrap servers */
+async function createTopic(): Promise<string[]> {
   const servers = await bootstrapServers();
   const admin = openAdmin({ bootstrapServers: servers }, 'independent-admin');
   await admin.createTopic({
@@ -29,7 +66,7 @@ export async function startIndependentProducer(): Promise<IndependentProducer> {
     config: { 'min.insync.replicas': '2' },
   });
   await admin.close();
-  return await startProducer(servers);
+  return servers;
 }
 
 /** The published ports of the only running Toxiproxy, without its API. */
@@ -44,28 +81,25 @@ export async function bootstrapServers(): Promise<string[]> {
  * In the network of this machine, like all clients. It must write before the fault, on a busy machine too: so
  * its JVM starts with the quick compiler, and ahead of the brokers.
  */
-async function startProducer(servers: readonly string[]): Promise<IndependentProducer> {
+async function startTool(name: string, args: readonly string[]) {
   const image = await findKafkaImage(docker, { version: '3.9.2', say: () => {} });
   const container = await docker.createContainer({
     Image: image.reference,
     Entrypoint: ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'],
-    Cmd: [
-      ...['-cp', '/opt/kafka/libs/*', 'org.apache.kafka.tools.VerifiableProducer'],
-      ...['--bootstrap-server', servers.join(','), '--topic', topic],
-      ...['--throughput', String(recordsPerSecond), '--acks', '-1'],
-    ],
+    Cmd: ['-cp', '/opt/kafka/libs/*', `org.apache.kafka.tools.${name}`, ...args],
     Labels: ownerLabels('independent'),
     HostConfig: { NetworkMode: 'host', CpuShares: 8192 },
   });
   await container.start();
   return {
-    async end(): Promise<number[]> {
-      const raw = (await container.logs({ stdout: true, stderr: false, follow: false })) as unknown as Buffer;
+    /** @returns its output, with the time of each line */
+    async end() {
+      const raw = await container.logs({ stdout: true, stderr: false, follow: false, timestamps: true });
       await container.remove({ force: true, v: true });
-      return textOf(raw)
-        .split('\n')
-        .filter((line) => line.includes('producer_send_success'))
-        .map((line) => JSON.parse(line).timestamp);
+      return Array.from(textOf(raw).matchAll(/^(\S+) (.*)$/gm), ([, time, line]) => ({
+        atMs: Date.parse(time!),
+        line: line!,
+      }));
     },
   };
 }

@@ -24,8 +24,9 @@ test('a run that passed fits one screen', () => {
   Writes unavailable  9.2 s on 1 of 1 partitions
                       (acks=all waited until the dead replica left the ISR)
   Reads unavailable   none over 250 ms
-  Recovery            detected 9.0 s → new leader 9.1 s → all partitions
-                      writable 9.2 s → full ISR 16.3 s
+  Producer errors     450 CONNECTION_CLOSED
+  Recovery            4.3 s after the healing began
+  After the fault     detected 9.0 s → new leader 9.1 s → full ISR 16.3 s
   Records             4,812 acknowledged, 0 lost, 0 duplicated
   Expected            at most 12.1 s (broker.session.timeout.ms=9000 + election)
 
@@ -64,6 +65,7 @@ test('two modes begin with a table, and nothing is said twice', () => {
   expect(text.match(/✓|killed broker-2|Writes unavailable|Recovery/g)).toEqual([
     '✓',
     'Writes unavailable',
+    'Recovery',
     'killed broker-2',
   ]);
   results[1]!.run!.safety.duplicates = 3;
@@ -93,7 +95,7 @@ test('verbose output has the details of every run, and where the time went', () 
   const text = format([literalResult({ run: literalRun({ phases }) })], { verbose: true });
   expect(text).toMatch(/Evidence +kill: broker-2 exitCode 137\n/);
   expect(text).toMatch(
-    /Write attempts +4,812 acknowledged, 0 rejected, 450 with unknown outcome\n +errors: CONNECTION_CLOSED 450\n/,
+    /Write attempts +of the probe, after the warm-up: 4,812 succeeded, 0\s+rejected, 450 with\s+unknown outcome\n +errors: CONNECTION_CLOSED 450\n/,
   );
   expect(text).toMatch(/Time +1 run took 60\.0 s: boot 5\.0 s/);
 });

@@ -12,8 +12,11 @@ type RecoveringRun = Pick<Run, 'faults' | 'phases' | 'recovery' | 'produce' | 'c
 export function findHealingStartMs({ faults, phases }: Pick<Run, 'faults' | 'phases'>): number {
   const startsMs = faults.map(({ kind, injectedAtMs, healedAtMs }) => {
     if (healedAtMs === null || hasEffect(kind, 'restarts')) return injectedAtMs;
-    const healing = phases.findLast(({ name, atMs }) => name === 'healing' && atMs <= healedAtMs);
-    return Math.max(injectedAtMs, healing?.atMs ?? injectedAtMs);
+    const healing = phases.findLast(
+      ({ name, atMs }) => name === 'healing' && injectedAtMs <= atMs && atMs <= healedAtMs,
+    );
+    // Earlier versions did not record when the healing of a scheduled fault began.
+    return healing?.atMs ?? healedAtMs;
   });
   return Math.max(...startsMs);
 }

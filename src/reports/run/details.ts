@@ -17,7 +17,7 @@ import {
   describeTrial,
 } from './describe.ts';
 import { nameTargets } from './names.ts';
-import { describeMilestones } from './recovery.ts';
+import { describeMilestones, nameMilestones } from './recovery.ts';
 import { describeRecords } from './summary.ts';
 
 /** Everything about a run that its summary leaves out. */
@@ -30,7 +30,7 @@ export function detailRun(run: Run): Row[] {
     ['Check', (trials?.tried ?? []).map(describeTrial)],
     ['Servers', describeServerLoad(run)],
     ['Outage bounds', listActivities([run]).flatMap((activity) => describeBounds(run, activity))],
-    ['After the fault', describeMilestones(run, true)],
+    [nameMilestones(run), describeMilestones(run, true)],
     ['Elections', describeChanges(run)],
     [
       'Write attempts',

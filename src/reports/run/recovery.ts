@@ -11,9 +11,11 @@ import { listRecoverySteps } from './names.ts';
 /** The steps that a summary has. Its outages say when writes resumed. */
 const mainSteps: readonly RecoveryStep[] = ['detectedMs', 'electedMs', 'fullIsrMs'];
 
+export const nameMilestones = ({ faults }: Run): string => (faults.length > 1 ? 'Timeline' : 'After the fault');
+
 /**
  * "detected 8.4 s → new leader 8.5 s → …". With several faults, each fault that needed a recovery has a line:
- * "fault 2: …".
+ * "after fault 2: …".
  */
 export function describeMilestones(run: Run, hasDetails = false): string[] {
   if (run.faults.length === 0) return [];
@@ -24,7 +26,7 @@ export function describeMilestones(run: Run, hasDetails = false): string[] {
     const { fullIsrMs, ...others } = getRecoveryAfter(run, number);
     const times = { ...others, ...(!isStrained(run) && fullIsrMs !== undefined && { fullIsrMs }) };
     const steps = formatSteps(times, nameElection([run], number));
-    return steps === '' ? [] : `fault ${number}: ${steps}`;
+    return steps === '' ? [] : `after fault ${number}: ${steps}`;
   });
 }
 

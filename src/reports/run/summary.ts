@@ -43,7 +43,7 @@ import { listFaultRows } from './fault-rows.ts';
 import { findingNames, nameTimeOfFaults, outageLabels } from './names.ts';
 import { describeOtherTopics } from './other-topics.ts';
 import { summarizeProbeTimeout } from './probe-timeout.ts';
-import { describeMilestones } from './recovery.ts';
+import { describeMilestones, nameMilestones } from './recovery.ts';
 import { describeStuckClients } from './stuck-clients.ts';
 import { describeTestMachine } from './test-machine.ts';
 import { findVerdictWord } from './verdict-word.ts';
@@ -103,7 +103,7 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     row('latency', 'Latency', describeLatency([run])),
     row('errors', 'Producer errors', describeErrors(run), inTable),
     row('recovery-time', 'Recovery', describeRecovery(run), inTable),
-    row('recovery', 'After the fault', hasKafkaFault(run) ? describeMilestones(run) : [], inTable),
+    row('recovery', nameMilestones(run), hasKafkaFault(run) ? describeMilestones(run) : [], inTable),
     row('delays', 'Client delays', describeDelays(delayed), { besideTable: summarizeDelays(delayed) }),
     row('stuck', 'Client stuck', describeStuckClients(run)),
     row('crashes', 'Client crashed', describeCrashes(run)),

@@ -57,6 +57,7 @@ export const schedule = defineStep({
         await earlier;
         await sleep(settleMs, undefined, { signal });
       }
+      context.enter('healing');
       await context.faults.heal(use);
     };
     let earlier = Promise.resolve();

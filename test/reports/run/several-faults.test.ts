@@ -57,7 +57,9 @@ test('each line says which fault it is about', () => {
   Writes unavailable  after fault 1: 300 ms on 1 of 1 partitions
                       after fault 2: 20.4 s on 1 of 1 partitions
   Reads unavailable   none over 250 ms
-  Recovery            after fault 1: new leader 200 ms → all partitions writable 400 ms → full ISR 31.0 s
+  Producer errors     450 CONNECTION_CLOSED
+  Recovery            19.0 s after the last healing began
+  Timeline            after fault 1: new leader 200 ms → all partitions writable 400 ms → full ISR 31.0 s
                       after fault 2: new leader 300 ms → all partitions writable 20.5 s → full ISR 21.0 s
   Records             4,812 acknowledged, 0 lost, 0 duplicated`);
 });
@@ -83,7 +85,7 @@ test('of many faults, the summary has the longest outages, and the recovery afte
   expect(text).toMatch(
     /after fault 2: 4\.0 s .*\n +after fault 3: 5\.0 s .*\n +at other times: up to 2\.0 s\n/,
   );
-  expect(text).toMatch(/Recovery +after fault 3: all partitions writable 5\.0 s\n {2}Records/);
+  expect(text).toMatch(/Timeline +after fault 3: all partitions writable 5\.0 s\n {2}Records/);
 });
 
 test('a slower client names its fault', () => {
@@ -113,8 +115,12 @@ test('runs side by side have a section for each fault', () => {
                                   ZooKeeper 3.9.2    KRaft 3.9.2
       Writes unavailable          20.4 s             20.4 s
       Reads unavailable           none over 250 ms   none over 250 ms
+      Recovery                    19.0 s             19.0 s
       Records lost                0                  0
       Records acknowledged        4,812              4,812
+
+      Producer errors
+        CONNECTION_CLOSED         450                450
 
       After fault 1
         new leader                200 ms             200 ms
@@ -135,8 +141,8 @@ test('runs side by side have a section for each fault', () => {
   `);
 });
 
-test('summary.md says from which fault its times count', () => {
+test('summary.md says which fault its recovery is about', () => {
   const format = (run: Run): string => summaryMd(literalResults([literalResult({ run })]));
-  expect(format(literalRun(twoStops))).toContain('"Full ISR after" is measured from the first');
+  expect(format(literalRun(twoStops))).toContain('the recovery from the last fault');
   expect(format(base)).not.toContain('several faults');
 });

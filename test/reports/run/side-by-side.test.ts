@@ -44,7 +44,7 @@ test('events are in the order of time, and a late group is an event instead of a
     });
   const text = compareRuns([{ ...late(24_000), mode: 'zk' }, late(25_000)]);
   expect(text.match(/(?<=^ {4})\w.*?(?= {2})/gm)).toEqual([
-    ...['broker declared dead', 'new leader', 'all partitions writable', 'node restarted'],
+    ...['CONNECTION_CLOSED', 'broker declared dead', 'new leader', 'healing began'],
     ...['kafkajs group resumed', 'all replicas in sync'],
   ]);
   expect(text).toMatch(/resumed +14\.0 s +15\.0 s/);

@@ -128,17 +128,16 @@ test('shows administration and new clients if they were measured', () => {
 test('leaves out recovery steps that were not needed, and puts unreached steps last', () => {
   const { recovery } = literalRun();
   const noElection = { ...recovery, detectedMs: null, electedMs: null };
-  expect(summary({ recovery: noElection }).Recovery).toBe('all partitions writable 9.2 s → full ISR 16.3 s');
+  expect(summary({ recovery: noElection })['After the fault']).toBe('full ISR 16.3 s');
   const noRecovery = { ...recovery, firstAckMs: null, electedMs: null };
-  expect(summary({ recovery: noRecovery }).Recovery).toBe(
-    'detected 9.0 s → full ISR 16.3 s → new leader not seen → all partitions writable not seen',
+  expect(summary({ recovery: noRecovery })['After the fault']).toBe(
+    'detected 9.0 s → full ISR 16.3 s → new leader not seen',
   );
 });
 
 test('says in words that the ISR never shrank', () => {
   const recovery = { ...literalRun().recovery, detectedMs: null, electedMs: null, fullIsrMs: 0 };
-  expect(summary({ recovery }).Recovery).toBe('all partitions writable 9.2 s; the ISR stayed full');
-  expect(summary({ recovery }, 0).Recovery).toBe('the ISR stayed full');
+  expect(summary({ recovery })['After the fault']).toBe('the ISR stayed full');
 });
 
 test('names the uncaught errors of client libraries', () => {

@@ -79,7 +79,7 @@ describe('summary.md', () => {
   test('has a row for each run, the worst first', () => {
     const rows = md.split('\n').filter((line) => line.startsWith('| ') && line.includes('3.9.2'));
     expect(rows[0]).toMatch(
-      /❌ failed \| unclean-off \| KRaft 3\.9\.2 \| 9\.2 s \| none over 250 ms \| 16\.3 s \| 4,812 \| 0/,
+      /❌ failed \| unclean-off \| KRaft 3\.9\.2 \| 9\.2 s \| none over 250 ms \| 4\.3 s \| 450 CONNECTION\\_CLOSED \| 4,812 \| 0/,
     );
     expect(rows).toHaveLength(4);
   });
@@ -91,7 +91,7 @@ describe('summary.md', () => {
       literalResults([literalResult({ run }), literalResult({ index: 1, mode: 'zk' })]),
     );
     expect(administered).toContain(
-      '| Writes unavailable | Reads unavailable | Admin unavailable | Full ISR after |',
+      '| Writes unavailable | Reads unavailable | Admin unavailable | Recovery |',
     );
     expect(administered).toMatch(/KRaft 3\.9\.2 \| none over 250 ms \| none over 250 ms \| 30\.7 s \|/);
     expect(administered).toMatch(/ZooKeeper 3\.9\.2 \| 9\.2 s \| none over 250 ms \| not measured \|/);
@@ -126,8 +126,8 @@ describe('summary.md', () => {
       .split('\n')
       .filter((line) => line.startsWith('| ') && line.includes('kill-leader'));
     expect(lines).toEqual([
-      '| ❌ 1 failed, 1 not run, 4 passed | kill-leader | KRaft 3.9.2 | 8.4 s (8.1 to 9.9 s) | none over 250 ms | 16.3 s | 24,060 | 0 |',
-      '| ✅ passed | kill-leader | ZooKeeper 3.9.2 | 13.9 s | none over 250 ms | 16.3 s | 4,812 | 0 |',
+      '| ❌ 1 failed, 1 not run, 4 passed | kill-leader | KRaft 3.9.2 | 8.4 s (8.1 to 9.9 s) | none over 250 ms | 4.3 s | 450 CONNECTION\\_CLOSED | 24,060 | 0 |',
+      '| ✅ passed | kill-leader | ZooKeeper 3.9.2 | 13.9 s | none over 250 ms | 4.3 s | 450 CONNECTION\\_CLOSED | 4,812 | 0 |',
     ]);
     expect(summaryMd(repeats)).toContain('Repeated runs share a row');
     expect(md).not.toContain('Repeated runs share a row');
