@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'kill-all-brokers',
   shows:
-    'Kills all brokers at the same time and restarts them. They can register again only after their old sessions have expired. No acknowledged record is lost.',
+    'Kills all brokers at the same time, as in a power failure of the whole cluster, and restarts them. They can register again only after their old sessions have expired. No acknowledged record is lost.',
   method: [
     { do: 'inject', fault: 'kill', target: { allOf: 'broker' } },
     { do: 'wait', durationMs: 3_000 },

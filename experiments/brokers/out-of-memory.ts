@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'out-of-memory',
   shows:
-    "Makes the kernel's OOM killer terminate the leader of partition 0. There is no controlled shutdown and no Java exception, so the outage is the same as after a kill.",
+    "Makes the kernel's OOM killer terminate the broker that leads partition 0. There is no controlled shutdown and no Java exception, so the outage is the same as after a kill.",
   method: [
     { do: 'inject', fault: 'out-of-memory', target: { leaderOf: 0 } },
     { do: 'await-writable', atMostMs: 90_000 },

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'pause-leader',
   shows:
-    'Pauses the leader of partition 0 for 25 s, longer than its session timeout. Another broker becomes the leader, but clients with long request timeouts keep waiting for the paused broker.',
+    'Pauses the leader of partition 0 for 25 s, like a garbage collection that is longer than its session timeout. Another broker becomes the leader, but clients with long request timeouts keep waiting for the paused broker.',
   // This is longer than a broker session (at most 20 s with ZooKeeper) and shorter than the request timeout
   // of clients (30 s).
   method: [

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'preferred-leader',
   shows:
-    'Kills the leader of partition 0, restarts it, and runs a preferred leader election. The broker becomes the leader again, and the election interrupts clients only briefly.',
+    'Kills the leader of partition 0, restarts it, and runs a preferred leader election. Leadership moves back to the broker, and the election interrupts clients only briefly.',
   method: [
     { do: 'inject', fault: 'kill', target: { leaderOf: 0 } },
     { do: 'await-writable', atMostMs: 90_000 },

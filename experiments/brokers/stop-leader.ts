@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'stop-leader',
   shows:
-    'Stops the leader of partition 0 with a controlled shutdown (SIGTERM). The broker hands over its partitions first, so writes do not have to wait for a session timeout.',
+    'Stops the broker that leads partition 0 with a controlled shutdown (SIGTERM). The broker hands over its partitions first, so writes do not have to wait for a session timeout.',
   suites: ['smoke', 'extended', 'clients'],
   method: [
     { do: 'inject', fault: 'stop', target: { leaderOf: 0 } },

@@ -6,7 +6,7 @@ const withoutIdleLimit = ['kafkajs', 'platformatic'] as const;
 export default defineExperiment({
   name: 'idle-connections-forgotten',
   shows:
-    'A load balancer silently forgets connections after 6 s without a request, and the producers are idle for 8 s. Shows how long each library hangs at its next write. Compare it with --set producer:connections.max.idle.ms=1000.',
+    'A load balancer or firewall silently forgets connections after 6 s without a request, and the producers are idle for 8 s. Shows how long each library hangs at its next write. Compare it with --set producer:connections.max.idle.ms=1000.',
   suites: [],
   workload: {
     consumer: false,

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'log-directory-fails',
   shows:
-    "Causes I/O errors in one of a broker's two log directories. Its replicas go offline, and the broker keeps serving the other directory. Where these replicas were followers, writes with acks=all wait for up to replica.lag.time.max.ms.",
+    "Causes I/O errors in one of a broker's two log directories, as when one disk of a JBOD fails. Its replicas go offline, and the broker keeps serving the other directory. Where these replicas were followers, writes with acks=all wait for up to replica.lag.time.max.ms.",
   suites: [],
   settings: { cluster: { logDirectories: '2' } },
   // The broker leads four of them, so the failed directory is very likely to contain a leader.

@@ -6,7 +6,7 @@ const slowFetches = { client: 'service', api: 'Fetch', do: 'delay-answer', delay
 export default defineEssential({
   name: 'leaders-move-during-backlog',
   shows:
-    'Lets your service fall behind, and moves the leaders of its topics twice meanwhile. Its backlog then spans three leader epochs.',
+    'Lets your service fall behind (consumer lag), and moves the leaders of its topics twice meanwhile. Its backlog then spans three leader epochs.',
   workload: { service: { known: 'java-loop' } },
   method: [
     { do: 'inject', fault: 'request', with: { ...slowFetches, waits: false, mayMiss: true } },

@@ -3,7 +3,7 @@ import { defineExperiment } from 'kafka-chaos';
 export default defineExperiment({
   name: 'last-replica-standing',
   shows:
-    'Shuts down both followers, and then crashes the last in-sync replica so that it loses the end of its log. In Kafka 3.9, those records are lost permanently. Eligible leader replicas (Kafka 4.1) prevent the loss.',
+    'Shuts down both followers, and then crashes the last in-sync replica so that it loses the unflushed end of its log, as in a power failure. In Kafka 3.9, those records are lost permanently. Eligible leader replicas (Kafka 4.1) prevent the loss.',
   // With ZooKeeper, no broker would be left to report that the last broker is dead. In kraft-combined, two
   // nodes are the majority of the quorum.
   modes: ['kraft'],

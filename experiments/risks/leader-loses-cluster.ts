@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'leader-loses-cluster',
   shows:
-    'Cuts a leader off from all other nodes, while clients can still reach it. Producers with acks=1 or acks=0 lose what they write until it is replaced.',
+    'Cuts a leader off from all other nodes, while clients can still reach it (split brain). Producers with acks=1 or acks=0 lose what they write until it is replaced.',
   suites: [],
   topic: { partitions: 1 },
   workload: { consumer: false },

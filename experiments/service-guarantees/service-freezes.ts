@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'service-freezes',
   shows:
-    'Freezes one of two service instances while it is processing records, until the other instance has taken over. When the frozen instance resumes, it must be fenced.',
+    'Freezes one of two service instances while it is processing records, until the other instance has taken over. When the frozen instance resumes, it is a zombie and must be fenced.',
   suites: ['service-guarantees'],
   workload: { consumer: false, service: { known: 'streams-exactly-once', instances: 2 } },
   method: [

@@ -3,7 +3,7 @@ import { defineExperiment, intact } from 'kafka-chaos';
 export default defineExperiment({
   name: 'service-slow-handler',
   shows:
-    "Delays the responses to a service's writes by 10 s, for 25 s. A handler that waits for them becomes slow, and its consumer leaves the group if a batch takes longer than max.poll.interval.ms.",
+    "Delays the responses to a service's writes by 10 s, for 25 s. A handler that waits for them becomes slow, and its consumer leaves the group if a batch takes longer than max.poll.interval.ms. This can cause a rebalance storm.",
   suites: ['service-operations'],
   workload: {
     consumer: false,

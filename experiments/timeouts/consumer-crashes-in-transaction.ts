@@ -3,7 +3,7 @@ import { defineEssential, untilClientsResume } from 'kafka-chaos';
 export default defineEssential({
   name: 'consumer-crashes-in-transaction',
   shows:
-    'Kills one of two instances of your service while it is writing. If it has an open transaction, all output waits until Kafka aborts that transaction.',
+    'Kills one of two instances of your service while it is writing. If it has an open transaction, all output waits until Kafka aborts the hanging transaction.',
   suites: ['timeout-advice'],
   workload: { service: { known: 'java-transactions', matchesClient: true, instances: 2 } },
   method: [

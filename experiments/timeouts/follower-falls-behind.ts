@@ -3,7 +3,7 @@ import { defineEssential, untilClientsResume } from 'kafka-chaos';
 export default defineEssential({
   name: 'follower-falls-behind',
   shows:
-    'Holds back the fetches of a follower that still sends heartbeats. Writes with acks=all wait until it leaves the ISR.',
+    'Holds back the fetches of a follower that still sends heartbeats. Writes with acks=all wait until the ISR shrinks, and the partition is then under-replicated.',
   suites: ['timeout-advice'],
   method: [
     {
