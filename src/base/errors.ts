@@ -67,6 +67,7 @@ export function nameInErrors<T>(name: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof UsageError ? new UsageError(`${name}: ${error.message}`) : error;
+    if (error instanceof UsageError) error.message = `${name}: ${error.message}`;
+    throw error;
   }
 }

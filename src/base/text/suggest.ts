@@ -12,9 +12,14 @@ export function suggestNames(name: string, known: readonly string[]): string {
     .map((each) => ({ each, distance: each.includes(name) ? 1 : editDistance(name, each) }))
     .filter(({ distance }) => distance <= maxDistance)
     .sort((a, b) => a.distance - b.distance || a.each.length - b.each.length)
-    .slice(0, maxSuggestions)
     .map(({ each }) => each);
-  return closest.length === 0 ? '' : `did you mean ${formatter.format(closest)}?`;
+  return formatSuggestions(closest);
+}
+
+/** Asks about the first few names, each once; empty if there are none. */
+export function formatSuggestions(names: readonly string[]): string {
+  const first = [...new Set(names)].slice(0, maxSuggestions);
+  return first.length === 0 ? '' : `did you mean ${formatter.format(first)}?`;
 }
 
 const formatter = new Intl.ListFormat('en-GB', { type: 'disjunction' });

@@ -1,15 +1,12 @@
 /**
- * `list`: the names that commands and experiment files can use, with their descriptions, and the details of
- * one of them.
+ * `list`: the names that commands and experiment files can use. It shows an overview, a list, a group, the
+ * details of one entry, or the hits of a search.
  */
 
-import { inspect } from 'node:util';
-import { z } from 'zod';
+import type { z } from 'zod';
 import { renameListed, renameSuite } from '../../base/compatibility/names.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { boundOf } from '../../base/text/quantity.ts';
-import { suggestNames } from '../../base/text/suggest.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { previewCluster } from '../../drivers/attached/attached-cluster.ts';
 import { readClusterFile } from '../../drivers/attached/cluster-file.ts';
@@ -19,34 +16,28 @@ import { builtInServices } from '../../features/service/run/built-in/index.ts';
 import type { Project } from '../../jobs/config/project/project.ts';
 import { loadStudies } from '../../jobs/sweep/study.ts';
 import { claims } from '../../judge/analysis/claims/claims.ts';
-import { formatBound } from '../../judge/numbers/format-measure.ts';
 import { libraries } from '../../kafka/clients/index.ts';
-import type { LibrarySettings } from '../../kafka/clients/library.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { linkTargetForms } from '../../model/cluster/link-targets.ts';
-import { type Mode, mergeSizes, modes } from '../../model/cluster/mode.ts';
+import { type Mode, modes } from '../../model/cluster/mode.ts';
 import { nodeTargetForms } from '../../model/cluster/targets.ts';
-import { createTopology } from '../../model/cluster/topology.ts';
 import { formatRows, labelRows, type Row } from '../../reports/rows.ts';
-import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { describeFaultDuration } from '../../runner/experiment/fault-duration.ts';
 import { loadAbout, loadAllExperiments } from '../../runner/experiment/load.ts';
 import { suitePurposes, suites } from '../../runner/experiment/suites.ts';
-import type { CheckedUse } from '../../runner/fault-use.ts';
-import { allSteps, describeStep, expandMethod, listFaults, stepKinds } from '../../runner/method.ts';
+import { allSteps, listFaults, stepKinds } from '../../runner/method.ts';
 import type { Command } from './definitions/index.ts';
-import { formatTerm, getTextWidth, wrapForTerminal } from './layout.ts';
-import { describeSimilar, similarExperiments } from './similar-experiments.ts';
+import { getTextWidth, wrapForTerminal } from './layout.ts';
+import {
+  detailExperiment,
+  detailParameters,
+  detailSettings,
+  detailUsers,
+  findExample,
+  toStep,
+} from './list-details.ts';
+import { type Entry, formatEntries, listGroups } from './list-entries.ts';
+import { formatOverview } from './list-overview.ts';
 import { listStoredStudies } from './stored-studies.ts';
-
-interface Entry {
-  name: string;
-  summary: string;
-  /** Entries of the same group are listed together. */
-  group?: string | undefined;
-  /** What `list NAME` shows below the summary. */
-  details?(): Row[];
-}
 
 const modeSummaries: Record<Mode, string> = {
   zk: 'brokers with a ZooKeeper ensemble (up to Kafka 3.9)',
@@ -58,11 +49,12 @@ const modeSummaries: Record<Mode, string> = {
 const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
   experiments: async () => {
     const about = await loadAbout();
-    return (await loadAllExperiments()).map((experiment) => ({
+    const experiments = await loadAllExperiments();
+    return experiments.map((experiment) => ({
       name: experiment.name,
       summary: experiment.shows,
       group: about.get(experiment.name)?.subject,
-      details: () => detailExperiment(experiment),
+      details: () => detailExperiment(experiment, experiments),
     }));
   },
   suites: async (project) => {
@@ -82,6 +74,10 @@ const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
         name,
         summary: `${pluralize(members.length, 'experiment')}. ${purpose}`,
         details: () => [
+          ...labelRows(
+            'Night',
+            name === 'extended' ? 'A night runs the suite essentials, not this one.' : [],
+          ),
           ['Experiments', members.join(', ')],
           ['Run it', `${programName} run --suite ${name}`],
         ],
@@ -116,7 +112,8 @@ const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
     }));
   },
   faults: async () => {
-    const uses = (await loadAllExperiments()).flatMap(({ method }) => listFaults(method));
+    const experiments = await loadAllExperiments();
+    const uses = experiments.flatMap(({ method }) => listFaults(method));
     return faults.map(({ kind, summary, target, parameters }) => ({
       name: kind,
       summary,
@@ -124,6 +121,7 @@ const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
         ['Target', target],
         ...detailParameters(parameters),
         ...findExample(uses.filter(({ fault }) => fault === kind).map(toStep)),
+        ...detailUsers(kind, experiments),
       ],
     }));
   },
@@ -157,71 +155,20 @@ const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
         ['Run it', `${programName} run --suite service-guarantees --built-in-service ${name}`],
       ],
     })),
-  claims: async () => claims.map(({ id, says }) => ({ name: id, summary: says })),
+  claims: async () =>
+    claims.map(({ id, says }) => ({
+      name: id,
+      summary: says,
+      details: () => [
+        [
+          'Kind',
+          `A claim from an article, which may be refuted. "${programName} claims" shows the verdicts.`,
+        ],
+      ],
+    })),
 };
 
 export const listNames = Object.keys(lists);
-
-/** The group that a team needs, which comes first. */
-const essentials = 'essentials';
-
-function detailExperiment(experiment: Experiment): Row[] {
-  const { name, modes, sizes, suites, method, expectations } = experiment;
-  const duration = describeFaultDuration(experiment);
-  const topology = createTopology(modes[0]!, mergeSizes(sizes));
-  // A random method differs with each seed; this is one example.
-  const steps = expandMethod(method, 1).map((step) => describeStep(step, topology));
-  const similar = similarExperiments.filter((each) => each.name === name || each.essential === name);
-  return [
-    ...labelRows(
-      'Similar',
-      similar.map((each) => `${each.name} is ${describeSimilar(each)}`),
-    ),
-    ['Modes', modes.join(', ')],
-    ['Suites', suites.join(', ') || '–'],
-    ...labelRows('Fault lasts', duration === undefined ? [] : `${duration} (change it with --fault-for)`),
-    ...steps.map((step, i): Row => [i === 0 ? 'Method' : '', step]),
-    ...expectations.map(({ name, measure, modes, ...bound }, i): Row => {
-      const where = modes === undefined ? '' : ` (${modes.join(', ')})`;
-      return [
-        i === 0 ? 'Expected' : '',
-        `${name}: ${measure} ${formatBound(measure, boundOf(bound))}${where}`,
-      ];
-    }),
-    ['Run it', `${programName} run ${name}`],
-  ];
-}
-
-/** The defaults of a library. `--set` takes its names and those of the Java client. */
-function detailSettings(role: string, settings: LibrarySettings): Row[] {
-  return Object.entries(settings).map(([key, [name, value]], i) => [
-    i === 0 ? role : '',
-    `${name} = ${value}${name === key ? '' : ` (${key} in Java)`}`,
-  ]);
-}
-
-function detailParameters({ shape }: z.ZodObject): Row[] {
-  return Object.entries(shape).map(([name, schema]) => {
-    const { default: value } = z.toJSONSchema(schema as z.ZodType, { io: 'input' });
-    const usual = value === undefined ? '' : ` (default: ${JSON.stringify(value)})`;
-    return [name, `${(schema as z.ZodType).description ?? ''}${usual}`.trim() || '–'];
-  });
-}
-
-/** The shortest of some steps, as an experiment file has it. */
-function findExample(steps: readonly object[]): Row[] {
-  return steps
-    .map((step): Row => ['Example', inspect(step, { depth: null, breakLength: Infinity })])
-    .sort(([, a], [, b]) => a.length - b.length)
-    .slice(0, 1);
-}
-
-const toStep = ({ fault, target, with: parameters }: CheckedUse) => ({
-  do: 'inject',
-  fault,
-  ...(target !== undefined && { target }),
-  ...(Object.keys(parameters).length > 0 && { with: parameters }),
-});
 
 /** Which faults work in a cluster, and why the others do not. */
 export function formatPossibleFaults(cluster: Cluster): string {
@@ -232,83 +179,65 @@ export function formatPossibleFaults(cluster: Cluster): string {
   return formatRows([['Possible', possible.join(', ')], ...others], getTextWidth());
 }
 
-export const list: Command<'list'> = async ({ name: typed, group, cluster }, { project }) => {
-  const name = typed && renameListed(typed);
-  if (group !== undefined && name !== 'experiments')
-    throw new UsageError(`only "list experiments" takes a group; remove "${group}"`);
-  if (cluster !== undefined) {
-    if (name !== 'faults')
-      throw new UsageError('--cluster works only with the list of faults: list faults --cluster FILE');
-    process.stdout.write(`${formatPossibleFaults(await previewCluster(readClusterFile(cluster)))}\n`);
-    return exitStatus.passed;
-  }
-  if (name === undefined || listNames.includes(name)) {
-    const text =
-      name === undefined
-        ? await formatOverview()
-        : `${formatList(selectGroup(await lists[name]!(project), group && renameSuite(group)))}\n\n${formatHint(name)}`;
-    process.stdout.write(`${text}\n`);
-    return exitStatus.passed;
-  }
-  const entries = (await Promise.all(Object.values(lists).map((load) => load(project)))).flat();
-  const entry = entries.find((each) => each.name === name);
-  if (entry === undefined) {
-    const names = [...listNames, ...entries.map((each) => each.name)];
-    throw new UsageError(
-      `there is no "${name}" to list; ${suggestNames(name, names) || `"${programName} list experiments" shows all experiments`}`,
-    );
-  }
-  const { summary, details = () => [] } = entry;
-  process.stdout.write(`${name}\n\n${formatRows([['Summary', summary], ...details()], getTextWidth())}\n`);
+export const list: Command<'list'> = async ({ words, cluster }, { project }) => {
+  if (cluster !== undefined && words.join(' ') !== 'faults')
+    throw new UsageError('--cluster works only with the list of faults: list faults --cluster FILE');
+  const text =
+    cluster === undefined
+      ? await formatAnswer(
+          words.flatMap((each) => each.trim().split(/\s+/)),
+          project,
+        )
+      : formatPossibleFaults(await previewCluster(readClusterFile(cluster)));
+  process.stdout.write(`${text}\n`);
   return exitStatus.passed;
 };
 
-/** Scripts look for names in this output, so a pipe gets the other experiments, too. */
-async function formatOverview(): Promise<string> {
-  const all = await lists.experiments!();
-  const others = all.filter(({ group }) => group !== essentials);
-  const groups = listGroups(others).map(([group]) => group);
-  return [
-    wrapForTerminal(
-      'Start with the essentials. They test your own settings, clients and service against your objectives. After "init", "run" runs those that fit your setup.',
-    ),
-    formatList(selectGroup(all, essentials)),
-    wrapForTerminal(
-      'These experiments are similar. Most of them test how Kafka itself behaves, with fixed expectations:',
-    ),
-    formatList(similarExperiments.map((each) => ({ name: each.name, summary: describeSimilar(each) }))),
-    process.stdout.isTTY ? wrapForTerminal(`Other groups: ${groups.join(', ')}`) : formatList(others),
-    `${wrapForTerminal(`"${programName} list experiments [GROUP]" shows all ${all.length}, or one group.`)}\n${formatHint('experiments')}`,
-  ].join('\n\n');
+async function formatAnswer(words: readonly string[], project: Project | undefined): Promise<string> {
+  const [first, ...rest] = words;
+  if (first === undefined)
+    return [
+      formatOverview(await loadAllExperiments(), await lists.experiments!()),
+      formatHint('experiments'),
+    ].join('\n');
+  const query = words.join(' ');
+  const name = renameListed(query);
+  const renamed = name === query ? '' : `${wrapForTerminal(`${query} is now called ${name}.`)}\n\n`;
+  if (listNames.includes(name))
+    return `${renamed}${formatEntries(await lists[name]!(project))}\n\n${formatHint(name)}`;
+
+  const all: Record<string, Entry[]> = {};
+  for (const each of listNames) all[each] = await lists[each]!(project);
+  const groups = new Map(listGroups(all.experiments!));
+  const group = groups.get(first === 'experiments' ? renameSuite(rest.join(' ')) : name);
+  const entry = Object.values(all)
+    .flat()
+    .find((each) => each.name === name);
+  // Some names are both a suite and a group.
+  const parts = [
+    entry && formatDetails(entry),
+    group && `${formatEntries(group)}\n\n${formatHint('experiments')}`,
+  ];
+  if (entry !== undefined || group !== undefined) return renamed + parts.filter(Boolean).join('\n\n');
+
+  const { formatSearch } = await import('./list-search.ts');
+  const experiments = await loadAllExperiments();
+  if (first === 'experiments') return formatSearch(rest.join(' '), experiments, {});
+  // "clients" and "services" also begin the description of a failure.
+  if (['suites', 'studies', 'faults', 'claims'].includes(first))
+    return formatSearch(rest.join(' '), [], { [first]: all[first]! });
+  return formatSearch(query, experiments, {
+    ...all,
+    groups: Array.from(groups, ([name = '', { length }]) => ({
+      name,
+      summary: `${pluralize(length, 'experiment')}.`,
+    })),
+    lists: listNames.map((name) => ({ name, summary: `All ${name}.` })),
+  });
 }
 
-const listGroups = (entries: readonly Entry[]): [string | undefined, Entry[]][] =>
-  [...Map.groupBy(entries, ({ group }) => group)].sort(
-    ([a = ''], [b = '']) => Number(b === essentials) - Number(a === essentials) || a.localeCompare(b, 'en'),
-  );
-
-/** @throws UsageError if there is no such group */
-function selectGroup(entries: readonly Entry[], wanted: string | undefined): readonly Entry[] {
-  if (wanted === undefined) return entries;
-  const members = entries.filter(({ group }) => group === wanted);
-  if (members.length > 0) return members;
-  const names = listGroups(entries).flatMap(([group]) => group ?? []);
-  throw new UsageError(
-    `there is no group "${wanted}"; ${suggestNames(wanted, names) || `choose one of ${names.join(', ')}`}`,
-  );
-}
-
-/** In a pipe, each entry is one line, so that grep finds a name with its description. */
-function formatList(entries: readonly Entry[]): string {
-  const width = process.stdout.isTTY ? getTextWidth() : Infinity;
-  return listGroups(entries)
-    .map(([group, members]) => {
-      const nameWidth = Math.max(...members.map(({ name }) => name.length));
-      const rows = members.map(({ name, summary }) => formatTerm(name, nameWidth, summary, width));
-      return [group ?? [], rows].flat().join('\n');
-    })
-    .join('\n\n');
-}
+const formatDetails = ({ name, summary, details }: Entry): string =>
+  `${name}\n\n${formatRows([['Summary', summary], ...(details?.() ?? [])], getTextWidth())}`;
 
 function formatHint(shown: string): string {
   const others = listNames.filter((each) => each !== shown).join(', ');

@@ -4,7 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import { listOptions } from '../../jobs/config/options/option.ts';
 import type { Values } from '../../jobs/config/project/conflicts.ts';
 import type { Commands } from '../../jobs/config/project/option-keys.ts';
-import { type Entry, type ProjectFile, readProjectFile } from '../../jobs/config/project/read-file.ts';
+import { type Entry, loadProjectFile, type ProjectFile } from '../../jobs/config/project/read-file.ts';
 import { describeSelection, selectValues } from '../../jobs/config/project/select-values.ts';
 import type { Terminal, TypedCommand } from './definitions/definition.ts';
 import { commands } from './definitions/index.ts';
@@ -22,7 +22,7 @@ export async function executeWithProject(
   const takesOptions = definition.project === 'options';
   let file: ProjectFile;
   try {
-    file = readProjectFile(path, commands);
+    file = await loadProjectFile(path, commands);
   } catch (error) {
     if (takesOptions || !(error instanceof UsageError)) throw error;
     say(`ignoring ${error.message}`);

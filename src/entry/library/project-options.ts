@@ -3,7 +3,7 @@
 import type { Say } from '../../base/say.ts';
 import type { Values } from '../../jobs/config/project/conflicts.ts';
 import type { Project } from '../../jobs/config/project/project.ts';
-import { readProjectFile } from '../../jobs/config/project/read-file.ts';
+import { loadProjectFile } from '../../jobs/config/project/read-file.ts';
 import { describeSelection, selectValues } from '../../jobs/config/project/select-values.ts';
 import { commands, type Request } from '../commands/definitions/index.ts';
 
@@ -21,7 +21,7 @@ export async function addProjectFile<Name extends 'run' | 'watch'>(
 ): Promise<{ options: Partial<Request<Name>>; project?: Project }> {
   if (path === undefined) return { options: given };
   const typed: Values = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
-  const selection = await selectValues(readProjectFile(path, commands), command, names, typed);
+  const selection = await selectValues(await loadProjectFile(path, commands), command, names, typed);
   for (const line of describeSelection(selection, command)) say(line);
   const { values, project } = selection;
   const options: Values = { ...values, ...typed, set: [...project.set, ...(typed.set ?? [])] };

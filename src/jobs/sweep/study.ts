@@ -5,12 +5,15 @@
 import { basename, resolve } from 'node:path';
 import { z } from 'zod';
 import type { WithEarlierNames } from '../../base/compatibility/library.ts';
+import { UsageError } from '../../base/errors.ts';
+import { programName } from '../../base/program-name.ts';
 import { parseData } from '../../base/text/parse-data.ts';
+import { suggestNames } from '../../base/text/suggest.ts';
 import { usualMeasures } from '../../judge/formats/suite-json.ts';
 import { explainUnknownMeasure, type Measure } from '../../judge/numbers/measures.ts';
 import { libraryNames } from '../../kafka/clients/index.ts';
 import { modes } from '../../model/cluster/mode.ts';
-import { findByName, isPath, kebabCase, loadDefaultExport } from '../../runner/experiment/data-file.ts';
+import { isPath, kebabCase, loadDefaultExport } from '../../runner/experiment/data-file.ts';
 import { studyFiles } from '../../runner/experiment/load.ts';
 
 const measure = z.string().refine((text) => explainUnknownMeasure(text) === undefined, {
@@ -60,7 +63,12 @@ export async function loadStudies(): Promise<Study[]> {
 /** @throws UsageError if there is no such study, or the file is not a valid one */
 export async function loadStudy(nameOrPath: string): Promise<Study> {
   if (isPath(nameOrPath)) return await loadFile(resolve(nameOrPath));
-  return findByName(await loadStudies(), nameOrPath, 'study');
+  const studies = await loadStudies();
+  const study = studies.find(({ name }) => name === nameOrPath);
+  if (study !== undefined) return study;
+  const names = studies.map(({ name }) => name);
+  const advice = suggestNames(nameOrPath, names) || `"${programName} list studies" shows all names`;
+  throw new UsageError(`there is no study "${nameOrPath}"; ${advice}`);
 }
 
 async function loadFile(path: string): Promise<Study> {

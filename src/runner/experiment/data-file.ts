@@ -5,8 +5,6 @@ import { basename } from 'node:path';
 import { z } from 'zod';
 import { renameFields } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
-import { programName } from '../../base/program-name.ts';
-import { suggestNames } from '../../base/text/suggest.ts';
 import { importFile } from './import-file.ts';
 
 export const milliseconds = z.int().positive().describe('in ms');
@@ -18,14 +16,14 @@ export function isPath(nameOrPath: string): boolean {
   return /[/\\]|\.[mc]?[jt]s$/.test(nameOrPath);
 }
 
-const seeList = `"${programName} list" shows all names`;
+/** It has no suggestions yet, because a search has to load all experiments: see `addSuggestions`. */
+export class UnknownExperimentError extends UsageError {
+  readonly typed: string;
 
-/** @throws UsageError with the closest names if no item has this name */
-export function findByName<T extends { name: string }>(items: readonly T[], name: string, noun: string): T {
-  const found = items.find((item) => item.name === name);
-  if (found !== undefined) return found;
-  const names = items.map((item) => item.name);
-  throw new UsageError(`there is no ${noun} "${name}"; ${suggestNames(name, names) || seeList}`);
+  constructor(typed: string) {
+    super(`there is no experiment "${typed}"`);
+    this.typed = typed;
+  }
 }
 
 /**

@@ -5,10 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { findSuccessor, mergedExperiments } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
+import { programName } from '../../base/program-name.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
+import { formatSuggestions } from '../../base/text/suggest.ts';
 import { findFaultDurationMs } from '../../judge/formats/fault-duration.ts';
 import type { AboutExperiment, PlannedRun } from '../../judge/formats/suite-json.ts';
-import { findByName, isPath, loadDefaultExport } from './data-file.ts';
+import { isPath, loadDefaultExport, UnknownExperimentError } from './data-file.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
 import { qualifyDescription, resizeFault } from './fault-duration.ts';
 
@@ -71,14 +73,24 @@ export async function loadAbout(
  */
 export async function loadExperiment(nameOrPath: string): Promise<Experiment> {
   if (isPath(nameOrPath)) return await loadFile(resolve(nameOrPath));
-  const files = experimentFiles().map((path) => ({ name: basename(path, extname(path)), path }));
-  const experiment = await loadFile(findByName(files, findSuccessor(nameOrPath), 'experiment').path);
+  const file = experimentFiles().find((path) => basename(path, extname(path)) === findSuccessor(nameOrPath));
+  if (file === undefined) throw await addSuggestions(new UnknownExperimentError(nameOrPath));
+  const experiment = await loadFile(file);
   const merged = mergedExperiments.get(nameOrPath);
   if (merged === undefined) return experiment;
   const { mode, faultForMs } = merged;
   const shows = qualifyDescription(experiment.shows, [faultForMs]);
   const method = resizeFault(experiment, faultForMs);
   return { ...experiment, name: nameOrPath, shows, modes: [mode], suites: [], method };
+}
+
+/** Completes the error with the experiments that a search for the unknown name finds. */
+export async function addSuggestions({ message, typed }: UnknownExperimentError): Promise<UsageError> {
+  const { suggestExperiments } = await import('./search.ts');
+  const suggestions = formatSuggestions(suggestExperiments(await loadAllExperiments(), typed));
+  return new UsageError(
+    `${message}; ${suggestions || `"${programName} list WORDS" searches all experiments`}`,
+  );
 }
 
 /**

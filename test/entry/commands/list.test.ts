@@ -2,11 +2,10 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { list as command, listNames } from '../../../src/entry/commands/list.ts';
-import { similarExperiments } from '../../../src/entry/commands/similar-experiments.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
-const list = (name?: string, group?: string) => command({ name, group }, terminalOf());
+const list = (...words: string[]) => command({ words }, terminalOf());
 
 let printed: string;
 beforeEach(() => {
@@ -25,44 +24,52 @@ afterEach(() => {
 
 const experiments = await loadAllExperiments();
 
-test('a terminal gets the essentials, the similar experiments, and the other groups', async () => {
+const listHits = () => printed.match(/^\S+(?= \()/gm) ?? [];
+
+test('a bare list fits two screens, and begins with the basic failures', async () => {
   await list();
-  const essentials = experiments.filter(({ suites }) => suites.includes('essentials'));
-  expect(printed.match(/(?<=^ {2})\S+/gm)).toEqual(
-    [...essentials, ...similarExperiments].map(({ name }) => name),
-  );
-  expect(printed).toMatch(/^Other groups: .*brokers, /m);
+  const lines = printed.split('\n');
+  expect(lines.length).toBeLessThanOrEqual(80);
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
+  const core = experiments.filter(({ suites }) => suites.includes('core')).map(({ name }) => name);
+  expect(printed.match(/(?<=^ {2})\S+/gm)!.slice(0, core.length)).toEqual(core);
+  expect(printed).toMatch(/A night is .*broker-hangs.*^ {2}zookeeper .*describe it/ms);
+  expect(printed).not.toMatch(/ (broker-crashes|disk-is-full)\b/);
 });
 
-test('similar experiments exist, and last as long as the list says', () => {
-  const byName = new Map(experiments.map((each) => [each.name, each]));
-  for (const { name, essential, difference } of similarExperiments) {
-    expect(byName.get(essential)?.suites, essential).toContain('essentials');
-    const { method } = byName.get(name)!;
-    const [, seconds] = /for (\d+) s/.exec(difference) ?? [];
-    if (seconds) expect(method, name).toContainEqual({ do: 'wait', durationMs: 1000 * Number(seconds) });
-  }
-});
-
-test.each(['zone-lost', 'zone-is-lost'])('the details of %s say how its twin differs', async (name) => {
-  await list(name);
-  expect(printed).toMatch(/Similar +zone-lost is like zone-is-lost, but always zone a/);
-});
-
-test('lists one group', async () => {
-  await list('experiments', 'clients');
-  expect(printed).toContain('frozen-leader');
-  expect(printed).not.toContain('kill-leader');
-  await expect(list('experiments', 'brokres')).rejects.toThrow('did you mean brokers');
-  await expect(list('faults', 'brokers')).rejects.toThrow('only "list experiments" takes a group');
-});
-
-test('a pipe gets every experiment on one line, the essentials first', async () => {
+test('in a pipe, a bare list has as many lines, and every name', async () => {
+  await list();
+  const { length } = printed.split('\n');
+  printed = '';
   process.stdout.isTTY = false;
   await list();
+  expect(printed.split('\n')).toHaveLength(length);
+  expect(printed.split(/[\s,]+/)).toEqual(expect.arrayContaining(experiments.map(({ name }) => name)));
+});
+
+test.each([
+  ['kill-leader', /Same failure +In a night, this failure is broker-crashes,/],
+  ['disk-is-full', /Same failure +fill-disk causes the same failure/],
+])('the details of %s name its twin', async (name, sentence) => {
+  await list(name);
+  expect(printed).toMatch(sentence);
+});
+
+test.each([[['experiments', 'clients']], [['experiments clients']], [['steadiness']], [['zones']]])(
+  '%j shows one group',
+  async (words) => {
+    await list(...words);
+    expect(printed).toMatch(new RegExp(`^${words.join(' ').split(' ').at(-1)}\\n {2}\\w`, 'm'));
+    expect(printed).not.toContain('kill-leader');
+  },
+);
+
+test('a pipe gets every experiment on one line, the basic failures first', async () => {
+  process.stdout.isTTY = false;
+  await list('experiments');
   const lines = printed.split('\n').map((line) => line.trim().replace(/ +/, ' '));
   expect(lines).toEqual(expect.arrayContaining(experiments.map(({ name, shows }) => `${name} ${shows}`)));
-  expect(/^ {2}(\S+)/m.exec(printed)![1]).toBe('all-brokers-crash');
+  expect(lines[0]).toBe('core');
 });
 
 test('lists the suites with their sizes', async () => {
@@ -71,7 +78,7 @@ test('lists the suites with their sizes', async () => {
 });
 
 test('the help names every list', () => {
-  const help = commands.list.arguments['[name]'];
+  const help = commands.list.arguments['[words...]'];
   expect(listNames.filter((name) => !help.includes(name))).toEqual([]);
 });
 
@@ -79,7 +86,7 @@ test('lists all experiments by subject, with whole descriptions', async () => {
   expect(await list('experiments')).toBe(0);
   const text = printed.replaceAll(/\s+/g, ' ');
   expect(experiments.filter(({ shows }) => !text.includes(shows))).toEqual([]);
-  expect(printed).toMatch(/^brokers\n {2}broker-disk-full /m);
+  expect(printed).toMatch(/^brokers\n {2}corrupt-segment /m);
   expect(printed).toMatch(/^zookeeper\n/m);
 });
 
@@ -98,14 +105,53 @@ test('shows one experiment in full', async () => {
   expect(printed).toMatch(/^ {2}Fault lasts +25 s /m);
 });
 
-test('shows a fault with its parameters', async () => {
+test('shows a fault with its parameters and its experiments', async () => {
   await list('latency');
   expect(printed).toMatch(/^ {2}latencyMs /m);
+  expect(printed).toMatch(/^ {2}Experiments +add-latency, /m);
 });
 
-test('suggests the closest name', async () => {
-  const typo = list('kil-leader');
-  await expect(typo).rejects.toThrow(UsageError);
-  await expect(typo).rejects.toThrow(/did you mean kill-leader/);
-  await expect(list('constructor')).rejects.toThrow(/there is no "constructor" to list/);
+test.each([
+  ['kil-leader', 'kill-leader (experiment)'],
+  ['fautls', 'faults (list'],
+  ['night', 'essentials (suite'],
+  ['clients cut off', 'clients-cut-off (experiment)'],
+  ['faults full disk', 'disk-full (fault'],
+  ['experiments full disk', 'fill-disk (experiment)'],
+])('a search for "%s" begins with %s', async (query, first) => {
+  expect(await list(...query.split(' '))).toBe(0);
+  expect(printed.slice(0, first.length)).toBe(first);
+});
+
+test.each(['timeout', 'quorum', 'election timeouts', 'broker', 'faster than ZooKeeper'])(
+  'a search for "%s" fits one screen, has each name once, and labels what run does not take',
+  async (query) => {
+    await list(query);
+    expect(printed.split('\n').length).toBeLessThanOrEqual(42);
+    const hits = listHits();
+    expect([...new Set(hits)]).toEqual(hits);
+    expect(printed.match(/^\S+(?= \(experiment)/gm) ?? []).toEqual(
+      hits.filter((hit) => experiments.some(({ name }) => name === hit)),
+    );
+  },
+);
+
+test('a claim is labelled in a search and in its details', async () => {
+  await list('claims', 'quorum');
+  expect(printed).toContain('(claim from an article, which may be refuted)');
+  const [claim] = listHits();
+  printed = '';
+  await list(claim!);
+  expect(printed).toContain('A claim from an article, which may be refuted.');
+});
+
+test('nightly is now called extended, and is not a night', async () => {
+  await list('nightly');
+  expect(printed).toMatch(/^nightly is now called extended\..*A night runs the suite essentials/s);
+});
+
+test.each(['constructor', 'clock skew', '', '?'])('a search for "%s" finds nothing', async (query) => {
+  const attempt = list(query);
+  await expect(attempt).rejects.toThrow(UsageError);
+  await expect(attempt).rejects.toThrow(`there is no "${query}" to list`);
 });

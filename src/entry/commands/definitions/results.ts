@@ -189,11 +189,10 @@ export const resultCommands = {
     examples: ['check results/nightly', 'check results/nightly/kill-leader'],
   },
   list: {
-    summary: 'List experiments, suites, faults, targets and more.',
+    summary: 'Find a failure by your own words, or list experiments and more.',
     arguments: {
-      '[name]':
-        'what to list: experiments, suites, studies, steps, faults, targets, modes, clients, services or claims; or the name of one entry, to show its details (default: the experiments for your own setup; all experiments if the output is piped)',
-      '[group]': 'with "list experiments": show only this group, such as brokers',
+      '[words...]':
+        'words to search for; the name of an entry or a group, to show it; or a whole list: experiments, suites, studies, steps, faults, targets, modes, clients, services or claims (default: an overview)',
     },
     options: {
       cluster: text(
@@ -201,7 +200,7 @@ export const resultCommands = {
         'with "list faults": show which faults work in the existing cluster that this file describes',
       ),
     },
-    examples: ['list', 'list experiments brokers', 'list faults', 'list kill-leader'],
+    examples: ['list', 'list long GC pause', 'list kill-leader', 'list experiments brokers', 'list faults'],
     project: 'suites',
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;

@@ -14,7 +14,7 @@ import { docsPath } from '../../../base/installation.ts';
 import { rememberSecrets } from '../../../base/secrets/mask-data.ts';
 import { isMap } from '../../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../../base/text/read-text-file.ts';
-import { findByName, isPath, kebabCase } from '../../../runner/experiment/data-file.ts';
+import { isPath, kebabCase, UnknownExperimentError } from '../../../runner/experiment/data-file.ts';
 import { suitePurposes } from '../../../runner/experiment/suites.ts';
 import { listExperimentNames } from '../options/experiment-names.ts';
 import { duration } from '../options/values.ts';
@@ -42,6 +42,16 @@ export interface ProjectFile extends Omit<Project, 'set' | 'unused'> {
 
 /** The top-level keys that are not options of `run`. */
 export const ownKeys = ['max-planned-outage', 'suites', 'limits', 'accept'];
+
+/** Like `readProjectFile`, but the error about an unknown experiment suggests others. */
+export async function loadProjectFile(path: string, commands: Commands): Promise<ProjectFile> {
+  try {
+    return readProjectFile(path, commands);
+  } catch (error) {
+    if (!(error instanceof UnknownExperimentError)) throw error;
+    throw await (await import('../../../runner/experiment/load.ts')).addSuggestions(error);
+  }
+}
 
 /** @throws UsageError with the file and the line */
 export function readProjectFile(path: string, commands: Commands): ProjectFile {
@@ -97,11 +107,12 @@ function readSuite(field: Field, folder: string): string[] {
     throw refuse(field, 'is a built-in suite; choose another name');
   if (!kebabCase.safeParse(field.key).success)
     throw refuse(field, 'is not a valid name for a suite; use kebab-case, such as before-merge');
-  const builtIn = listExperimentNames().map((name) => ({ name }));
+  const builtIn = listExperimentNames();
   return readNames(field, (written) => {
     const experiment = relocateNameOrPath(written, folder);
-    if (!isPath(experiment)) findByName(builtIn, findSuccessor(experiment), 'experiment');
-    else if (!existsSync(experiment)) throw new UsageError(`there is no file ${experiment}`);
+    if (isPath(experiment)) {
+      if (!existsSync(experiment)) throw new UsageError(`there is no file ${experiment}`);
+    } else if (!builtIn.includes(findSuccessor(experiment))) throw new UnknownExperimentError(experiment);
     return experiment;
   });
 }

@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { commands } from '../../../../src/entry/commands/definitions/index.ts';
-import { readProjectFile } from '../../../../src/jobs/config/project/read-file.ts';
+import { loadProjectFile, readProjectFile } from '../../../../src/jobs/config/project/read-file.ts';
 import { enterProject, teamFiles, teamYaml } from './in-project.ts';
 
 function read(content: string | Buffer) {
@@ -18,6 +18,13 @@ test('reads suites, limits and accepted weaknesses', () => {
     accept: { 'kill-leader': { maxOutageMs: 70_000, topics: ['audit', 'tmp-*'], why: 'Zoë’s decision' } },
   });
 });
+
+test('an unknown experiment in a suite gets the suggestions of a search', async () => {
+  enterProject({ 'chaos.yaml': 'suites:\n  merge:\n    - quorum-loss\n' });
+  await expect(loadProjectFile('chaos.yaml', commands)).rejects.toThrow(
+    'chaos.yaml: line 3: there is no experiment "quorum-loss"; did you mean drop-quorum',
+  );
+}, 60_000);
 
 test('the reason for an acceptance has no passwords and no commands for a terminal', () => {
   const { accept } = read('accept: { weak-acks: { why: "see \\e[31mhttps://me:x1@wiki/acks\\a" } }');
@@ -91,7 +98,7 @@ test.each([
   ['set:\n  - broker:a=1\n  - brokr:a=1', 4, 'role:key=value'],
   ['set: [topic:cleanup.policy=compact,delete]', 2, 'role:key=value'],
   ['suites: { smoke: [kill-leader] }', 2, 'built-in suite'],
-  ['suites:\n  merge:\n    - kill-leadr', 4, 'did you mean kill-leader'],
+  ['suites:\n  merge:\n    - kill-leadr', 4, 'there is no experiment "kill-leadr"'],
   ['suites: { merge: [./gone.ts] }', 2, 'no file our team/gone.ts'],
   ['limits: { recovery.fullIsr: 60s }', 2, 'did you mean recovery.fullIsrMs'],
   ['limits: { recovery.fullIsrMs: 60 }', 2, 'not a duration'],

@@ -1,0 +1,35 @@
+/** What `list` lists, and how it lays out several entries. */
+
+import type { Row } from '../../reports/rows.ts';
+import { formatTerm, getTextWidth } from './layout.ts';
+
+export interface Entry {
+  name: string;
+  summary: string;
+  /** Entries of the same group are listed together. */
+  group?: string | undefined;
+  /** What `list NAME` shows below the summary. */
+  details?(): Row[];
+}
+
+const firstGroups = ['core', 'essentials'];
+const rankGroup = (group: string): number => [...firstGroups, group].indexOf(group);
+
+export const listGroups = (entries: readonly Entry[]): [string | undefined, Entry[]][] =>
+  [...Map.groupBy(entries, ({ group }) => group)].sort(
+    ([a = ''], [b = '']) => rankGroup(a) - rankGroup(b) || a.localeCompare(b, 'en'),
+  );
+
+/** @param width by default, each entry is one line in a pipe, so that grep also finds its description */
+export function formatEntries(
+  entries: readonly Entry[],
+  width: number = process.stdout.isTTY ? getTextWidth() : Infinity,
+): string {
+  return listGroups(entries)
+    .map(([group, members]) => {
+      const nameWidth = Math.max(...members.map(({ name }) => name.length));
+      const rows = members.map(({ name, summary }) => formatTerm(name, nameWidth, summary, width));
+      return [group ?? [], rows].flat().join('\n');
+    })
+    .join('\n\n');
+}
