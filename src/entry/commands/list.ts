@@ -18,9 +18,7 @@ import { loadStudies } from '../../jobs/sweep/study.ts';
 import { claims } from '../../judge/analysis/claims/claims.ts';
 import { libraries } from '../../kafka/clients/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
-import { linkTargetForms } from '../../model/cluster/link-targets.ts';
 import { type Mode, modes } from '../../model/cluster/mode.ts';
-import { nodeTargetForms } from '../../model/cluster/targets.ts';
 import { formatRows, labelRows, type Row } from '../../reports/rows.ts';
 import { loadAbout, loadAllExperiments } from '../../runner/experiment/load.ts';
 import { suitePurposes, suites } from '../../runner/experiment/suites.ts';
@@ -37,6 +35,7 @@ import {
 } from './list-details.ts';
 import { type Entry, formatEntries, listGroups } from './list-entries.ts';
 import { formatOverview } from './list-overview.ts';
+import { listTargets, targetsNote } from './list-targets.ts';
 import { listStoredStudies } from './stored-studies.ts';
 
 const modeSummaries: Record<Mode, string> = {
@@ -125,13 +124,7 @@ const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
       ],
     }));
   },
-  targets: async () => [
-    ...[...nodeTargetForms, ...linkTargetForms].map(({ form, summary }) => ({ name: form, summary })),
-    {
-      name: '{ partition: PARTITION }',
-      summary: 'a partition of the test topic, for faults that act on a partition',
-    },
-  ],
+  targets: async () => listTargets(),
   modes: async () => modes.map((mode) => ({ name: mode, summary: modeSummaries[mode] })),
   clients: async () =>
     libraries.map(({ name, summary, settings, since, write, read }) => ({
@@ -240,6 +233,7 @@ const formatDetails = ({ name, summary, details }: Entry): string =>
   `${name}\n\n${formatRows([['Summary', summary], ...(details?.() ?? [])], getTextWidth())}`;
 
 function formatHint(shown: string): string {
+  if (shown === 'targets') return wrapForTerminal(targetsNote);
   const others = listNames.filter((each) => each !== shown).join(', ');
   return wrapForTerminal(
     `"${programName} list NAME" shows the details of one entry.\nOther lists: ${others}`,

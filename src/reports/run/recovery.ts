@@ -11,7 +11,8 @@ import { listRecoverySteps } from './names.ts';
 /** The steps that a summary has. Its outages say when writes resumed. */
 const mainSteps: readonly RecoveryStep[] = ['detectedMs', 'electedMs', 'fullIsrMs'];
 
-export const nameMilestones = ({ faults }: Run): string => (faults.length > 1 ? 'Timeline' : 'After the fault');
+export const nameMilestones = ({ faults }: Run): string =>
+  faults.length > 1 ? 'Timeline' : 'After the fault';
 
 /**
  * "detected 8.4 s → new leader 8.5 s → …". With several faults, each fault that needed a recovery has a line:

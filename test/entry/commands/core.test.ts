@@ -63,7 +63,12 @@ test('a night without followers skips not-enough-replicas', async () => {
 
 test('where Kafka must refuse, only the limits of records and of the recovery apply', async () => {
   const kept = { 'safety.duplicates': 0, 'recovery.afterHealingMs': 30_000, 'service.resumedMs': 5_000 };
-  const limits = { ...kept, 'errors.NOT_ENOUGH_REPLICAS': 0, 'admin.longestMs': 9, 'libraries.failedWrites': 0 };
+  const limits = {
+    ...kept,
+    'errors.NOT_ENOUGH_REPLICAS': 0,
+    'admin.longestMs': 9,
+    'libraries.failedWrites': 0,
+  };
   for (const name of ['drop-quorum', 'not-enough-replicas', 'all-brokers-crash'])
     expect(selectLimits(limits, await loadExperiment(name))).toEqual(kept);
   expect(selectLimits(limits, await loadExperiment('add-latency'))).toEqual(limits);

@@ -14,7 +14,11 @@ test.each<[string, Partial<Run>, number | null]>([
   ['all replicas are in sync', {}, 6_300],
   ['the node is back', withFullIsr(0), 2_000],
   ['admin requests succeed', { admin: literalRun({}, 19_000).produce }, 9_000],
-  ['links are healed, however long their check takes', { ...withFullIsr(0), faults: [{ ...fault, nodes: [] }] }, 0],
+  [
+    'links are healed, however long their check takes',
+    { ...withFullIsr(0), faults: [{ ...fault, nodes: [] }] },
+    0,
+  ],
   ['a broker that restarts by itself is in sync', { faults: [{ ...fault, kind: 'restart' }] }, 16_300],
   ['the run ends', withFullIsr(null), null],
 ])('the recovery lasts until %s', (_, changes, expectedMs) => {

@@ -36,7 +36,10 @@ const changes: Record<string, [Partial<Run>, longestMs: number]> = {
     },
     0,
   ],
-  'not-enough-replicas': [{ errors: { NOT_ENOUGH_REPLICAS: 1_948, CLIENT_TIMEOUT: 2, UNANSWERED: 1 } }, 15_000],
+  'not-enough-replicas': [
+    { errors: { NOT_ENOUGH_REPLICAS: 1_948, CLIENT_TIMEOUT: 2, UNANSWERED: 1 } },
+    15_000,
+  ],
 };
 
 function createResults(modes: readonly ('zk' | 'kraft')[], more: Partial<Run> = {}) {
@@ -81,7 +84,9 @@ test('several experiments in both modes share one table', () => {
 
 test('summary.md has the same figures', () => {
   const text = summaryMd(literalResults(results)).replaceAll('\\', '');
-  expect(text).toMatch(/not-enough-replicas \| KRaft.* 15\.0 s .*\| 6\.3 s \| 1,948 NOT_ENOUGH_REPLICAS, 2 CLI/);
+  expect(text).toMatch(
+    /not-enough-replicas \| KRaft.* 15\.0 s .*\| 6\.3 s \| 1,948 NOT_ENOUGH_REPLICAS, 2 CLI/,
+  );
   expect(text).toMatch(/drop-quorum \| KRaft.*\| 14\.0 s \| 4\.0 s \| none \|/);
   expect(text).toContain('add-latency, KRaft 3.9.2: the median write took 214 ms instead of 9 ms');
 });
