@@ -1,4 +1,4 @@
-# Runs the nightly suite on four machines, and combines the results in one report. The workflow fails if
+# Runs the suite extended on four machines, and combines the results in one report. The workflow fails if
 # something got worse since the earlier nights; annotations and the summary of the job say what.
 name: nightly chaos
 on:

@@ -167,7 +167,7 @@ groups:
         annotations:
           summary: Only {{ $value }} ZooKeeper servers answer, which is no majority. Kafka cannot elect leaders.
           description: Start the other servers. Do not restart brokers meanwhile, because they could not register.
-          experiments: zk-majority-down
+          experiments: drop-quorum
 
       - alert: KafkaZooKeeperSessionsExpire
         expr: sum by (cluster) (increase(kafka_server_sessionexpirelistener_zookeeperexpires_total[5m])) > 0

@@ -6,7 +6,7 @@ const ofSeparateQuorum = { modes: ['zk', 'kraft'] as ['zk', 'kraft'], onlyWithDe
 export default defineExperiment({
   name: 'drop-quorum',
   shows:
-    'Kills a majority of the ZooKeeper servers or KRaft controllers for 22 s. Without a quorum, topics cannot be created and no leader can be elected, but writes and reads continue.',
+    'Kills a majority of the ZooKeeper servers or KRaft controllers for 22 s. Without a quorum, topics cannot be created and no leader can be elected. Writes and reads continue, unless the controllers are also brokers.',
   suites: ['core', 'essentials', 'extended'],
   // In ZooKeeper mode, each waiting request blocks one of the controller's request handlers. More requests
   // would stop its partitions (zk-majority-down-administered).

@@ -6,7 +6,7 @@ export default defineExperiment({
   name: 'kafkajs-service-dies-before-commit',
   shows:
     'Kills an at-least-once kafkajs service after it has written its output, but before it commits its offsets. It may write duplicates, but must not lose a record.',
-  // The other service experiments download and build a Java program, which the extended suite should not need.
+  // The other service experiments download and build a Java program, which this suite should not need.
   suites: ['extended'],
   workload: { consumer: false, service: { known: 'kafkajs-loop' } },
 });

@@ -31,6 +31,7 @@ test.each([
   ['list kill-app', 'list kill-service'],
 ])('"%s" answers with the present names', async (earlier, present) => {
   const answer = await execute(earlier.split(' '));
+  answer.stdout = answer.stdout.replace(/^\S+ is now called \S+\n\n/, '');
   expect(answer).toEqual({ ...(await execute(present.split(' '))), status: 0 });
   expect(answer.stdout).not.toMatch(/pipeline|\bapp\b/);
 });

@@ -164,7 +164,7 @@ test('a night with a service in Compose keeps its answer, and its project file i
   const { status, stdout } = await execute(['report', join(root, 'run-3-compose/night')]);
   expect(status).toBe(0);
   expect(stdout).toMatch(
-    /✓ broker-crashes +9.7 s +9.9 s\s+✓ service-crashes +< 2 s +8.0 s\s+✓ store-is-away/,
+    /✓ broker-crashes +9.7 s +9.9 s .*\s+✓ service-crashes +< 2 s +8.0 s +–\s+✓ store-is-away/,
   );
   const { entries } = readProjectFile(join(root, 'run-3-compose/kafka-chaos.yaml'), commands);
   const values = Object.fromEntries(entries.map(({ name, value }) => [name, value]));

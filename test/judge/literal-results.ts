@@ -127,7 +127,7 @@ export function literalResults(results: Result[], changes: Partial<Results> = {}
   const startedAt = '2026-11-25T02:00:00.000Z';
   return {
     what: 'suite nightly',
-    selection: { suite: 'nightly' },
+    selection: { suite: 'extended' },
     startedAt,
     seed: 7,
     parallel: 1,

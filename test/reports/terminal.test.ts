@@ -95,7 +95,7 @@ test('verbose output has the details of every run, and where the time went', () 
   const text = format([literalResult({ run: literalRun({ phases }) })], { verbose: true });
   expect(text).toMatch(/Evidence +kill: broker-2 exitCode 137\n/);
   expect(text).toMatch(
-    /Write attempts +of the probe, after the warm-up: 4,812 succeeded, 0\s+rejected, 450 with\s+unknown outcome\n +errors: CONNECTION_CLOSED 450\n/,
+    /Write attempts +of the probe, after the warm-up: 4,812 succeeded, 0 rejected,\s+450 with unknown outcome\n +errors: CONNECTION_CLOSED 450\n/,
   );
   expect(text).toMatch(/Time +1 run took 60\.0 s: boot 5\.0 s/);
 });

@@ -145,5 +145,7 @@ test.each([
 ])('a suite skips %s with --cluster %s: %s', async (name, cluster, isSkipped) => {
   const [experiment] = await loadExperiments([name]);
   const reason = explainUnsuitable(experiment!, { ...relay, cluster } as never, { clients: [] } as never);
-  expect(reason).toEqual(isSkipped ? expect.stringContaining('your whole cluster') : undefined);
+  expect(reason).toEqual(
+    isSkipped ? expect.stringContaining('more nodes than your cluster can tolerate') : undefined,
+  );
 });

@@ -7,7 +7,7 @@ import { readTarget } from '../library/target.ts';
 import { readTypedTarget } from './typed-target.ts';
 
 const summaries: Record<string, Record<string, string>> = {
-  'Nodes, for faults such as kill, pause and disk-full': {
+  'Brokers and other nodes, for faults such as kill, pause and disk-full': {
     'broker-1': 'the node with this name',
     broker: 'one random node with this role',
     'any=2,of=broker': 'this number of random nodes with the role',

@@ -7,7 +7,7 @@ import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { placeholder } from '../../base/secrets/names.ts';
-import { pluralize } from '../../base/text/words.ts';
+import { joinWithAnd, pluralize, wrapParagraph } from '../../base/text/words.ts';
 import { loadExperiments } from '../../jobs/config/options/arguments.ts';
 import { requireOneMode } from '../../jobs/config/options/cluster.ts';
 import { chooseSeed } from '../../jobs/config/options/values.ts';
@@ -203,5 +203,7 @@ function formatSweep(results: Results): string {
       : formatTradeoff(results.what, analyzeTradeoff(results, sweep));
   // An experiment without a fault has no outage to recover from.
   const broken = results.results.filter(({ experiment }) => results.sweep?.speed.includes(experiment));
-  return `\n${broken.some(({ run }) => run) ? `${formatImpact(broken)}\n\n` : ''}${tradeoff}\n\n`;
+  const title = wrapParagraph(`By ${joinWithAnd(results.sweep?.axes.map(({ setting }) => setting) ?? [])}:`);
+  const impact = broken.some(({ run }) => run) ? `${title}\n\n${formatImpact(broken)}\n\n` : '';
+  return `\n${impact}${tradeoff}\n\n`;
 }

@@ -11,7 +11,10 @@ type RecoveringRun = Pick<Run, 'faults' | 'phases' | 'recovery' | 'produce' | 'c
 /** When the healing of the last fault began. A restart heals itself, as soon as its process has ended. */
 export function findHealingStartMs({ faults, phases }: Pick<Run, 'faults' | 'phases'>): number {
   const startsMs = faults.map(({ kind, injectedAtMs, healedAtMs }) => {
-    if (healedAtMs === null || hasEffect(kind, 'restarts')) return injectedAtMs;
+    if (hasEffect(kind, 'restarts')) return injectedAtMs;
+    // A later step has replaced the node instead.
+    if (healedAtMs === null)
+      return Math.max(injectedAtMs, phases.findLast(({ name }) => name === 'fault')?.atMs ?? 0);
     const healing = phases.findLast(
       ({ name, atMs }) => name === 'healing' && injectedAtMs <= atMs && atMs <= healedAtMs,
     );

@@ -37,6 +37,9 @@ export function formatImpact(results: readonly Result[]): string {
   return [...blocks, explainTable(variants)].filter((block) => block !== '').join('\n\n');
 }
 
+const bySettings = ({ set: a = [] }: Result, { set: b = [] }: Result): number =>
+  a.join().localeCompare(b.join(), 'en', { numeric: true });
+
 function listVariants(results: readonly Result[]): Variant[] {
   const differs = (read: (result: Result) => unknown): boolean => new Set(results.map(read)).size > 1;
   const getValues = ({ set = [] }: Result): string => set.map((each) => each.replace(/^.*?=/, '')).join(', ');
@@ -47,7 +50,7 @@ function listVariants(results: readonly Result[]): Variant[] {
     return [...(hasCluster ? [cluster] : []), ...(hasSettings ? [getValues(result)] : [])].join(', ');
   };
   return [...Map.groupBy(results, ({ experiment }) => experiment).values()].flatMap((same) =>
-    groupRepeats(same).map((repeats) => ({
+    groupRepeats(same.toSorted(bySettings)).map((repeats) => ({
       experiment: repeats[0]!.experiment,
       name: nameVariant(repeats[0]!),
       outcome: sortWorstFirst(repeats)[0]!.outcome,

@@ -25,40 +25,36 @@ const isTableEmpty = (rows: ObjectivesAnswer['rows']): boolean =>
   rows.length === 1 && rows[0]!.reasons.length === 0 && rows[0]!.bars.every((bar) => bar === null);
 
 /** @param folder of the results, as the user would type it */
-export function formatAnswer(
-  { outcome, headline, causes, parties, rows, errors, legend, changes = [], briefNotes }: ObjectivesAnswer,
-  folder = '',
-): string {
-  const heads = [
-    ...parties.map((name) => name.replace('your ', '')),
-    'Recovery',
-    ...(rows[0]?.lost ? ['Lost'] : []),
-  ];
-  const [head, ...lines] = layOutRows(
-    [
-      ['Longest outage of', ...heads, ''],
-      ...rows.map(({ label, outages, recovery, lost = [], reference }) =>
-        [label, outages, recovery, lost, reference].flat(),
-      ),
-    ],
-    Infinity,
-    '  ',
-  );
-  const table = rows.flatMap(({ outcome, isAccepted, reasons, remarks }, i) => [
-    `  ${isAccepted ? styleText('yellow', '~') : terminalSigns[outcome]} ${lines[i]}`,
-    ...[...reasons, ...remarks].map((line) => wrap(line, '      ')),
-  ]);
-  // The summary of a single experiment has its errors and its recovery already.
-  const belowTable = rows.length === 1 ? [] : [`Producer errors: ${errors}.`, ...legend];
+export function formatAnswer(answer: ObjectivesAnswer, folder = ''): string {
+  const { outcome, headline, causes, rows, changes = [], briefNotes } = answer;
   const blocks = [
     `${terminalSigns[outcome]} ${styleText('bold', wrap(headline, ''))}`,
     formatCauses(causes, folder),
-    isTableEmpty(rows) ? '' : [`    ${head}`, ...table].join('\n'),
-    belowTable.map((line) => wrap(line, '  ')).join('\n'),
+    isTableEmpty(rows) ? '' : formatTable(answer),
     changes.map((line) => wrap(line, '  ')).join('\n'),
     briefNotes.map((note) => wrap(note, '  ')).join('\n'),
   ];
   return `\n${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
+}
+
+function formatTable({ parties, rows, errors, legend }: ObjectivesAnswer): string {
+  const names = parties.map((name) => name.replace('your ', ''));
+  const heads = ['Longest outage of', ...names, 'Recovery', ...(rows[0]?.lost ? ['Lost'] : []), ''];
+  const cells = rows.map(({ label, outages, recovery, lost = [], reference }) =>
+    [label, outages, recovery, lost, reference].flat(),
+  );
+  const [head, ...lines] = layOutRows([heads, ...cells], Infinity, '  ');
+  const table = rows.flatMap(({ outcome, isAccepted, reference, reasons, remarks }, i) => {
+    const hasRoom = lines[i]!.length <= 76 || reference === '';
+    const line = hasRoom ? lines[i] : lines[i]!.slice(0, -reference.length).trimEnd();
+    return [
+      `  ${isAccepted ? styleText('yellow', '~') : terminalSigns[outcome]} ${line}`,
+      ...[...(hasRoom ? [] : [reference]), ...reasons, ...remarks].map((text) => wrap(text, '      ')),
+    ];
+  });
+  // The summary of a single experiment has its errors already.
+  const notes = [...(rows.length > 1 ? [`Producer errors: ${errors}.`] : []), ...legend];
+  return [`    ${head}`, ...table, '', ...notes.map((note) => wrap(note, '  '))].join('\n').trimEnd();
 }
 
 export const formatCauses = (causes: readonly WordedCause[], folder = ''): string =>

@@ -33,7 +33,7 @@ test('a bare list fits two screens, and begins with the basic failures', async (
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   const core = experiments.filter(({ suites }) => suites.includes('core')).map(({ name }) => name);
   expect(printed.match(/(?<=^ {2})\S+/gm)!.slice(0, core.length)).toEqual(core);
-  expect(printed).toMatch(/A night is .*broker-hangs.*^ {2}zookeeper .*describe it/ms);
+  expect(printed).toMatch(/Your nightly test, a "night", is .*broker-hangs.*^ {2}zookeeper .*describe it/ms);
   expect(printed).not.toMatch(/ (broker-crashes|disk-is-full)\b/);
 });
 

@@ -83,15 +83,15 @@ test('an experiment that the user names runs, and says what it overrides', async
 
 test('a suite skips what has no room for a load', async () => {
   const { names, stderr } = await dryRun('run', '--suite', 'nightly', '--load', '2MB/s');
-  expect(names).not.toContain('broker-disk-full');
-  expect(stderr).toMatch(/broker-disk-full.*no room for a load/);
+  expect(names).not.toContain('fill-disk');
+  expect(stderr).toMatch(/fill-disk.*no room for a load/);
 });
 
 test('a bare run chooses the essentials that fit the project', async () => {
   const few = await dryRun('run', ...project('mode: kraft'));
   expect(few.names).toEqual([
-    ...['broker-hangs', 'broker-crashes', 'broker-is-cut-off', 'brokers-restart', 'controller-crashes'],
-    ...['disk-is-full', 'disk-is-slow'],
+    ...['broker-hangs', 'add-latency', 'broker-crashes', 'broker-is-cut-off', 'brokers-restart'],
+    ...['controller-crashes', 'disk-is-full', 'disk-is-slow', 'drop-quorum', 'not-enough-replicas'],
   ]);
   expect(few.plan).not.toContain('kafkajs');
   const { names } = await dryRun('run', ...project('mode: zk', 'zones: 3'), ...service);

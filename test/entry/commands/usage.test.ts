@@ -90,8 +90,8 @@ test.each<[string, string[], RegExp]>([
     ['run', '--suite', 'replacements', '--fault-for', '5s'],
     /never comes back.*no experiment of the suite replacements/,
   ],
-  ['a suite without --suite', ['run', 'nightly'], /nightly is a suite; use --suite nightly/],
-  ['a suite without "run"', ['nightly'], /run it: npm run chaos -- run --suite nightly/],
+  ['a suite without --suite', ['run', 'nightly'], /extended is a suite; use --suite extended/],
+  ['a suite without "run"', ['nightly'], /run it: npm run chaos -- run --suite extended/],
   [
     'an option before the command',
     ['--mode', 'kraft', 'run', 'kill-leader'],
@@ -114,7 +114,7 @@ test.each<[string, string[], RegExp]>([
   [
     'a suite that does not exist',
     ['run', '--suite', 'weekly'],
-    /--suite weekly is unknown; choose one of essentials, smoke/,
+    /--suite weekly is unknown; choose one of core, essentials, smoke/,
   ],
   ['a suite and names', ['run', 'none', '--suite', 'smoke'], /experiments or --suite, not both/],
   ['an invalid shard', ['run', 'none', '--shard', '3/2'], /--shard 3\/2 is not valid/],

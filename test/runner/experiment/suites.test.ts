@@ -14,6 +14,7 @@ const notInExtended = {
   regions: "its experiments check a team's MirrorMaker, and need Java and Maven",
   risks: 'they show a loss only with a setup that has the risk',
   scale: 'its experiments test claims whose answer depends only on the Kafka version',
+  steadiness: 'its experiments belong to studies, which count false failovers',
   timeouts: "its experiments test a team's timeouts, and predict nothing",
   upgrades: 'its experiments need several Kafka versions, and belong before an upgrade',
 };

@@ -162,7 +162,7 @@ function entryText(
   ];
 }
 
-/** Outages of other activities than writes, the recovery, the errors and the latency: medians if there are several runs. */
+/** The other outages, the recovery, the errors and the latency: medians if there are several runs. */
 function runDetails(runs: readonly PageRun[]): string[] {
   if (runs.some(({ view }) => view.afterSwitch)) return [];
   const text = (spread: Spread) => {
