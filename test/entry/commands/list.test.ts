@@ -112,12 +112,12 @@ test('shows a fault with its parameters and its experiments', async () => {
 });
 
 test.each([
-  ['kil-leader', 'kill-leader (experiment)'],
+  ['kil-leader', 'kill-leader (experiment; a night has it as broker-crashes)'],
   ['fautls', 'faults (list'],
   ['night', 'essentials (suite'],
   ['clients cut off', 'clients-cut-off (experiment)'],
   ['faults full disk', 'disk-full (fault'],
-  ['experiments full disk', 'fill-disk (experiment)'],
+  ['experiments full disk', 'fill-disk (experiment; a night has it as disk-is-full)'],
 ])('a search for "%s" begins with %s', async (query, first) => {
   expect(await list(...query.split(' '))).toBe(0);
   expect(printed.slice(0, first.length)).toBe(first);
