@@ -3,7 +3,7 @@ import { defineExperiment, intact, recoversAfterHealing } from 'kafka-chaos';
 export default defineExperiment({
   name: 'add-latency',
   shows:
-    'Slows the whole network down for 15 s. By default, each round trip takes 30 ms longer, as between distant availability zones; --set fault:latencyMs=100 delays each direction by 100 ms instead of 15.',
+    'Slows the whole network down for 12 s. By default, each round trip takes 30 ms longer, as between distant availability zones; --set fault:latencyMs=100 delays each direction by 100 ms instead of 15.',
   suites: ['core', 'essentials', 'extended'],
   method: [
     {
@@ -12,7 +12,7 @@ export default defineExperiment({
       target: { from: 'everyone', to: 'everyone' },
       with: { latencyMs: 15, direction: 'both' },
     },
-    { do: 'wait', durationMs: 15_000 },
+    { do: 'wait', durationMs: 12_000 },
     { do: 'heal' },
   ],
   expectations: [

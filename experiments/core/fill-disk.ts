@@ -9,7 +9,6 @@ export default defineExperiment({
     { do: 'inject', fault: 'disk-full', target: { leaderOf: 0 } },
     { do: 'await-writable', atMostMs: 90_000 },
     { do: 'heal' },
-    { do: 'await-writable', atMostMs: 60_000 },
   ],
   expectations: [
     { name: 'writes become unavailable', measure: 'produce.longestMs', atLeast: 1_000 },

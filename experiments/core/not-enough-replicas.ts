@@ -3,7 +3,7 @@ import { defineExperiment, intact, recoversAfterHealing, untilClientsResume } fr
 export default defineExperiment({
   name: 'not-enough-replicas',
   shows:
-    'Shuts down all followers of partition 0 for 20 s, so the ISR falls below min.insync.replicas=2. Writes fail with NOT_ENOUGH_REPLICAS until a follower is in sync again.',
+    'Shuts down all followers of partition 0 for 20 s. While the ISR is below min.insync.replicas, writes with acks=all fail with NOT_ENOUGH_REPLICAS.',
   suites: ['core', 'essentials', 'extended', 'clients'],
   method: [
     { do: 'inject', fault: 'stop', target: { followersOf: 0 } },

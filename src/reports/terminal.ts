@@ -84,6 +84,13 @@ function formatExperiments(results: readonly Result[], format: ResultsFormat): s
 const formatSummary = (result: Result, format: ResultsFormat): string =>
   `\n${formatResult(result, format)}\n`;
 
+/** A summary for each run, without a table. */
+export const formatSummaries = (results: readonly Result[], format: ResultsFormat = {}): string =>
+  results
+    .map((result) => `${formatSummary(result, format)}\n`)
+    .join('')
+    .replaceAll(/\n{3,}/g, '\n\n');
+
 /** The summaries of the runs that did not pass. */
 const formatOthers = (results: readonly Result[], format: ResultsFormat): string[] =>
   results.filter((result) => !isPassed(result)).map((result) => formatSummary(result, format));

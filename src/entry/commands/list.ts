@@ -68,7 +68,8 @@ const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
       purpose: `Your own suite, from ${project?.path}.`,
       members,
     }));
-    return [...own, ...builtIn].map(({ name, purpose, members }) => {
+    const unshadowed = builtIn.filter(({ name }) => own.every((each) => each.name !== name));
+    return [...own, ...unshadowed].map(({ name, purpose, members }) => {
       return {
         name,
         summary: `${pluralize(members.length, 'experiment')}. ${purpose}`,

@@ -25,18 +25,19 @@ import { readUpgradeRequest } from '../../judge/storage/upgrade-file.ts';
 import { formatOutcomeCounts, getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
+import { formatImpact } from '../../reports/impact/table.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { githubAnnotations } from '../../reports/suite/ci.ts';
-import { formatResults } from '../../reports/terminal.ts';
+import { formatSummaries } from '../../reports/terminal.ts';
 import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
 import { writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
 import type { Command } from './definitions/index.ts';
 
 /**
- * Prints the answer about the objectives, or else the runs that did not pass, with the reason.
+ * Prints the answer about the objectives, or else the table of all runs, and why some did not pass.
  * @returns the exit status: that of the worst outcome, or of the gate for results of `run --since`
  */
 export const report: Command<'report'> = async ({ dir: folders, out, since, title }, { say }) => {
@@ -81,8 +82,10 @@ function formatFindings(suite: Results, compared: ComparedFolders | undefined, f
   const answer = answerNight(suite, compared);
   if (answer !== undefined && !isSingleExperiment(suite)) return formatAnswer(answer, folder);
   const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
-  const runs = notPassed.length === 0 ? '' : formatResults(notPassed, { causes: answer?.causes });
-  if (answer !== undefined) return runs + formatAnswer(answer, folder);
+  if (answer !== undefined) return formatSummaries(notPassed, answer) + formatAnswer(answer, folder);
+  // An upgrade and a watch have their verdict instead.
+  const hasTable = suite.results.some(({ run }) => run !== undefined && run.decision === undefined);
+  const runs = (hasTable ? `\n${formatImpact(suite.results)}\n\n` : '') + formatSummaries(notPassed);
   const risks = suite.assessment ? formatRisks(suite.assessment) : '';
   return risks + (compared === undefined ? runs : formatWorsened(compared) + (runs || '\n'));
 }

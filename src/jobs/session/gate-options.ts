@@ -1,6 +1,6 @@
 /** `run --since` and `--accept-worse`. */
 import { existsSync } from 'node:fs';
-import { renameExperiment } from '../../base/compatibility/names.ts';
+import { findSuccessor } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
@@ -51,7 +51,9 @@ export function readGate(flags: GateFlags, wholePlan: readonly Planned[], say: S
 /** An empty value accepts nothing, so that a CI job can pass a variable that is usually empty. */
 function readAccepted(values: readonly string[], wholePlan: readonly Planned[]): string[] {
   const planned = [...new Set(wholePlan.map(({ experiment }) => experiment.name))];
-  const names = values.flatMap((value) => value.match(/[^\s,]+/g) ?? []).map(renameExperiment);
+  const names = values
+    .flatMap((value) => value.match(/[^\s,]+/g) ?? [])
+    .map((name) => (planned.includes(name) ? name : findSuccessor(name)));
   if (names.includes('all')) return planned;
   const unknown = names.find((name) => !planned.includes(name));
   if (unknown === undefined) return names;

@@ -3,6 +3,7 @@
  * library get theirs here, so that they all test and judge the same system.
  */
 
+import { findSuccessor } from '../../base/compatibility/names.ts';
 import type { Say } from '../../base/say.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
@@ -88,7 +89,8 @@ export async function resolveSetup(
       .flat()
       .map((each) => ({ ...each, limits: selectLimits(each.limits, experiment) }))
       .map((each) => (isPlanned ? { ...each, isGeneral: true } : each));
-    const names = new Set(isChange ? [command] : [splitAttackName(name).experiment, name]);
+    const earlierNames = [...accept.keys()].filter((each) => findSuccessor(each) === name);
+    const names = new Set(isChange ? [command] : [splitAttackName(name).experiment, ...earlierNames, name]);
     const accepted = [...general, ofReplicas, ...names.values().map((each) => accept.get(each) ?? [])].flat();
     if (isComparison) return { ...experiment, ...acceptInComparison(accepted) };
     if (!isOfTeam && maxOutageMs === undefined) return experiment;

@@ -31,10 +31,14 @@ export function parseErrorMeasure(measure: string): ErrorMeasure | undefined {
 
 const isOfClient = ({ counts }: ErrorMeasure): boolean => counts.startsWith('clients.');
 
-/** A client throws `TimeoutException` for its own timeouts, too, but they are recorded under other names. */
-const isAnyTimeout = (measure: ErrorMeasure): boolean =>
-  isOfClient(measure) && simplifyError(measure.error) === 'timeout';
-const timeouts = ['REQUEST_TIMED_OUT', 'CLIENT_TIMEOUT', 'EXPIRED'];
+/** Java's exceptions for failures that the probe and other clients record under several names. */
+const families: Readonly<Record<string, readonly string[]>> = {
+  TimeoutException: ['REQUEST_TIMED_OUT', 'CLIENT_TIMEOUT', 'EXPIRED'],
+  NetworkException: ['NETWORK_EXCEPTION', 'CONNECTION_CLOSED', 'ECONNRESET', 'EPIPE'],
+};
+
+const findFamily = (error: string): string | undefined =>
+  Object.keys(families).find((name) => simplifyError(name) === simplifyError(error));
 
 const identifyError = (spelling: string): string => findErrorName(spelling) ?? simplifyError(spelling);
 
@@ -43,9 +47,9 @@ export function includesMeasure(measure: string, stored: string): boolean {
   const [wanted, found] = [measure, stored].map(parseErrorMeasure);
   if (wanted === undefined || found === undefined) return measure === stored;
   if (wanted.counts !== found.counts || wanted.prefix !== found.prefix) return false;
-  return (isAnyTimeout(wanted) ? timeouts : [identifyError(wanted.error)]).includes(
-    identifyError(found.error),
-  );
+  const family = findFamily(wanted.error);
+  const names = family === undefined ? [identifyError(wanted.error)] : families[family]!;
+  return names.includes(identifyError(found.error));
 }
 
 /** Gives all spellings of a measure the same name. */
@@ -53,7 +57,7 @@ export function normalizeMeasure(measure: string): string {
   const parsed = parseErrorMeasure(measure);
   if (parsed === undefined) return measure;
   const { counts, prefix, error } = parsed;
-  const name = isAnyTimeout(parsed) ? 'TimeoutException' : (findErrorName(error) ?? error);
+  const name = findFamily(error) ?? findErrorName(error) ?? error;
   return `${counts}.${prefix}${name}`;
 }
 

@@ -39,7 +39,12 @@ function describeOnlyFault(run: Run, hasDetails: boolean): string {
   const { fullIsrMs, ...others } = steps;
   const election = nameElection([run]);
   if (fullIsrMs !== 0) return formatSteps(steps, election);
-  return [formatSteps(others, election), 'the ISR stayed full'].filter((text) => text !== '').join('; ');
+  // Without any broker, nobody reports the ISR.
+  const brokers = run.cluster.nodes.filter(({ roles }) => roles.includes('broker'));
+  const isUnobserved = brokers.length > 0 && brokers.every(({ name }) => run.faults[0]!.nodes.includes(name));
+  return [formatSteps(others, election), isUnobserved ? '' : 'the ISR stayed full']
+    .filter((text) => text !== '')
+    .join('; ');
 }
 
 /** In the order of time, with the steps that were not reached last. */

@@ -1,4 +1,4 @@
-/** Essentials that take away more nodes than a cluster can tolerate, so that Kafka must refuse requests. */
+/** Essentials whose fault alone breaks some limits, such as by stopping more nodes than Kafka can tolerate. */
 import { getTraits, isDuration } from '../../judge/numbers/measures.ts';
 import { listFaults } from '../method.ts';
 import type { Experiment } from './experiment.ts';
@@ -19,8 +19,14 @@ function staysValid(measure: string): boolean {
   return getTraits(measure).countsRecords ?? /^(service|processes)\./.test(measure);
 }
 
+const addsLatency = ({ suites, method }: Experiment): boolean =>
+  suites.includes('essentials') && listFaults(method).some(({ fault }) => fault === 'latency');
+
 /** Leaves out the general limits that a team has written with a failover in mind. */
 export function selectLimits(limits: Record<string, number>, experiment: Experiment): Record<string, number> {
-  if (!exceedsTolerance(experiment)) return limits;
-  return Object.fromEntries(Object.entries(limits).filter(([measure]) => staysValid(measure)));
+  const applies = (measure: string): boolean =>
+    exceedsTolerance(experiment)
+      ? staysValid(measure)
+      : !(addsLatency(experiment) && /latency/i.test(measure));
+  return Object.fromEntries(Object.entries(limits).filter(([measure]) => applies(measure)));
 }

@@ -80,7 +80,8 @@ export function plan(
   const name = set.length > 0 && maskData({ set });
   const { onSkip = (experiment, reason) => say(`skipping ${experiment}, because ${reason}`) } = options;
   const refusals: string[] = [];
-  const planned = experiments.flatMap(({ objectives, isFitted, ...experiment }) => {
+  const planned = experiments.flatMap(({ objectives, isFitted, ...written }) => {
+    const experiment = fitToSettings(written, requested, say);
     const modes = chooseModes(experiment, cluster, options);
     if (!hasOtherTopics(experiment) && !cluster.setup) rejectUnusedDefaults(experiment.topic, requested);
     const overrides = cluster.setup ? listOverrides(experiment, cluster.setup, requested).join(', ') : '';
@@ -122,6 +123,19 @@ export function plan(
   if (planned.length === 0 && refusals.length > 0) throw new UsageError(refusals[0]!);
   for (const warning of listDoubtfulNames(planned, cluster)) say(warning);
   return leaveOutUnfitClients(planned, cluster.kafkaVersion, say).map((each, index) => ({ index, ...each }));
+}
+
+/** Leaves out the expectations that follow from the default settings, if the user has changed any. */
+function fitToSettings(experiment: Experiment, requested: Settings, say: Say): Experiment {
+  const { name, workload, expectations } = experiment;
+  const { broker, controller, zookeeper, topic } = requested;
+  const isChanged =
+    workload.acks !== 'all' || Object.keys({ ...broker, ...controller, ...zookeeper, ...topic }).length > 0;
+  const unchecked = expectations.filter(({ onlyWithDefaults }) => isChanged && onlyWithDefaults);
+  if (unchecked.length === 0) return experiment;
+  const names = unchecked.map((each) => `"${each.name}"`).join(', ');
+  say(`${name}: with your settings, these expectations are not checked: ${names}`);
+  return { ...experiment, expectations: expectations.filter((each) => !unchecked.includes(each)) };
 }
 
 /** @returns why the run cannot work: as a phrase for a suite that skips it, and as an error message */

@@ -71,7 +71,25 @@ test('where Kafka must refuse, only the limits of records and of the recovery ap
   };
   for (const name of ['drop-quorum', 'not-enough-replicas', 'all-brokers-crash'])
     expect(selectLimits(limits, await loadExperiment(name))).toEqual(kept);
-  expect(selectLimits(limits, await loadExperiment('add-latency'))).toEqual(limits);
+  const withLatency = { ...limits, 'latencyMs.during.p99': 50 };
+  expect(selectLimits(withLatency, await loadExperiment('add-latency'))).toEqual(limits);
+  expect(selectLimits(withLatency, await loadExperiment('broker-crashes'))).toEqual(withLatency);
+});
+
+test.each(['--set topic:min.insync.replicas=1', '--acks 1'])(
+  'with %s, Kafka need not refuse',
+  async (option) => {
+    const { text } = await dryRun('not-enough-replicas', ...option.split(' '));
+    expect(text).not.toContain('errors.NOT_ENOUGH_REPLICAS');
+    expect(text).toContain('not checked: "writes are rejected with NOT_ENOUGH_REPLICAS"');
+  },
+);
+
+test('what was accepted for an experiment of one mode is accepted for drop-quorum', async () => {
+  const accept = 'accept: { zk-majority-down: { limits: { safety.lost: 5 }, why: a test } }';
+  const since = ['--since', join(createFolder({}), 'nights'), '--accept-worse', 'zk-majority-down'];
+  const { text } = await dryRun('drop-quorum', ...project(['mode: zk', accept]), ...since);
+  expect(text).toContain('accepted instead: safety.lost ≤ 5');
 });
 
 test("a project's own suite core keeps its meaning", async () => {

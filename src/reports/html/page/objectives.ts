@@ -84,6 +84,8 @@ const markCode = (line: string): HTMLElement =>
       .map((part, i) => (i % 2 === 0 ? part : h('code', verbatim(part)))),
   );
 
+const keepCountsWithNames = (errors: string): string => errors.replaceAll(/(?<=\d) /g, '\u00a0');
+
 function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] {
   const { label, outcome, isAccepted, bars, outages, recovery, errors, lost, reference, reasons, remarks } =
     row;
@@ -94,11 +96,15 @@ function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] 
   return [
     h('a', { href: runAddress(result) }, label),
     outcomeMark(outcome, isAccepted ? 'accepted' : outcome),
-    ...bars.map((bar, i) => (bar === null ? outages[i] : judgedBar(bar, scaleMs))),
+    ...bars.map((bar, i) =>
+      bar === null ? h('span', { class: 'judged' }, h('b', outages[i])) : judgedBar(bar, scaleMs),
+    ),
     recovery,
     ...(lost ? [lost === '0' ? lost : h('b', lost)] : []),
-    [reference, ...ofRecords, ...reasons, ...remarks, ...(['none', '–'].includes(errors) ? [] : [errors])]
-      .filter(Boolean)
-      .join('; '),
+    h(
+      'div',
+      [reference, ...ofRecords, ...reasons, ...remarks].filter(Boolean).join('; '),
+      !['none', '–'].includes(errors) && h('small', { class: 'errors' }, keepCountsWithNames(errors)),
+    ),
   ];
 }
