@@ -15,7 +15,7 @@ import {
   outcomeOrder,
 } from '../../../judge/verdicts/outcomes.ts';
 import { getLongestOutage, type MeasuredTime } from '../../../model/history/measures/outages.ts';
-import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery } from '../../impact/figures.ts';
+import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery, hasKafkaFault } from '../../impact/figures.ts';
 import { listExpectedFindings } from '../../run/expected-findings.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
 import { listAnswers } from './answers.ts';
@@ -23,6 +23,7 @@ import { changeOf } from './changes.ts';
 import { type Child, h } from './dom.ts';
 import { bar, percent } from './outage-bars.ts';
 import {
+  keepCountsWithNames,
   lowerBoundText,
   type Outage,
   outageLabel,
@@ -34,6 +35,9 @@ import {
   runAddress,
   safetyText,
 } from './run-text.ts';
+
+/** Reads or admin requests can still have had an outage. */
+const noWriteOutage = 'no write outage';
 
 /** The repeats that the reader has opened. They stay open while the reader looks at a run. */
 const opened = new Set<string>();
@@ -79,7 +83,7 @@ function outageParts(run: PageRun | undefined, scaleMs: number): HTMLElement[] {
     ];
   const outage = outageOf(run.produce);
   return [
-    outageCell(outageText(outage), lowerBoundText(outage), run),
+    outageCell(outage?.atMostMs === 0 ? noWriteOutage : outageText(outage), lowerBoundText(outage), run),
     outageBar(outage, scaleMs, run.predicted?.atMostMs),
   ];
 }
@@ -100,6 +104,7 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
     resultMark(result),
     ...outageParts(run, scaleMs),
     ...entryText(reasons, details, isRepeat ? undefined : changeOf(data, result)),
+    ...errorLines(run === undefined ? [] : [run]),
   );
 }
 
@@ -108,7 +113,7 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
   const finished = results.flatMap(({ run }) => run ?? []);
   const runs = filterConclusive(results).flatMap(({ run }) => run ?? []);
   const spread = computeSpread(runs.map(getShownOutage));
-  const parts = spread && formatSpreadParts(spread, 'no outage');
+  const parts = spread && formatSpreadParts(spread, noWriteOutage);
   const expected = finished.flatMap(listExpectedFindings);
   const safety = sumFindings(finished.map((run) => run.safety));
   const worst = results.toSorted(
@@ -126,6 +131,7 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
       [...(finished.length === 0 ? [] : [safetyText(safety, expected)]), ...runDetails(runs)],
       changeOf(data, results[0]!),
     ),
+    ...errorLines(runs),
   );
 }
 
@@ -162,7 +168,7 @@ function entryText(
   ];
 }
 
-/** The other outages, the recovery, the errors and the latency: medians if there are several runs. */
+/** The other outages and the recovery: medians if there are several runs. */
 function runDetails(runs: readonly PageRun[]): string[] {
   if (runs.some(({ view }) => view.afterSwitch)) return [];
   const text = (spread: Spread) => {
@@ -176,14 +182,18 @@ function runDetails(runs: readonly PageRun[]): string[] {
     return spread === undefined || spread.median.ms === 0 ? [] : [`${outageLabel(activity)} ${text(spread)}`];
   });
   const recovery = formatRecovery(runs);
+  if (recovery === undefined) return outages;
+  return [...outages, `recovery ${recovery.median}${recovery.interval && ` (${recovery.interval})`}`];
+}
+
+/** The producers' errors, and the latency if a fault slowed Kafka down. */
+function errorLines(runs: readonly PageRun[]): HTMLElement[] {
+  if (runs.some(({ view }) => view.afterSwitch)) return [];
   const errors = countErrorsPerRun(runs);
-  return [
-    ...outages,
-    recovery && `recovery ${recovery.median}${recovery.interval && ` (${recovery.interval})`}`,
-    (recovery || errors.length > 0) &&
-      `errors${runs.length > 1 ? ' per run' : ''}: ${formatErrors(errors, 2)}`,
-    describeLatency(runs),
-  ].filter((text) => typeof text === 'string');
+  const label = runs.length > 1 ? 'errors per run' : 'errors';
+  const ofErrors = `${label}: ${keepCountsWithNames(formatErrors(errors, 2))}`;
+  const lines = [errors.length > 0 || runs.some(hasKafkaFault) ? ofErrors : [], describeLatency(runs) ?? []];
+  return lines.flat().map((line) => h('span', { class: 'more' }, line));
 }
 
 /** Solid up to the lower bound, pale up to the upper bound, with a line at the predicted end. */

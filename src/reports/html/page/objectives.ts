@@ -6,7 +6,7 @@ import type { AnswerRow } from '../../objectives/rows.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { aside, type Child, h, list, table, verbatim } from './dom.ts';
 import { getScaleMs, judgedBar } from './outage-bars.ts';
-import { outcomeClass, outcomeMark, runAddress } from './run-text.ts';
+import { keepCountsWithNames, outcomeClass, outcomeMark, runAddress } from './run-text.ts';
 
 export function objectivesSection(answer: ObjectivesAnswer, { results, previous }: PageData): HTMLElement {
   const { outcome, headline, parties, rows, legend, changes: [ofGate, ...changes] = [], notes } = answer;
@@ -83,8 +83,6 @@ const markCode = (line: string): HTMLElement =>
       .split(/([\w.-]+=[\w-]+(?:\.\w+)*|".+"$)/)
       .map((part, i) => (i % 2 === 0 ? part : h('code', verbatim(part)))),
   );
-
-const keepCountsWithNames = (errors: string): string => errors.replaceAll(/(?<=\d) /g, '\u00a0');
 
 function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] {
   const { label, outcome, isAccepted, bars, outages, recovery, errors, lost, reference, reasons, remarks } =

@@ -182,3 +182,6 @@ function workloadOptions({ workload: { applications, acks, partitions } }: PageR
     ...(partitions === 3 ? [] : [`--partitions ${partitions}`]),
   ];
 }
+
+/** A line does not break between the count of an error and its name. */
+export const keepCountsWithNames = (errors: string): string => errors.replaceAll(/(?<=\d) /g, '\u00a0');
