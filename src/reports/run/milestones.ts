@@ -26,7 +26,9 @@ export function findMilestones(run: BrokenRun, client: Writer = run): Milestones
   const startMs = findFaultStartMs(run);
   const shutdownMs = run.faults[0]!.injectedAtMs - startMs;
   // The measured step ends with the first outage, which may be a short one before the longest.
-  const writableMs = (findWritableAtMs({ ...run, produce }, 1) ?? -Infinity) - startMs;
+  const endMs = (findWritableAtMs({ ...run, produce }, 1) ?? -Infinity) - startMs;
+  // After a short outage much later, such as during a restart, the step would read as a long outage.
+  const writableMs = endMs === Infinity || 2 * (produce.longestMs ?? 0) >= endMs ? endMs : -Infinity;
   const findMs = (step: RecoveryStep): number | undefined => {
     const ms = getRecoveryTime({ recovery }, step)?.ms;
     if (step === 'firstAckMs' && produce.longestMs !== null) return writableMs > 0 ? writableMs : undefined;

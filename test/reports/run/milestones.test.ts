@@ -43,3 +43,9 @@ test('a run has only one number of acknowledged records', () => {
   const run = literalRun({ produce: { ...base.produce, ok: 491 } });
   expect(formatRows(detailRun(run)).match(/[\d,]+ acknowledged/g)).toEqual(['4,812 acknowledged']);
 });
+
+test('a short outage long after the fault does not make the partitions writable late', () => {
+  const { produce } = literalRun({}, 350);
+  Object.assign(produce.partitions[0]!.windows[0]!, { fromMs: 37_000, toMs: 37_350 });
+  expect(findMilestones(literalRun({ produce }))).not.toHaveProperty('firstAckMs');
+});

@@ -115,7 +115,9 @@ function comparisonTable(title: string, groups: readonly FinishedResult[][]): HT
   ];
   const columns = groups.map((group) => comparisonColumn(group, steps));
   const heads = ['', ...groups.map(([first, second]) => (second ? nameVariant(first!) : runLink(first!)))];
-  const rows = names.map((name, i) => [name, ...columns.map((cells) => cells[i])]);
+  const rows = names
+    .map((name, i) => [name, ...columns.map((cells) => cells[i])])
+    .filter(([, ...cells]) => cells.some((cell) => cell !== '–' && cell !== 'not measured'));
   return table({ title, heads, rows }, 'numbers');
 }
 
@@ -177,7 +179,8 @@ function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTM
     const { run, outcome, reasons } = result;
     const outage = outageOf(run.produce);
     const hasOwn = hasOwnResults(run);
-    const answer = outage?.atMostMs === 0 ? 'no outage' : `${outageLabel('writes')} ${outageText(outage)}`;
+    const answer =
+      outage?.atMostMs === 0 ? 'no write outage' : `${outageLabel('writes')} ${outageText(outage)}`;
     const ofProbe = [answer, safetyText(run.safety, listExpectedFindings(run))];
     return h(
       'div',

@@ -15,7 +15,13 @@ import {
   outcomeOrder,
 } from '../../../judge/verdicts/outcomes.ts';
 import { getLongestOutage, type MeasuredTime } from '../../../model/history/measures/outages.ts';
-import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery, hasKafkaFault } from '../../impact/figures.ts';
+import {
+  countErrorsPerRun,
+  describeLatency,
+  formatErrors,
+  formatRecovery,
+  hasKafkaFault,
+} from '../../impact/figures.ts';
 import { listExpectedFindings } from '../../run/expected-findings.ts';
 import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
 import { listAnswers } from './answers.ts';
@@ -104,7 +110,7 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
     resultMark(result),
     ...outageParts(run, scaleMs),
     ...entryText(reasons, details, isRepeat ? undefined : changeOf(data, result)),
-    ...errorLines(run === undefined ? [] : [run]),
+    errorLine(run === undefined ? [] : [run]),
   );
 }
 
@@ -131,7 +137,7 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
       [...(finished.length === 0 ? [] : [safetyText(safety, expected)]), ...runDetails(runs)],
       changeOf(data, results[0]!),
     ),
-    ...errorLines(runs),
+    errorLine(runs),
   );
 }
 
@@ -187,13 +193,14 @@ function runDetails(runs: readonly PageRun[]): string[] {
 }
 
 /** The producers' errors, and the latency if a fault slowed Kafka down. */
-function errorLines(runs: readonly PageRun[]): HTMLElement[] {
-  if (runs.some(({ view }) => view.afterSwitch)) return [];
+function errorLine(runs: readonly PageRun[]): Child {
+  if (runs.some(({ view }) => view.afterSwitch)) return null;
   const errors = countErrorsPerRun(runs);
   const label = runs.length > 1 ? 'errors per run' : 'errors';
   const ofErrors = `${label}: ${keepCountsWithNames(formatErrors(errors, 2))}`;
-  const lines = [errors.length > 0 || runs.some(hasKafkaFault) ? ofErrors : [], describeLatency(runs) ?? []];
-  return lines.flat().map((line) => h('span', { class: 'more' }, line));
+  const parts = [errors.length > 0 || runs.some(hasKafkaFault) ? ofErrors : [], describeLatency(runs) ?? []];
+  const line = parts.flat().join(' · ');
+  return line !== '' && h('span', { class: 'more' }, line);
 }
 
 /** Solid up to the lower bound, pale up to the upper bound, with a line at the predicted end. */

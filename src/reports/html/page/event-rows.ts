@@ -30,8 +30,8 @@ export function faultRow({ actions, change }: PageRun, { faults, healing }: Band
       for (const { fromMs, text } of faults) write(text, pen.x(fromMs), [y], 'fault-ink');
       for (const { what, atMs, tookMs } of actions) write(what.replace('-', ' '), pen.x(atMs - tookMs), [y]);
       for (const { fromMs, toMs } of healing) {
-        write('fault healed', pen.x(fromMs), [y], 'healing-ink');
-        write('cluster healthy', pen.x(toMs), [y], 'healing-ink');
+        write('healing began', pen.x(fromMs), [y], 'healing-ink');
+        write('recovered', pen.x(toMs), [y], 'healing-ink');
       }
     },
   };

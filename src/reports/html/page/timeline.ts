@@ -3,9 +3,11 @@
  */
 
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';
+import { findHealingStartMs, measureRecoveryMs } from '../../../judge/numbers/recovery-time.ts';
 import type { Timeline } from '../../../judge/numbers/timeline.ts';
 import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
 import { brokerName } from '../../../model/cluster/broker-name.ts';
+import { hasKafkaFault } from '../../impact/figures.ts';
 import { listAbsences } from '../../run/change.ts';
 import type { PageRun } from '../page-data.ts';
 import type { DrawnTimeline } from '../run-view.ts';
@@ -37,7 +39,7 @@ import {
   scalesOf,
 } from './metric-charts.ts';
 import { findingRow, laneRow } from './own-rows.ts';
-import { faultText, findHealthyMs, nameOrigin, originMs } from './run-text.ts';
+import { faultText, nameOrigin, originMs } from './run-text.ts';
 
 /** A run with a timeline. */
 interface DrawnRun {
@@ -128,7 +130,6 @@ export const chartHelp = (run: PageRun): HTMLElement =>
 
 function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
   const { faults, change } = run;
-  const healthyMs = findHealthyMs(run);
   if (change !== null) {
     const absences = listAbsences(change).map(({ broker, fromMs, toMs }) => ({
       fromMs,
@@ -137,15 +138,15 @@ function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
     }));
     return { faults: absences, healing: [] };
   }
-  const lastHealedMs = Math.max(...faults.map(({ healedAtMs }) => healedAtMs ?? -Infinity));
-  const hasHealed = healthyMs !== null && Number.isFinite(lastHealedMs) && lastHealedMs <= healthyMs;
+  const [healingMs, recoveryMs] = [findHealingStartMs(run), measureRecoveryMs(run)];
+  const isRecovering = recoveryMs !== null && hasKafkaFault(run);
   return {
     faults: faults.map((fault) => ({
       fromMs: findInjectionMs(run, fault),
-      toMs: fault.healedAtMs ?? durationMs,
+      toMs: Math.min(fault.healedAtMs ?? durationMs, isRecovering ? healingMs : Infinity),
       text: faultText(fault),
     })),
-    healing: hasHealed ? [{ fromMs: lastHealedMs, toMs: healthyMs }] : [],
+    healing: isRecovering ? [{ fromMs: healingMs, toMs: healingMs + recoveryMs }] : [],
   };
 }
 
