@@ -26,6 +26,12 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
     { class: 'night' },
     h('h2', outcomeMark(outcome, headline)),
     causeBoxes(answer),
+    previous &&
+      h(
+        'div',
+        { class: `reasons changes ${outcomeClass(previous.outcome)}` },
+        list([h('b', ofGate), ...changes]),
+      ),
     table(
       {
         title: 'longest outages',
@@ -40,12 +46,6 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
         ' The small columns are the runs of the baseline and of the last night, the oldest first.',
       ` ${legend.join(' ')}`,
     ),
-    previous &&
-      h(
-        'div',
-        { class: `reasons changes ${outcomeClass(previous.outcome)}` },
-        list([h('b', ofGate), ...changes]),
-      ),
     notes.map((note) => h('p', note)),
   );
 }
