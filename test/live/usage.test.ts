@@ -61,12 +61,12 @@ test('leaves no container behind', async () => {
 });
 
 test('writes long output completely, and a closed pipe is no error', async () => {
-  const args = ['run', '--suite', 'nightly', '--dry-run', '--verbose', '--seed', '1'];
+  const args = ['run', '--suite', 'extended', '--dry-run', '--verbose', '--seed', '1'];
   const { status, stdout } = await execute(args);
   expect(status).toBe(0);
   // More than a pipe holds at once.
   expect(stdout.length).toBeGreaterThan(100_000);
-  expect(stdout).toMatch(/Nothing was started\.\n$/);
+  expect(stdout).toMatch(/Nothing was started\..*minutes\.\n$/s);
 
   const program = start(args);
   program.process.stdout!.destroy();

@@ -117,3 +117,24 @@ export function layOutRows(
     ).join('\n');
   });
 }
+
+/**
+ * Lays out rows that begin with a label. A label that would make the table wider than `maxWidth` gets a line
+ * of its own.
+ * @returns for each row its lines
+ */
+export function layOutLabelledRows(rows: readonly (readonly string[])[], maxWidth: number): string[][] {
+  const gap = '  ';
+  const lines = layOutRows(
+    rows.map((row) => row.slice(1)),
+    Infinity,
+    gap,
+  );
+  const room = maxWidth - gap.length - Math.max(...lines.map(({ length }) => length));
+  const labels = rows.map(([label = '']) => label);
+  const width = Math.max(0, ...labels.map(({ length }) => length).filter((length) => length <= room));
+  return labels.map((label, i) => {
+    const format = (text: string): string => `${text.padEnd(width)}${gap}${lines[i]}`.trimEnd();
+    return label.length <= width ? [format(label)] : [label, format('')];
+  });
+}

@@ -1,66 +1,24 @@
 /** Several experiments on one screen: what was unavailable, the recovery, the latency and the errors. */
-import { layOutRows } from '../../base/text/table.ts';
+import { layOutLabelledRows } from '../../base/text/table.ts';
 import { formatCount, formatDuration, formatKnown, indent, wrapText } from '../../base/text/words.ts';
-import { hasLeftCluster } from '../../judge/formats/features.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
-import { computeSpread, formatSpreadParts, groupRepeats, sumFindings } from '../../judge/numbers/repeats.ts';
+import { computeSpread, formatSpreadParts, sumFindings } from '../../judge/numbers/repeats.ts';
 import { nameRecords } from '../../judge/numbers/test-records.ts';
-import { getFinalResults, sortWorstFirst } from '../../judge/verdicts/outcomes.ts';
+import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import { getLongestOutage, getResolutionMs } from '../../model/history/measures/outages.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
-import { nameCluster } from '../run/names.ts';
 import { terminalSigns } from '../signs.ts';
-import { formatTotal, selectMeasured } from '../tables.ts';
-import {
-  aboutRecovery,
-  addUpErrors,
-  countErrorsPerRun,
-  describeLatency,
-  type ErrorCounts,
-  formatErrors,
-  formatRecovery,
-} from './figures.ts';
-
-/** The repeated runs of an experiment, on one kind of cluster. */
-interface Variant {
-  experiment: string;
-  /** What distinguishes it from the other variants, such as "KRaft". */
-  name: string;
-  outcome: Result['outcome'];
-  runs: readonly Run[];
-}
+import { formatTotal } from '../tables.ts';
+import { formatErrorTable } from './error-table.ts';
+import { aboutRecovery, describeLatency, formatRecovery } from './figures.ts';
+import { listVariants, selectProbed, type Variant } from './variants.ts';
 
 export function formatImpact(results: readonly Result[]): string {
   const variants = listVariants(getFinalResults(results).toSorted((a, b) => a.index - b.index));
   const blocks = [formatOutages(variants), formatLatencies(variants), formatErrorTable(variants)];
   return [...blocks, explainTable(variants)].filter((block) => block !== '').join('\n\n');
 }
-
-const bySettings = ({ set: a = [] }: Result, { set: b = [] }: Result): number =>
-  a.join().localeCompare(b.join(), 'en', { numeric: true });
-
-function listVariants(results: readonly Result[]): Variant[] {
-  const differs = (read: (result: Result) => unknown): boolean => new Set(results.map(read)).size > 1;
-  const getValues = ({ set = [] }: Result): string => set.map((each) => each.replace(/^.*?=/, '')).join(', ');
-  const [hasVersions, hasSettings] = [differs(({ kafkaVersion }) => kafkaVersion), differs(getValues)];
-  const hasCluster = !hasSettings || differs(nameCluster);
-  const nameVariant = (result: Result): string => {
-    const cluster = hasVersions ? nameCluster(result) : nameCluster(result).replace(/ [\d.]+$/, '');
-    return [...(hasCluster ? [cluster] : []), ...(hasSettings ? [getValues(result)] : [])].join(', ');
-  };
-  return [...Map.groupBy(results, ({ experiment }) => experiment).values()].flatMap((same) =>
-    groupRepeats(same.toSorted(bySettings)).map((repeats) => ({
-      experiment: repeats[0]!.experiment,
-      name: nameVariant(repeats[0]!),
-      outcome: sortWorstFirst(repeats)[0]!.outcome,
-      runs: repeats.flatMap(({ run }) => run ?? []),
-    })),
-  );
-}
-
-/** The probe of a run that switched to a standby cluster says nothing about its clients. */
-const selectProbed = ({ runs }: Variant): Run[] => selectMeasured(runs).filter((run) => !hasLeftCluster(run));
 
 type Read = (run: Run) => Availability | null | undefined;
 
@@ -69,39 +27,45 @@ function formatOutage(runs: readonly Run[], read: Read): string {
   return spread === undefined ? '–' : formatSpreadParts(spread, 'none').median;
 }
 
+const readProbe: Record<string, Read> = {
+  writes: (run) => run.produce,
+  reads: (run) => run.consume,
+  admin: (run) => run.admin,
+};
+
+const readClient = (client: string): Record<string, Read> => ({
+  writes: (run) => run.clients[client]?.produce,
+  reads: (run) => run.groups[client]?.silence ?? run.groups[client],
+});
+
+const listClients = (run: Run | undefined): string[] =>
+  run?.workload.applications.map(({ client }) => client) ?? [];
+
 function formatOutages(variants: readonly Variant[]): string {
   const hasAdmin = variants.some(({ runs }) => runs.some(({ admin }) => admin !== null));
-  const withAdmin = (cell: string): string[] => (hasAdmin ? [cell] : []);
+  const columns = Object.keys(readProbe).filter((column) => hasAdmin || column !== 'admin');
   const rows = variants.flatMap((variant, i) => {
     const { experiment, name, outcome, runs } = variant;
     const probed = selectProbed(variant);
+    const listOutages = (readers: Record<string, Read>): string[] =>
+      columns.map((column) => (readers[column] ? formatOutage(probed, readers[column]) : ''));
     const label = variants[i - 1]?.experiment === experiment ? '' : experiment;
-    const ofKafka = [
-      ...[
-        label,
-        name,
-        formatOutage(probed, (run) => run.produce),
-        formatOutage(probed, (run) => run.consume),
-      ],
-      ...withAdmin(formatOutage(probed, (run) => run.admin)),
-      ...[formatRecovery(probed)?.median ?? '–', runs.length === 0 ? '–' : formatTotal(runs, 'lost')],
-    ];
-    const ofClients = (probed[0]?.workload.applications ?? []).map(({ client }) => [
-      ...['', `  ${client}`, formatOutage(probed, (run) => run.clients[client]?.produce)],
-      formatOutage(probed, (run) => run.groups[client]?.silence ?? run.groups[client]),
-      ...[...withAdmin(''), '', formatLostOf(client, runs)],
-    ]);
+    const recovery = formatRecovery(probed)?.median ?? '–';
+    const lost = runs.length === 0 ? '–' : formatTotal(runs, 'lost');
     return [
-      { sign: terminalSigns[outcome], cells: ofKafka },
-      ...ofClients.map((cells) => ({ sign: ' ', cells })),
+      { sign: terminalSigns[outcome], cells: [label, name, ...listOutages(readProbe), recovery, lost] },
+      ...listClients(probed[0]).map((client) => ({
+        sign: ' ',
+        cells: ['', `  ${client}`, ...listOutages(readClient(client)), '', formatLostOf(client, runs)],
+      })),
     ];
   });
-  const heads = ['', '', 'writes', 'reads', ...withAdmin('admin'), 'Recovery', 'Lost'];
-  const [head, ...lines] = layOutRows([heads, ...rows.map(({ cells }) => cells)], Infinity, '  ');
+  const heads = ['', '', ...columns, 'Recovery', 'Lost'];
+  const [[head = ''] = [], ...lines] = layOutLabelledRows([heads, ...rows.map(({ cells }) => cells)], 78);
   return [
-    `  ${' '.repeat(head!.indexOf('writes'))}Unavailable for`,
+    `  ${' '.repeat(head.indexOf('writes'))}Unavailable for`,
     `  ${head}`,
-    ...rows.map(({ sign }, i) => `${sign} ${lines[i]}`),
+    ...rows.map(({ sign }, i) => `${sign} ${lines[i]!.join('\n  ')}`),
   ].join('\n');
 }
 
@@ -122,60 +86,15 @@ function formatLatencies(variants: readonly Variant[]): string {
   return lines.join('\n');
 }
 
-/** With more experiments or variants, the errors are added up. */
-const maxErrorTable = { experiments: 8, variants: 6 };
-const namesPerExperiment = 3;
-
-function formatErrorTable(variants: readonly Variant[]): string {
-  const experiments = Map.groupBy(variants, ({ experiment }) => experiment);
-  const names = [...new Set(variants.map(({ name }) => name))];
-  const all = addUpErrors(variants.flatMap(selectProbed));
-  if (
-    all.length === 0 ||
-    experiments.size > maxErrorTable.experiments ||
-    names.length > maxErrorTable.variants
-  )
-    return wrap(`Producer errors: ${formatErrors(all, 8)}`);
-  const rows = [...experiments].flatMap(([experiment, own]) => {
-    const columns = names.map((name) => own.find((each) => each.name === name));
-    const counted = columns.map((variant) => variant && countErrorsPerRun(selectProbed(variant)));
-    return tabulateErrors(addUpErrors(own.flatMap(selectProbed)), counted).map((cells, i) => [
-      i === 0 ? experiment : '',
-      ...cells,
-    ]);
-  });
-  const lines = layOutRows([
-    ['', '', ...names],
-    ...rows.map(([experiment, ...cells]) => [`  ${experiment}`, ...cells]),
-  ]);
-  const title = 'Producer errors';
-  return indent([title + lines[0]!.slice(title.length), ...lines.slice(1)].join('\n'));
-}
-
-/**
- * A row for each frequent error, and one for all others.
- * @param columns undefined for a variant that did not run
- */
-export function tabulateErrors(all: ErrorCounts, columns: readonly (ErrorCounts | undefined)[]): string[][] {
-  const names = all.map(([name]) => name);
-  const shown = names.length > namesPerExperiment + 1 ? names.slice(0, namesPerExperiment) : names;
-  const count = (isCounted: (name: string) => boolean): string[] =>
-    columns.map((errors) =>
-      errors
-        ? formatCount(errors.reduce((sum, [name, times]) => sum + (isCounted(name) ? times : 0), 0))
-        : '–',
-    );
-  return [
-    ...shown.map((name) => [name, ...count((each) => each === name)]),
-    ...(shown.length < names.length ? [['others', ...count((each) => !shown.includes(each))]] : []),
-  ];
-}
-
 function explainTable(variants: readonly Variant[]): string {
   const runs = variants.flatMap(selectProbed);
   if (runs.length === 0) return '';
   const calm = runs
-    .flatMap(({ produce, consume }) => [produce, consume ?? []].flat())
+    .flatMap((run) =>
+      [readProbe, ...listClients(run).map(readClient)]
+        .flatMap((readers) => Object.values(readers))
+        .flatMap((read) => read(run) ?? []),
+    )
     .filter((each) => each.longestMs === 0);
   const sentences = [
     aboutRecovery,

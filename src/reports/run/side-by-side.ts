@@ -19,8 +19,9 @@ import { nameRecords } from '../../judge/numbers/test-records.ts';
 import { filterConclusive } from '../../judge/verdicts/outcomes.ts';
 import type { MeasuredTime } from '../../model/history/measures/outages.ts';
 import { listFigureGroups, listLeadingColumns } from '../figures.ts';
+import { tabulateErrors } from '../impact/error-table.ts';
 import { addUpErrors, countErrorsPerRun, hasKafkaFault } from '../impact/figures.ts';
-import { tabulateErrors } from '../impact/table.ts';
+import { selectProbed } from '../impact/variants.ts';
 import { labelRows, type Row } from '../rows.ts';
 import {
   formatOutages,
@@ -49,7 +50,7 @@ export function compareRuns(runs: readonly Run[]): string {
   const hasOneFault = runs.every(({ faults }) => faults.length === 1);
   const section = (title: string, rows: string[][]) =>
     rows.length === 0 ? [] : [row('', () => ''), row(title, () => ''), ...rows];
-  const probed = columns.map((column) => selectMeasured(column).filter((run) => !hasLeftCluster(run)));
+  const probed = columns.map((column) => selectProbed({ runs: column }));
   const hasRecovery = probed.flat().some(hasKafkaFault);
   const errors = tabulateErrors(addUpErrors(probed.flat()), probed.map(countErrorsPerRun));
   const rows = [

@@ -31,7 +31,7 @@ export const expectationSchema = z.strictObject(
     since: release.optional(),
     /** Only before this release of Kafka. */
     before: release.optional(),
-    /** The limit follows from the default settings, so it does not apply with your setup, `--set` or `--acks`. */
+    /** The limit follows from the defaults, so it does not apply with your setup, `--set` or `--acks`. */
     onlyWithDefaults: z.boolean().optional(),
     /** A parameter of the fault. If `--set fault:…` doubles its value, the limits are doubled too. */
     scalesWith: z.string().optional(),

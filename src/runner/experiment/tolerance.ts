@@ -1,4 +1,4 @@
-/** Essentials whose fault alone breaks some limits, such as by stopping more nodes than Kafka can tolerate. */
+/** Essentials whose fault alone breaks some limits, such as by stopping more nodes than Kafka tolerates. */
 import { getTraits, isDuration } from '../../judge/numbers/measures.ts';
 import { listFaults } from '../method.ts';
 import type { Experiment } from './experiment.ts';

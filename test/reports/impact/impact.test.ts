@@ -70,9 +70,9 @@ test('several experiments in both modes share one table', () => {
       add-latency, KRaft: the median write took 214 ms instead of 9 ms
         (p99: 260 ms instead of 20 ms)
 
-      Producer errors                               ZooKeeper   KRaft
-        not-enough-replicas   NOT_ENOUGH_REPLICAS   1,948       1,948
-                              CLIENT_TIMEOUT        2           2
+      Producer errors                             ZooKeeper  KRaft
+        not-enough-replicas  NOT_ENOUGH_REPLICAS  1,948      1,948
+                             CLIENT_TIMEOUT       2          2
 
       Recovery is the time from the start of the healing, such as a restart, until
       all nodes are back, all replicas are in sync, and Kafka serves all requests.

@@ -1,0 +1,55 @@
+/** The producers' errors by name, with a column for each mode or setting. */
+import { layOutLabelledRows } from '../../base/text/table.ts';
+import { formatCount, indent, wrapText } from '../../base/text/words.ts';
+import { addUpErrors, countErrorsPerRun, type ErrorCounts, formatErrors } from './figures.ts';
+import { selectProbed, type Variant } from './variants.ts';
+
+/** With more experiments or variants, the errors are added up. */
+const maxErrorTable = { experiments: 8, variants: 6 };
+const namesPerExperiment = 3;
+
+export function formatErrorTable(variants: readonly Variant[]): string {
+  const experiments = Map.groupBy(variants, ({ experiment }) => experiment);
+  const names = [...new Set(variants.map(({ name }) => name))];
+  const all = addUpErrors(variants.flatMap(selectProbed));
+  if (
+    all.length === 0 ||
+    experiments.size > maxErrorTable.experiments ||
+    names.length > maxErrorTable.variants
+  )
+    return indent(wrapText(`Producer errors in all runs: ${formatErrors(all, 8)}`, 76).join('\n  '));
+  const rows = [...experiments].flatMap(([experiment, own]) => {
+    const columns = names.map((name) => own.find((each) => each.name === name));
+    const counted = columns.map((variant) => variant && countErrorsPerRun(selectProbed(variant)));
+    return tabulateErrors(addUpErrors(own.flatMap(selectProbed)), counted).map((cells, i) => [
+      i === 0 ? experiment : '',
+      ...cells,
+    ]);
+  });
+  const heads = ['Producer errors', '', ...names];
+  const indented = rows.map(([experiment, ...cells]) => [`  ${experiment}`, ...cells]);
+  return indent(
+    layOutLabelledRows([heads, ...indented], 78)
+      .flat()
+      .join('\n'),
+  );
+}
+
+/**
+ * A row for each frequent error, and one for all others.
+ * @param columns undefined for a variant that did not run
+ */
+export function tabulateErrors(all: ErrorCounts, columns: readonly (ErrorCounts | undefined)[]): string[][] {
+  const names = all.map(([name]) => name);
+  const shown = names.length > namesPerExperiment + 1 ? names.slice(0, namesPerExperiment) : names;
+  const count = (isCounted: (name: string) => boolean): string[] =>
+    columns.map((errors) =>
+      errors
+        ? formatCount(errors.reduce((sum, [name, times]) => sum + (isCounted(name) ? times : 0), 0))
+        : '–',
+    );
+  return [
+    ...shown.map((name) => [name, ...count((each) => each === name)]),
+    ...(shown.length < names.length ? [['others', ...count((each) => !shown.includes(each))]] : []),
+  ];
+}
