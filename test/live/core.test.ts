@@ -20,7 +20,9 @@ async function runBeside<Output>(args: string[], startClient: () => Promise<{ en
 test.each(['zk', 'kraft'])('%s: a Java producer has the same outage and the same error', async (mode) => {
   let exceptions: string[] = [];
   const { output, stdout, run } = await runBeside(['not-enough-replicas', '--mode', mode], async () => {
-    const producer = await startIndependentProducer();
+    // The probe's timeout. With Java's 30 s, a write that is in flight when the ISR shrinks can wait for the
+    // whole outage, and hold back all later writes, so that none is rejected.
+    const producer = await startIndependentProducer('request.timeout.ms=2000');
     ({ exceptions } = producer);
     return producer;
   });

@@ -9,6 +9,7 @@ import { openAdmin } from '../../src/kafka/requests/admin.ts';
 import { docker } from './engine.ts';
 
 const topic = 'independent';
+const propertiesFile = '/tmp/producer.properties';
 const recordsPerSecond = 50;
 /** The resolution, in ms: the interval between records, and the longest backoff of the Java client. */
 export const resolutionMs = 1_000 / recordsPerSecond + 1_000;
@@ -20,13 +21,14 @@ export interface IndependentProducer {
   exceptions: string[];
 }
 
-/** Starts the producer on the only running cluster. */
-export async function startIndependentProducer(): Promise<IndependentProducer> {
+/** Starts the producer on the only running cluster. `properties` are the lines of its configuration file. */
+export async function startIndependentProducer(properties = ''): Promise<IndependentProducer> {
   const servers = await createTopic();
-  const tool = await startTool('VerifiableProducer', [
+  const args = [
     ...['--bootstrap-server', servers.join(','), '--topic', topic],
-    ...['--throughput', String(recordsPerSecond), '--acks', '-1'],
-  ]);
+    ...['--throughput', String(recordsPerSecond), '--acks', '-1', '--producer.config', propertiesFile],
+  ];
+  const tool = await startTool('VerifiableProducer', args, properties);
   const exceptions: string[] = [];
   return {
     exceptions,
@@ -81,12 +83,15 @@ export async function bootstrapServers(): Promise<string[]> {
  * In the network of this machine, like all clients. It must write before the fault, on a busy machine too: so
  * its JVM starts with the quick compiler, and ahead of the brokers.
  */
-async function startTool(name: string, args: readonly string[]) {
+async function startTool(name: string, args: readonly string[], properties = '') {
   const image = await findKafkaImage(docker, { version: '3.9.2', say: () => {} });
   const container = await docker.createContainer({
     Image: image.reference,
-    Entrypoint: ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'],
-    Cmd: ['-cp', '/opt/kafka/libs/*', `org.apache.kafka.tools.${name}`, ...args],
+    Entrypoint: ['sh', '-c', `echo "$0" > ${propertiesFile} && exec "$@"`, properties],
+    Cmd: [
+      ...['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'],
+      ...['-cp', '/opt/kafka/libs/*', `org.apache.kafka.tools.${name}`, ...args],
+    ],
     Labels: ownerLabels('independent'),
     HostConfig: { NetworkMode: 'host', CpuShares: 8192 },
   });
