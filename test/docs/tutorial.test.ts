@@ -22,11 +22,16 @@ function expectExcerpt(output: string, excerpt: string): void {
   for (const part of excerpt.split(/^ *…\n/m)) expect(output).toContain(part);
 }
 
-test('the first output in the README, and its duration, are those of the stored runs', () => {
-  const { results } = readStored('kill-leader');
-  expectExcerpt(formatResults(results), findBlock(readme, '✓ kill-leader'));
-  const tookMs = results.reduce((sum, each) => sum + each.tookMs, 0);
-  expect(readme).toContain(`take about ${Math.round(tookMs / 10_000) * 10} seconds`);
+test('the first output in the README is that of the stored runs', () => {
+  const excerpt = readme.split(/^```\n/m)[1]!;
+  expect(excerpt).toContain('✓ kill-leader');
+  expectExcerpt(formatResults(readStored('core').results), excerpt);
+});
+
+test('the durations in the README are those of the stored runs', () => {
+  const sumMs = (folder: string) => readStored(folder).results.reduce((sum, each) => sum + each.tookMs, 0);
+  expect(readme).toContain(`take about ${Math.round(sumMs('kill-leader') / 10_000) * 10} seconds`);
+  expect(readme).toContain(`the suite about ${Math.round(sumMs('core') / 60_000)} minutes`);
 });
 
 test.each([
