@@ -26,7 +26,7 @@ export function searchExperiments<Other extends Searchable = never>(
 
 /** The names of the experiments that somebody may have meant, the most likely first. */
 export function suggestExperiments(experiments: readonly Experiment[], typed: string): string[] {
-  // Whoever mistypes the name of a twin wants that twin.
+  // The spelling comes first, because a search leaves out the second of two experiments with the same fault.
   const mistyped = findMistyped(experiments, typed);
   return (mistyped.length > 0 ? mistyped : searchExperiments(experiments, typed)).map(({ name }) => name);
 }
