@@ -73,7 +73,13 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   };
   if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
   process.stdout.write(formatStages(request));
-  const user = { ...files, assessment, settingsAfter, brokers: cluster.sizes.brokers };
+  const user = {
+    ...files,
+    assessment,
+    settingsAfter,
+    givenSettings: cluster.settings,
+    brokers: cluster.sizes.brokers,
+  };
   if (flags.dryRun) {
     const steps = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);

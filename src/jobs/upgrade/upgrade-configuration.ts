@@ -18,7 +18,6 @@ import type { ConfigurationSummary, Preflight, UpgradeRequest } from '../../judg
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import {
   findNewDefaults,
-  findPreparations,
   hasBrokerSettings,
   listControllerSettings,
 } from '../../kafka/setup/broker-config.ts';
@@ -36,12 +35,15 @@ import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
 import { checkRisks } from './preflight/risks.ts';
 import { listUnchecked } from './preflight/unchecked.ts';
 import { listUnknownState } from './preflight/unknown-state.ts';
+import { describeForRunbook, maskFinding } from './runbook-input.ts';
 
 const offsetReplicas = 'offsets.topic.replication.factor';
 
 interface UserConfiguration extends SetupFiles {
   /** What the brokers get together with the new version. */
   settingsAfter?: Record<string, string> | undefined;
+  /** Those of `--set`. */
+  givenSettings?: Settings | undefined;
   /** How many brokers the test cluster has. */
   brokers?: number | undefined;
   assessment?: Assessment | undefined;
@@ -170,26 +172,17 @@ export async function checkConfiguration(
       ...(security !== undefined && { security }),
       ...(topics.length > 0 && { topics: { count: topics.length, leftOut: fitted.leftOutOfTopics } }),
       newDefaults: findNewDefaults(written, before.nodes, after.nodes),
-      preparations: findPreparations(
-        written,
-        request,
-        brokerConfig !== undefined,
-        original.topics !== undefined,
-      ),
+      ...describeForRunbook({ ...original, settingsAfter }),
       ...(brokerConfig !== undefined && { controllerSettings: listControllerSettings(written) }),
       ...(hasPreflight && { preflight: summarize(original, { findings, notChecked }) }),
     },
   };
 }
 
-/** Leaves out the edits, which can contain secrets. */
 function summarize(files: UserConfiguration, { findings, notChecked }: Inspection): Preflight {
   const ofRisks = checkRisks(files.assessment);
   return {
-    findings: [
-      ...ofRisks.findings,
-      ...findings.map(({ severity, problem, remedy }) => ({ severity, problem, remedy })),
-    ],
+    findings: [...ofRisks.findings, ...findings].map(maskFinding),
     diff: writeDiff(files, findings),
     notChecked: [...notChecked, ...ofRisks.notChecked],
   };

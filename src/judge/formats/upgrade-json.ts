@@ -11,8 +11,23 @@ const texts = z.array(z.string());
 /** The worst first. */
 export const severities = ['blocking', 'required', 'optional'] as const;
 
+const maskedSettings = z.record(z.string(), z.string());
+
+const finding = z.object({
+  severity: z.enum(severities),
+  problem: z.string(),
+  remedy: z.string(),
+  step: z
+    .enum(['preparation', 'controllers', 'kraft-brokers', 'topics', 'new-version', 'features'])
+    .optional()
+    .describe('When the runbook makes the change; missing if the user has to make it first'),
+  edit: z.record(z.string(), z.string().nullable()).optional().describe('New values; null removes a setting'),
+  topics: texts.optional().describe('The topics to which the edit applies, instead of the brokers'),
+});
+export type Finding = z.output<typeof finding>;
+
 const preflight = z.object({
-  findings: z.array(z.object({ severity: z.enum(severities), problem: z.string(), remedy: z.string() })),
+  findings: z.array(finding),
   diff: texts.describe("The changes to the user's settings, as the lines of a diff"),
   notChecked: z.array(gapSchema),
 });
@@ -27,7 +42,14 @@ const configuration = z.object({
   newDefaults: z
     .array(z.object({ key: z.string(), before: z.string().nullable(), after: z.string().nullable() }))
     .describe('Settings that the file does not have, and whose default changes'),
-  preparations: texts.optional().describe('What to change in the file before the upgrade, as phrases'),
+  preparations: texts
+    .optional()
+    .describe('Required changes, as phrases; newer results list them as findings'),
+  settings: z
+    .object({ brokers: maskedSettings, controllers: maskedSettings, withNewVersion: maskedSettings })
+    .optional()
+    .describe('The settings of the file, of --set and of --set-after, without secrets'),
+  managedBy: z.string().optional().describe('The operator or provider that restarts the nodes'),
   controllerSettings: texts.optional().describe('Settings of the file that separate controllers need too'),
   preflight: preflight.optional().describe("What was found in the user's files before the cluster booted"),
   topics: z

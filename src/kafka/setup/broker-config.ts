@@ -4,7 +4,7 @@
  */
 import { UsageError } from '../../base/errors.ts';
 import { listMaskedSettings, maskSetting } from '../../base/secrets/mask-settings.ts';
-import { defaultSizes, type Mode, reachesVersion } from '../../model/cluster/mode.ts';
+import { defaultSizes } from '../../model/cluster/mode.ts';
 import {
   authorizerKeys,
   type DocumentedSettings,
@@ -151,45 +151,4 @@ export function listControllerSettings(written: Readonly<Record<string, string>>
     ([key]) => topicDefaultKeys.includes(key) || alsoOfControllers.test(key),
   );
   return listMaskedSettings({ ...Object.fromEntries(others), ...selectControllerSettings(written) });
-}
-
-/**
- * What the user has to change before the upgrade although no broker would refuse to start without it, as
- * phrases.
- */
-export function findPreparations(
-  written: Readonly<Record<string, string>>,
-  { from, to, mode }: { from: string; to: string; mode: Mode },
-  hasFile = true,
-  hasTopics = false,
-): string[] {
-  const moved = mode === 'zk-to-kraft' ? listControllerSettings(written).join(', ') : '';
-  return [
-    ...(moved === '' ? [] : [`set ${moved} on the new controllers, which do not use the brokers' values`]),
-    ...(reachesVersion({ from, to }, '4.1') && mode !== 'kraft-combined'
-      ? keepMinIsr(written, hasFile, hasTopics)
-      : []),
-  ];
-}
-
-/**
- * The features of Kafka 4.1 set it for all brokers, to the value of the controllers (KIP-966). That precedes
- * the brokers' own files.
- */
-function keepMinIsr(
-  written: Readonly<Record<string, string>>,
-  hasFile: boolean,
-  hasTopics: boolean,
-): string[] {
-  const [minIsr = 1, replicas = Infinity] = ['min.insync.replicas', 'default.replication.factor'].map(
-    (key) => (written[key] === undefined ? undefined : Number(written[key])),
-  );
-  // Without the user's topics, the test topic has these defaults, and too few replicas are a no-go.
-  const isAtRisk = !hasFile || (minIsr > 1 && (hasTopics || minIsr < replicas));
-  const value = hasFile ? `=${minIsr}` : '';
-  return isAtRisk
-    ? [
-        `set min.insync.replicas${value} as a cluster-wide dynamic default, because otherwise the feature upgrade may lower this setting to 1`,
-      ]
-    : [];
 }

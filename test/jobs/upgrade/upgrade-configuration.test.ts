@@ -117,7 +117,7 @@ test('the verdict and the procedure of a migration have the defaults for new top
   const brokerConfig = { path, settings: { 'num.partitions': '8', 'default.replication.factor': '5' } };
   const { configuration } = await checkConfiguration(migration, { brokerConfig }, environment, say);
   const values = 'num.partitions=8, default.replication.factor=5';
-  expect(configuration.preparations).toEqual([expect.stringContaining(values)]);
+  expect(configuration.preflight?.findings).toMatchObject([{ remedy: expect.stringContaining(values) }]);
   expect(writeProcedure({ ...migration, configuration })[0]!.rows.join()).toContain(values);
 });
 

@@ -1,10 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import {
-  findNewDefaults,
-  findPreparations,
-  fitBrokerConfig,
-} from '../../../src/kafka/setup/broker-config.ts';
+import { findNewDefaults, fitBrokerConfig } from '../../../src/kafka/setup/broker-config.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { type DocumentedSettings, parseDocumentedSettings } from '../../../src/model/cluster/settings.ts';
 
@@ -188,27 +184,6 @@ test('a smaller test cluster keeps the number of brokers that can be away', () =
     'default.replication.factor': '3',
     'min.insync.replicas': '3',
   });
-});
-
-test('the minimum of in-sync replicas has to be set for all brokers, before Kafka takes it from the controllers', () => {
-  const upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' } as const;
-  const file = { 'default.replication.factor': '3', 'min.insync.replicas': '2' };
-  const phrase =
-    'as a cluster-wide dynamic default, because otherwise the feature upgrade may lower this setting to 1';
-  expect(findPreparations(file, upgrade)).toEqual([`set min.insync.replicas=2 ${phrase}`]);
-  expect(findPreparations({ ...file, 'default.replication.factor': '1' }, upgrade, true, true)).toHaveLength(
-    1,
-  );
-  expect(findPreparations({}, upgrade, false)).toEqual([`set min.insync.replicas ${phrase}`]);
-  const harmless = [
-    findPreparations({}, upgrade),
-    findPreparations(file, { ...upgrade, from: '4.1.0' }),
-    findPreparations(file, { ...upgrade, to: '4.0.0' }),
-    findPreparations(file, { ...upgrade, mode: 'kraft-combined' }),
-    // This value needs another correction first.
-    findPreparations({ ...file, 'min.insync.replicas': '3' }, upgrade),
-  ];
-  expect(harmless.flat()).toEqual([]);
 });
 
 test.each([

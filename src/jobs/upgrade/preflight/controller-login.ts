@@ -23,14 +23,21 @@ export function checkControllerLogin(settings: Properties, { mode }: Upgrade): S
 function warnAgainstScram(settings: Properties): SetupProblem[] {
   if (!settings['sasl.mechanism.inter.broker.protocol']?.startsWith('SCRAM')) return [];
   const remedy = 'use mutual TLS or PLAIN on the new controller listener';
-  return [{ severity: 'required', problem: `your brokers use SCRAM, but ${scramProblem}`, remedy }];
+  return [
+    {
+      severity: 'required',
+      problem: `your brokers use SCRAM, but ${scramProblem}`,
+      remedy,
+      step: 'controllers',
+    },
+  ];
 }
 
 function requireMechanism(settings: Properties, listener: string): SetupProblem[] {
   const enabled = listMechanisms(settings);
   if (enabled.length === 0 || enabled.includes('GSSAPI')) return [];
   const problem = `without ${mechanismKey}, the brokers try to log in to the controllers with Kerberos`;
-  return [{ severity: 'required', problem, ...suggestPlain(listener) }];
+  return [{ severity: 'required', problem, ...suggestPlain(listener), step: 'preparation' }];
 }
 
 function replaceScram(settings: Properties, listener: string, isMigration: boolean): SetupProblem[] {
@@ -46,7 +53,7 @@ function replaceScram(settings: Properties, listener: string, isMigration: boole
       ? 'the controller gets your SCRAM users from ZooKeeper only after the brokers have logged in to it'
       : scramProblem;
   // A single controller, or the first one of a dynamic quorum, can be formatted with its users.
-  return [{ severity: voters > 1 ? 'blocking' : 'required', problem, remedy, edit }];
+  return [{ severity: voters > 1 ? 'blocking' : 'required', problem, remedy, edit, step: 'preparation' }];
 }
 
 function suggestPlain(listener: string): Required<Pick<SetupProblem, 'remedy' | 'edit'>> {

@@ -3,6 +3,7 @@
 import type { Gap } from '../../../base/gap.ts';
 import { maskSetting } from '../../../base/secrets/mask-settings.ts';
 import { shortenList } from '../../../base/text/words.ts';
+import type { Finding } from '../../../judge/formats/upgrade-json.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { getRelease, type Mode } from '../../../model/cluster/mode.ts';
@@ -33,6 +34,8 @@ export interface SetupProblem {
   edit?: Edit;
   /** The topics to which the edit applies, instead of the brokers. */
   topics?: ReadonlySet<string>;
+  /** When the runbook makes the change. Without one, an edit is made together with the new version. */
+  step?: Finding['step'];
 }
 
 export interface Inspection {

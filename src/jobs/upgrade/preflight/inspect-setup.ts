@@ -9,6 +9,7 @@ import type { Releases } from './ask-kafka.ts';
 import { checkClasses } from './classes.ts';
 import { checkControllerLogin } from './controller-login.ts';
 import { checkControllerQuorum } from './controller-quorum.ts';
+import { checkControllerSettings } from './controller-settings.ts';
 import { findDocumentedChanges, findMissingClaims } from './documented-changes.ts';
 import { applyFindings } from './edits.ts';
 import {
@@ -34,6 +35,7 @@ export function inspectFiles(files: SetupFiles, upgrade: Upgrade): SetupProblem[
   return [
     ...checkProtocolVersion(files, upgrade),
     ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(files, upgrade) : []),
+    ...checkControllerSettings(files, upgrade),
     ...checkControllerQuorum(files, upgrade),
     ...checkControllerLogin(settings, upgrade),
     ...checkPresentState(files, upgrade),

@@ -41,6 +41,7 @@ function requireBrokerId(settings: Properties): SetupProblem[] {
       remedy: "set broker.id to the id in each broker's meta.properties, and disable the generation of ids",
       // While ids are generated, Kafka rejects a configured id above reserved.broker.max.id.
       edit: { 'broker.id': unknownValue, 'broker.id.generation.enable': 'false' },
+      step: 'preparation',
     },
   ];
 }
@@ -63,6 +64,7 @@ function requireProtocol(settings: Properties, release: string): SetupProblem[] 
         : `controllers with the metadata version ${release} do not accept brokers with ${key}=${protocol}`,
       remedy: `set ${key}=${release} in a separate rolling restart before the migration`,
       edit: { [key]: release },
+      step: 'preparation',
     },
   ];
 }
@@ -82,8 +84,8 @@ function refuseEarlyRoles(settings: Properties): SetupProblem[] {
   if (!settings['process.roles']?.includes('broker') || !settings['zookeeper.connect']) return [];
   const problem =
     'with process.roles, a broker does not register in ZooKeeper, so the migration never begins';
-  const remedy = 'remove it until the phase kraft-brokers';
-  return [{ severity: 'blocking', problem, remedy, edit: { 'process.roles': null } }];
+  const remedy = 'remove it until the brokers restart in KRaft mode';
+  return [{ severity: 'blocking', problem, remedy, edit: { 'process.roles': null }, step: 'preparation' }];
 }
 
 function refuseTakenId(settings: Properties): SetupProblem[] {
@@ -97,8 +99,8 @@ function refuseTakenId(settings: Properties): SetupProblem[] {
 function replaceAuthorizer(settings: Properties): SetupProblem[] {
   if (settings['authorizer.class.name'] !== zooKeeperAuthorizer) return [];
   const problem = 'a broker with AclAuthorizer does not start in KRaft mode';
-  const remedy = `use ${kraftAuthorizer} on the controllers, and on each broker from the phase kraft-brokers on; the controllers also need the users of all nodes in super.users`;
-  return [{ severity: 'required', problem, remedy }];
+  const remedy = `use ${kraftAuthorizer} on the controllers, and on each broker when it restarts in KRaft mode`;
+  return [{ severity: 'required', problem, remedy, step: 'kraft-brokers' }];
 }
 
 /** Until a controller has loaded the ACLs, it admits only super users. */
@@ -116,6 +118,6 @@ function removeControlPlane(settings: Properties): SetupProblem[] {
   const listener = settings['control.plane.listener.name'];
   if (!listener) return [];
   const problem = 'a broker with control.plane.listener.name does not start in KRaft mode';
-  const remedy = `remove it in the phase kraft-brokers, and do not name the controller listener ${listener}`;
-  return [{ severity: 'required', problem, remedy }];
+  const remedy = `remove it when each broker restarts in KRaft mode, and do not name the controller listener ${listener}`;
+  return [{ severity: 'required', problem, remedy, step: 'kraft-brokers' }];
 }

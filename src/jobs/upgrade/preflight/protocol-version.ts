@@ -16,6 +16,7 @@ export function checkProtocolVersion({ brokerConfig }: SetupFiles, upgrade: Upgr
       problem: `without ${protocolKey}, the first upgraded broker uses the protocol ${next} at once, and Kafka supports no rollback after that`,
       remedy: `set ${protocolKey}=${old} until all brokers run Kafka ${stage.to}`,
       edit: { [protocolKey]: old },
+      step: 'preparation',
     },
   ];
 }
