@@ -1,5 +1,6 @@
 /** The security of the user's brokers, so that the test cluster has the same protocol and login. */
 import { mechanisms } from '../../model/cluster/access.ts';
+import { findListenerProtocol, splitNames } from '../../model/cluster/listeners.ts';
 
 /**
  * Settings that name certificates, logins and permissions. The test cluster has its own values for all of
@@ -43,9 +44,6 @@ export function findProtocol(settings: Readonly<Record<string, string>>): string
   return protocols.find((each) => used.includes(each)) ?? 'PLAINTEXT';
 }
 
-/** Kafka ignores the case of listeners' names, and spaces. */
-const splitNames = (list = ''): string[] => list.split(',').map((each) => each.trim().toUpperCase());
-
 /** The SASL mechanisms of all listeners but those of controllers. */
 export function listMechanisms(settings: Readonly<Record<string, string>>): string[] {
   const ofControllers = splitNames(settings['controller.listener.names']).map(
@@ -54,13 +52,6 @@ export function listMechanisms(settings: Readonly<Record<string, string>>): stri
   return Object.entries(settings)
     .filter(([key]) => /(^|\.)sasl\.enabled\.mechanisms$/.test(key) && !ofControllers.includes(key))
     .flatMap(([, value]) => splitNames(value));
-}
-
-/** Without an entry in the map, the name of a listener is its protocol. */
-export function findListenerProtocol(settings: Readonly<Record<string, string>>, listener: string): string {
-  const name = listener.toUpperCase();
-  const entries = splitNames(settings['listener.security.protocol.map']).map((each) => each.split(/\s*:\s*/));
-  return entries.findLast(([each]) => each === name)?.[1] ?? name;
 }
 
 function listProtocols(settings: Readonly<Record<string, string>>): string[] {

@@ -61,3 +61,10 @@ export type ReversiblePhase = Exclude<MigrationPhase, 'finalized'>;
 export function isReversible(phase: MigrationPhase): phase is ReversiblePhase {
   return phase !== 'finalized';
 }
+
+/** A broker needs these settings until it restarts in KRaft mode. */
+export const zooKeeperKeys =
+  /^(zookeeper|inter\.broker\.protocol|log\.message\.format|password\.encoder|control\.plane)\.|^(broker\.id|reserved\.broker)/;
+
+export const zooKeeperAuthorizer = 'kafka.security.authorizer.AclAuthorizer';
+export const kraftAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';

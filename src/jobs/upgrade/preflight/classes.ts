@@ -1,14 +1,12 @@
 /** Looks up the classes of a configuration in Kafka's jars. All other classes are plug-ins. */
 
 import type { Gap } from '../../../base/gap.ts';
+import { kraftAuthorizer, zooKeeperAuthorizer } from '../../../model/cluster/migration.ts';
 import { hasClass, type Releases } from './ask-kafka.ts';
 import { type Inspection, type Properties, type SetupProblem, splitList } from './finding.ts';
 
 const className = /^([a-z]\w*\.)+[A-Z][\w$]*$/;
 const ownPackage = /^(org\.apache\.)?kafka\./;
-
-export const zooKeeperAuthorizer = 'kafka.security.authorizer.AclAuthorizer';
-export const kraftAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
 export function listClasses(key: string, value: string): string[] {
   // The rest of a JAAS line has passwords.

@@ -1,6 +1,8 @@
 /** Checks the user's SASL mechanism for the controllers. Those of the test cluster always use PLAIN. */
-import { findListenerProtocol, listMechanisms } from '../../../kafka/setup/broker-security.ts';
+
+import { listMechanisms } from '../../../kafka/setup/broker-security.ts';
 import { listVoterIds } from '../../../kafka/setup/real-nodes.ts';
+import { findListenerProtocol } from '../../../model/cluster/listeners.ts';
 import { type Properties, type SetupProblem, splitList, type Upgrade, unknownValue } from './finding.ts';
 
 const mechanismKey = 'sasl.mechanism.controller.protocol';

@@ -5,6 +5,7 @@ import { allSettledOrThrow } from '../../../base/promises.ts';
 import { findRefusedValues } from '../../../kafka/setup/broker-config.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
+import { zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import type { Releases } from './ask-kafka.ts';
 import { checkClasses } from './classes.ts';
 import { checkControllerLogin } from './controller-login.ts';
@@ -22,7 +23,7 @@ import {
 } from './finding.ts';
 import { checkMigrationLimits } from './migration-limits.ts';
 import { askParser } from './parser.ts';
-import { omitKeys, zooKeeperKeys } from './parser-input.ts';
+import { omitKeys } from './parser-input.ts';
 import { checkPatches } from './patches.ts';
 import { checkPresentState } from './present-state.ts';
 import { checkProtocolVersion } from './protocol-version.ts';

@@ -1,10 +1,10 @@
 /** What a migration requires of the brokers before it begins. These checks also work in a dry run. */
 
-import { findListenerProtocol } from '../../../kafka/setup/broker-security.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
+import { findListenerProtocol } from '../../../model/cluster/listeners.ts';
+import { kraftAuthorizer, zooKeeperAuthorizer } from '../../../model/cluster/migration.ts';
 import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
-import { kraftAuthorizer, zooKeeperAuthorizer } from './classes.ts';
 import { type Properties, type SetupProblem, splitList, type Upgrade, unknownValue } from './finding.ts';
 import { withBridgeProtocol } from './protocol-version.ts';
 

@@ -4,7 +4,8 @@
 import { isIP } from 'node:net';
 import { isReference } from '../../../kafka/setup/broker-config.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
-import type { Coordination } from '../../../model/cluster/migration.ts';
+import { defaultProtocols } from '../../../model/cluster/listeners.ts';
+import { type Coordination, zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import { type DocumentedSetting, reservedKafkaKeys } from '../../../model/cluster/settings.ts';
 import type { Releases } from './ask-kafka.ts';
 import { type Properties, splitList } from './finding.ts';
@@ -14,10 +15,6 @@ export const listenerKeys: readonly string[] = [
   ...[...reservedKafkaKeys].filter((key) => key.includes('listener')),
   ...['security.inter.broker.protocol', 'process.roles'],
 ];
-
-/** A broker needs these until it restarts in KRaft mode. */
-export const zooKeeperKeys =
-  /^(zookeeper|inter\.broker\.protocol|log\.message\.format|password\.encoder|control\.plane)\.|^(broker\.id|reserved\.broker)/;
 
 export const omitKeys = (settings: Properties, isOmitted: (key: string) => boolean): Properties =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => !isOmitted(key)));
@@ -68,8 +65,6 @@ export function completeConfiguration(settings: Properties, coordinatedBy: Coord
   };
   return coordinatedBy === 'both' ? addQuorum(withZooKeeper) : withZooKeeper;
 }
-
-const defaultProtocols = 'PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL';
 
 function addQuorum(settings: Properties): Properties {
   const protocols = settings['listener.security.protocol.map'] ?? defaultProtocols;
