@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { build, buildSync } from 'esbuild';
+import { build, buildSync, type Metafile, transformSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { isForContributors } from './src/drivers/docker/images/definition.ts';
@@ -31,10 +31,16 @@ const entryModules = [
   // For test/live/engines.
   'drivers/docker/images/metrics-agent',
 ];
+/** Names stay, and lines are short, so that a stack trace remains readable. */
+const compact = { charset: 'utf8', minifyWhitespace: true, minifySyntax: true, lineLimit: 110 } as const;
 rmSync(dist, { recursive: true, force: true });
 const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
 execFileSync(process.execPath, [tsc, '--project', 'tsconfig.build.json'], { cwd: root, stdio: 'inherit' });
 await bundleCode();
+// Users read and copy the sources in experiments/, so the compiled copies need no comments.
+for (const file of globSync('experiments/**/*.js', { cwd: dist })) {
+  writeFileSync(join(dist, file), transformSync(readFileSync(join(dist, file)), compact).code);
+}
 inlineFeatureEvents();
 await bundleTypes();
 for (const file of ['compose', ...globSync('src/**/*.css', { cwd: root })]) {
@@ -91,21 +97,18 @@ ${load}
  */
 async function bundleCode(): Promise<void> {
   const code = join(dist, 'src');
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: entryModules.map((name) => join(code, `${name}.js`)),
     outdir: code,
-    chunkNames: 'chunks/[name]-[hash]',
+    chunkNames: 'chunks/chunk-[hash]',
     bundle: true,
     splitting: true,
     packages: 'external',
     platform: 'node',
     format: 'esm',
-    charset: 'utf8',
-    // Names stay, and lines are short, so that a stack trace remains readable.
-    minifyWhitespace: true,
-    minifySyntax: true,
-    lineLimit: 110,
+    ...compact,
     write: false,
+    metafile: true,
     plugins: [
       {
         name: 'keep-locations',
@@ -115,10 +118,26 @@ async function bundleCode(): Promise<void> {
   });
   for (const file of globSync('**/*.js', { cwd: code })) rmSync(join(code, file));
   mkdirSync(join(code, 'chunks'));
+  const rename = numberChunks(metafile);
   for (const { path, text } of outputFiles) {
     const url = `new URL('${formatRelativeUrl(dirname(path), dist)}/',import.meta.url)`;
-    writeFileSync(path, text.replaceAll('__distUrl', url));
+    writeFileSync(join(dirname(path), rename(basename(path))), rename(text).replaceAll('__distUrl', url));
   }
+}
+
+/**
+ * Returns a function that replaces the names of chunks with numbers. Hashes do not compress, and npm packs
+ * files in the order of their names: chunks from one folder have many words in common, so they get adjacent
+ * numbers.
+ */
+function numberChunks({ outputs }: Metafile): (text: string) => string {
+  const lastModule = (path: string): string => Object.keys(outputs[path]!.inputs).at(-1) ?? '';
+  const names = Object.keys(outputs)
+    .filter((path) => basename(dirname(path)) === 'chunks')
+    .sort((a, b) => lastModule(a).localeCompare(lastModule(b), 'en'))
+    .map((path) => basename(path));
+  const numbered = (name: string): string => `${String(names.indexOf(name)).padStart(3, '0')}.js`;
+  return (text) => text.replaceAll(/chunk-[A-Z\d]{8}\.js/g, numbered);
 }
 
 /** Returns the code of a module, in which `import.meta` describes the module and not its chunk. */
@@ -163,6 +182,10 @@ async function bundleTypes(): Promise<void> {
           code.replaceAll(hiddenPackages, (_, names = '') =>
             names.replaceAll(/(\w+)(, |$)/g, (_: string, name: string) => `type ${name} = any;\n`),
           ),
+      },
+      {
+        name: 'indent-with-tabs',
+        renderChunk: (code) => code.replaceAll(/^( {4})+/gm, (indent) => '\t'.repeat(indent.length / 4)),
       },
     ],
     // Types that users cannot name, but see in the types of functions.
