@@ -30,6 +30,7 @@ import { leaseCluster } from './loop/lease.ts';
 import { moveCoordinators, moveTargetedLeaders } from './loop/move-leaders.ts';
 import { observeCluster, recordBudget } from './loop/observe.ts';
 import type { RunPlan, RunReporter } from './loop/plan.ts';
+import { recordSettings } from './loop/record-settings.ts';
 import { startRecording } from './loop/recorder.ts';
 import { recover } from './loop/recover.ts';
 import { openResults } from './loop/results.ts';
@@ -109,6 +110,7 @@ export async function runExperiment(
   };
   cleanUp.use(lease.followTokens(note));
   setWarmingUp(cluster, true);
+  if (plan.upgrade !== undefined) await recordSettings(scene, 'before');
   cleanUp.use(observeCluster(scene, plan));
   witness = cleanUp.use(await change?.observe({ clock, emit: emitQuietly, signal }));
 
@@ -169,6 +171,7 @@ export async function runExperiment(
     clearInterval(display);
     await participants.stopWriting();
     if (isReadable) await drain(scene, participants, change);
+    if (isHealthy && plan.upgrade !== undefined) await recordSettings(scene, 'after');
     if (isHealthy) lease.markHealthy();
   } catch (error) {
     // A disturbed run keeps what it has measured, and is inconclusive. A change cannot be repeated, so its

@@ -1,3 +1,4 @@
+import { stringify } from 'dot-properties';
 import type { Java } from '../../model/cluster/abilities/java.ts';
 import { dataDirectory } from './configuration.ts';
 import { executeIn } from './execute.ts';
@@ -16,6 +17,10 @@ export function javaTools(processes: NodeProcesses, protection: Protection | und
   return {
     dataDirectory,
     propertiesOf: propertiesPath,
+    ...(protection && {
+      controllerLogin: (node) =>
+        stringify(protection.controllerLogin(node), { keySep: '=', lineWidth: null }),
+    }),
     async run(node, mainClass, args, files = {}) {
       const container = processes.containerOf(node);
       const java = ['java', ...jvmOptions, ...processes.imageOf(node).javaArguments];

@@ -28,6 +28,7 @@ import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { findEngine } from '../session/ask-engine.ts';
+import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release } from './preflight/ask-kafka.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';
 import type { Inspection } from './preflight/finding.ts';
@@ -169,6 +170,11 @@ export async function checkConfiguration(
       file: brokerConfig === undefined ? null : basename(brokerConfig.path),
       kept: Object.keys(kept).length,
       ...others,
+      behaviour: describeOwnBehaviour(
+        findRealState(original).settings,
+        request,
+        (key) => before.nodes.has(key) && !after.nodes.has(key),
+      ),
       ...(security !== undefined && { security }),
       ...(topics.length > 0 && { topics: { count: topics.length, leftOut: fitted.leftOutOfTopics } }),
       newDefaults: findNewDefaults(written, before.nodes, after.nodes),

@@ -33,12 +33,22 @@ const preflight = z.object({
 });
 export type Preflight = z.output<typeof preflight>;
 
+const behaviour = z.object({
+  timeouts: z.record(z.string(), z.string()).describe('The settings for the session of a broker'),
+  retired: z
+    .array(z.object({ key: z.string(), instead: z.string() }))
+    .describe('The settings that lose their effect, each with a phrase on what replaces it'),
+  logDirectories: count('Number of log directories of a broker'),
+});
+export type OwnBehaviour = z.output<typeof behaviour>;
+
 const configuration = z.object({
   file: z.string().nullable().describe("The user's configuration file; null for Kafka's defaults"),
   kept: count('Number of settings of the file that the test cluster used'),
   replaced: texts.describe('Settings for which the test cluster has its own values, such as addresses'),
   leftOut: texts.describe('Settings that the test cluster cannot use'),
   security: z.string().optional().describe('Protocol and login of the brokers'),
+  behaviour: behaviour.optional().describe('What the file says about the behaviour after the upgrade'),
   newDefaults: z
     .array(z.object({ key: z.string(), before: z.string().nullable(), after: z.string().nullable() }))
     .describe('Settings that the file does not have, and whose default changes'),

@@ -51,6 +51,7 @@ const unusedAddress = '192.0.2.1';
 /** Just below the defaults, so that they limit nothing. Every mode can alter them at run time. */
 const allBrokersConfig = { 'max.connections.per.ip': '2147483646' };
 const oneBrokerConfig = { 'max.connections': '2147483646' };
+export const seededBrokerKeys: readonly string[] = Object.keys({ ...allBrokersConfig, ...oneBrokerConfig });
 
 type Quota = ArgumentsOf<'AlterClientQuotas'>[0][number];
 

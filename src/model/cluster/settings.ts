@@ -145,6 +145,12 @@ export const keysRemovedInKRaft: readonly string[] = [
 /** Both roles read these, but the controllers hold the elections. */
 const ofElections = /^(unclean\.leader\.election\.|controller\.quorum\..+\.ms$)/;
 
+/** Whether the controllers' value counts in KRaft. The leader of a partition checks `min.insync.replicas`. */
+export const takesEffectOnControllers = (key: string): boolean =>
+  effectiveOn[key] === 'controller' ||
+  ofElections.test(key) ||
+  (topicDefaultKeys.includes(key) && key !== 'min.insync.replicas');
+
 /** The settings of a broker's file that take effect on controllers. */
 export function selectControllerSettings(ofBroker: Readonly<Record<string, string>>): Record<string, string> {
   return Object.fromEntries(

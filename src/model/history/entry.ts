@@ -300,6 +300,11 @@ export type EventBody =
     }
   /** The lag of a consumer group that was in the cluster before the run has changed. */
   | { kind: 'lag'; group: string; lag: number }
+  /**
+   * The settings in effect before the first step of a rehearsal, or after its last step. Each value is from a
+   * node on which it takes effect. Addresses, paths and credentials are left out.
+   */
+  | { kind: 'settings'; when: 'before' | 'after'; settings: Readonly<Record<string, string | null>> }
   /** The heap of a node after a full garbage collection that the method requested. */
   | { kind: 'heap'; node: string; liveBytes: number }
   /** A sample of a ZooKeeper ensemble: writes in its epoch, and processor time since the servers started. */

@@ -89,6 +89,7 @@ const eventFields: EventFields<Exclude<EventBody, FeatureEvents[keyof FeatureEve
     refusing: 'array',
   },
   lag: { group: 'string', lag: 'number' },
+  settings: { when: ['before', 'after'], settings: 'object' },
   heap: { node: 'string', liveBytes: 'number' },
   ensemble: { epoch: 'number', writes: 'number', processorMs: 'number' },
   'harness-stall': { fromNs: 'number', toNs: 'number' },

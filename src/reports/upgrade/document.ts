@@ -12,6 +12,7 @@ import { listUncheckedObjectives } from '../../judge/verdicts/objectives/limits.
 import type { Rehearsal, UpgradeReport } from '../../judge/verdicts/upgrade/rehearsal.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
 import { verdictWords } from '../run/verdict-word.ts';
+import { writeBehaviour } from './sections/behaviour.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
 import { writeApplications, writeImpact } from './sections/impact.ts';
@@ -79,7 +80,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   if (report === null) {
     const details =
       preflight.length === 0 ? [] : [writeProductionChecks(request, []), ...writeProcedure(request)];
-    return { about: [], sections: preflight, details };
+    return { about: [], sections: [...preflight, ...writeBehaviour(rehearsal)], details };
   }
   return {
     about: [
@@ -95,6 +96,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
     sections: [
       ...preflight,
       writeImpact(report, request),
+      ...writeBehaviour(rehearsal),
       ...(report.rollbacks.length === 0 ? [] : [writeRollbacks(report, request)]),
       writeChecklist(report.checklist),
     ],
@@ -106,7 +108,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
       ...writePhases(report),
       ...writeProcedure(request),
       ...writeInstructions(request),
-      ...writeConfiguration(request),
+      ...writeConfiguration(rehearsal),
       ...writeFailureComparison(request),
     ],
   };

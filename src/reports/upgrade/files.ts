@@ -11,6 +11,7 @@ import { describeRehearsal, type Rehearsal } from '../../judge/verdicts/upgrade/
 import { canChangeUpgradeVerdict, summarizeGaps } from '../gap-summary.ts';
 import { describeAdvice, splitHeadline } from './document.ts';
 import { renderHtml, renderMarkdown } from './render.ts';
+import { summarizeBehaviour } from './sections/behaviour.ts';
 
 /** @param folder the folder of the results */
 export function readRehearsal(
@@ -30,7 +31,8 @@ export function formatVerdict(rehearsal: Rehearsal): string {
   const grounds = items.filter((item) => !describeGaps(gaps).includes(item));
   const verdict = [wrapParagraph(headline), ...grounds.map(wrapListItem)].join('\n');
   const unchecked = summarizeGaps(gaps, canChangeUpgradeVerdict).map(wrapParagraph).join('\n');
-  return `\n${[verdict, ...(unchecked ? [unchecked] : []), ...describeAdvice(rehearsal).map(wrapParagraph)].join('\n\n')}\n\n`;
+  const behaviour = summarizeBehaviour(rehearsal).map(wrapParagraph);
+  return `\n${[verdict, ...behaviour, ...(unchecked ? [unchecked] : []), ...describeAdvice(rehearsal).map(wrapParagraph)].join('\n\n')}\n\n`;
 }
 
 export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {

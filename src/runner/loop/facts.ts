@@ -12,6 +12,7 @@ import { ifAvailable } from '../../kafka/requests/request.ts';
 import { zoneIntervalMs } from '../../kafka/workloads/probes.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { toStoredMode } from '../../model/cluster/mode.ts';
+import { defaultTickMs } from '../../model/cluster/session.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import { findNodes, type Node } from '../../model/cluster/topology.ts';
 import {
@@ -147,9 +148,6 @@ function describeApplication(application: Application): RunFacts['workload']['ap
     isOrdered: !library.sharesRecords,
   };
 }
-
-/** From ZooKeeper's sample configuration, which the clusters use. */
-const defaultTickMs = 2_000;
 
 function predict(
   { topology }: Cluster,

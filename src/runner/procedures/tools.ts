@@ -2,9 +2,9 @@
 
 import { posix } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
+import type { ClusterWith } from '../../model/cluster/cluster.ts';
 import type { Node } from '../../model/cluster/topology.ts';
 import { type Command, fillIn } from '../../model/cluster/upgrade-commands.ts';
-import type { UpgradeContext } from './upgrade-context.ts';
 
 /**
  * What Kafka's scripts start. Tools moved to other packages in different releases: the newest place comes
@@ -35,7 +35,7 @@ const mainClasses: Readonly<Record<string, readonly string[]>> = {
  * @throws EnvironmentError with its last lines if it failed
  */
 export async function runCommand(
-  { cluster }: Pick<UpgradeContext, 'cluster'>,
+  { cluster }: { cluster: ClusterWith<'java'> },
   node: Node,
   command: Command,
   values: Readonly<Record<string, string>>,

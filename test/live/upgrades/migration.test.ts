@@ -57,6 +57,11 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
   // The controllers get only the printed values, and these are enough to keep the defaults of new topics.
   expect(document).toContain(`From your file: ${defaults.join(', ')}.`);
   expect(run.inventory!.compared).toContain('a new topic (4 partitions, 3 replicas, min.insync.replicas=2)');
+  // A migration without an upgrade changes only the session, whatever the test cluster and its steps set.
+  expect(run.settingsInEffect).toEqual({
+    before: { 'zookeeper.session.timeout.ms': '18000', tickTime: '2000' },
+    after: { 'broker.session.timeout.ms': '9000', 'broker.heartbeat.interval.ms': '2000' },
+  });
   expect(run.safety).toMatchObject({ lost: 0, phantom: 0, corrupted: 0, divergent: 0 });
   expect(run.processes.crashes).toBe(0);
   expect(document).toMatch(/ZkMigrationState is 3/);

@@ -31,6 +31,8 @@ export interface Protection {
   protocol: SecurityProtocol;
   /** The settings of a node besides its addresses. */
   properties(node: Node, coordinatedBy: Coordination): Record<string, string>;
+  /** The settings of a Java client that logs in to a controller as this node. */
+  controllerLogin(node: Node): Record<string, string>;
   files(node: Node): ContainerFile[];
   jvmOptions(node: Node, coordinatedBy: Coordination): string[];
   /** Users that must exist before a broker starts; none without SCRAM. */
@@ -100,12 +102,7 @@ export async function protect(
       return {
         ...authorization(coordinatedBy === 'quorum' || node.roles.includes('controller')),
         ...(coordinatedBy !== 'quorum' && { 'zookeeper.set.acl': 'true' }),
-        ...(hasTls && {
-          'ssl.keystore.type': 'PEM',
-          'ssl.keystore.location': keyStorePath(node),
-          'ssl.truststore.type': 'PEM',
-          'ssl.truststore.location': authorityPath,
-        }),
+        ...(hasTls && locateStores(node)),
         ...(mechanism === undefined
           ? {
               'ssl.client.auth': 'required',
@@ -114,6 +111,14 @@ export async function protect(
           : logins(mechanism, passwords, clientListeners)),
       };
     },
+    controllerLogin: (node) => ({
+      'security.protocol': protocol,
+      ...(hasTls && locateStores(node)),
+      ...(mechanism !== undefined && {
+        'sasl.mechanism': 'PLAIN',
+        'sasl.jaas.config': `${plainModule} required username="kafka" password="${passwords.kafka}";`,
+      }),
+    }),
     files(node) {
       const module = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
       // ZooKeeper's own shell on a server is a client, too.
@@ -175,6 +180,15 @@ const quickKeyStore = '-Dkeystore.pkcs12.keyPbeIterationCount=1';
 
 const keyStorePath = ({ name }: Node) => `${folder}/${name}.pem`;
 
+const locateStores = (node: Node): Record<string, string> => ({
+  'ssl.keystore.type': 'PEM',
+  'ssl.keystore.location': keyStorePath(node),
+  'ssl.truststore.type': 'PEM',
+  'ssl.truststore.location': authorityPath,
+});
+
+const plainModule = 'org.apache.kafka.common.security.plain.PlainLoginModule';
+
 /** Nobody may do anything that was not granted, except the nodes and kafka-chaos. */
 function authorization(inKRaft: boolean): Record<string, string> {
   return {
@@ -197,7 +211,7 @@ function logins(
 ): Record<string, string> {
   const own = `username="kafka" password="${passwords.kafka}"`;
   const known = users.map((user) => `user_${user}="${passwords[user]}"`).join(' ');
-  const plain = `org.apache.kafka.common.security.plain.PlainLoginModule required ${own} ${known};`;
+  const plain = `${plainModule} required ${own} ${known};`;
   const login =
     mechanism === 'PLAIN'
       ? plain

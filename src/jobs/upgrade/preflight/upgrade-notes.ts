@@ -54,7 +54,7 @@ function requireKRaft(files: SetupFiles): SetupProblem[] {
 }
 
 const timestampLimits = ['message.timestamp.before.max.ms', 'message.timestamp.after.max.ms'];
-const successors: Readonly<Record<string, readonly string[]>> = {
+export const successors: Readonly<Record<string, readonly string[]>> = {
   'message.timestamp.difference.max.ms': timestampLimits,
   'log.message.timestamp.difference.max.ms': timestampLimits.map((key) => `log.${key}`),
   'delegation.token.master.key': ['delegation.token.secret.key'],

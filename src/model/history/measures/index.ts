@@ -23,6 +23,7 @@ import {
   phases,
   trials,
 } from './run-events.ts';
+import { compareSettingsInEffect, settingsInEffect } from './settings-in-effect.ts';
 
 export const parts = {
   phases: part(phases, collectPhases),
@@ -36,6 +37,7 @@ export const parts = {
   heap: part(heap, measureHeap),
   ensemble: part(ensemble, measureEnsemble),
   inventory: part(inventory, collectInventory),
+  settingsInEffect: { schema: settingsInEffect.optional(), measure: compareSettingsInEffect },
   trials: part(trials, collectTrials),
   otherTopics: part(otherTopics, measureOtherTopics),
   budget: part(budget, measureBudget),

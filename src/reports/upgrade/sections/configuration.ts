@@ -2,17 +2,46 @@
 
 import type { Table } from '../../../base/text/table.ts';
 import { formatCount, formatKnown, pluralize } from '../../../base/text/words.ts';
-import type { ConfigurationSummary, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import type { ConfigurationSummary } from '../../../judge/formats/upgrade-json.ts';
+import { type ChangedSetting, compareBehaviour } from '../../../judge/verdicts/upgrade/behaviour.ts';
+import type { Rehearsal } from '../../../judge/verdicts/upgrade/rehearsal.ts';
 
-export function writeConfiguration({ from, to, configuration }: UpgradeRequest): Table[] {
+/** QuorumController has a periodic task for it, whereas the ZooKeeper controller reacts to the change. */
+const aboutUncleanElections =
+  'If you enable unclean.leader.election.enable during an outage, KRaft elects a leader only at its next check, by default within 5 minutes. To elect one at once, run kafka-leader-election.sh with --election-type unclean.';
+
+export function writeConfiguration(rehearsal: Rehearsal): Table[] {
+  const { from, to, mode, configuration } = rehearsal.request;
   if (configuration === undefined) return [];
   const { file, newDefaults } = configuration;
-  const about = [...describeBrokers(configuration), ...describeTopics(configuration)];
+  const about = [
+    ...describeBrokers(configuration),
+    ...describeTopics(configuration),
+    ...(mode === 'zk-to-kraft' ? [aboutUncleanElections] : []),
+  ];
   const title = 'Broker configuration';
+  const format = (value: string | null) => formatKnown(value, (text) => text || 'empty', 'none');
+  const toRow = ({ key, before, after }: ChangedSetting): string[] => [key, format(before), format(after)];
+  const { isRecorded, changed } = compareBehaviour(rehearsal);
+  if (isRecorded) {
+    const unrecorded = newDefaults
+      .map(({ key }) => key)
+      .filter((key) => changed.every((each) => each.key !== key));
+    const notes = [
+      changed.length === 0
+        ? 'The nodes reported the same values before and after the rehearsal.'
+        : 'The nodes reported different values for these settings before and after the rehearsal.',
+      'Addresses, paths, security settings, and settings that only one of the versions has were not compared.',
+      ...(unrecorded.length === 0
+        ? []
+        : [`The documentation of Kafka ${to} also has a new default for ${unrecorded.join(', ')}.`]),
+    ];
+    const heads = ['setting', 'before', 'afterwards'];
+    return [{ title, heads, rows: changed.map(toRow), notes: [notes.join(' '), ...about] }];
+  }
   const heads = ['setting', `default in Kafka ${from}`, `default in Kafka ${to}`];
   if (from === to) return [{ title, heads, rows: [], notes: about }];
-  const format = (value: string | null) => formatKnown(value, (text) => text || 'empty', 'none');
-  const rows = newDefaults.map(({ key, before, after }) => [key, format(before), format(after)]);
+  const rows = newDefaults.map(toRow);
   const change =
     rows.length === 0
       ? `Kafka ${to} does not change any default that the brokers use.`
