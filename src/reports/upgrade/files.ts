@@ -1,4 +1,4 @@
-/** The documents of an upgrade beside its results: upgrade.html and upgrade.md. */
+/** The documents of an upgrade beside its results: the report and the runbook, as HTML and Markdown. */
 import { join } from 'node:path';
 import { wrapListItem, wrapParagraph } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
@@ -11,6 +11,8 @@ import { describeRehearsal, type Rehearsal } from '../../judge/verdicts/upgrade/
 import { canChangeUpgradeVerdict, summarizeGaps } from '../gap-summary.ts';
 import { describeAdvice, splitHeadline } from './document.ts';
 import { renderHtml, renderMarkdown } from './render.ts';
+import { renderRunbookHtml, renderRunbookMarkdown } from './runbook/render.ts';
+import { writeRunbook } from './runbook/runbook.ts';
 import { summarizeBehaviour } from './sections/behaviour.ts';
 
 /** @param folder the folder of the results */
@@ -39,4 +41,7 @@ export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): voi
   writeUpgradeRequest(folder, rehearsal.request);
   writeWholeFile(join(folder, 'upgrade.md'), renderMarkdown(rehearsal));
   writeWholeFile(join(folder, 'upgrade.html'), renderHtml(rehearsal));
+  const runbook = writeRunbook(rehearsal);
+  writeWholeFile(join(folder, 'runbook.md'), renderRunbookMarkdown(runbook));
+  writeWholeFile(join(folder, 'runbook.html'), renderRunbookHtml(runbook));
 }

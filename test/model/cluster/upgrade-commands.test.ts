@@ -14,7 +14,8 @@ const known = [
 ].toSorted((a, b) => b.length - a.length);
 const files = globSync(['README.md', 'docs/**/*.{md,yml,yaml}', 'src/**/*.ts'], { cwd: root }).filter(
   // The list itself, the classes behind the tools, and the health check of an example's own broker.
-  (file) => !/(upgrade-commands|procedures\/tools)\.ts$|\/compose\.yaml$/.test(file),
+  // The runbook has a live test of its own.
+  (file) => !/(upgrade-commands|procedures\/tools)\.ts$|\/compose\.yaml$|\/runbook\//.test(file),
 );
 
 /** Of the tools. Another word after a command is prose. */

@@ -1,0 +1,93 @@
+/** How the brokers' configuration file changes from step to step. */
+
+import type { Finding, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import { kraftAuthorizer, zooKeeperAuthorizer, zooKeeperKeys } from '../../../model/cluster/migration.ts';
+import { getRelease } from '../../../model/cluster/mode.ts';
+import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import { chooseControllerListener, findInterBrokerListener, getPrefix } from './controller-listener.ts';
+import { findStepOfFinding, listFindings, type OutlinedStep } from './outline.ts';
+import { applyEdit, type Edit, type Properties, selectKeys } from './properties.ts';
+import { inFile } from './variables.ts';
+
+export const migrationKey = 'zookeeper.metadata.migration.enable';
+
+/** Earlier versions stored only the settings that the controllers need. */
+export const readBrokerSettings = ({ configuration }: UpgradeRequest): Properties =>
+  configuration?.settings?.brokers ?? readControllerSettings({ configuration });
+
+export const readControllerSettings = ({
+  configuration,
+}: Pick<UpgradeRequest, 'configuration'>): Properties =>
+  Object.fromEntries((configuration?.controllerSettings ?? []).map((line) => line.split(/=(.*)/s)));
+
+/** The file before the first step. It stands for all brokers, so it has variables for what differs. */
+export function describePresentFile(request: UpgradeRequest): Properties {
+  const settings = readBrokerSettings(request);
+  if (request.mode !== 'zk-to-kraft') return settings;
+  const hasGeneratedId = listFindings(request).some(({ edit = {} }) => 'broker.id' in edit);
+  return applyEdit(settings, {
+    ...(!hasGeneratedId && { ['node.id' in settings ? 'node.id' : 'broker.id']: inFile('NODE_ID') }),
+    'zookeeper.connect': inFile('ZOOKEEPER'),
+    // The user's copy may be prepared for a later step.
+    [migrationKey]: null,
+    'process.roles': null,
+  });
+}
+
+/** @returns the file after the step */
+export function changeBrokerFile(file: Properties, step: OutlinedStep, request: UpgradeRequest): Properties {
+  const isDue = (finding: Finding): boolean =>
+    finding.topics === undefined && findStepOfFinding(request, finding)?.id === step.id;
+  const edits = listFindings(request)
+    .filter(isDue)
+    .map(({ edit = {} }) => ('broker.id' in edit ? { ...edit, 'broker.id': inFile('NODE_ID') } : edit));
+  const corrected = edits.reduce(applyEdit, file);
+  return applyEdit(corrected, findEdit(corrected, step, request));
+}
+
+function findEdit(file: Properties, { id, stage }: OutlinedStep, request: UpgradeRequest): Edit {
+  const [old, next] = [getRelease(stage.from), getRelease(stage.to)];
+  const withNewVersion = stage.to === request.to ? request.configuration?.settings?.withNewVersion : {};
+  switch (id) {
+    case 'zookeeper-upgrade':
+      return { ...(old !== next && { [protocolKey]: file[protocolKey] ?? old }), ...withNewVersion };
+    case 'protocol':
+      return { [protocolKey]: next };
+    case 'migration-mode':
+      return {
+        [migrationKey]: 'true',
+        [protocolKey]: file[protocolKey] ?? next,
+        'controller.quorum.voters': inFile('VOTERS'),
+        ...chooseControllerListener(file).settings,
+        ...(needsControllerPrincipals(file) && addSuperUsers(file, inFile('CONTROLLER_PRINCIPALS'))),
+      };
+    case 'kraft-brokers':
+      return {
+        ...removeKeys(file, zooKeeperKeys),
+        'process.roles': 'broker',
+        'node.id': inFile('NODE_ID'),
+        ...replaceAuthorizer(file),
+      };
+    case 'broker-upgrade':
+      return { ...withNewVersion };
+    default:
+      return {};
+  }
+}
+
+export const removeKeys = (file: Properties, keys: RegExp): Edit =>
+  Object.fromEntries(Object.keys(selectKeys(file, (key) => keys.test(key))).map((key) => [key, null]));
+
+export const replaceAuthorizer = (file: Properties): Properties =>
+  file['authorizer.class.name'] === zooKeeperAuthorizer ? { 'authorizer.class.name': kraftAuthorizer } : {};
+
+export const addSuperUsers = (file: Properties, users: string): Properties => ({
+  'super.users': [...(file['super.users'] ?? '').split(';'), users].filter((each) => each.trim()).join(';'),
+});
+
+/** In migration mode, the controllers send requests to the brokers, with their own certificates. */
+function needsControllerPrincipals(file: Properties): boolean {
+  const { name, protocol } = findInterBrokerListener(file);
+  const clientAuth = file[`${getPrefix(name)}ssl.client.auth`] ?? file['ssl.client.auth'] ?? 'none';
+  return Boolean(file['authorizer.class.name']) && protocol === 'SSL' && clientAuth !== 'none';
+}

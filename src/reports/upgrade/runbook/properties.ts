@@ -1,0 +1,35 @@
+/** Shows settings as the lines of a properties file, or of its diff. */
+
+import { stringify } from 'dot-properties';
+import { placeholder } from '../../../base/secrets/names.ts';
+
+export type Properties = Readonly<Record<string, string>>;
+
+/** New values by key; null removes a setting. */
+export type Edit = Readonly<Record<string, string | null>>;
+
+export const selectKeys = (settings: Properties, isSelected: (key: string) => boolean): Properties =>
+  Object.fromEntries(Object.entries(settings).filter(([key]) => isSelected(key)));
+
+export function applyEdit(settings: Properties, edit: Edit): Properties {
+  const entries = Object.entries({ ...settings, ...edit });
+  return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== null));
+}
+
+/** A hidden value says where the operator finds the real one. */
+export const showValue = (key: string, value: string): string =>
+  value.includes(placeholder) ? `<your ${key}>` : value;
+
+const formatLine = (key: string, value: string): string =>
+  stringify([[key, value]], { keySep: '=', lineWidth: null });
+
+export const formatLines = (settings: Properties): string[] =>
+  Object.entries(settings).map(([key, value]) => formatLine(key, showValue(key, value)));
+
+export function formatDiff(before: Properties, after: Properties): string[] {
+  const changed = Object.keys({ ...before, ...after }).filter((key) => before[key] !== after[key]);
+  return changed.flatMap((key) => [
+    ...(before[key] === undefined ? [] : [`-${formatLine(key, before[key])}`]),
+    ...(after[key] === undefined ? [] : [`+${formatLine(key, showValue(key, after[key]))}`]),
+  ]);
+}

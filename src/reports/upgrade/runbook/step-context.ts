@@ -1,0 +1,19 @@
+import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import type { Instructions } from './blocks.ts';
+import type { OutlinedStep } from './outline.ts';
+import type { Properties } from './properties.ts';
+
+/** What the instructions of a step are written from. */
+export interface StepContext {
+  request: UpgradeRequest;
+  step: OutlinedStep;
+  /** The brokers' file before the step, and the lines that the step changes in it. */
+  brokers: Properties;
+  diff: string[];
+  /** The new controllers' file, in a migration. */
+  controllers: Readonly<Record<string, Properties>>;
+  /** The feature levels that the rehearsal has raised. */
+  raised: Readonly<Record<string, string>>;
+}
+
+export type StepWriter = (context: StepContext) => Instructions;

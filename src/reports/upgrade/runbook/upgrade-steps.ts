@@ -1,0 +1,106 @@
+/** The instructions for a rolling upgrade, with ZooKeeper or in KRaft mode. */
+
+import { formatCommand } from '../../../base/format-command.ts';
+import type { Finding } from '../../../judge/formats/upgrade-json.ts';
+import { getRelease } from '../../../model/cluster/mode.ts';
+import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import { type Block, check, type Instructions, place, shell, text } from './blocks.ts';
+import { configsTool, connect, requireValue } from './commands.ts';
+import { listFindings } from './outline.ts';
+import { restartNodes } from './restart.ts';
+import type { StepContext, StepWriter } from './step-context.ts';
+import { getInstallation } from './variables.ts';
+
+export const upgradeSteps = {
+  preparation: ({ step, diff }) =>
+    restartNodes(step, { kind: 'broker', from: step.stage.from, to: step.stage.from, diff }),
+  'zookeeper-upgrade': ({ step, diff }) => restartNodes(step, { ...step.stage, kind: 'broker', diff }),
+  protocol: ({ step, diff }) => ({
+    blocks: restartNodes(step, { kind: 'broker', from: step.stage.to, to: step.stage.to, diff }).blocks,
+    wayBack: [text(`There is none, because Kafka does not support a lower \`${protocolKey}\` afterwards.`)],
+  }),
+  topics: changeTopics,
+  'controller-upgrade': ({ step }) => restartNodes(step, { ...step.stage, kind: 'controller', diff: [] }),
+  'broker-upgrade': ({ request, step, diff }) =>
+    restartNodes(step, { ...step.stage, kind: request.mode === 'kraft-combined' ? 'node' : 'broker', diff }),
+  features: upgradeFeatures,
+} satisfies Record<string, StepWriter>;
+
+function changeTopics({ request }: StepContext): Instructions {
+  const describe = `${configsTool} --describe --entity-type topics`;
+  const findings = listFindings(request).filter(({ step }) => step === 'topics');
+  return {
+    blocks: [
+      place('one broker'),
+      text('Save the present overrides:'),
+      shell(`${describe} > overrides-before.txt`),
+      text(
+        'Change the topics. Leave out a topic if that file shows that it only inherits the setting from the brokers.',
+      ),
+      shell(...findings.flatMap(alterTopics)),
+      text('Check that only these settings have changed:'),
+      shell(`${describe} | diff overrides-before.txt - | grep '^[<>]'`),
+    ],
+    wayBack: [text('Set the values of `overrides-before.txt` again, with `--add-config`.')],
+  };
+}
+
+function alterTopics({ topics = [], edit = {} }: Finding): string[] {
+  const entries = Object.entries(edit);
+  const removed = entries.flatMap(([key, value]) => (value === null ? key : []));
+  const added = entries.flatMap(([key, value]) =>
+    value === null ? [] : `${key}=${value.includes(',') ? `[${value}]` : value}`,
+  );
+  const options = [
+    ...(removed.length === 0 ? [] : ['--delete-config', removed.join()]),
+    ...(added.length === 0 ? [] : ['--add-config', added.join()]),
+  ];
+  return [
+    `for TOPIC in ${formatCommand(topics)}; do`,
+    `  ${configsTool} --alter --entity-type topics --entity-name "$TOPIC" \\`,
+    `    ${formatCommand(options)}`,
+    'done',
+  ];
+}
+
+function upgradeFeatures({ request, step, raised }: StepContext): Instructions {
+  const { to } = step.stage;
+  const wayBack = [text('There is none, because Kafka generally cannot downgrade `metadata.version`.')];
+  const levels = Object.entries(raised).map(([name, level]) =>
+    formatCommand(['--feature', `${name}=${level}`]),
+  );
+  if (levels.length === 0)
+    return {
+      blocks: [text('The rehearsal did not complete this step, so the feature levels are not known.')],
+      wayBack,
+    };
+  const tool = connect(`"${getInstallation(to)}/bin/kafka-features.sh"`);
+  // Other controllers have the brokers' value in their own file.
+  const canLowerMinIsr = request.mode === 'kraft' && 'eligible.leader.replicas.version' in raised;
+  return {
+    blocks: [
+      place('one broker'),
+      ...(canLowerMinIsr ? keepMinIsr() : []),
+      text('Raise the features to the levels of the rehearsal:'),
+      shell(
+        `${tool} upgrade \\`,
+        ...levels.map((each, i) => `  ${each}${i < levels.length - 1 ? ' \\' : ''}`),
+      ),
+      ...check({
+        meaning: 'The cluster has the new metadata version.',
+        command: `${tool} describe | grep -c 'FinalizedVersionLevel: ${getRelease(to)}-'`,
+        output: '1',
+      }),
+    ],
+    wayBack,
+  };
+}
+
+const keepMinIsr = (): Block[] => [
+  text(
+    "Make `min.insync.replicas` a cluster-wide default first. Otherwise, the feature upgrade replaces the brokers' value with that of the controllers:",
+  ),
+  shell(
+    `${configsTool} --alter --entity-type brokers --entity-default --add-config min.insync.replicas=${requireValue('MIN_ISR')}`,
+  ),
+];

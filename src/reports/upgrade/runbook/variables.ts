@@ -1,0 +1,67 @@
+/** What only the team knows. The runbook begins with the variables that its steps use. */
+
+import { formatCommand } from '../../../base/format-command.ts';
+import type { Properties } from './properties.ts';
+
+const ofCluster = {
+  BOOTSTRAP: 'several brokers, as HOST:PORT,HOST:PORT',
+  ADMIN_CONFIG: 'the client properties of a super user; /dev/null without TLS and SASL',
+  BROKER_COUNT: 'the number of brokers',
+  MIN_ISR: 'the min.insync.replicas that is in effect on your brokers',
+  ZOOKEEPER: 'your zookeeper.connect, with its path if it has one',
+  JAAS_FILE: "the brokers' JAAS file; the controllers and ZooKeeper's shell need it too",
+  VOTERS: '3 or 5 new controllers, as ID@HOST:PORT,ID@HOST:PORT; no broker may have these ids',
+  CONTROLLER_PRINCIPALS: "those of the controllers' certificates, as User:NAME;User:NAME",
+};
+
+const ofNode = {
+  NODE_ID: 'its id',
+  CONFIG: 'the path of its properties file',
+};
+
+const ofController = {
+  CONTROLLER_ADDRESS: 'its HOST:PORT in VOTERS',
+  METADATA_DIR: 'a new, empty directory for its metadata log',
+  CONTROLLER_JMX_PORT: 'a free port; it is open to everybody unless KAFKA_JMX_OPTS secures it',
+};
+
+type Variable = keyof (typeof ofCluster & typeof ofNode & typeof ofController);
+
+export const inFile = (name: Variable): string => `\${${name}}`;
+
+const nameInstallation = (version: string): string => `KAFKA_${version.replaceAll(/\W/g, '_')}`;
+
+/** The folder of a Kafka version, for a shell. */
+export const getInstallation = (version: string): string => `$${nameInstallation(version)}`;
+
+export const isUsed = (name: string, code: string): boolean => new RegExp(`\\b${name}\\b`).test(code);
+
+/**
+ * @param code all commands and files of the runbook
+ * @param brokers the values that their file has are filled in
+ */
+export function declareVariables(code: string, versions: readonly string[], brokers: Properties): string[] {
+  const installations = versions.map((version) => [
+    nameInstallation(version),
+    `the folder in which Kafka ${version} is installed`,
+  ]);
+  const groups: Record<string, Record<string, string>> = {
+    'The same for all nodes:': { ...Object.fromEntries(installations), ...ofCluster },
+    'Different for each node:': ofNode,
+    'Only for a controller:': ofController,
+  };
+  const known: Record<string, string | undefined> = {
+    MIN_ISR: brokers['min.insync.replicas'],
+    ZOOKEEPER: brokers['zookeeper.connect'],
+    VOTERS: brokers['controller.quorum.voters'],
+  };
+  const declare = ([name, meaning]: [string, string]): string => {
+    const value = known[name] ?? '';
+    const isUsable = /^[\w@:,./[\]-]*$/.test(value);
+    return `${`${name}=${formatCommand([isUsable ? value : ''])}`.padEnd(24)} # ${meaning}`;
+  };
+  return Object.entries(groups).flatMap(([comment, variables]) => {
+    const used = Object.entries(variables).filter(([name]) => isUsed(name, code));
+    return used.length === 0 ? [] : [`# ${comment}`, ...used.map(declare), ''];
+  });
+}

@@ -1,0 +1,104 @@
+/** What the team keeps in its cluster, written and read with a client that knows nothing of the runbook. */
+import kafkajs from 'kafkajs';
+import { expect } from 'vitest';
+import { brokerIds, getClientPort, passwords } from './team-cluster.ts';
+
+const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, Kafka, ResourcePatternTypes, logLevel } =
+  kafkajs;
+
+const connect = (username: keyof typeof passwords) =>
+  new Kafka({
+    brokers: brokerIds.map((id) => `127.0.0.1:${getClientPort(id)}`),
+    sasl: { mechanism: 'scram-sha-512', username, password: passwords[username] },
+    logLevel: logLevel.NOTHING,
+  });
+
+async function withClient<Client extends { connect(): Promise<void>; disconnect(): Promise<void> }, T>(
+  client: Client,
+  use: (client: Client) => Promise<T>,
+) {
+  try {
+    await client.connect();
+    return await use(client);
+  } finally {
+    await client.disconnect();
+  }
+}
+
+const withAdmin = <T>(use: (admin: kafkajs.Admin) => Promise<T>) => withClient(connect('admin').admin(), use);
+
+export const countBrokers = () => withAdmin(async (admin) => (await admin.describeCluster()).brokers.length);
+
+/** The user "shop" may write to "orders", but not to "salaries". */
+export async function openShop() {
+  await withAdmin(async (admin) => {
+    await admin.createTopics({
+      topics: ['orders', 'salaries'].map((topic) => ({ topic, numPartitions: 6 })),
+    });
+    const acl = {
+      resourceType: AclResourceTypes.TOPIC,
+      resourceName: 'orders',
+      resourcePatternType: ResourcePatternTypes.LITERAL,
+      principal: 'User:shop',
+      host: '*',
+      operation: AclOperationTypes.WRITE,
+      permissionType: AclPermissionTypes.ALLOW,
+    };
+    await admin.createAcls({ acl: [acl] });
+  });
+}
+
+/** @returns the values that were acknowledged */
+export async function writeAsShop(topic: string, batch: string) {
+  const values = Array.from({ length: 600 }, (_, index) => `${batch}-${index}`);
+  const messages = values.map((value, index) => ({ value, partition: index % 6 }));
+  const createPartitioner = kafkajs.Partitioners.DefaultPartitioner;
+  await withClient(connect('shop').producer({ createPartitioner }), (producer) =>
+    producer.send({ topic, messages }),
+  );
+  return values;
+}
+
+export const commitOffsets = (offset: number) =>
+  withAdmin((admin) => {
+    const partitions = [0, 1, 2, 3, 4, 5].map((partition) => ({
+      partition,
+      offset: `${offset + partition}`,
+    }));
+    return admin.setOffsets({ groupId: 'billing', topic: 'orders', partitions });
+  });
+
+export const readOffsetsAndAcls = () =>
+  withAdmin(async (admin) => {
+    const [offsets] = await admin.fetchOffsets({ groupId: 'billing', topics: ['orders'] });
+    const { resources } = await admin.describeAcls({
+      resourceType: AclResourceTypes.ANY,
+      resourcePatternType: ResourcePatternTypes.ANY,
+      operation: AclOperationTypes.ANY,
+      permissionType: AclPermissionTypes.ANY,
+    });
+    return { offsets: offsets!.partitions.map(({ offset }) => Number(offset)).sort(), acls: resources };
+  });
+
+export async function readOrders() {
+  const ends = await withAdmin((admin) => admin.fetchTopicOffsets('orders'));
+  const count = ends.reduce((sum, { high }) => sum + Number(high), 0);
+  const values: string[] = [];
+  await withClient(connect('admin').consumer({ groupId: `audit-${Date.now()}` }), async (consumer) => {
+    await consumer.subscribe({ topic: 'orders', fromBeginning: true });
+    await consumer.run({ eachMessage: async ({ message }) => void values.push(`${message.value}`) });
+    await expect.poll(() => values.length, { timeout: 60_000 }).toBe(count);
+  });
+  return values.sort();
+}
+
+/** @returns the number of replicas of each partition */
+export const createDefaultTopic = (topic: string) =>
+  withAdmin(async (admin) => {
+    await admin.createTopics({ topics: [{ topic }], waitForLeaders: false });
+    const describe = () => admin.fetchTopicMetadata({ topics: [topic] });
+    await expect.poll(describe, { timeout: 30_000 }).toBeDefined();
+    return (await describe()).topics[0]!.partitions.map(({ replicas }) => replicas.length);
+  });
+
+export const listTopics = () => withAdmin((admin) => admin.listTopics());
