@@ -7,6 +7,7 @@
  * evidence says whether the file was repaired and whether the damage remains, because a node can serve
  * without noticing it.
  */
+import { posix } from 'node:path';
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import type { DiskFile } from '../model/cluster/abilities/storage.ts';
@@ -15,6 +16,7 @@ import {
   findCheckpointedOffset,
   findLastRecords,
   findLastTransaction,
+  locateFolder,
   metadataFolder,
 } from '../model/cluster/log-files.ts';
 import {
@@ -173,14 +175,17 @@ async function createFinder(
   const findNewestFile = async (folder: string, name: RegExp) =>
     selectNewest(folder, name, await cluster.files.list(node, folder));
 
-  if (file === 'checkpoint') {
-    return () => find('replication-offset-checkpoint', (content) => findCheckpointedOffset(content, topic));
-  }
   if (file === 'metadata-log' && isZooKeeper) {
     return async () => find(await findNewestFile('version-2', /^log\.([0-9a-f]+)$/), findLastTransaction);
   }
-  const folder =
-    file === 'partition' ? `${topic}-${await findFirstPartition(context, node)}` : metadataFolder;
+  const name =
+    file === 'metadata-log' ? metadataFolder : `${topic}-${await findFirstPartition(context, node)}`;
+  const folder = await locateFolder(cluster, node, name);
+  if (file === 'checkpoint') {
+    // Each log directory has the checkpoint of its own partitions.
+    const path = posix.join(posix.dirname(folder), 'replication-offset-checkpoint');
+    return () => find(path, (content) => findCheckpointedOffset(content, topic));
+  }
   return async () => find(await findNewestFile(folder, /^(\d{20})\.log$/), findLastRecords);
 }
 

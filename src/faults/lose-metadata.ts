@@ -10,7 +10,12 @@ import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { allSettledOrThrow } from '../base/promises.ts';
 import type { FileEntry } from '../model/cluster/abilities/storage.ts';
-import { getMetadataEndOffset, metadataFolder, readMetadataLog } from '../model/cluster/log-files.ts';
+import {
+  getMetadataEndOffset,
+  locateFolder,
+  metadataFolder,
+  readMetadataLog,
+} from '../model/cluster/log-files.ts';
 import { killProcess, proveServing, requireRunning } from '../model/cluster/process-life.ts';
 import { findNodes, type Node } from '../model/cluster/topology.ts';
 import { applyDamage, injectEach } from './damage.ts';
@@ -50,6 +55,7 @@ export const loseMetadata = defineFault({
       const { cluster, signal } = context;
       const { processes, files } = cluster;
       await requireRunning(cluster, node, 'killed');
+      const folder = await locateFolder(cluster, node, metadataFolder);
       const backup = healedBy === 'backup' ? await readMetadataLog(cluster, node) : undefined;
       let endOffset: number | undefined;
       let restored: { from: string; log: readonly FileEntry[] } | undefined;
@@ -61,19 +67,19 @@ export const loseMetadata = defineFault({
           const log = await readMetadataLog(cluster, node);
           endOffset = getMetadataEndOffset(log);
           const [emptyFolder] = log;
-          await files.replaceFolder(node, metadataFolder, [emptyFolder!]);
+          await files.replaceFolder(node, folder, [emptyFolder!]);
         },
         async proveEffect() {
           const { running, exitCode, finishedAt } = await processes.state(node);
-          const left = (await files.list(node, metadataFolder)).length;
+          const left = (await files.list(node, folder)).length;
           if (running || left > 0) return undefined;
           return { exitCode, finishedAt, 'log ended before at': endOffset!, files: left };
         },
         async undo() {
-          if (endOffset !== undefined && (await files.list(node, metadataFolder)).length === 0) {
+          if (endOffset !== undefined && (await files.list(node, folder)).length === 0) {
             restored =
               backup === undefined ? await readNewestLog(context, others) : { from: 'a backup', log: backup };
-            await files.replaceFolder(node, metadataFolder, restored.log);
+            await files.replaceFolder(node, folder, restored.log);
           }
           await processes.start(node);
         },

@@ -205,7 +205,8 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
           for (const name of Object.keys(files)) if (name.startsWith(`${path}/`)) delete files[name];
           for (const { header, content } of entries.slice(1)) files[header.name] = content.toString('hex');
         }),
-      has: async (node, path) => path in nodeOf(node).files,
+      has: async (node, path) =>
+        Object.keys(nodeOf(node).files).some((name) => name === path || name.startsWith(`${path}/`)),
       mark: (node) =>
         simulation.act('write', node.name, () => {
           nodeOf(node).files.mark = '00';

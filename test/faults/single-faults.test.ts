@@ -25,7 +25,24 @@ const evidenceOf = async (
   );
 };
 
+/** The metadata log is in the first log directory of broker-1, and all other files are in the second. */
+function simulateTwoLogDirectories(): SimulatedCluster {
+  const simulation = new SimulatedCluster('kraft');
+  const node = simulation.node('broker-1');
+  const move = (path: string) => `log-${path.startsWith('__cluster_metadata') ? 1 : 2}/${path}`;
+  node.files = Object.fromEntries(Object.entries(node.files).map(([path, content]) => [move(path), content]));
+  return simulation;
+}
+
 describe('corrupt', () => {
+  test.each([
+    ['partition', 'log-2/effects-0/00000000000000000010.log'],
+    ['checkpoint', 'log-2/replication-offset-checkpoint'],
+    ['metadata-log', 'log-1/__cluster_metadata-0/00000000000000000000.log'],
+  ])('finds the %s file in one of several log directories', async (file, path) => {
+    expect(await evidenceOf(simulateTwoLogDirectories(), { file })).toMatchObject({ path });
+  });
+
   test('damages the middle of the newest records in the newest file', async () => {
     const simulation = new SimulatedCluster('kraft');
     const path = 'effects-0/00000000000000000010.log';
@@ -115,6 +132,12 @@ describe('lose-metadata', () => {
     simulation.node(name).files[path] = content.toString('hex');
     return content.toString('hex');
   };
+
+  test('finds the log of a broker with several log directories', async () => {
+    const simulation = simulateTwoLogDirectories();
+    await inject(simulation, { kind: 'lose-metadata', names });
+    expect(Object.keys(simulation.node('broker-1').files)).not.toContain(`log-1/${path}`);
+  });
 
   test('restores a copy of the newest remaining log', async () => {
     const simulation = new SimulatedCluster('kraft');

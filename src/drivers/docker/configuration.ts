@@ -4,7 +4,7 @@
  */
 import { posix } from 'node:path';
 import { stringify } from 'dot-properties';
-import { hasDynamicQuorum, listLogDirectories } from '../../model/cluster/cluster-settings.ts';
+import { hasAuthorizer, hasDynamicQuorum, listLogDirectories } from '../../model/cluster/cluster-settings.ts';
 import { type Coordination, getInitialCoordination } from '../../model/cluster/migration.ts';
 import { keysRemovedInKRaft, type Settings, topicDefaultKeys } from '../../model/cluster/settings.ts';
 import {
@@ -152,7 +152,8 @@ function kafkaProperties(node: Node, context: ConfigurationContext): Record<stri
       // Controllers use this listener to send requests to brokers that still use ZooKeeper.
       'inter.broker.listener.name': 'REPLICATION',
     }),
-    ...(topology.mode === 'zk-to-kraft' && authorization(coordinatedBy === 'quorum' || is('controller'))),
+    ...(hasAuthorizer(topology.mode, context.settings) &&
+      authorization(coordinatedBy === 'quorum' || is('controller'))),
   };
 }
 
@@ -194,7 +195,7 @@ function mapListeners({ links }: Topology, protocol: string): string {
     .join(',');
 }
 
-/** Enables ACLs, so that a migration has some to copy, and allows everything to everybody. */
+/** Enables ACLs, and allows everything to everybody. A cluster with logins overrides these values. */
 function authorization(inKRaft: boolean): Record<string, string> {
   return {
     'authorizer.class.name': inKRaft

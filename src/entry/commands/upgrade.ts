@@ -21,6 +21,7 @@ import {
   seedTopics,
   useLightWorkload,
 } from '../../jobs/upgrade/rehearsal/upgrade-experiment.ts';
+import { copyTraits } from '../../jobs/upgrade/traits.ts';
 import {
   addMetadataVersion,
   checkConfiguration,
@@ -58,7 +59,10 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   const { mode, from } = request;
   const requested = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
   const versionOption = flags.from === 'zk' ? '--kafka' : '--from';
-  const cluster = { ...addMetadataVersion(addSecurity(requested, files), files), versionOption };
+  const cluster = {
+    ...copyTraits(addMetadataVersion(addSecurity(requested, files), files), files, request),
+    versionOption,
+  };
   const hasOwnService = isOwnService(setup.service) && hasRecords(setup.service);
   const hasOwnClients = project !== undefined && (clients.length > 0 || hasOwnService);
   const isLight = hasOwnClients && (flags.load ?? flags.maxGroupWait) === undefined;
@@ -73,18 +77,14 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   };
   if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
   process.stdout.write(formatStages(request));
-  const user = {
-    ...files,
-    assessment,
-    settingsAfter,
-    givenSettings: cluster.settings,
-    brokers: cluster.sizes.brokers,
-  };
+  const user = { ...files, assessment, settingsAfter, cluster };
   if (flags.dryRun) {
     const steps = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);
-    process.stdout.write(describeUserFiles(files, cluster.sizes.brokers) + formatPreflight(preview));
-    const isBlocked = listBlockers(preview).length > 0;
+    process.stdout.write(
+      describeUserFiles(preview.files, preview.fitted) + formatPreflight(preview.preflight),
+    );
+    const isBlocked = listBlockers(preview.preflight).length > 0;
     process.stdout.write(
       isBlocked ? 'No-go because of the blocking findings. Nothing was started.\n' : steps,
     );

@@ -5,7 +5,13 @@ import { formatProperties } from '../../kafka/access/client-files.ts';
 import { isOwn } from '../../kafka/requests/own-resources.ts';
 import { placementKey } from '../../kafka/setup/described-partitions.ts';
 import type { CopyOrigin } from '../../kafka/setup/origin.ts';
-import { countVoters, findCoordination, hasLogsInTmp, listVoterIds } from '../../kafka/setup/real-nodes.ts';
+import {
+  countLogDirectories,
+  countVoters,
+  findCoordination,
+  hasLogsInTmp,
+  listVoterIds,
+} from '../../kafka/setup/real-nodes.ts';
 import { getMechanism, getProtocol } from '../../model/cluster/access.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
@@ -153,6 +159,7 @@ export function describeCopiedCluster(
     ...findNodes(topology, 'controller').map((node) => `${node.id}`),
     ...listVoterIds(brokerSettings[0] ?? {}),
   ];
+  const logDirectories = Math.max(...brokerSettings.map((each) => countLogDirectories(each) ?? 1));
   return {
     cluster: {
       ...{ id, otherService, version, mode, security, voters },
@@ -160,6 +167,7 @@ export function describeCopiedCluster(
       combined: brokers.map((broker) => `${broker.id}`).filter((each) => voterIds.includes(each)),
       pools: strimzi?.pools,
       hasLogsInTmp: brokerSettings.some(hasLogsInTmp),
+      ...(logDirectories > 1 && { logDirectories }),
     },
     state: cluster.state,
     unreadTopics: listUnreadTopics(cluster.topics),

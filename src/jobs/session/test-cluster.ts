@@ -54,11 +54,12 @@ export async function addSetup(
   const nodes = await readKafkaSettings(cluster, 'nodes', surroundings);
   const topics = files.topics?.length ? await readKafkaSettings(cluster, 'topics', surroundings) : new Map();
   const known = nodes && topics && { kafkaVersion: cluster.kafkaVersion, nodes, topics };
-  const fitted = fitSetup(files, known, cluster.sizes.brokers);
+  const internal = copyInternalReplicas(files, cluster.sizes.brokers);
+  const fitted = fitSetup(files, known, cluster, internal);
   const differences = [...listDifferences(files, cluster), ...listLeftOut(fitted)];
   for (const { subject, reason } of reportsDifferences ? [] : differences)
     say(wrapParagraph(`not checked: ${subject}, because ${reason}`));
-  const settings = { ...fitted.brokerConfig.kept, ...copyInternalReplicas(files, cluster.sizes.brokers) };
+  const settings = { ...fitted.brokerConfig.kept, ...internal };
   const brokerSettings = files.brokerConfig || Object.keys(settings).length > 0 ? settings : undefined;
   return { ...cluster, setup: { brokerSettings, topics: keepMinIsr(fitted, files), differences } };
 }

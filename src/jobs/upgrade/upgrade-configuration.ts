@@ -17,11 +17,21 @@ import type { Assessment } from '../../judge/formats/risks.ts';
 import type { ConfigurationSummary, Preflight, UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import {
+  type BrokerConfig,
   findNewDefaults,
   hasBrokerSettings,
   listControllerSettings,
+  selectUsed,
 } from '../../kafka/setup/broker-config.ts';
-import { copyInternalReplicas, fitSetup, listLeftOut, spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
+import {
+  copyInternalReplicas,
+  type FittedSetup,
+  fitSetup,
+  type KnownSettings,
+  listLeftOut,
+  spreadOverRoles,
+} from '../../kafka/setup/fit-setup.ts';
+import type { TestCluster } from '../../kafka/setup/own-settings.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
@@ -31,23 +41,34 @@ import { findEngine } from '../session/ask-engine.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release } from './preflight/ask-kafka.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';
-import type { Inspection } from './preflight/finding.ts';
+import type { Inspection, SetupProblem } from './preflight/finding.ts';
 import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
 import { checkRisks } from './preflight/risks.ts';
 import { listUnchecked } from './preflight/unchecked.ts';
 import { listUnknownState } from './preflight/unknown-state.ts';
 import { describeForRunbook, maskFinding } from './runbook-input.ts';
+import { compareTraits } from './traits.ts';
 
 const offsetReplicas = 'offsets.topic.replication.factor';
 
 interface UserConfiguration extends SetupFiles {
   /** What the brokers get together with the new version. */
   settingsAfter?: Record<string, string> | undefined;
-  /** Those of `--set`. */
-  givenSettings?: Settings | undefined;
-  /** How many brokers the test cluster has. */
-  brokers?: number | undefined;
+  /** The test cluster, with the settings of `--set` and the copied traits. */
+  cluster?: TestCluster | undefined;
   assessment?: Assessment | undefined;
+}
+
+/** The user's files with the changes of the diff, and what the test cluster takes from them. */
+interface ChangedFiles {
+  files: SetupFiles;
+  fitted: BrokerConfig;
+}
+
+interface CheckedConfiguration extends ChangedFiles {
+  settings: Settings;
+  topics: TopicSpec[];
+  configuration: ConfigurationSummary;
 }
 
 /** Starts the test cluster with the user's metadata version if that is older, unless `--set` has one. */
@@ -66,18 +87,25 @@ export function addMetadataVersion(cluster: WantedCluster, files: SetupFiles): W
  */
 export async function previewConfiguration(
   request: UpgradeRequest,
-  files: UserConfiguration,
+  user: UserConfiguration,
   given: { image?: string | undefined; toImage?: string | undefined },
-): Promise<Preflight | undefined> {
+): Promise<ChangedFiles & { preflight: Preflight | undefined }> {
   const images = await findPresentImages(request, given);
-  if (images) return (await checkConfiguration(request, files, images, () => {})).configuration.preflight;
+  if (images) {
+    const { files, fitted, configuration } = await checkConfiguration(request, user, images, () => {});
+    return { files, fitted, preflight: configuration.preflight };
+  }
   const subject = `whether Kafka ${request.to} accepts your settings, classes and plug-ins`;
   const reason = 'the Kafka images are not on this machine yet';
-  const hasFiles = (files.brokerConfig ?? files.topics) !== undefined;
-  return summarize(files, {
-    findings: inspectFiles(files, request),
-    notChecked: hasFiles ? [{ subject, reason }, ...listUnknownState(files, request)] : [],
-  });
+  const { cluster, ...original } = user;
+  const findings = inspectFiles(original, request);
+  const notChecked = [
+    ...((original.brokerConfig ?? original.topics) === undefined ? [] : [{ subject, reason }]),
+    ...compareTraits(cluster?.settings ?? {}, original, request).notChecked,
+    ...listUnknownState(original, request),
+  ];
+  const { files, fitted } = fitChangedFiles(user, findings);
+  return { files, fitted: fitted.brokerConfig, preflight: summarize(original, { findings, notChecked }) };
 }
 
 type Images = Pick<DockerDriver, 'docker' | 'image'> & { newImage: KafkaImage };
@@ -119,10 +147,11 @@ export async function provideNewImage(
  */
 export async function checkConfiguration(
   request: UpgradeRequest,
-  { brokers, settingsAfter = {}, ...original }: UserConfiguration,
+  user: UserConfiguration,
   { docker, image, newImage }: Images,
   say: Say,
-): Promise<{ settings: Settings; topics: TopicSpec[]; configuration: ConfigurationSummary }> {
+): Promise<CheckedConfiguration> {
+  const { cluster, settingsAfter = {}, ...original } = user;
   const { from, via, to, mode } = request;
   const openRelease = async (of: KafkaImage, kafkaVersion: string): Promise<Release> => ({
     kafkaVersion,
@@ -135,54 +164,72 @@ export async function checkConfiguration(
   // A broker would ignore it, and the rehearsal would seem to have tested it.
   if (unknown !== undefined) throw new UsageError(`--set-after: Kafka ${to} has no setting "${unknown}"`);
   // Throws if the files cannot be those of a cluster with the old version.
-  fitSetup(original, before, brokers);
+  fitSetup(original, before, { ...cluster });
 
   const openBridge = async (version: string): Promise<Release> =>
     version === to ? after : openRelease(await findKafkaImage(docker, { version, say }), version);
   const releases = { before, after, ...(via && { bridge: await openBridge(via) }) };
   const { findings, notChecked } = await inspectSetup(original, request, releases, settingsAfter);
-  const files = applyFindings(original, findings);
+  const { files, fitted, internal } = fitChangedFiles(user, findings, before);
   const { brokerConfig, topics = [] } = files;
   const written = brokerConfig?.settings ?? {};
-  // The diff can remove the only setting of a file.
-  const fitted = fitSetup(hasBrokerSettings(written, before.nodes) ? files : { topics }, before, brokers);
   for (const { subject, reason } of listLeftOut(fitted)) say(`ignoring ${subject}, because ${reason}`);
   const { kept, security, ...others } = fitted.brokerConfig;
   const leftOut = { ofBrokers: others.leftOut, ofTopics: fitted.leftOutOfTopics };
+  const traits = compareTraits(cluster?.settings ?? {}, original, request);
   notChecked.push(
+    ...traits.notChecked,
     ...listUnchecked(files, { before, after }, leftOut),
     ...listUnknownState(original, request),
   );
 
-  const internal = copyInternalReplicas(files, brokers);
-  // The user's offsets topic then has a lower minimum of its own, which no broker setting can copy.
-  if (Number(internal[offsetReplicas]) <= Number(kept['min.insync.replicas']))
-    delete internal[offsetReplicas];
   const hasPreflight =
     (brokerConfig ?? original.assessment) !== undefined || topics.length > 0 || findings.length > 0;
   return {
-    settings: {
-      ...(security !== undefined && { cluster: { security } }),
-      ...spreadOverRoles({ ...kept, ...internal }, mode),
-    },
+    files,
+    fitted: fitted.brokerConfig,
+    settings: spreadOverRoles({ ...kept, ...internal }, mode),
     topics: fitted.topics,
     configuration: {
       file: brokerConfig === undefined ? null : basename(brokerConfig.path),
-      kept: Object.keys(kept).length,
+      kept: Object.keys(selectUsed(written, fitted.brokerConfig)).length,
       ...others,
       behaviour: describeOwnBehaviour(
         findRealState(original).settings,
         request,
         (key) => before.nodes.has(key) && !after.nodes.has(key),
       ),
-      ...(security !== undefined && { security }),
+      ...(traits.copied.length > 0 && { copied: traits.copied }),
+      // `--security` can override it.
+      ...(security !== undefined && security === cluster?.settings.cluster?.security && { security }),
       ...(topics.length > 0 && { topics: { count: topics.length, leftOut: fitted.leftOutOfTopics } }),
       newDefaults: findNewDefaults(written, before.nodes, after.nodes),
-      ...describeForRunbook({ ...original, settingsAfter }),
+      ...describeForRunbook({ ...original, givenSettings: cluster?.settings, settingsAfter }),
       ...(brokerConfig !== undefined && { controllerSettings: listControllerSettings(written) }),
       ...(hasPreflight && { preflight: summarize(original, { findings, notChecked }) }),
     },
   };
+}
+
+/**
+ * Makes the changes of the diff, and fits the result to the test cluster.
+ * @returns also the broker settings that give the internal topics the replicas of the user's
+ */
+function fitChangedFiles(
+  { cluster, ...original }: UserConfiguration,
+  findings: readonly SetupProblem[],
+  known?: KnownSettings,
+): { files: SetupFiles; fitted: FittedSetup; internal: Record<string, string> } {
+  const files = applyFindings(original, findings);
+  // The diff can remove the only setting of a file.
+  const hasSettings = hasBrokerSettings(files.brokerConfig?.settings ?? {}, known?.nodes);
+  const fitFiles = (ofTopics?: Record<string, string>): FittedSetup =>
+    fitSetup(hasSettings ? files : { topics: files.topics }, known, { ...cluster }, ofTopics);
+  const internal = copyInternalReplicas(files, cluster?.sizes.brokers);
+  // The user's offsets topic then has a lower minimum of its own, which no broker setting can copy.
+  if (Number(internal[offsetReplicas]) <= Number(fitFiles().brokerConfig.kept['min.insync.replicas']))
+    delete internal[offsetReplicas];
+  return { files, fitted: fitFiles(internal), internal };
 }
 
 function summarize(files: UserConfiguration, { findings, notChecked }: Inspection): Preflight {

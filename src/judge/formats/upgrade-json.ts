@@ -44,9 +44,10 @@ export type OwnBehaviour = z.output<typeof behaviour>;
 
 const configuration = z.object({
   file: z.string().nullable().describe("The user's configuration file; null for Kafka's defaults"),
-  kept: count('Number of settings of the file that the test cluster used'),
+  kept: count("Number of settings that the test cluster had with the file's values"),
   replaced: texts.describe('Settings for which the test cluster has its own values, such as addresses'),
-  leftOut: texts.describe('Settings that the test cluster cannot use'),
+  leftOut: texts.describe('Settings that the test cluster ran without'),
+  copied: texts.optional().describe("Traits of the user's brokers that the test cluster had too, as phrases"),
   security: z.string().optional().describe('Protocol and login of the brokers'),
   behaviour: behaviour.optional().describe('What the file says about the behaviour after the upgrade'),
   newDefaults: z

@@ -13,16 +13,17 @@ import {
   selectControllerSettings,
   topicDefaultKeys,
 } from '../../model/cluster/settings.ts';
-import { findSecurity, securitySettings } from './broker-security.ts';
+import { findSecurity } from './broker-security.ts';
+import { belongsToCluster, hasOwnValue, type TestCluster } from './own-settings.ts';
 
 export interface BrokerConfig {
-  /** Settings that the test cluster uses too. */
+  /** What the test brokers get: the user's values, and those that were fitted to a smaller cluster. */
   kept: Record<string, string>;
-  /** Keys for which the test cluster has its own values: addresses, ids, folders. */
+  /** Keys for which the test cluster has other values: addresses, ids, folders, fitted values, `--set`. */
   replaced: string[];
-  /** Keys that the test cluster cannot use, and those that this Kafka version does not know. */
+  /** Keys that the test cluster runs without, such as those that this Kafka version does not know. */
   leftOut: string[];
-  /** Protocol and login of the brokers, as `--security` takes them; missing if the test cluster is open. */
+  /** Protocol and login of the user's brokers, as `--security` takes them; missing if they are open. */
   security?: string;
 }
 
@@ -34,9 +35,6 @@ const unavailable =
 /** A value of another system (`${file:…}`), the path of a file, or a class that is not Kafka's own. */
 export const isReference = (value: string): boolean =>
   /\$\{[\w-]+:|^(file:)?\/|^[A-Za-z]:[\\/]|(?<![\w.])(?!org\.apache\.kafka\.)([a-z]\w*\.)+[A-Z]/.test(value);
-
-/** One broker's rack would put all brokers into one zone, and a migration is switched on phase by phase. */
-const alsoReplaced = ['broker.rack', 'zookeeper.metadata.migration.enable'];
 
 /** The brokers of the test cluster have 1 GB of memory each. */
 const mostBufferBytes = 2 ** 27;
@@ -89,33 +87,45 @@ export const hasBrokerSettings = (written: object, known?: DocumentedSettings): 
  * @param written all settings of the user's file
  * @param known the settings of the brokers' Kafka version; without them, all keys that look like a setting
  *   count as known
- * @param brokers how many the test cluster has
+ * @param cluster by default, one in KRaft mode with the usual size and the security of the file
+ * @param ofTopics values that follow from the user's topics, and override those of the file
  * @throws UsageError if the file has no setting of Kafka
  */
 export function fitBrokerConfig(
   written: Readonly<Record<string, string>>,
   known?: DocumentedSettings,
-  brokers = defaultSizes.brokers,
+  { modes = ['kraft'], sizes = {}, settings: given = {} }: Partial<TestCluster> = {},
+  ofTopics: Readonly<Record<string, string>> = {},
 ): BrokerConfig {
-  const config: BrokerConfig = { kept: {}, replaced: [], leftOut: [] };
-  const fitted = { ...fitReplicas(written, brokers), ...fitTransactionLog(written, brokers) };
-  config.replaced.push(...Object.keys(fitted));
-  const settings = Object.entries({ ...written, ...fitted });
   if (!hasBrokerSettings(written, known)) {
     throw new UsageError('the file contains no Kafka settings, such as num.io.threads=16');
   }
-  const security = findSecurity(Object.fromEntries(settings));
-  if (security !== undefined) config.security = security;
-  for (const [key, value] of settings) {
-    if (reservedKafkaKeys.has(key) || alsoReplaced.includes(key)) config.replaced.push(key);
-    // Certificates, passwords and users belong to a cluster.
-    else if (securitySettings.test(key))
-      (security === undefined ? config.leftOut : config.replaced).push(key);
-    else if (isKnown(key, known) && isUsable(key, value, brokers)) config.kept[key] = value;
-    else config.leftOut.push(key);
+  const { brokers = defaultSizes.brokers } = sizes;
+  const hasZooKeeper = modes.some((mode) => mode.startsWith('zk'));
+  const security = findSecurity(written);
+  const ofSecurity = security === undefined ? {} : { security };
+  const cluster = { modes, sizes, settings: { cluster: { ...ofSecurity, ...given.cluster } } };
+  const config: BrokerConfig = { kept: {}, replaced: [], leftOut: [], ...ofSecurity };
+  const fitted = { ...written, ...fitReplicas(written, brokers), ...fitTransactionLog(written, brokers) };
+  for (const [key, value] of Object.entries(fitted)) {
+    const isKept = !belongsToCluster(key) && isKnown(key, known) && isUsable(key, value, brokers);
+    if (isKept) config.kept[key] = value;
+    const actual = given.broker?.[key] ?? ofTopics[key] ?? config.kept[key];
+    const hasValue = actual !== undefined || (belongsToCluster(key) && hasOwnValue(key, cluster));
+    if (!hasValue || (key.startsWith('zookeeper.') && !hasZooKeeper)) config.leftOut.push(key);
+    else if (actual !== written[key]) config.replaced.push(key);
   }
   return config;
 }
+
+/** The settings that the test cluster has with the user's values. */
+export const selectUsed = (
+  written: Readonly<Record<string, string>>,
+  { replaced, leftOut }: BrokerConfig,
+): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(written).filter(([key]) => !replaced.includes(key) && !leftOut.includes(key)),
+  );
 
 /** The keys whose default changes, and that the user's file does not set. */
 export function findNewDefaults(

@@ -3,8 +3,7 @@ import { mechanisms } from '../../model/cluster/access.ts';
 import { findListenerProtocol, splitNames } from '../../model/cluster/listeners.ts';
 
 /**
- * Settings that name certificates, logins and permissions. The test cluster has its own values for all of
- * them.
+ * Settings that name certificates, logins and permissions. The test cluster never takes them from a file.
  */
 export const securitySettings =
   /^(ssl|sasl|delegation\.token|password\.encoder|principal)\.|^listener\.name\.|^zookeeper\.(ssl|set\.acl)|^(authorizer|super\.users)/;
@@ -54,7 +53,8 @@ export function listMechanisms(settings: Readonly<Record<string, string>>): stri
     .flatMap(([, value]) => splitNames(value));
 }
 
-function listProtocols(settings: Readonly<Record<string, string>>): string[] {
+/** The protocols of all listeners but those of controllers. */
+export function listProtocols(settings: Readonly<Record<string, string>>): string[] {
   const ofControllers = splitNames(settings['controller.listener.names']);
   // Container images derive missing listeners from the advertised ones.
   const listeners = splitNames(settings.listeners ?? settings['advertised.listeners']);

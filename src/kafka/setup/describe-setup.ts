@@ -2,11 +2,11 @@
 
 import type { Gap } from '../../base/gap.ts';
 import { listMaskedSettings } from '../../base/secrets/mask-settings.ts';
-import { indent, pluralize, shortenList } from '../../base/text/words.ts';
+import { indent, pluralize, shortenList, wrapText } from '../../base/text/words.ts';
 import { compareVersions, defaultSizes, getRelease, modeNames } from '../../model/cluster/mode.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { TopicSpec } from '../requests/topics.ts';
-import { fitBrokerConfig } from './broker-config.ts';
+import { type BrokerConfig, selectUsed } from './broker-config.ts';
 import { findProtocol, findSecurity } from './broker-security.ts';
 import type { SetupFiles } from './read-setup.ts';
 import { findRealNodes } from './real-nodes.ts';
@@ -104,16 +104,18 @@ export const describeUserTopic = ({ name, partitions, replicationFactor, config 
 
 const maxListedTopics = 20;
 
-/** For a dry run. Only a real run can also leave out the settings that the Kafka version does not know. */
-export function describeUserFiles({ brokerConfig: file, topics }: SetupFiles, brokers?: number): string {
+/** For a dry run. */
+export function describeUserFiles({ brokerConfig: file, topics }: SetupFiles, fitted: BrokerConfig): string {
   const section = (title: string, lines: string[]) => `${[title, ...lines.map(indent)].join('\n')}\n\n`;
   let text = '';
   if (file !== undefined) {
-    const { kept, leftOut } = fitBrokerConfig(file.settings, undefined, brokers);
-    const lines = listMaskedSettings(kept);
-    text += section(`${pluralize(lines.length, 'broker setting')} from ${file.path}`, [
-      ...lines,
-      ...leftOut.map((key) => `${key} is left out`),
+    const used = listMaskedSettings(selectUsed(file.settings, fitted));
+    const nameKeys = (label: string, keys: readonly string[]): string[] =>
+      keys.length === 0 ? [] : [wrapText(`${label}: ${keys.join(', ')}`, 76).join('\n  ')];
+    text += section(`The test cluster uses ${pluralize(used.length, 'broker setting')} from ${file.path}`, [
+      ...used,
+      ...nameKeys("replaced by the test cluster's own values", fitted.replaced),
+      ...nameKeys('ignored', fitted.leftOut),
     ]);
   }
   if (topics !== undefined) {

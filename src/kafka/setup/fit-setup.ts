@@ -10,6 +10,7 @@ import {
 } from '../../model/cluster/settings.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { type BrokerConfig, findRefusedValues, fitBrokerConfig } from './broker-config.ts';
+import type { TestCluster } from './own-settings.ts';
 import type { SetupFiles } from './read-setup.ts';
 import { fitTopicReplicas } from './representative-topics.ts';
 import { findRefusedTopicSettings, selectTopicSettings } from './topic-settings.ts';
@@ -30,15 +31,17 @@ export interface FittedSetup {
 
 /**
  * @param known is missing in a dry run without the image, which keeps the settings that the version lacks
+ * @param ofTopics broker settings that follow from the user's topics
  * @throws UsageError for a value that the version refuses
  */
 export function fitSetup(
   { brokerConfig: file, topics = [] }: SetupFiles,
   known: KnownSettings | undefined,
-  brokers: number | undefined,
+  cluster: Partial<TestCluster>,
+  ofTopics?: Readonly<Record<string, string>>,
 ): FittedSetup {
   const brokerConfig = file
-    ? fitBrokerConfig(file.settings, known?.nodes, brokers)
+    ? fitBrokerConfig(file.settings, known?.nodes, cluster, ofTopics)
     : { kept: {}, replaced: [], leftOut: [] };
   if (known === undefined) return { brokerConfig, topics, leftOutOfTopics: [] };
   const selected = selectTopicSettings(topics, known.topics);

@@ -46,6 +46,8 @@ const originSchema = z.object({
       )
       .optional(),
     hasLogsInTmp: z.boolean(),
+    /** Of the broker that has the most; missing if no broker has several. */
+    logDirectories: z.int().optional(),
   }),
   state: clusterStateSchema.optional(),
   /** Their settings could not be read. */

@@ -29,6 +29,7 @@ export function findRealNodes({ brokerConfig, partitions = [], origin, provider 
     racks,
     pools: cluster?.pools,
     ...(logDirs && !isHidden('log.dirs', logDirs) && { hasLogsInTmp: hasLogsInTmp(settings) }),
+    logDirectories: cluster?.logDirectories ?? countLogDirectories(settings),
     ...origin?.cluster,
   };
 }
@@ -39,6 +40,12 @@ export const countVoters = (cluster: StrimziCluster | undefined): number | undef
 
 export const listVoterIds = (settings: Readonly<Record<string, string>>): string[] =>
   settings['controller.quorum.voters']?.match(/\d+(?=@)/g) ?? [];
+
+/** @returns undefined if the settings do not tell */
+export function countLogDirectories(settings: Readonly<Record<string, string>>): number | undefined {
+  const paths = settings['log.dirs'] ?? settings['log.dir'];
+  return paths?.match(/[^\s,][^,]*/g)?.length;
+}
 
 export const hasLogsInTmp = (settings: Readonly<Record<string, string>>): boolean =>
   /(^|,)\s*\/tmp(\/|,|$)/.test(settings['log.dirs'] ?? settings['log.dir'] ?? '');

@@ -6,16 +6,26 @@ import { UsageError } from '../../base/errors.ts';
 import { compareVersions, getRelease, type Mode } from './mode.ts';
 import { type ClusterSettings, getSecurity, rejectUnsupportedSecurity } from './security.ts';
 
+export const maxLogDirectories = 9;
+
 const allowed: Record<string, RegExp> = {
   /** security.ts has its values. */
   security: /./,
   /** In a dynamic quorum, controllers can join and leave at run time (KIP-853). */
   quorum: /^(static|dynamic)$/,
   /** How many log directories each broker has. */
-  logDirectories: /^[1-9]$/,
+  logDirectories: new RegExp(`^[1-${maxLogDirectories}]$`),
+  /** Whether a cluster with open listeners has an authorizer. */
+  authorizer: /^(true|false)$/,
   /** The `metadata.version` with which a KRaft cluster starts, such as `3.7` or `3.7-IV4`. */
   metadataVersion: /^\d+\.\d+(\.\d+|-IV\d+)?$/,
 };
+
+/** A migration always has an authorizer, so that it has ACLs to copy. */
+export const hasAuthorizer = (mode: Mode, settings: ClusterSettings): boolean =>
+  mode === 'zk-to-kraft' ||
+  getSecurity(settings).protocol !== 'PLAINTEXT' ||
+  settings.cluster?.authorizer === 'true';
 
 export const hasDynamicQuorum = ({ cluster }: ClusterSettings): boolean => cluster?.quorum === 'dynamic';
 
@@ -26,8 +36,11 @@ export const listReleaseOptions = ({ cluster }: ClusterSettings): string[] =>
 /** The log directories of a broker, relative to its data directory. */
 export function listLogDirectories({ cluster }: ClusterSettings): string[] {
   const count = Number(cluster?.logDirectories ?? 1);
-  return count === 1 ? ['.'] : Array.from({ length: count }, (_, index) => `log-${index + 1}`);
+  return count === 1 ? ['.'] : nameLogDirectories(count);
 }
+
+export const nameLogDirectories = (count: number): string[] =>
+  Array.from({ length: count }, (_, index) => `log-${index + 1}`);
 
 /** @throws UsageError if there is no such setting or value */
 export function checkClusterSettings(settings: ClusterSettings): void {

@@ -4,6 +4,7 @@ import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { FileEntry } from './abilities/storage.ts';
 import type { ClusterWith } from './cluster.ts';
+import { maxLogDirectories, nameLogDirectories } from './cluster-settings.ts';
 import type { Node } from './topology.ts';
 
 /** `end` is exclusive. */
@@ -70,13 +71,30 @@ export function findCheckpointedOffset(checkpoint: Buffer, topic: string): ByteR
 export const metadataFolder = '__cluster_metadata-0';
 
 /**
+ * Finds a folder of Kafka, such as that of a partition, on a broker that may have several log directories.
+ * @returns its path in the data directory
+ */
+export async function locateFolder(
+  { files }: ClusterWith<'files'>,
+  node: Node,
+  name: string,
+): Promise<string> {
+  for (const directory of nameLogDirectories(maxLogDirectories)) {
+    const path = posix.join(directory, name);
+    if (await files.has(node, path)) return path;
+  }
+  return name;
+}
+
+/**
  * Reads the whole folder of the metadata log, which also stores the node's vote. The node may be running.
  * @throws EnvironmentError if the node has no metadata log
  */
 export async function readMetadataLog(cluster: ClusterWith<'files'>, node: Node): Promise<FileEntry[]> {
   // A file cannot be read while it grows.
   const retry = { retries: 10, minTimeout: 50, factor: 1 };
-  const log = await pRetry(() => cluster.files.readFolder(node, metadataFolder), retry);
+  const folder = await locateFolder(cluster, node, metadataFolder);
+  const log = await pRetry(() => cluster.files.readFolder(node, folder), retry);
   if (log.length === 0) throw new EnvironmentError(`${node.name} has no metadata log`);
   return log;
 }

@@ -46,7 +46,7 @@ test.each([
   const { plan } = await dryRun(...command.split(' '), ...setup);
   for (const part of ['log.retention.hours=48', 'clicks: ', 'request.timeout.ms=7777', 'acks=1'])
     expect(plan).toContain(part);
-  expect(plan).not.toMatch(/node\.id|broker\.rack/);
+  expect(plan).not.toMatch(/node\.id=|broker\.rack=/);
 });
 
 test('a run has the mode of the file, and a short name', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import type { DockerDriver } from '../../../src/drivers/docker/driver.ts';
+import { copyTraits } from '../../../src/jobs/upgrade/traits.ts';
 import { addMetadataVersion, checkConfiguration } from '../../../src/jobs/upgrade/upgrade-configuration.ts';
 import type { UpgradeRequest } from '../../../src/judge/formats/upgrade-json.ts';
 import { listBlockers } from '../../../src/judge/verdicts/upgrade/preflight.ts';
@@ -119,6 +120,26 @@ test('the verdict and the procedure of a migration have the defaults for new top
   const values = 'num.partitions=8, default.replication.factor=5';
   expect(configuration.preflight?.findings).toMatchObject([{ remedy: expect.stringContaining(values) }]);
   expect(writeProcedure({ ...migration, configuration })[0]!.rows.join()).toContain(values);
+});
+
+test('a migration says that it had the log directories and the authorizer of the file', async () => {
+  const migration = { from: '3.9.2', to: '3.9.2', mode: 'zk-to-kraft', maxOutageMs: 1_000 } as const;
+  const settings = {
+    'log.dirs': '/a,/b',
+    'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer',
+    'zookeeper.connect': 'zk.invalid:2181/kafka',
+    'broker.id': '1',
+  };
+  const files = { brokerConfig: { path, settings } };
+  const cluster = copyTraits(wantCluster([migration.mode], {}, {}), files, migration);
+  const { configuration } = await checkConfiguration(migration, { ...files, cluster }, environment, say);
+  expect(say).not.toHaveBeenCalled();
+  expect(configuration).toMatchObject({ kept: 0, replaced: Object.keys(settings), leftOut: [] });
+  expect(configuration.preflight?.notChecked[0]?.subject).toBe('the chroot path in zookeeper.connect');
+  const rehearsal = evaluateRehearsal({ ...request, configuration }, literalUpgrade(), literalTimeline());
+  expect(renderMarkdown(rehearsal)).toContain(
+    "To resemble your cluster, the test cluster had 2 log directories on each broker and Kafka's authorizer.",
+  );
 });
 
 test('starts with an older metadata version of the file', () => {

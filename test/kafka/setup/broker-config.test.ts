@@ -5,7 +5,7 @@ import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { type DocumentedSettings, parseDocumentedSettings } from '../../../src/model/cluster/settings.ts';
 
 const readBrokerConfig = (text: string, known?: DocumentedSettings, brokers?: number) =>
-  fitBrokerConfig(parseBrokerFile(text).settings, known, brokers);
+  fitBrokerConfig(parseBrokerFile(text).settings, known, { sizes: brokers === undefined ? {} : { brokers } });
 
 /** Renders settings as Kafka's documentation does. */
 const html = (settings: Record<string, string>) =>
@@ -193,5 +193,5 @@ test.each([
 ])('a transaction log with %s replicas that needs %s needs %s of two brokers', (replicas, minIsr, fitted) => {
   const key = 'transaction.state.log.min.isr';
   const written = { 'transaction.state.log.replication.factor': replicas, [key]: minIsr };
-  expect(fitBrokerConfig(written, undefined, 2).kept[key]).toBe(fitted);
+  expect(fitBrokerConfig(written, undefined, { sizes: { brokers: 2 } }).kept[key]).toBe(fitted);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fitBrokerConfig } from '../../../src/kafka/setup/broker-config.ts';
 import { describeUserFiles, listDifferences } from '../../../src/kafka/setup/describe-setup.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 
@@ -38,15 +39,24 @@ test("the brokers' session timeout is only assumed for separate controllers", ()
 test('a dry run shows what was read, but no value that could be a secret', () => {
   const file = {
     path: 'server.properties',
-    settings: { 'num.io.threads': '16', 'vendor.license': 's3cret' },
+    settings: {
+      'num.io.threads': '16',
+      'vendor.license': 's3cret',
+      'node.id': '1',
+      'ssl.key.password': 's3cret',
+    },
   };
   const topics = [
     { name: 'clicks', partitions: 3, replicationFactor: 1, config: { 'retention.ms': '1000' } },
   ];
-  expect(describeUserFiles({ brokerConfig: file, topics }).trim().split('\n')).toEqual([
-    '2 broker settings from server.properties',
+  expect(
+    describeUserFiles({ brokerConfig: file, topics }, fitBrokerConfig(file.settings)).trim().split('\n'),
+  ).toEqual([
+    'The test cluster uses 2 broker settings from server.properties',
     '  num.io.threads=16',
     '  vendor.license=***',
+    "  replaced by the test cluster's own values: node.id",
+    '  ignored: ssl.key.password',
     '',
     '1 topic from --topics',
     '  clicks: 3 partitions, 1 replica, retention.ms=1000',

@@ -6,6 +6,7 @@ import type { Properties, Upgrade } from '../../../src/jobs/upgrade/preflight/fi
 import { inspectFiles, inspectSetup } from '../../../src/jobs/upgrade/preflight/inspect-setup.ts';
 import { checkRisks } from '../../../src/jobs/upgrade/preflight/risks.ts';
 import { listUnchecked } from '../../../src/jobs/upgrade/preflight/unchecked.ts';
+import { compareTraits } from '../../../src/jobs/upgrade/traits.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readDescribedPartitions } from '../../../src/kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../src/kafka/setup/read-setup.ts';
@@ -210,9 +211,10 @@ describe('with the jars', () => {
 
   test('names what the disks of the test cluster cannot show', () => {
     const listSubjects = (files: SetupFiles) =>
-      listUnchecked(files, { before: release(), after: release() }, { ofBrokers: [], ofTopics: [] }).map(
-        ({ subject }) => subject,
-      );
+      [
+        ...compareTraits({ cluster: { quorum: 'dynamic' } }, files, upgrade).notChecked,
+        ...listUnchecked(files, { before: release(), after: release() }, { ofBrokers: [], ofTopics: [] }),
+      ].map(({ subject }) => subject);
     expect(listSubjects(withBrokers(dynamicQuorum))).toEqual([
       'whether your controllers start without controller.quorum.voters',
     ]);

@@ -12,6 +12,12 @@ const findStuckBrokers = (out: string) =>
     /alter-partition-channel-manager\]: Error due to/.test(readFileSync(log, 'utf8')),
   );
 
+/** The log directories in which a broker has created replicas. */
+function listUsedDirectories(log: string): string {
+  const names = readFileSync(log, 'utf8').match(/(?<=Created log for partition \S+ in \S+\/)log-\d/g);
+  return [...new Set(names)].toSorted().join(', ');
+}
+
 const onBrokers = (what: string) => [1, 2, 3].map((id) => `${what} broker-${id}`);
 const there = [
   'migrate controllers',
@@ -25,6 +31,7 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
   const file = writeBrokerConfig([
     ...defaults,
     'log.retention.hours=36',
+    'log.dirs=/disk-a,/disk-b',
     'inter.broker.protocol.version=3.9',
   ]);
   const flags = ['--rollback-after', 'kraft-brokers', '--broker-config', file];
@@ -62,6 +69,9 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
     before: { 'zookeeper.session.timeout.ms': '18000', tickTime: '2000' },
     after: { 'broker.session.timeout.ms': '9000', 'broker.heartbeat.interval.ms': '2000' },
   });
+  const directories = globSync(join(out, '**/nodes/broker-*.log')).map(listUsedDirectories);
+  expect(new Set(directories)).toEqual(new Set(['log-1, log-2']));
+  expect(document).toContain('2 log directories on each broker');
   expect(run.safety).toMatchObject({ lost: 0, phantom: 0, corrupted: 0, divergent: 0 });
   expect(run.processes.crashes).toBe(0);
   expect(document).toMatch(/ZkMigrationState is 3/);

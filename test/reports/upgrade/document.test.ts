@@ -254,7 +254,7 @@ The brokers used 2 settings from server.properties.
 
 The test cluster used its own values for listeners.
 
-These settings were ignored: ssl.keystore.location. A setting is ignored if it needs a plug-in or login that the test cluster lacks, refers to a host or file, is too large for the test cluster, or is unknown to Kafka.
+These settings were ignored: ssl.keystore.location. A setting is ignored if it needs a plug-in, login or feature that the test cluster lacks, refers to a host or file, is too large for the test cluster, or is unknown to Kafka.
 `);
   });
 

@@ -66,7 +66,7 @@ export function listConfigurations(
   const [good, bad] = files.map((file, index) => {
     const option = index === 0 ? '--good' : '--bad';
     const written = readEnd(option, file).settings;
-    const { kept } = nameFileInErrors(option, file, () => fitBrokerConfig(written, known, sizes.brokers));
+    const { kept } = nameFileInErrors(option, file, () => fitBrokerConfig(written, known, { sizes }));
     return { written, kept };
   }) as [BrokerFile, BrokerFile];
   const broker = { ...good.kept, ...bad.kept };

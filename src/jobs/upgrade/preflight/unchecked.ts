@@ -3,6 +3,7 @@
 import type { Gap } from '../../../base/gap.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { securitySettings } from '../../../kafka/setup/broker-security.ts';
+import { belongsToCluster } from '../../../kafka/setup/own-settings.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import type { Releases } from './ask-kafka.ts';
 import { listClasses } from './classes.ts';
@@ -18,8 +19,9 @@ export function listUnchecked(
 ): Gap[] {
   const settings = brokerConfig?.settings ?? {};
   const parsed = selectParsable(settings, releases);
+  // traits.ts names the settings of a cluster that matter.
   const skipped = leftOut.ofBrokers.filter(
-    (key) => !(key in parsed || securitySettings.test(key) || listClasses(key, settings[key]!).length > 0),
+    (key) => !(key in parsed || belongsToCluster(key) || listClasses(key, settings[key]!).length > 0),
   );
   const explain = (key: string): string => {
     if (isUnresolved(settings[key]!) || key.startsWith('config.providers'))
@@ -28,31 +30,15 @@ export function listUnchecked(
       ? 'the test cluster does not have your files and hosts'
       : 'Kafka itself has no such setting';
   };
-  const ephemeral = (brokerConfig?.cluster?.pools ?? []).flatMap(({ name, isEphemeral }) =>
-    isEphemeral ? name : [],
-  );
   const unchecked = [
     ...Array.from(Map.groupBy(skipped, explain), ([reason, keys]) => ({ subject: listNames(keys), reason })),
     Object.keys(settings).some((key) => securitySettings.test(key)) && {
       subject: 'your own certificates, logins and permissions',
       reason: 'the test cluster does not use them',
     },
-    settings['remote.log.storage.system.enable']?.toLowerCase() === 'true' && {
-      subject: 'tiered storage',
-      reason: 'the test cluster has no remote storage',
-    },
     needsDynamicQuorum(settings) && {
       subject: 'whether your controllers start without controller.quorum.voters',
       reason: 'they do only if kafka-features.sh describe shows the finalized level 1 for kraft.version',
-    },
-    brokerConfig?.cluster !== undefined && {
-      subject: "restarts by Strimzi's operator",
-      reason:
-        'the rehearsal waits for each clean shutdown, but Kubernetes kills a broker after terminationGracePeriodSeconds (30 s by default); use "watch" on a staging cluster',
-    },
-    ephemeral.length > 0 && {
-      subject: `restarts with an empty disk (node pool ${listNames(ephemeral)})`,
-      reason: 'these pods have ephemeral storage, but the nodes of the test cluster keep their disks',
     },
     leftOut.ofTopics.length > 0 && {
       subject: `${listNames(leftOut.ofTopics)} of your topics`,

@@ -32,6 +32,8 @@ export interface StrimziCluster {
   zookeeperTimeouts?: Record<string, string>;
   /** The operator gives each broker a `broker.rack`. */
   isRackAware?: boolean;
+  /** The most JBOD volumes that a broker has; missing if no broker has several. */
+  logDirectories?: number;
   /** Before Strimzi had node pools, `spec.kafka` and `spec.zookeeper` were the two pools. */
   pools?: NodePool[];
   /** Keys of `spec.kafka.config` that the operator does not give to the brokers. */
@@ -121,10 +123,14 @@ export function readStrimziKafka(
   const { listeners, authorization, tieredStorage, config = {} } = spec.kafka;
   const version = status?.kafkaVersion ?? spec.kafka.version;
   const ignored = Object.keys(config).filter((name) => isIgnoredByStrimzi(name, version));
-  const pools = findResources(documents, 'KafkaNodePool')
+  const poolResources = findResources(documents, 'KafkaNodePool')
     .map((resource) => parseResource(poolSchema, resource))
-    .filter((pool) => (pool.metadata.labels?.[clusterLabel] ?? metadata.name) === metadata.name)
-    .map(toNodePool);
+    .filter((pool) => (pool.metadata.labels?.[clusterLabel] ?? metadata.name) === metadata.name);
+  const pools = poolResources.map(toNodePool);
+  const ofBrokers = poolResources.flatMap((pool) => (pool.spec.roles.includes('broker') ? pool.spec : []));
+  const logDirectories = Math.max(
+    ...(pools.length > 0 ? ofBrokers : [spec.kafka]).map(({ storage }) => storage?.volumes?.length ?? 1),
+  );
   const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
   const allPools = [
     ...(pools.length > 0 ? pools : toImplicitPool('kafka', 'broker', spec.kafka)),
@@ -143,8 +149,8 @@ export function readStrimziKafka(
     settings: {
       ...Object.fromEntries(Object.entries(config).filter(([key]) => !ignored.includes(key))),
       ...translateListeners(listeners),
-      // The test cluster has its own authorizer and no remote storage, so only the names of these two
-      // settings matter.
+      // The test cluster has its own authorizer and no remote storage, so these two settings only
+      // tell what the brokers have.
       ...(authorization !== undefined && { 'authorizer.class.name': authorization.type }),
       ...(Boolean(tieredStorage) && { 'remote.log.storage.system.enable': 'true' }),
     },
@@ -154,6 +160,7 @@ export function readStrimziKafka(
       metadataVersion: status?.kafkaMetadataVersion ?? spec.kafka.metadataVersion,
       brokers: spec.kafka.replicas,
       ...(Boolean(spec.kafka.rack) && { isRackAware: true }),
+      ...(logDirectories > 1 && { logDirectories }),
       ...describePools(pools),
       ...(allPools.length > 0 && { pools: allPools }),
       ...(hasZooKeeper && { mode: 'zk', zookeepers: spec.zookeeper?.replicas }),

@@ -1,7 +1,7 @@
 /** With which settings the brokers were rehearsed. */
 
 import type { Table } from '../../../base/text/table.ts';
-import { formatCount, formatKnown, pluralize } from '../../../base/text/words.ts';
+import { formatCount, formatKnown, joinWithAnd, pluralize } from '../../../base/text/words.ts';
 import type { ConfigurationSummary } from '../../../judge/formats/upgrade-json.ts';
 import { type ChangedSetting, compareBehaviour } from '../../../judge/verdicts/upgrade/behaviour.ts';
 import type { Rehearsal } from '../../../judge/verdicts/upgrade/rehearsal.ts';
@@ -52,14 +52,17 @@ export function writeConfiguration(rehearsal: Rehearsal): Table[] {
 }
 
 function describeBrokers(configuration: ConfigurationSummary): string[] {
-  const { file, kept, security, replaced, leftOut, preparations = [] } = configuration;
+  const { file, kept, security, replaced, leftOut, copied = [], preparations = [] } = configuration;
   if (file === null)
     return ["The brokers used Kafka's default configuration. Your own settings were not rehearsed."];
-  const ignored = `These settings were ignored: ${leftOut.join(', ')}. A setting is ignored if it needs a plug-in or login that the test cluster lacks, refers to a host or file, is too large for the test cluster, or is unknown to Kafka.`;
+  const ignored = `These settings were ignored: ${leftOut.join(', ')}. A setting is ignored if it needs a plug-in, login or feature that the test cluster lacks, refers to a host or file, is too large for the test cluster, or is unknown to Kafka.`;
   return [
     ...preparations.map((phrase) => `Before the upgrade, ${phrase}.`),
     `The brokers used ${pluralize(kept, 'setting')} from ${file}.`,
     ...(security === undefined ? [] : [`Clients and brokers used ${security}, as in your configuration.`]),
+    ...(copied.length === 0
+      ? []
+      : [`To resemble your cluster, the test cluster had ${joinWithAnd(copied)}.`]),
     ...(replaced.length === 0 ? [] : [`The test cluster used its own values for ${replaced.join(', ')}.`]),
     ...(leftOut.length === 0 ? [] : [ignored]),
   ];
