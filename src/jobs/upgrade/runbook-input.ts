@@ -29,16 +29,30 @@ export function describeForRunbook({
   };
 }
 
-export function maskFinding({ edit, topics, step, ...finding }: SetupProblem): Finding {
-  if (edit === undefined) return { ...finding, ...(step && { step }) };
-  const mask = ([key, value]: [string, string | null]): [string, string | null] => [
+export function maskFinding(found: SetupProblem): Finding {
+  const { severity, problem, remedy, edit, topics } = found;
+  const step = chooseStep(found);
+  if (step === undefined) return { severity, problem, remedy };
+  const masked = Object.entries(edit ?? {}).map(([key, value]) => [
     key,
     value === null || value === unknownValue ? value : maskSetting(key, value),
-  ];
-  const masked = { ...finding, edit: Object.fromEntries(Object.entries(edit).map(mask)) };
-  if (topics === undefined) return { ...masked, step: step ?? 'new-version' };
+  ]);
+  return {
+    severity,
+    problem,
+    remedy,
+    step,
+    ...(edit && { edit: Object.fromEntries(masked) }),
+    ...(topics && { topics: [...topics] }),
+  };
+}
+
+function chooseStep({ severity, edit, topics, step }: SetupProblem): Finding['step'] {
+  // The user has to correct the file, and to rehearse again.
+  if (severity === 'blocking') return undefined;
   // Removing a harmless override from many topics is not worth a step.
-  return { ...masked, topics: [...topics], ...(finding.severity !== 'optional' && { step: 'topics' }) };
+  if (topics !== undefined) return severity === 'required' ? 'topics' : undefined;
+  return step ?? (edit && 'new-version');
 }
 
 /** The rest of a broken line of JAAS looks like a setting, and its key can be a password. */

@@ -16,7 +16,6 @@ export function checkControllerQuorum({ brokerConfig }: SetupFiles, { from }: Up
       problem: `Kafka ${from} has only static quorums, which elect no leader without controller.quorum.voters`,
       remedy: 'keep controller.quorum.voters until you have upgraded the feature kraft.version to 1',
       edit: { 'controller.quorum.voters': unknownValue },
-      step: 'preparation',
     },
   ];
 }

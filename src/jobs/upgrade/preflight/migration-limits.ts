@@ -85,7 +85,7 @@ function refuseEarlyRoles(settings: Properties): SetupProblem[] {
   const problem =
     'with process.roles, a broker does not register in ZooKeeper, so the migration never begins';
   const remedy = 'remove it until the brokers restart in KRaft mode';
-  return [{ severity: 'blocking', problem, remedy, edit: { 'process.roles': null }, step: 'preparation' }];
+  return [{ severity: 'blocking', problem, remedy, edit: { 'process.roles': null } }];
 }
 
 function refuseTakenId(settings: Properties): SetupProblem[] {

@@ -24,6 +24,9 @@ const restart = ({ step, diff }: StepContext, kind: NodeKind): Instructions =>
 function startControllers({ step, brokers, controllers }: StepContext): Instructions {
   return {
     blocks: [
+      text(
+        'The controllers form a static quorum, as in the rehearsal. They change nothing in your cluster yet.',
+      ),
       ...describeLogins(brokers).map(text),
       place('each controller'),
       text('Save this file as `$CONFIG`:'),

@@ -38,19 +38,25 @@ function changeTopics({ request }: StepContext): Instructions {
         'Change the topics. Leave out a topic if that file shows that it only inherits the setting from the brokers.',
       ),
       shell(...findings.flatMap(alterTopics)),
-      text('Check that only these settings have changed:'),
-      shell(`${describe} | diff overrides-before.txt - | grep '^[<>]'`),
+      ...check(
+        ...[...new Set(findings.flatMap(listRemovedKeys))].map((key) => ({
+          meaning: `No topic overrides ${key}.`,
+          command: `${describe} | grep -c '^ *${key}='`,
+          output: '0',
+        })),
+      ),
     ],
     wayBack: [text('Set the values of `overrides-before.txt` again, with `--add-config`.')],
   };
 }
 
-function alterTopics({ topics = [], edit = {} }: Finding): string[] {
-  const entries = Object.entries(edit);
-  const removed = entries.flatMap(([key, value]) => (value === null ? key : []));
-  const added = entries.flatMap(([key, value]) =>
-    value === null ? [] : `${key}=${value.includes(',') ? `[${value}]` : value}`,
-  );
+const listRemovedKeys = ({ edit = {} }: Finding): string[] =>
+  Object.keys(edit).filter((key) => edit[key] === null);
+
+function alterTopics(finding: Finding): string[] {
+  const { topics = [], edit = {} } = finding;
+  const removed = listRemovedKeys(finding);
+  const added = Object.entries(edit).flatMap(([key, value]) => (value === null ? [] : `${key}=${value}`));
   const options = [
     ...(removed.length === 0 ? [] : ['--delete-config', removed.join()]),
     ...(added.length === 0 ? [] : ['--add-config', added.join()]),

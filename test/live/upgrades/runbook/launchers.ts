@@ -12,7 +12,7 @@ const tools = {
   'kafka-jmx': 'org.apache.kafka.tools.JmxTool',
   'kafka-metadata-quorum': 'org.apache.kafka.tools.MetadataQuorumCommand',
   'kafka-storage': 'kafka.tools.StorageTool',
-  'kafka-topics': 'org.apache.kafka.tools.TopicCommand',
+  'kafka-topics': 'org.apache.kafka.tools.TopicCommand kafka.admin.TopicCommand',
 };
 
 const runClass = `home=$(dirname "$0")/..

@@ -4,7 +4,7 @@ import { getInstallation, home, type Machine, startMachines } from './machines.t
 import type { Node } from './operator.ts';
 
 export const brokerIds = [1, 2, 3];
-const controllerIds = [101, 102, 103];
+export const controllerIds = [101, 102, 103];
 export const getClientPort = (id: number) => 39190 + id;
 export const logDirectories = [`${home}/disk-a`, `${home}/disk-b`];
 export const passwords = { broker: 'broker-secret', admin: 'admin-secret', shop: 'shop-secret' };
@@ -17,12 +17,12 @@ const config = `${home}/server.properties`;
 const logIn = (user: keyof typeof passwords) =>
   `org.apache.kafka.common.security.scram.ScramLoginModule required username="${user}" password="${passwords[user]}";`;
 
-export const adminProperties = `security.protocol=SASL_PLAINTEXT
+const adminProperties = `security.protocol=SASL_PLAINTEXT
 sasl.mechanism=SCRAM-SHA-512
 sasl.jaas.config=${logIn('admin')}
 `;
 
-export const writeBrokerProperties = (id: number) => `broker.id=${id}
+const writeBrokerProperties = (id: number) => `broker.id=${id}
 listeners=INTERNAL://:9092,CLIENT://:${getClientPort(id)}
 advertised.listeners=INTERNAL://broker-${id}:9092,CLIENT://127.0.0.1:${getClientPort(id)}
 listener.security.protocol.map=INTERNAL:SASL_PLAINTEXT,CLIENT:SASL_PLAINTEXT
@@ -57,8 +57,27 @@ admin.enableServer=false
 authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
 `;
 
-/** @param versions the first one is started */
-export async function startTeamCluster(versions: string[]) {
+export interface Team {
+  /** The first one is started. */
+  versions: string[];
+  writeBrokerProperties(id: number): string;
+  adminProperties: string;
+  zooKeeperProperties: string;
+  /** The settings of its topics. */
+  overrides?: Record<string, string>;
+  /** Puts further files on the machines. */
+  install?(machines: Machine[]): Promise<void>;
+}
+
+export const teamWithSasl: Team = {
+  versions: ['3.9.2', '4.4.0'],
+  writeBrokerProperties,
+  adminProperties,
+  zooKeeperProperties,
+};
+
+export async function startTeamCluster(team: Team) {
+  const { versions } = team;
   await using stack = new AsyncDisposableStack();
   const { machines } = stack.use(
     await startMachines(versions, {
@@ -69,14 +88,15 @@ export async function startTeamCluster(versions: string[]) {
   );
   for (const machine of machines) {
     await machine.write(jaasFile, jaas);
-    await machine.write('admin.properties', adminProperties);
+    await machine.write('admin.properties', team.adminProperties);
   }
+  await team.install?.(machines);
   const nodes = machines.map((machine) => describeNode(machine, versions));
   const runTool = (machine: Machine, command: string) =>
     machine.run(`KAFKA_OPTS=${jaasOption} ${getInstallation(versions[0]!)}/bin/${command}`);
 
   const zooKeeper = machines[0]!;
-  await zooKeeper.write(config, zooKeeperProperties);
+  await zooKeeper.write(config, team.zooKeeperProperties);
   await runTool(zooKeeper, `zookeeper-server-start.sh -daemon ${config}`);
   const createRoot = () => runTool(zooKeeper, 'zookeeper-shell.sh zookeeper:2181 create /kafka 2>&1');
   await expect.poll(createRoot, { timeout: 60_000 }).toContain('Created /kafka');
@@ -84,11 +104,11 @@ export async function startTeamCluster(versions: string[]) {
     const credential = `--add-config 'SCRAM-SHA-512=[password=${password}]'`;
     await runTool(
       zooKeeper,
-      `kafka-configs.sh --zookeeper ${zooKeeperAddress} --alter --user ${user} ${credential}`,
+      `kafka-configs.sh --zookeeper ${zooKeeperAddress} --alter --entity-type users --entity-name ${user} ${credential}`,
     );
   }
   for (const { machine, variables } of nodes.filter(({ role }) => role === 'broker')) {
-    await machine.write(config, writeBrokerProperties(Number(variables.NODE_ID)));
+    await machine.write(config, team.writeBrokerProperties(Number(variables.NODE_ID)));
     await runTool(machine, `kafka-server-start.sh -daemon ${config}`);
   }
   return Object.assign(stack.move(), { nodes });
@@ -104,6 +124,7 @@ function describeNode(machine: Machine, versions: string[]): Node {
     BROKER_COUNT: String(brokerIds.length),
     JAAS_FILE: jaasFile,
     VOTERS: controllerIds.map((each) => `${each}@controller-${each}:9093`).join(),
+    CONTROLLER_PRINCIPALS: 'User:CN=controller',
     NODE_ID: id,
     CONFIG: config,
     ...(kind === 'controller' && {

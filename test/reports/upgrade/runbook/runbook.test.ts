@@ -1,0 +1,258 @@
+/** test/live/upgrades/runbook.test.ts follows a runbook. These tests cover the setups that it does not have. */
+import { execFileSync } from 'node:child_process';
+import { parse } from 'dot-properties';
+import { describe, expect, test } from 'vitest';
+import type { Properties } from '../../../../src/jobs/upgrade/preflight/finding.ts';
+import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
+import { describeForRunbook, maskFinding } from '../../../../src/jobs/upgrade/runbook-input.ts';
+import type { UpgradeRequest } from '../../../../src/judge/formats/upgrade-json.ts';
+import type { Rehearsal } from '../../../../src/judge/verdicts/upgrade/rehearsal.ts';
+import { listControllerSettings } from '../../../../src/kafka/setup/broker-config.ts';
+import { renderRunbookHtml, renderRunbookMarkdown } from '../../../../src/reports/upgrade/runbook/render.ts';
+import { writeRunbook } from '../../../../src/reports/upgrade/runbook/runbook.ts';
+
+const migration = { from: '3.9.2', to: '4.4.0', mode: 'zk-to-kraft', maxOutageMs: 1_000 } as const;
+const rolling = { ...migration, mode: 'kraft' } as const;
+const raised = { 'eligible.leader.replicas.version': '1', 'metadata.version': '33' };
+const withZooKeeper = { 'broker.id': '1', 'zookeeper.connect': 'zk:2181', listeners: 'PLAINTEXT://:9092' };
+const aclAuthorizer = { 'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer' };
+
+function rehearse(route: UpgradeRequest, settings: Properties, others = {}) {
+  const files = { brokerConfig: { path: 'server.properties', settings }, settingsAfter: {}, ...others };
+  const configuration = {
+    ...{ file: 'server.properties', kept: 0, replaced: [], leftOut: [], newDefaults: [] },
+    ...describeForRunbook(files),
+    controllerSettings: listControllerSettings(settings),
+    preflight: { findings: inspectFiles(files, route).map(maskFinding), diff: [], notChecked: [] },
+  };
+  const report = { steps: [{ what: 'finalize', raised }] };
+  return { request: { ...route, configuration }, verdict: 'go', report } as unknown as Rehearsal;
+}
+
+const render = (rehearsal: Rehearsal) => renderRunbookMarkdown(writeRunbook(rehearsal));
+const write = (...args: Parameters<typeof rehearse>) => render(rehearse(...args));
+const listTitles = (runbook: string) => runbook.match(/(?<=^## Step \d+: ).*/gm);
+const findStep = (runbook: string, title: string) =>
+  runbook.split(/^## /m).find((step) => step.split('\n')[0]!.includes(title))!;
+const listCode = (markdown: string, language: string) =>
+  Array.from(
+    markdown.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)\\n\`\`\`$`, 'gms')),
+    ([, code]) => code!,
+  );
+const readControllerFile = (runbook: string) => parse(listCode(runbook, 'properties')[0]!);
+const readDiff = (runbook: string, title: string) =>
+  listCode(findStep(runbook, title), 'diff')[0]!.split('\n');
+
+describe('the steps', () => {
+  const wholeWay = write({ ...migration, from: '3.6.2', via: '3.9.2' }, withZooKeeper);
+
+  test('follow the stages of the rehearsal, and mark each point of no return', () => {
+    expect(listTitles(wholeWay)).toEqual([
+      'Check the cluster',
+      'Restart the brokers with Kafka 3.9.2',
+      'Upgrade the protocol version (point of no return)',
+      'Start the KRaft controllers',
+      'Restart the brokers in migration mode',
+      'Check that the metadata was copied',
+      'Restart the brokers in KRaft mode',
+      'Finalize the migration (point of no return)',
+      'Shut down ZooKeeper',
+      'Restart the controllers with Kafka 4.4.0',
+      'Restart the brokers with Kafka 4.4.0',
+      'Upgrade the features (point of no return)',
+    ]);
+  });
+
+  test('each have a check, and each change has its way back', () => {
+    const [first, ...changes] = listTitles(wholeWay)!.map((title) => findStep(wholeWay, title));
+    for (const step of [first, ...changes]) expect(step).toMatch(/^# .* Prints /m);
+    for (const step of changes) expect(step).toContain('### Way back');
+  });
+
+  test('keep the old protocol until all brokers have the new version', () => {
+    const key = 'inter.broker.protocol.version';
+    expect(readDiff(wholeWay, 'with Kafka 3.9.2')).toEqual([`+${key}=3.6`]);
+    expect(readDiff(wholeWay, 'protocol version')).toEqual([`-${key}=3.6`, `+${key}=3.9`]);
+  });
+
+  test('finalize only when no broker uses ZooKeeper, as the rehearsal does', () => {
+    expect(findStep(wholeWay, 'in KRaft mode')).toContain('Prints 0.\nread_metric MigratingZkBrokerCount');
+  });
+
+  test('of a patch have no point of no return', () => {
+    const patch = write({ ...rolling, from: '3.9.1', to: '3.9.2', mode: 'kraft-combined' }, {});
+    expect(listTitles(patch)).toEqual(['Check the cluster', 'Restart the nodes with Kafka 3.9.2']);
+  });
+
+  test('prepare the brokers in a restart of their own if the migration needs that', () => {
+    const settings = { 'zookeeper.connect': 'zk:2181', 'inter.broker.protocol.version': '3.7' };
+    expect(readDiff(write(migration, settings), 'Prepare the brokers')).toEqual([
+      '-inter.broker.protocol.version=3.7',
+      '+inter.broker.protocol.version=3.9',
+      `+broker.id=\${NODE_ID}`,
+      '+broker.id.generation.enable=false',
+    ]);
+  });
+
+  test('make the changes of the findings when they are due, and list the others first', () => {
+    const limit = 'message.timestamp.difference.max.ms';
+    const settings = {
+      [`log.${limit}`]: '5',
+      'min.insync.replicas': '2',
+      'sasl.oauthbearer.jwks.endpoint.url': 'https://login/keys',
+    };
+    const topics = [{ name: 'orders', partitions: 1, replicationFactor: 3, config: { [limit]: '9' } }];
+    const runbook = write(rolling, settings, { topics, settingsAfter: { 'num.io.threads': '16' } });
+    expect(findStep(runbook, 'Check the cluster')).toMatch(/^- Kafka 4 rejects the URL.*KAFKA\\_OPTS\.$/m);
+    expect(findStep(runbook, 'topics')).toMatch(
+      /for TOPIC in orders;.*--delete-config \S+difference\S+ --add-config \S+before\.max\.ms=9,/s,
+    );
+    expect(readDiff(runbook, 'brokers with')).toEqual([
+      `-log.${limit}=5`,
+      '+log.message.timestamp.before.max.ms=5',
+      '+log.message.timestamp.after.max.ms=5',
+      '+num.io.threads=16',
+    ]);
+    expect(runbook).toMatch(/^MIN_ISR=2 /m);
+    expect(findStep(runbook, 'features')).toMatch(/--entity-default.*--feature metadata\.version=33/s);
+  });
+});
+
+describe('the controllers', () => {
+  test('get a complete file, the id of the cluster and a formatted directory', () => {
+    const runbook = write(migration, { ...withZooKeeper, 'num.partitions': '8', 'log.retention.hours': '1' });
+    expect(listCode(runbook, 'properties')[0]).toMatchInlineSnapshot(`
+      "# The controller and its quorum
+      process.roles=controller
+      node.id=\${NODE_ID}
+      controller.quorum.voters=\${VOTERS}
+      log.dirs=\${METADATA_DIR}
+      listeners=CONTROLLER://\${CONTROLLER_ADDRESS}
+      controller.listener.names=CONTROLLER
+      listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT
+
+      # ZooKeeper, until the migration is finalized
+      zookeeper.metadata.migration.enable=true
+      zookeeper.connect=\${ZOOKEEPER}
+
+      # Connections to the brokers
+      inter.broker.listener.name=PLAINTEXT
+
+      # The brokers' settings that now take effect on the controllers
+      num.partitions=8"
+    `);
+    expect(findStep(runbook, 'controllers')).toMatch(
+      /kafka-cluster\.sh cluster-id.*\nkafka-storage\.sh format --cluster-id=/,
+    );
+  });
+
+  test('get the settings that the rehearsal gave them with --set', () => {
+    const givenSettings = { controller: { 'broker.session.timeout.ms': '30000' } };
+    const runbook = write(
+      migration,
+      { ...withZooKeeper, 'broker.session.timeout.ms': '1' },
+      { givenSettings },
+    );
+    expect(runbook.match(/^broker\.session.*/gm)).toEqual(['broker.session.timeout.ms=30000']);
+  });
+
+  test('with ACLs, admit the nodes without making anonymous clients super users', () => {
+    expect(readControllerFile(write(migration, { ...withZooKeeper, ...aclAuthorizer }))).toMatchObject({
+      'listener.security.protocol.map': expect.stringMatching(/,CONTROLLER:SASL_PLAINTEXT$/),
+      'authorizer.class.name': expect.stringMatching(/StandardAuthorizer$/),
+      'super.users': 'User:kraft-node',
+    });
+  });
+
+  test("with mutual TLS, use the brokers' stores, and are allowed to send requests to the brokers", () => {
+    const runbook = write(migration, {
+      ...{ ...withZooKeeper, ...aclAuthorizer, 'super.users': 'User:broker' },
+      'inter.broker.listener.name': 'INTERNAL',
+      'listener.security.protocol.map': 'INTERNAL:SSL',
+      'listener.name.internal.ssl.client.auth': 'required',
+      'listener.name.internal.ssl.key.password': 'key-secret',
+    });
+    const password = 'listener.name.controller.ssl.key.password';
+    expect(readControllerFile(runbook)).toMatchObject({
+      'listener.security.protocol.map': 'INTERNAL:SSL,CONTROLLER:SASL_SSL',
+      [password]: '<your listener.name.internal.ssl.key.password>',
+    });
+    expect(readDiff(runbook, 'migration mode')).toEqual(
+      expect.arrayContaining([
+        `+super.users=User:broker;\${CONTROLLER_PRINCIPALS}`,
+        `+${password}=<your listener.name.internal.ssl.key.password>`,
+      ]),
+    );
+  });
+
+  test('do not take the name of the control plane listener, and keep a listener that the team has prepared', () => {
+    const map = { ...withZooKeeper, 'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:SSL' };
+    const findName = (settings: Properties) =>
+      readControllerFile(write(migration, settings))['controller.listener.names'];
+    expect(findName({ ...map, 'control.plane.listener.name': 'CONTROLLER' })).toBe('KRAFT');
+    expect(findName({ ...map, 'controller.listener.names': 'CONTROLLER' })).toBe('CONTROLLER');
+  });
+});
+
+describe("the user's text", () => {
+  const rules = String.raw`RULE:^CN=(.*?)\,.*$/$1/,<b>\`\`\`'`;
+  const rehearsal = rehearse(migration, {
+    ...withZooKeeper,
+    'zookeeper.connect': "zk:2181/$(reboot)'",
+    'zookeeper.ssl.keystore.password': 'first-secret',
+    'password.encoder.secret': 'second-secret',
+    'listener.name.plaintext.plain.sasl.jaas.config': 'Module required password="third-secret";',
+    'delegation.token.master.key': 'fourth-secret',
+    'user_fifth-secret': '',
+    'ssl.principal.mapping.rules': rules,
+  });
+  const runbook = render(rehearsal);
+
+  test('has no secret, in the runbook or in what is stored for it', () => {
+    expect(runbook + JSON.stringify(rehearsal.request)).not.toMatch(/\w-secret/);
+    expect(readControllerFile(runbook)).toMatchObject({
+      'password.encoder.secret': '<your password.encoder.secret>',
+    });
+  });
+
+  test('stays text in files, commands and the page', () => {
+    expect(readControllerFile(runbook)).toMatchObject({ 'ssl.principal.mapping.rules': rules });
+    expect(runbook).not.toContain('reboot');
+    for (const script of listCode(runbook, 'sh')) execFileSync('sh', ['-n'], { input: script });
+    expect(renderRunbookHtml(writeRunbook(rehearsal))).toContain('&lt;b&gt;');
+  });
+});
+
+test('declares each variable that it uses, and no other', () => {
+  for (const runbook of [write(migration, withZooKeeper), write(rolling, {})]) {
+    const code = ['sh', 'diff', 'properties'].flatMap((language) => listCode(runbook, language)).join('\n');
+    const used = new Set(code.match(/(?<=\$\{?)[A-Z]\w+/g));
+    const declared = new Set(code.match(/(?<=^ *)[A-Z]\w+(?==)/gm));
+    expect(used.symmetricDifference(declared)).toEqual(
+      new Set(runbook.includes('KRAFT_EPOCH') ? ['KRAFT_EPOCH'] : []),
+    );
+  }
+});
+
+test.each([
+  ['Strimzi', { brokerConfig: { path: 'kafka.yaml', settings: {}, cluster: { ignored: [] } } }],
+  ['Amazon MSK', { provider: 'Amazon MSK' }],
+])('says that %s does the steps, and has none', (manager, files) => {
+  const runbook = write(migration, withZooKeeper, files);
+  expect(runbook).toMatch(new RegExp(`${manager}.* restarts them, so there are no steps to execute by hand`));
+  expect(runbook).not.toContain('```');
+});
+
+test('warns after a No-go, and does not guess the feature levels', () => {
+  const runbook = render({ ...rehearse(rolling, {}), verdict: 'no-go', report: null });
+  expect(runbook).toContain('Do not start yet: the verdict of the rehearsal was No-go.');
+  expect(findStep(runbook, 'features')).not.toContain('--feature');
+});
+
+test('of an earlier rehearsal has the settings that it stored, and says what it assumes', () => {
+  const rehearsal = rehearse(migration, { ...withZooKeeper, 'num.partitions': '8' });
+  delete rehearsal.request.configuration!.settings;
+  expect(readControllerFile(render(rehearsal))).toMatchObject({ 'num.partitions': '8' });
+  expect(render(rehearsal)).toContain("assume Kafka's default, one PLAINTEXT listener");
+  expect(write(migration, withZooKeeper)).not.toContain('assume');
+});
