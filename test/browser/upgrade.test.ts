@@ -7,20 +7,30 @@ import { renderHtml } from '../../src/reports/upgrade/render.ts';
 import { evaluateRehearsal } from '../judge/verdicts/upgrade/evaluate-rehearsal.ts';
 import { availability, literalUpgrade, request, window } from '../judge/verdicts/upgrade/literal-upgrade.ts';
 import { hostileName } from '../reports/html/night.ts';
+import { refuseMigration, rehearseMigration } from '../reports/upgrade/team-migration.ts';
 import { desktop, expectReadable, pages, phone } from './browser.ts';
 
 /** Real rehearsals, which have more steps and longer texts. */
 const reportAgain = (folder: string) =>
   renderHtml(readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results));
 
+/** The width of A4 without the margins, in CSS pixels. */
+const paperWidth = 703;
+
 const open = pages(async () => {
   const produce = availability([window(41_000, 1_300)], [window(52_000, 400)]);
   const hostile = { troubles: [{ atMs: 1, task: 'roll', what: hostileName }], notes: [] };
-  const { harness } = literalUpgrade();
+  const { harness, safety } = literalUpgrade();
   return {
     go: renderHtml(evaluateRehearsal(request, literalUpgrade({ produce }))),
     upgrade: reportAgain('results/reference/upgrade'),
     migration: reportAgain('results/reference/migration'),
+    'whole-way': reportAgain('results/reference/teams/logistics/whole-way'),
+    long: renderHtml(rehearseMigration()),
+    refused: renderHtml(refuseMigration()),
+    inconclusive: renderHtml(
+      evaluateRehearsal(request, literalUpgrade({ safety: { ...safety, lost: null } })),
+    ),
     'no-go': renderHtml(evaluateRehearsal(request, literalUpgrade({ harness: { ...harness, ...hostile } }))),
   };
 }, 'h1');
@@ -29,11 +39,11 @@ describe('the report of an upgrade', () => {
   it('begins with the verdict and what a change board needs; every step is in the details', () =>
     open('go', {}, async (page) => {
       expect(await page.locator('h1').textContent()).toMatch(/^Go, Kafka 3\.9\.2 to 4\.3\.1 in KRaft/);
-      expect(await page.locator('h2').allTextContents()).toEqual([
-        ...['What users will notice', 'Rollback', 'Checklist'],
+      expect(await page.locator('.decision h2').allTextContents()).toEqual([
+        ...['What must change first', 'What users will notice', 'Point of no return', 'About this rehearsal'],
       ]);
-      await page.getByText('Steps', { exact: true }).click();
-      expect(await page.locator('details[open] tbody tr').count()).toBe(7);
+      expect(await page.locator('header li').count()).toBe(2);
+      expect(await page.locator('.details section:has(figure) tbody tr').count()).toBe(7);
     }));
 
   it.each([
@@ -65,15 +75,32 @@ describe('the report of an upgrade', () => {
 
   it('is readable on every device', () =>
     open('migration', {}, async (page) => {
-      for (const details of await page.locator('details').all()) await details.locator('summary').click();
       await expectReadable(page, 'upgrade');
     }));
 
-  it.each(['upgrade', 'migration'])('fits on one sheet of paper: %s', (name) =>
+  const printed = ['upgrade', 'migration', 'whole-way', 'long', 'refused', 'no-go', 'inconclusive'];
+
+  it.each(printed)('has the decision and its signature on one sheet of paper: %s', (name) =>
     open(name, {}, async (page) => {
       await page.emulateMedia({ media: 'print' });
+      expect(await page.locator('.signature').isVisible()).toBe(true);
+      const fontSize = await page.evaluate(
+        'parseFloat(getComputedStyle(document.querySelector("li")).fontSize)',
+      );
+      expect(fontSize).toBeGreaterThan(10);
+      await page.evaluate('document.querySelector(".details")?.remove()');
       const pdf = await page.pdf({ preferCSSPageSize: true });
       expect(/\/Count (\d+)/.exec(pdf.toString('latin1'))![1]).toBe('1');
+    }),
+  );
+
+  it.each(printed)('hides nothing on paper, and cuts nothing off: %s', (name) =>
+    open(name, { viewport: { width: paperWidth, height: 1_000 } }, async (page) => {
+      await page.emulateMedia({ media: 'print' });
+      const missing = await page.evaluate(`[...document.querySelectorAll('h2, h3, li, p, pre, td')]
+        .filter((each) => !each.checkVisibility() || each.getBoundingClientRect().right > ${paperWidth + 1})
+        .map((each) => each.textContent)`);
+      expect(missing).toEqual([]);
     }),
   );
 });

@@ -4,8 +4,9 @@ import { listUnknowns } from '../../src/jobs/risks/unknowns.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
 import { summarizeGaps } from '../../src/reports/gap-summary.ts';
-import { formatVerdict, readRehearsal } from '../../src/reports/upgrade/files.ts';
+import { readRehearsal } from '../../src/reports/upgrade/files.ts';
 import { renderMarkdown } from '../../src/reports/upgrade/render.ts';
+import { formatVerdict } from '../../src/reports/upgrade/terminal.ts';
 
 const withoutFiles = listUnknowns({ topics: [], nodes: {}, flows: [] } as unknown as RealSetup);
 const load = { subject: 'overload', step: 'add --load' };

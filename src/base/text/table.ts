@@ -75,8 +75,7 @@ export function htmlTable({ title = '', heads, rows }: Table): string {
   const renderRow = (tag: string, cells: readonly string[]) =>
     `<tr>${cells.map((text) => `<${tag}${classes[text] ?? ''}>${formatHtml(text)}</${tag}>`).join('')}</tr>`;
   const table = `<table>
-<thead>${renderRow('th', heads)}</thead>
-<tbody>
+${heads.some(Boolean) ? `<thead>${renderRow('th', heads)}</thead>\n` : ''}<tbody>
 ${rows.map((row) => renderRow('td', row)).join('\n')}
 </tbody>
 </table>`;

@@ -32,7 +32,8 @@ import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { githubAnnotations } from '../../reports/suite/ci.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
-import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
+import { readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
+import { formatVerdict } from '../../reports/upgrade/terminal.ts';
 import { writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
 import type { Command } from './definitions/index.ts';
@@ -76,6 +77,10 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   process.stdout.write(formatFindings(results, compared, shortenPath(folder)));
   process.stdout.write(formatAlerts(results.results));
   printTotals({ suite: results, folder, hasReports: true, compared });
+  if (rehearsal !== undefined) {
+    const [page, runbook] = ['upgrade.html', 'runbook.html'].map((name) => join(shortenPath(folder), name));
+    process.stdout.write(`  Verdict ${page}\n  Runbook ${runbook}\n`);
+  }
   return exitStatus[getNightOutcome(results, compared)];
 };
 

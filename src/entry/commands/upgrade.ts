@@ -8,6 +8,7 @@ import { exitStatus } from '../../base/errors.ts';
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
+import { version } from '../../base/version.ts';
 import { readClusterFlags } from '../../jobs/config/options/cluster.ts';
 import { hasRecords, isOwnService } from '../../jobs/config/options/team-service.ts';
 import { chooseSeed } from '../../jobs/config/options/values.ts';
@@ -16,6 +17,7 @@ import { tryToWrite } from '../../jobs/session/run-and-report.ts';
 import { describeSession, openSession } from '../../jobs/session/session.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../jobs/session/team-setup.ts';
 import { addSecurity } from '../../jobs/session/test-cluster.ts';
+import { describeInputFiles } from '../../jobs/upgrade/input-files.ts';
 import {
   prepareComparison,
   seedTopics,
@@ -37,9 +39,9 @@ import { refuseUpgrade } from '../../judge/verdicts/upgrade/rehearsal.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
 import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
 import { mergeSettings } from '../../model/cluster/settings.ts';
-import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
-import { formatPreflight } from '../../reports/upgrade/sections/preflight.ts';
+import { readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
 import { formatStages } from '../../reports/upgrade/sections/procedure.ts';
+import { formatEdits, formatPreflight, formatVerdict } from '../../reports/upgrade/terminal.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { plan } from '../../runner/suite/plan.ts';
@@ -53,6 +55,12 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   const signal = handleSignals();
   const { maxOutage = defaultPlannedOutageMs } = flags;
   const setup = await resolveSetup(getUse('upgrade'), { ...flags, maxOutage }, { project, say });
+  const inputs = describeInputFiles({
+    '--broker-config': flags.brokerConfig,
+    '--topics': flags.topics,
+    '--client-config': flags.clientConfig,
+    '--config': project?.path,
+  });
   const { clients, equip } = setup;
   const files = fitReplicasOfTopics(setup.files, flags.brokers);
   const { request, experiment, settingsAfter } = readUpgrade(flags, { files, cluster: setup.cluster });
@@ -82,7 +90,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
     const steps = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);
     process.stdout.write(
-      describeUserFiles(preview.files, preview.fitted) + formatPreflight(preview.preflight),
+      describeUserFiles(preview.files, preview.fitted) + formatPreflight(request, preview.preflight),
     );
     const isBlocked = listBlockers(preview.preflight).length > 0;
     process.stdout.write(
@@ -90,21 +98,25 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
     );
     return isBlocked ? exitStatus.failed : exitStatus.passed;
   }
+  const invocation = {
+    command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),
+    version,
+    startedAt: new Date().toISOString(),
+    inputs,
+  };
   await using session = await openSession(wanted, say, signal);
   const { folder } = session;
   for (const path of assessment ? writeRiskFiles(folder, assessment) : []) say(`wrote ${shortenPath(path)}`);
   const driver = await session.boot(cluster);
   const newImage = await unlessAborted(provideNewImage(request, flags, driver, say), signal);
   const checked = await checkConfiguration(request, user, { ...driver, newImage }, say);
-  const checkedRequest = { ...request, configuration: checked.configuration };
+  const checkedRequest = { ...request, configuration: checked.configuration, invocation };
   signal.throwIfAborted();
-  const { preflight } = checked.configuration;
-  // What was not checked follows the verdict.
-  process.stdout.write(formatPreflight(preflight && { ...preflight, notChecked: [] }));
-  const blockers = listBlockers(preflight);
+  process.stdout.write(formatEdits(checkedRequest));
+  const blockers = listBlockers(checked.configuration.preflight);
   if (blockers.length > 0) {
     const results = [refuseUpgrade(experiment.name, checkedRequest, blockers)];
-    const about = { what: wanted.what, seed: wanted.seed, startedAt: new Date().toISOString(), parallel: 1 };
+    const about = { what: wanted.what, seed: wanted.seed, startedAt: invocation.startedAt, parallel: 1 };
     tryToWrite(() => writeCiReports(folder, { ...about, results }), say);
     return conclude(folder, checkedRequest, results, say);
   }
@@ -115,7 +127,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
     upgrade: checkedRequest,
     // The service needs its topics before the rehearsal seeds the cluster.
     topics: files.topics && checked.topics.map((topic) => ({ ...topic, others: 0 })),
-    command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),
+    command: invocation.command,
     settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
   }));
   // With this file, `report` can write the documents of a rehearsal that was interrupted.
@@ -137,5 +149,6 @@ function conclude(folder: string, request: UpgradeRequest, results: readonly Res
   const isWritten = tryToWrite(() => writeUpgradeDocuments(folder, rehearsal), say);
   if (!isWritten) return exitStatus.inconclusive;
   process.stdout.write(`  Report   ${join(shortenPath(folder), 'upgrade.html')}\n`);
+  process.stdout.write(`  Runbook  ${join(shortenPath(folder), 'runbook.html')}\n`);
   return exitStatus[getSuiteOutcome(results)];
 }

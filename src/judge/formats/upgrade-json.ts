@@ -84,6 +84,21 @@ const failureComparison = z.object({
 });
 export type FailureComparison = z.output<typeof failureComparison>;
 
+const inputFile = z.object({
+  option: z.string().describe('Such as --broker-config'),
+  path: z.string(),
+  sha256: z.string().optional().describe('The checksum of the file; missing for a pipe'),
+  secretLines: z.array(z.int()).optional().describe('The lines that the checksum leaves out, from 1'),
+});
+export type InputFile = z.output<typeof inputFile>;
+
+const invocation = z.object({
+  command: z.string().optional().describe('Without the name of the program, and without secrets'),
+  version: z.string().describe('The version of kafka-chaos'),
+  startedAt: z.iso.datetime(),
+  inputs: z.array(inputFile),
+});
+
 const common = z.object({
   from: z.string().describe('The Kafka version at the start'),
   via: z.string().optional().describe('The Kafka version of a migration, if the brokers are upgraded first'),
@@ -92,6 +107,7 @@ const common = z.object({
   maxReadOutageMs: ms('The longest accepted outage of reads; by default, maxOutageMs').optional(),
   maxGroupWaitMs: ms('The longest time that records may wait for any consumer group').optional(),
   configuration: configuration.optional(),
+  invocation: invocation.optional().describe('The command of the rehearsal, and the files that it read'),
   beforeAfter: failureComparison.optional().describe('The same experiments before and after the upgrade'),
 });
 

@@ -1,19 +1,15 @@
 /** The documents of an upgrade beside its results: the report and the runbook, as HTML and Markdown. */
 import { join } from 'node:path';
-import { wrapListItem, wrapParagraph } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import type { UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import { addTimeline } from '../../judge/storage/read-results.ts';
 import { writeUpgradeRequest } from '../../judge/storage/upgrade-file.ts';
-import { describeGaps } from '../../judge/verdicts/checks/decision.ts';
 import { describeRehearsal, type Rehearsal } from '../../judge/verdicts/upgrade/rehearsal.ts';
-import { canChangeUpgradeVerdict, summarizeGaps } from '../gap-summary.ts';
-import { describeAdvice, splitHeadline } from './document.ts';
 import { renderHtml, renderMarkdown } from './render.ts';
+
 import { renderRunbookHtml, renderRunbookMarkdown } from './runbook/render.ts';
 import { writeRunbook } from './runbook/runbook.ts';
-import { summarizeBehaviour } from './sections/behaviour.ts';
 
 /** @param folder the folder of the results */
 export function readRehearsal(
@@ -23,18 +19,6 @@ export function readRehearsal(
 ): Rehearsal {
   const attempts = results.map((each) => addTimeline(folder, each));
   return describeRehearsal(request, attempts);
-}
-
-/** For the terminal. */
-export function formatVerdict(rehearsal: Rehearsal): string {
-  const { headline, items } = splitHeadline(rehearsal);
-  // No further check can turn another verdict into a go.
-  const gaps = rehearsal.verdict === 'go' ? (rehearsal.report?.run.decision?.notChecked ?? []) : [];
-  const grounds = items.filter((item) => !describeGaps(gaps).includes(item));
-  const verdict = [wrapParagraph(headline), ...grounds.map(wrapListItem)].join('\n');
-  const unchecked = summarizeGaps(gaps, canChangeUpgradeVerdict).map(wrapParagraph).join('\n');
-  const behaviour = summarizeBehaviour(rehearsal).map(wrapParagraph);
-  return `\n${[verdict, ...behaviour, ...(unchecked ? [unchecked] : []), ...describeAdvice(rehearsal).map(wrapParagraph)].join('\n\n')}\n\n`;
 }
 
 export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {

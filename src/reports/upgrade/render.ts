@@ -9,48 +9,86 @@ import { formatUnavailability, type Span } from '../../judge/verdicts/checks/una
 import type { Rehearsal, UpgradeReport } from '../../judge/verdicts/upgrade/rehearsal.ts';
 import { htmlFile } from '../html/html-file.ts';
 import { readStyle } from '../style/read-style.ts';
-import { splitHeadline, writeDocument, writeVerdict } from './document.ts';
-import type { Section } from './sections/preflight.ts';
+import { writeDocument } from './document.ts';
+import type { Section } from './section.ts';
+import { stepsTitle } from './sections/steps-table.ts';
+
+const detailsTitle = 'Details';
+const pointToRunbook = (link: string): string => `The steps for the operator are in the runbook, ${link}.`;
 
 export function renderMarkdown(rehearsal: Rehearsal): string {
-  const { headline, items } = splitHeadline(rehearsal);
-  const { about, sections, details } = writeDocument(rehearsal);
+  const { verdict, sections, details } = writeDocument(rehearsal);
   const blocks = [
-    `# ${[headline, ...items].map(escapeMarkdown).join('\n- ')}`,
-    ...about.map(escapeMarkdown),
-    ...[...sections, ...details].flatMap((section) => [...markdownSection(section), ...fenceDiff(section)]),
+    `# ${escapeMarkdown(verdict.title)}`,
+    `**${escapeMarkdown(verdict.conclusion)}**`,
+    ...listInMarkdown({ items: verdict.grounds }),
+    ...sections.flatMap(renderMarkdownSection),
+    pointToRunbook('[runbook.md](runbook.md)'),
+    ...(details.length === 0 ? [] : [`# ${detailsTitle}`, ...details.flatMap(renderMarkdownSection)]),
   ];
   return `${blocks.join('\n\n')}\n`;
 }
 
-const fenceDiff = ({ diff = [] }: Section): string[] =>
-  diff.length === 0 ? [] : [['```diff', ...diff, '```'].join('\n')];
+type List = Pick<Section, 'items' | 'isNumbered'>;
 
-/** The first page is complete without the details, which are closed until a reader opens them. */
+function renderMarkdownSection(section: Section): string[] {
+  const { diff = [] } = section;
+  const fenced = diff.length === 0 ? [] : [['```diff', ...diff, '```'].join('\n')];
+  return [...markdownSection(section).toSpliced(1, 0, ...listInMarkdown(section)), ...fenced];
+}
+
+function listInMarkdown({ items = [], isNumbered }: List): string[] {
+  const lines = items.map((item, i) => `${isNumbered ? `${i + 1}.` : '-'} ${escapeMarkdown(item)}`);
+  return lines.length === 0 ? [] : [lines.join('\n')];
+}
+
+/** Nothing is collapsed, because browsers do not print what is. */
 export function renderHtml(rehearsal: Rehearsal): string {
-  const { about, sections, details } = writeDocument(rehearsal);
-  const { verdict, reasons, report } = rehearsal;
+  const { verdict, sections, details } = writeDocument(rehearsal);
+  const { report } = rehearsal;
   const style = ['style/colours.css', 'style/common.css', 'upgrade/upgrade.css'].map(readStyle).join('');
+  const evidence = details.map((section) =>
+    renderSection(section, 'h3', report && section.title === stepsTitle ? renderSteps(report) : ''),
+  );
   const body = `<main>
-<h1 class="${verdict}">${formatHtml(writeVerdict(rehearsal))} ${reasons.map((reason) => `<span>${formatHtml(reason)}</span>`).join(' ')}</h1>
-${about.map(renderParagraph).join('\n')}
-${report === null ? '' : renderSteps(report)}
-${sections.map((section) => `<section>\n<h2>${section.title}</h2>\n${renderSection(section)}\n</section>`).join('\n')}
-${report === null ? '' : signature}
-${details.map((section) => `<details>\n<summary>${section.title}</summary>\n${renderSection(section)}\n</details>`).join('\n')}
+<div class="decision">
+<header class="${rehearsal.verdict}">
+<h1>${formatHtml(verdict.title)}</h1>
+${renderParagraph(verdict.conclusion)}
+${listInHtml({ items: verdict.grounds })}
+</header>
+${sections.map((section) => renderSection(section, 'h2')).join('\n')}
+<p>${pointToRunbook('<a href="runbook.html">runbook.html</a>')}</p>
+${renderSignature(rehearsal)}
+</div>
+${details.length === 0 ? '' : `<div class="details">\n<h2>${detailsTitle}</h2>\n${evidence.join('\n')}\n</div>`}
 </main>`;
-  return htmlFile(writeVerdict(rehearsal), style, body);
+  return htmlFile(verdict.title, style, body);
 }
 
 /** Only on paper. */
-const signature = '<p class="signature"><span>Approved by</span><span>Date</span><span>Signature</span></p>';
+const renderSignature = ({ verdict }: Rehearsal): string =>
+  `<p class="signature"><span>${verdict === 'go' ? 'Approved' : 'Reviewed'} by</span><span>Date</span><span>Signature</span></p>`;
 
-const renderParagraph = (text: string) => `<p>${formatHtml(text)}</p>`;
+const renderParagraph = (text: string): string => `<p>${formatHtml(text)}</p>`;
 
-function renderSection(table: Section): string {
-  const paragraphs = (table.notes ?? []).map(renderParagraph);
-  if (table.diff?.length) paragraphs.push(`<pre>${table.diff.map(escapeXml).join('\n')}</pre>`);
-  return [...(table.rows.length === 0 ? [] : [htmlTable(table)]), ...paragraphs].join('\n');
+function listInHtml({ items = [], isNumbered }: List): string {
+  const tag = isNumbered ? 'ol' : 'ul';
+  const lines = items.map((item) => `<li>${formatHtml(item)}</li>\n`);
+  return lines.length === 0 ? '' : `<${tag}>\n${lines.join('')}</${tag}>`;
+}
+
+function renderSection(section: Section, heading: 'h2' | 'h3', figure = ''): string {
+  const { title = '', rows, notes = [], diff = [] } = section;
+  const parts = [
+    `<${heading}>${formatHtml(title)}</${heading}>`,
+    figure,
+    listInHtml(section),
+    rows.length > 0 && htmlTable(section),
+    ...notes.map(renderParagraph),
+    diff.length > 0 && `<pre>${diff.map(escapeXml).join('\n')}</pre>`,
+  ];
+  return `<section>\n${parts.filter(Boolean).join('\n')}\n</section>`;
 }
 
 /** Draws the steps and the outages on a common time axis. Positions in per cent also fit a phone. */

@@ -60,7 +60,7 @@ test('writes the documents of an upgrade again', async () => {
   const out = join(place, 'upgrade');
   expect(await report({ dir: ['results/reference/upgrade'], out }, terminalOf())).toBe(0);
   expect(readFileSync(join(out, 'upgrade.md'), 'utf8')).toMatch(
-    /^# Go, .*no acknowledged record lost.*A kafkajs consumer group received no records for 33.4 to 35.9 s/s,
+    /^# Go, .*No acknowledged record was lost.*A kafkajs consumer group received no records for 33.4 to 35.9 s/s,
   );
   vi.restoreAllMocks();
 });

@@ -90,9 +90,7 @@ test('rehearses with the diff, and a go says so first', async () => {
   expect(settings.broker).toEqual({ 'num.partitions': '2', 'log.message.timestamp.before.max.ms': '5000' });
   const rehearsal = evaluateRehearsal({ ...request, configuration }, literalUpgrade(), literalTimeline());
   const markdown = renderMarkdown(rehearsal);
-  expect(markdown).toMatch(
-    /^# Go, [^:]+:\n- valid only with the 2 required changes (.+\n)+- not checked: vendor\.a/,
-  );
+  expect(markdown).toMatch(/^# Go, .+\n\n.* only with the 2 changes .+## Not checked\n\n- vendor\.a/s);
   expect(markdown).toContain(
     '```diff\n@@ server.properties @@\n-log.message.timestamp.difference.max.ms=5000\n+',
   );

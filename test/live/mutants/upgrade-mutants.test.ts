@@ -37,7 +37,7 @@ test.each([
     text: 'await restartUntilServing(context, node);',
     instead: "context.recordAction({ ...action, node: node.name, detail: '' }); continue;",
     mode: 'kraft-combined',
-    reason: /replicas out of sync after/,
+    reason: /Replicas were out of sync after/,
   },
   {
     mutant: 'a skipped broker',
@@ -54,7 +54,7 @@ test.each([
     text: '...final.flatMap(',
     instead: "{ do: 'finalize' }, ...final.flatMap(",
     mode: 'kraft',
-    reason: /features/,
+    reason: /feature/,
   },
 ])('$mutant: no-go', async ({ file, text, instead, mode, reason }) => {
   const copy = broken(file, text, instead);
@@ -62,6 +62,6 @@ test.each([
   const { status, stdout, stderr } = await executeIn(copy, [...args, '--out', resultsFolder()]);
   const [headline] = /^No-go, [\s\S]*?(?=\n\n)/m.exec(stdout) ?? [stdout + stderr];
   expect(headline).toMatch(/^No-go, /);
-  expect(headline.replaceAll('\n', ' ')).toMatch(reason);
+  expect(headline.replaceAll(/\s+/g, ' ')).toMatch(reason);
   expect(status).toBe(1);
 });

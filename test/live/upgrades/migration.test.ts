@@ -42,7 +42,7 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
   } else if (status !== 0) {
     // The rehearsal still ends, and its report names the bug.
     expect(status, stderr + stdout).toBe(1);
-    expect(stdout).toMatch(/^No-go, [\s\S]*after\s+broker-\d\s+back\s+to\s+ZooKeeper/m);
+    expect(stdout).toMatch(/^No-go, [\s\S]*after\s+the\s+rollback\s+of\s+broker-\d\s+to\s+ZooKeeper/m);
   }
 
   // The active controller is restarted last, and it changes.

@@ -29,9 +29,9 @@ test('finds refused values, a removed class and a plug-in at once', async () => 
     'sasl.oauthbearer.token.endpoint.url=https://login.invalid/token',
     'create.topic.policy.class.name=com.example.Naming',
   ]);
-  expect(report).toMatch(/^# No-go.*size=-1.*rebalance\.protocols.*not checked: the plug-in com\.example/);
+  expect(report).toMatch(/^# No-go.*size=-1.*rebalance\.protocols.*## Not checked.*plug-in com\.example/s);
   expect(report).toContain(`+${handler}=${oauth}.OAuthBearerLoginCallbackHandler`);
-  expect(report).toMatch(/\| required \|.*allowed\.urls/);
+  expect(report).toMatch(/^\d\. (?!Blocking).*allowed\.urls/m);
 });
 
 test('finds an offsets topic with one replica, and outdated settings of topics', async () => {
@@ -41,10 +41,10 @@ test('finds an offsets topic with one replica, and outdated settings of topics',
     'Topic: views PartitionCount: 2 ReplicationFactor: 3 Configs: message.downconversion.enable=false',
   ]);
   expect(report).toMatch(
-    /^# No-go[^;]*__consumer_offsets fail .*only 1 replica[^;\n]*(; not checked: [^;\n]*)?\n/,
+    /^# No-go.* 1 blocking problem.*\n1\. Blocking: [^\n]*__consumer_offsets fail [^\n]*only 1 replica/s,
   );
   expect(report).toContain('+message.timestamp.before.max.ms=60000');
-  expect(report).toMatch(/\| optional \|.*message\.downconversion\.enable/);
+  expect(report).toMatch(/## Optional changes[^#]*message\.downconversion\.enable/);
 });
 
 test('finds the controller listener that Kafka 3.9.0 refuses', async () => {
@@ -54,8 +54,8 @@ test('finds the controller listener that Kafka 3.9.0 refuses', async () => {
     'listeners=PLAINTEXT://0.0.0.0:9092,CONTROLLER://0.0.0.0:9093',
     'advertised.listeners=PLAINTEXT://kafka.invalid:9092',
   ]);
-  expect(report).toMatch(/^# No-go.*nonroutable/);
-  expect(report).toContain('upgrade to 3.9.2 instead');
+  expect(report).toMatch(/^1\. Blocking: .*nonroutable/m);
+  expect(report).toContain('Upgrade to 3.9.2 instead');
 });
 
 test('finds what prevents a migration', async () => {
@@ -66,7 +66,7 @@ test('finds what prevents a migration', async () => {
     'authorizer.class.name=com.example.Gate',
     'num.partitions=4',
   ]);
-  expect(report).toMatch(/^# No-go.*generated id.*several log directories.*Gate works without ZooKeeper/);
-  expect(report.match(/\| blocking \|/g)).toHaveLength(2);
+  expect(report).toMatch(/^# No-go.*generated id.*several log directories.*Gate works without ZooKeeper/s);
+  expect(report.match(/^\d\. Blocking: /gm)).toHaveLength(2);
   expect(report).toContain('From your file: num.partitions=4');
 });

@@ -7,8 +7,8 @@ import {
   type Rehearsal,
   refuseUpgrade,
 } from '../../../src/judge/verdicts/upgrade/rehearsal.ts';
-import { formatVerdict } from '../../../src/reports/upgrade/files.ts';
 import { renderMarkdown } from '../../../src/reports/upgrade/render.ts';
+import { formatVerdict } from '../../../src/reports/upgrade/terminal.ts';
 import { evaluateRehearsal } from '../../judge/verdicts/upgrade/evaluate-rehearsal.ts';
 import {
   literalMigration,

@@ -9,7 +9,7 @@ import { literalUpgrade, request } from '../../judge/verdicts/upgrade/literal-up
 type Measured = Parameters<typeof writeApplications>[0][number]['measured'];
 
 const step = (name: string, fromMs: number, toMs: number) => ({ name, fromMs, toMs }) as Step;
-const steps = [step('metadata copied', 1_000, 2_000), step('dual write active', 2_000, 9_000)];
+const steps = [step('copy of the metadata', 1_000, 2_000), step('test of the dual write', 2_000, 9_000)];
 const fault = {
   kind: 'kill',
   nodes: ['controller-1'],
@@ -24,7 +24,13 @@ describe('injected faults', () => {
   test('have a target, a duration and the steps that they overlap', () => {
     const [section] = writeFaults([fault], steps);
     expect(section!.rows).toEqual([
-      ['kill', 'controller-1', '1.5 s', 'after 2.5 s', 'metadata copied to dual write active'],
+      [
+        'kill',
+        'controller-1',
+        '1.5 s',
+        'after 2.5 s',
+        'from the copy of the metadata to the test of the dual write',
+      ],
     ]);
   });
 
@@ -34,7 +40,7 @@ describe('injected faults', () => {
       [{ ...fault, kind: 'cut', nodes: [], links, injectedAtMs: 3_000, healedAtMs: null }],
       steps,
     );
-    expect(section!.rows).toEqual([['cut', '2 links', '3.0 s', 'never', 'dual write active']]);
+    expect(section!.rows).toEqual([['cut', '2 links', '3.0 s', 'never', 'test of the dual write']]);
   });
 
   test('are left out if there were none', () => {

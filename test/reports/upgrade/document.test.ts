@@ -44,29 +44,46 @@ const whole = evaluateRehearsal(
 describe('upgrade.md', () => {
   it('has all sections', () => {
     expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
-      "# Go, Kafka 3.9.2 to 4.3.1 in KRaft:
-      - no acknowledged record lost
-      - writes unavailable for 700 ms to 1.0 s
+      "# Go, Kafka 3.9.2 to 4.3.1 in KRaft
 
-      Rehearsed on 1970-01-01 00:00 UTC for 3 min on a test cluster of 3 controllers, 3 brokers in containers. The test client wrote 100 records per second to 2 partitions, and one consumer read them (kafka-chaos 0.1.0, seed 1).
+      **The rehearsal succeeded, so the upgrade can go ahead.**
 
-      This was one rehearsal on one machine. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
+      - No acknowledged record was lost.
+      - Writes were unavailable for 700 ms to 1.0 s.
+
+      ## What must change first
+
+      kafka-chaos found nothing that must change.
 
       ## What users will notice
 
-      |  | in the rehearsal |
+      |  |  |
       | --- | --- |
-      | Producers | Writes to the test topic were unavailable for 700 ms to 1.0 s (broker-1 to 4.3.1; limit 10.0 s). A client that keeps retrying until the outage ends sees a delay instead of an error. |
-      | Consumers | Reads from the test topic were unavailable for 600 ms to 1.1 s (broker-1 to 4.3.1; limit 10.0 s). |
-      | Test records | 0 of 4,812 acknowledged records lost, 0 duplicated. |
+      | Producers | Writes to the test topic were unavailable for 700 ms to 1.0 s while broker-1 restarted with Kafka 4.3.1 (limit 10.0 s). A client that keeps retrying until the outage ends sees a delay instead of an error. |
+      | Consumers | Reads from the test topic were unavailable for 600 ms to 1.1 s while broker-1 restarted with Kafka 4.3.1 (limit 10.0 s). |
+      | Test records | Kafka acknowledged 4,812 records. Lost: 0. Duplicated: 0. |
 
-      ## Rollback
+      ## Point of no return
 
-      | after | how to roll back | cost |
+      - There is no way back to Kafka 3.9.2 once the features are upgraded (step 4 of the runbook), because Kafka generally cannot downgrade metadata.version. Restoring a backup of the metadata is a last resort: later metadata changes are lost, and the data of newer topics is moved to directories that end in -stray.
+
+      | state | way back | rehearsed |
       | --- | --- | --- |
-      | all controllers on 4.3.1 | Restart each controller with Kafka 3.9.2 on its old disk. | 3 restarts in 30.0 s, writes unavailable: none |
-      | all nodes on 4.3.1 | Restart the brokers, then the controllers, one at a time, with Kafka 3.9.2 on the old disks. | not rehearsed |
-      | feature upgrade | Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray. | – |
+      | Controllers on 4.3.1 | Restart the controllers with Kafka 3.9.2, one at a time. | yes: 3 restarts in 30.0 s; writes stayed available |
+      | All nodes on 4.3.1 | Restart the brokers and then the controllers with Kafka 3.9.2, one at a time. | no |
+
+      ## About this rehearsal
+
+      |  |  |
+      | --- | --- |
+      | Run | 1970-01-01 00:00 UTC, with kafka-chaos 0.1.0 and seed 1 |
+      | Command | not recorded |
+
+      This was one rehearsal of 3 min on one machine, with 3 controllers and 3 brokers in containers. The test client wrote 100 records per second to 2 partitions. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
+
+      The steps for the operator are in the runbook, [runbook.md](runbook.md).
+
+      # Details
 
       ## Checklist
 
@@ -82,7 +99,7 @@ describe('upgrade.md', () => {
       | ✓ | All replicas in sync after each step | verified after 13 of 13 steps |
       | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
       | – | Topics writable while one broker restarts | unknown |
-      | ✓ | Within all limits | writes unavailable: 700 ms to 1.0 s during broker-1 to 4.3.1 (limit 10.0 s); reads unavailable: 600 ms to 1.1 s during broker-1 to 4.3.1 (limit 10.0 s) |
+      | ✓ | Within all limits | writes unavailable: 700 ms to 1.0 s while broker-1 restarted with Kafka 4.3.1 (limit 10.0 s); reads unavailable: 600 ms to 1.1 s while broker-1 restarted with Kafka 4.3.1 (limit 10.0 s) |
       | ✓ | Writes and reads available at the end | 4,812 writes acknowledged, 4,812 reads succeeded |
       | ✓ | Rollback to Kafka 3.9.2 | after controllers: 3 restarts in 30.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |
@@ -104,22 +121,22 @@ describe('upgrade.md', () => {
       | Your logging configuration and your scripts work with Kafka 4. | Convert log4j.properties to Log4j 2. Look for the config/kraft directory, MirrorMaker 1, KafkaLog4jAppender, and the options --zookeeper, --authorizer and --whitelist, which were all removed. |
       | A custom principal builder implements KafkaPrincipalSerde. | Compile your plug-ins against the new version. |
 
-      ## Steps
+      ## Steps of the rehearsal
 
       |  | step | start | duration | writes unavailable | reads unavailable | leader changes | failed writes | rollback |
       | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-      | 1 | controller-1 to 4.3.1 | 10.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 2 | controller-2 to 4.3.1 | 20.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 3 | controller-3 to 4.3.1 | 30.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 4 | controller-1 back to 3.9.2 | 40.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 5 | controller-2 back to 3.9.2 | 50.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 6 | controller-3 back to 3.9.2 | 60.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 7 | controller-1 to 4.3.1 | 70.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 8 | controller-2 to 4.3.1 | 80.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 9 | controller-3 to 4.3.1 | 90.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 10 | broker-1 to 4.3.1 | 100 s | 10.0 s | 700 ms to 1.0 s (total 800 ms to 1.3 s) | 600 ms to 1.1 s | 1 | 14 | to 3.9.2 |
-      | 11 | broker-2 to 4.3.1 | 110 s | 10.0 s | 310 to 400 ms | none | 1 | 0 | to 3.9.2 |
-      | 12 | broker-3 to 4.3.1 | 120 s | 10.0 s | none | none | 0 | 3 | to 3.9.2 |
+      | 1 | restart of controller-1 with Kafka 4.3.1 | 10.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 2 | restart of controller-2 with Kafka 4.3.1 | 20.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 3 | restart of controller-3 with Kafka 4.3.1 | 30.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 4 | rollback of controller-1 to Kafka 3.9.2 | 40.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 5 | rollback of controller-2 to Kafka 3.9.2 | 50.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 6 | rollback of controller-3 to Kafka 3.9.2 | 60.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 7 | restart of controller-1 with Kafka 4.3.1 | 70.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 8 | restart of controller-2 with Kafka 4.3.1 | 80.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 9 | restart of controller-3 with Kafka 4.3.1 | 90.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
+      | 10 | restart of broker-1 with Kafka 4.3.1 | 100 s | 10.0 s | 700 ms to 1.0 s (total 800 ms to 1.3 s) | 600 ms to 1.1 s | 1 | 14 | to 3.9.2 |
+      | 11 | restart of broker-2 with Kafka 4.3.1 | 110 s | 10.0 s | 310 to 400 ms | none | 1 | 0 | to 3.9.2 |
+      | 12 | restart of broker-3 with Kafka 4.3.1 | 120 s | 10.0 s | none | none | 0 | 3 | to 3.9.2 |
       | 13 | feature upgrade | 130 s | 1.0 s | none | none | 0 | 0 | impossible |
 
       "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
@@ -141,9 +158,9 @@ describe('upgrade.md', () => {
     `);
   });
 
-  it('has only a headline without a run', () => {
-    expect(renderMarkdown(evaluateRehearsal(request, undefined, undefined, 'there is no <image>'))).toBe(
-      '# Inconclusive, Kafka 3.9.2 to 4.3.1 in KRaft: there is no \\<image\\>\n',
+  it('has only the verdict without a run', () => {
+    expect(renderMarkdown(evaluateRehearsal(request, undefined, undefined, 'there is no <image>'))).toMatch(
+      /^# Inconclusive, [^#]+\n- There is no \\<image\\>\.\n[^#]+$/,
     );
   });
 
@@ -158,24 +175,27 @@ describe('upgrade.md', () => {
         }),
       ),
     );
-    expect(md).toContain('\n\nNot completed: broker-2 to 4.3.1, broker-3 to 4.3.1, feature upgrade.\n\n');
-    expect(md).toContain('unavailable for ≥ 30.0 s (broker-1 to 4.3.1; limit 10.0 s).');
+    expect(md).toContain(
+      '\n\nNot completed: restart of broker-2 with Kafka 4.3.1, restart of broker-3 with Kafka 4.3.1, feature upgrade.\n\n',
+    );
+    expect(md).toContain(
+      'unavailable for ≥ 30.0 s while broker-1 restarted with Kafka 4.3.1 (limit 10.0 s).',
+    );
     expect(md).toContain('\n| ✗ | Within the limit: writes unavailable | ');
   });
 });
 
 describe('upgrade.html', () => {
-  it('has the same headline and tables as the Markdown', () => {
+  it('has the same lists and tables as the Markdown', () => {
     // The page keeps numbers and units on one line.
     const html = renderHtml(whole).replaceAll('\u00a0', ' ').replaceAll('<wbr>', '');
-    const [first] = renderMarkdown(whole).split('\n\n');
-    const [, headline] = /<h1 class="go">(.*)<\/h1>/.exec(html)!;
-    expect(headline!.replaceAll(/<\/?span>/g, '')).toBe(first!.replace('# ', '').replaceAll(/:?\n-/g, ''));
+    const items = [...html.matchAll(/<li>(.*)<\/li>/g)].map(([, text]) => text);
+    expect(items).toEqual(renderMarkdown(whole).match(/(?<=^- ).*/gm));
     const cells = renderMarkdown(whole)
       .split('\n')
       .filter((line) => line.startsWith('| '))
       .flatMap((line) => line.slice(2, -2).split(' | '))
-      .filter((cell) => cell !== '---' && !cell.includes('\\'));
+      .filter((cell) => cell !== '---' && cell !== '' && !cell.includes('\\'));
     const shown = [...html.matchAll(/<t[hd](?: [^>]*)?>(.*?)<\/t[hd]>/g)].map(([, text]) => text);
     expect(shown).toEqual(expect.arrayContaining(cells));
   });
@@ -185,7 +205,7 @@ describe('upgrade.html', () => {
     expect(html).toContain(
       `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
     );
-    expect(html).not.toMatch(/<script|https?:|url\(|src=|href=|@import/);
+    expect(html).not.toMatch(/<script|https?:|url\(|src=|href=(?!"runbook\.html")|@import/);
   });
 
   it('escapes texts of brokers and files', () => {
@@ -211,15 +231,15 @@ describe('upgrade.html', () => {
     const html = renderHtml(evaluateRehearsal(request, literalUpgrade({ produce })));
     // From 10 s to 71 s.
     expect(html).toContain(
-      '<i class="band roll" style="left:49.18%;width:16.39%" title="broker-1 to 4.3.1">4</i>',
+      '<i class="band roll" style="left:49.18%;width:16.39%" title="restart of broker-1 with Kafka 4.3.1">4</i>',
     );
     expect(html).toContain('<i class="block writes" style="left:50%;width:10%"></i>');
-    expect(html).toContain('4: broker-1 to 4.3.1, writes unavailable for 6.1 s; 5: broker-2 to 4.3.1;');
+    expect(html).toContain('4: restart of broker-1 with Kafka 4.3.1, writes unavailable for 6.1 s; 5: ');
   });
 
   it('has no sections without a run', () => {
     const html = renderHtml(evaluateRehearsal(request, undefined, undefined, 'there is no <image>'));
-    expect(html).toContain('there is no &lt;image&gt;</span></h1>');
+    expect(html).toContain('<li>There is no &lt;image&gt;.</li>');
     expect(html).not.toContain('<section>');
   });
 });
@@ -269,7 +289,7 @@ These settings were ignored: ssl.keystore.location. A setting is ignored if it n
   it('can be a no-go without a rehearsal', () => {
     const refused = ['segment.bytes=524288 is less than 1048576 (orders)'];
     expect(renderMarkdown(describeRehearsal(request, [refuseUpgrade('upgrade', request, refused)]))).toMatch(
-      /No-go.*: segment\.bytes=524288 is less than 1048576 \(orders\)/,
+      /^# No-go.*- segment\.bytes=524288 is less than 1048576 \(orders\)/s,
     );
   });
 

@@ -27,31 +27,47 @@ const whole = evaluateRehearsal(
 describe('the document of a migration', () => {
   it('has all sections', () => {
     expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
-      "# Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write:
-      - no acknowledged record lost
-      - writes unavailable for 800 to 900 ms
+      "# Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write
 
-      Rehearsed on 1970-01-01 00:00 UTC for 4 min on a test cluster of 3 ZooKeeper nodes, 3 brokers, 3 controllers in containers. The test client wrote 100 records per second to 2 partitions, and one consumer read them (kafka-chaos 0.1.0, seed 1).
+      **The rehearsal succeeded, so the migration can go ahead.**
 
-      This was one rehearsal on one machine. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
+      - No acknowledged record was lost.
+      - Writes were unavailable for 800 to 900 ms.
+
+      ## What must change first
+
+      kafka-chaos found nothing that must change.
 
       ## What users will notice
 
-      |  | in the rehearsal |
+      |  |  |
       | --- | --- |
-      | Producers | Writes to the test topic were unavailable for 800 to 900 ms (broker-1 back to ZooKeeper; limit 10.0 s). A client that keeps retrying until the outage ends sees a delay instead of an error. |
+      | Producers | Writes to the test topic were unavailable for 800 to 900 ms while broker-1 was rolled back to ZooKeeper (limit 10.0 s). A client that keeps retrying until the outage ends sees a delay instead of an error. |
       | Consumers | Reads were always available. |
-      | Test records | 0 of 4,812 acknowledged records lost, 0 duplicated. |
+      | Test records | Kafka acknowledged 4,812 records. Lost: 0. Duplicated: 0. |
 
-      ## Rollback
+      ## Point of no return
 
-      | after | how to roll back | cost |
+      - There is no way back to ZooKeeper once the first controller restarts without it (step 6 of the runbook).
+
+      | state | way back | rehearsed |
       | --- | --- | --- |
-      | controllers | Remove the controllers. No broker restarts. | not rehearsed |
-      | migration-mode, copied | Each broker restarts once. | not rehearsed |
-      | dual-write | Each broker restarts once. | 3 restarts in 32.0 s, writes unavailable: 800 to 900 ms |
-      | kraft-brokers | Each broker restarts twice. | not rehearsed |
-      | finalized | Not possible, because ZooKeeper no longer receives metadata changes. | – |
+      | Controllers started | Remove the controllers. No broker restarts. | no |
+      | Brokers in migration mode | Stop the KRaft controllers, edit znodes in ZooKeeper by hand, and restart each broker. Until the znodes are edited, the cluster has no controller, so it cannot elect leaders or change topics. | yes, after dual-write: 3 restarts in 32.0 s; writes were unavailable for 800 to 900 ms |
+      | Brokers in KRaft mode | Restart each broker in migration mode, and then do everything in the row above. Each broker restarts twice. | no |
+
+      ## About this rehearsal
+
+      |  |  |
+      | --- | --- |
+      | Run | 1970-01-01 00:00 UTC, with kafka-chaos 0.1.0 and seed 1 |
+      | Command | not recorded |
+
+      This was one rehearsal of 4 min on one machine, with 3 ZooKeeper nodes, 3 brokers and 3 controllers in containers. The test client wrote 100 records per second to 2 partitions. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
+
+      The steps for the operator are in the runbook, [runbook.md](runbook.md).
+
+      # Details
 
       ## Checklist
 
@@ -67,7 +83,7 @@ describe('the document of a migration', () => {
       | ✓ | Topics, configurations, offsets and ACLs unchanged | compared 2 times: 6 topics, 12 configurations, 4 offsets, 3 ACLs |
       | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
       | – | Topics writable while one broker restarts | unknown |
-      | ✓ | Within all limits | writes unavailable: 800 to 900 ms during broker-1 back to ZooKeeper (limit 10.0 s) |
+      | ✓ | Within all limits | writes unavailable: 800 to 900 ms while broker-1 was rolled back to ZooKeeper (limit 10.0 s) |
       | ✓ | Writes and reads available at the end | 4,812 writes acknowledged, 4,812 reads succeeded |
       | ✓ | Rollback to ZooKeeper | after dual-write: 3 restarts in 32.0 s |
       | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |
@@ -85,36 +101,36 @@ describe('the document of a migration', () => {
       | Your authorizer, principal builder and policies are installed on the controllers, and do not need ZooKeeper. | Check the documentation of each plug-in. |
       | No tool needs ZooKeeper or changes advertised.listeners dynamically, and your monitoring includes the controllers. | List ZooKeeper's clients. In KRaft mode, the kafka.controller metrics come from the controllers. |
 
-      ## Steps
+      ## Steps of the rehearsal
 
       |  | step | start | duration | writes unavailable | reads unavailable | rollback |
       | --- | --- | --- | --- | --- | --- | --- |
-      | 1 | controllers started | 10.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 2 | broker-1 into migration mode | 12.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 3 | broker-2 into migration mode | 22.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 4 | broker-3 into migration mode | 32.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 5 | all brokers in migration mode | 42.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 6 | metadata copied | 44.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 7 | dual write active | 46.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 8 | broker-1 back to ZooKeeper | 48.0 s | 10.0 s | 800 to 900 ms | none | to ZooKeeper |
-      | 9 | broker-2 back to ZooKeeper | 58.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 10 | broker-3 back to ZooKeeper | 68.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 11 | all brokers back on ZooKeeper | 78.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 12 | controllers started | 80.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 13 | broker-1 into migration mode | 82.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 14 | broker-2 into migration mode | 92.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 15 | broker-3 into migration mode | 102 s | 10.0 s | none | none | to ZooKeeper |
-      | 16 | all brokers in migration mode | 112 s | 2.0 s | none | none | to ZooKeeper |
-      | 17 | metadata copied | 114 s | 2.0 s | none | none | to ZooKeeper |
-      | 18 | dual write active | 116 s | 2.0 s | none | none | to ZooKeeper |
-      | 19 | broker-1 to KRaft | 118 s | 10.0 s | none | none | to ZooKeeper |
-      | 20 | broker-2 to KRaft | 128 s | 10.0 s | none | none | to ZooKeeper |
-      | 21 | broker-3 to KRaft | 138 s | 10.0 s | none | none | to ZooKeeper |
-      | 22 | all brokers on KRaft | 148 s | 2.0 s | none | none | to ZooKeeper |
-      | 23 | controller-1 off ZooKeeper | 150 s | 10.0 s | none | none | impossible |
-      | 24 | controller-2 off ZooKeeper | 160 s | 10.0 s | 400 ms | none | impossible |
-      | 25 | controller-3 off ZooKeeper | 170 s | 10.0 s | none | none | impossible |
-      | 26 | ZooKeeper shut down | 180 s | 2.0 s | none | none | impossible |
+      | 1 | start of the controllers | 10.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 2 | restart of broker-1 in migration mode | 12.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 3 | restart of broker-2 in migration mode | 22.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 4 | restart of broker-3 in migration mode | 32.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 5 | registration of the brokers with the controllers | 42.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 6 | copy of the metadata | 44.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 7 | test of the dual write | 46.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 8 | rollback of broker-1 to ZooKeeper | 48.0 s | 10.0 s | 800 to 900 ms | none | to ZooKeeper |
+      | 9 | rollback of broker-2 to ZooKeeper | 58.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 10 | rollback of broker-3 to ZooKeeper | 68.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 11 | end of the rollback to ZooKeeper | 78.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 12 | start of the controllers | 80.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 13 | restart of broker-1 in migration mode | 82.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 14 | restart of broker-2 in migration mode | 92.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 15 | restart of broker-3 in migration mode | 102 s | 10.0 s | none | none | to ZooKeeper |
+      | 16 | registration of the brokers with the controllers | 112 s | 2.0 s | none | none | to ZooKeeper |
+      | 17 | copy of the metadata | 114 s | 2.0 s | none | none | to ZooKeeper |
+      | 18 | test of the dual write | 116 s | 2.0 s | none | none | to ZooKeeper |
+      | 19 | restart of broker-1 in KRaft mode | 118 s | 10.0 s | none | none | to ZooKeeper |
+      | 20 | restart of broker-2 in KRaft mode | 128 s | 10.0 s | none | none | to ZooKeeper |
+      | 21 | restart of broker-3 in KRaft mode | 138 s | 10.0 s | none | none | to ZooKeeper |
+      | 22 | check that all brokers use KRaft | 148 s | 2.0 s | none | none | to ZooKeeper |
+      | 23 | restart of controller-1 without ZooKeeper | 150 s | 10.0 s | none | none | impossible |
+      | 24 | restart of controller-2 without ZooKeeper | 160 s | 10.0 s | 400 ms | none | impossible |
+      | 25 | restart of controller-3 without ZooKeeper | 170 s | 10.0 s | none | none | impossible |
+      | 26 | shutdown of ZooKeeper | 180 s | 2.0 s | none | none | impossible |
 
       "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
 
@@ -162,7 +178,7 @@ describe('the document of a migration', () => {
       '<title>Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write</title>',
     );
     expect(html).toContain('<td>finalized</td><td>ZooKeeper shut down</td><td>ZkMigrationState is 3;');
-    expect(html).toContain('title="broker-1 back to ZooKeeper"');
+    expect(html).toContain('title="rollback of broker-1 to ZooKeeper"');
   });
 
   it('does not compare defaults if the version stays the same', () => {
@@ -172,7 +188,7 @@ describe('the document of a migration', () => {
     expect(md).not.toContain('default in Kafka');
   });
 
-  it('names phases that did not start by their results', () => {
+  it('names phases that did not start by their last steps', () => {
     const harness = withTrouble('broker-3 is not registered', 60_000, { task: 'migrate', phase: 'copied' });
     const md = renderMarkdown(
       evaluateRehearsal(
@@ -181,7 +197,7 @@ describe('the document of a migration', () => {
       ),
     );
     expect(md).toContain(
-      '\n\nNot completed: metadata copied, dual write active, all brokers on KRaft, ZooKeeper shut down.\n\n',
+      '\n\nNot completed: copy of the metadata, test of the dual write, check that all brokers use KRaft, shutdown of ZooKeeper.\n\n',
     );
   });
 });

@@ -27,7 +27,7 @@ import { findLongestOutage, formatWindow } from './unavailability.ts';
 
 export interface Judged {
   run: MeasuredRun;
-  /** When an outage began, such as "during broker-1 to 4.3.1". */
+  /** When an outage began, such as "while broker-1 restarted with Kafka 4.3.1". */
   locate(outage: Window): string;
 }
 
@@ -139,7 +139,7 @@ function explainAcceptance(run: MeasuredRun, party: Party): string {
   return `To accept the outage, raise --max-outage, or add ${what} under accept.${run.change ? 'watch' : 'upgrade'} in the project file.`;
 }
 
-/** "9.6 to 10.0 s during broker-1 to 4.3.1". */
+/** "9.6 to 10.0 s while broker-1 restarted with Kafka 4.3.1". */
 function describeOutage(measure: Measure, { run, locate }: Judged): string {
   const ms = getValue(run, measure);
   if (!ms) return ms === null ? 'not measured' : 'no outage seen';

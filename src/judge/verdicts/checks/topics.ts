@@ -14,14 +14,23 @@ import {
 import type { MeasuredRun } from '../../numbers/measures.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
+export const adviceOnReplicas =
+  'Give each topic more replicas than its min.insync.replicas, and rehearse again.';
+
 export function checkTopics(run: MeasuredRun): Statement {
   const id = 'topics-writable';
   const title = 'Topics writable while one broker restarts';
   const { replicationFactor, minIsr } = run.workload;
   const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];
-  const advice = 'Give each topic more replicas than its min.insync.replicas, and rehearse again.';
   if (failures.length > 0)
-    return { id, title, state: 'broken', finding: failures.join('; '), reasons: failures, advice };
+    return {
+      id,
+      title,
+      state: 'broken',
+      finding: failures.join('; '),
+      reasons: failures,
+      advice: adviceOnReplicas,
+    };
   if (replicationFactor === undefined) return { id, title, state: 'not-checked', finding: 'unknown' };
   const accepted = listAcceptedTopics(run);
   const except = accepted.length === 0 ? '' : `, except for ${nameTopics(accepted, run)}, which you accept`;

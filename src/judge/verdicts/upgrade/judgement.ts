@@ -47,6 +47,7 @@ import {
   checkSteps,
   checkVersions,
 } from './step-checks.ts';
+import { describeTime } from './step-names.ts';
 import { findStep } from './steps.ts';
 
 export function judgeUpgrade(request: UpgradeRequest, measured: UndecidedRun, timeline?: Timeline): Decision {
@@ -54,9 +55,7 @@ export function judgeUpgrade(request: UpgradeRequest, measured: UndecidedRun, ti
   const statements = listStatements(traceExecution(request, run, timeline));
   // The expectations mostly repeat these statements in other words, so they appear only if they stop a go.
   const unmet = statements.some(isObjection) ? [] : listExperimentStatements(run).filter(isObjection);
-  const decision = qualifyDecision(decide([...statements, ...unmet]), run);
-  const preparations = (request.configuration?.preparations ?? []).map((phrase) => `first ${phrase}`);
-  return { ...decision, notes: [...decision.notes, ...preparations] };
+  return qualifyDecision(decide([...statements, ...unmet]), run);
 }
 
 const endedEarly = 'the rehearsal ended early';
@@ -66,10 +65,7 @@ function listStatements(execution: Execution): Statement[] {
   const { request, run, steps, groups } = execution;
   const judged: Judged = {
     run: { ...run, consume: getJudgedReads(run) },
-    locate(outage) {
-      const step = findStep(outage, steps, run);
-      return step === undefined ? 'outside any upgrade step' : `during ${step.name}`;
-    },
+    locate: (outage) => describeTime(findStep(outage, steps, run), request),
   };
   const ownTroubles = findOwnTroubles(run);
   // Without its engine or its proxy, every cluster looks broken.

@@ -4,19 +4,25 @@ import { pluralize } from '../../../base/text/words.ts';
 import type { Statement } from '../../../features/statement.ts';
 import type { Preflight } from '../../formats/upgrade-json.ts';
 
+export const changesTitle = 'What must change first';
+export const preflightTitle = 'Checks of your files before the rehearsal';
+
 /** The problems that make a rehearsal pointless. */
 export const listBlockers = (preflight: Preflight | undefined): string[] =>
   (preflight?.findings ?? []).filter(({ severity }) => severity === 'blocking').map(({ problem }) => problem);
 
+/** Whether a ground of a go only points to required changes. Earlier versions also named some of them. */
+export const isAboutChanges = (phrase: string): boolean => /^(valid only with|first) /.test(phrase);
+
 export function checkPreflight({ findings, notChecked: gaps }: Preflight): Statement {
   const id = 'preflight';
-  const title = 'Checks of your files before the rehearsal';
+  const title = preflightTitle;
   const required = findings.filter(({ severity }) => severity === 'required');
   if (required.length === 0) {
     const finding = findings.length === 0 ? 'no findings' : pluralize(findings.length, 'optional change');
     return { id, title, state: 'proved', finding, gaps };
   }
-  const finding = `${pluralize(required.length, 'required change')} under "Changes to your configuration"`;
+  const finding = `${pluralize(required.length, 'required change')} under "${changesTitle}" in upgrade.html`;
   const claims = [`valid only with the ${finding}, and not for your files as they are`];
   return { id, title, state: 'noted', finding, claims, gaps };
 }

@@ -1,17 +1,19 @@
 /** An upgrade or a migration with its decision, for the people who have to approve the real one. */
 
+import { renameSteps } from '../../../base/compatibility/step-names.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { Result } from '../../formats/suite-json.ts';
 import type { UpgradeRequest } from '../../formats/upgrade-json.ts';
-import { type Decision, describeGaps, listGrounds } from '../checks/decision.ts';
+import { type Decision, describeGaps } from '../checks/decision.ts';
 import type { Outages } from '../checks/unavailability.ts';
 import { getFinalResults } from '../outcomes.ts';
 import { traceExecution } from './execution.ts';
+import { isAboutChanges } from './preflight.ts';
 import { listRollbacks, type RollbackOption } from './rollback-cost.ts';
 import { nameMissingSteps } from './step-names.ts';
 import { measureOutagesOutside, type Step } from './steps.ts';
 
-/** In a headline, a go has reasons too. */
+/** Here a go has reasons too: what it proved, and its notes. */
 type Headline = Pick<Decision, 'verdict' | 'reasons' | 'advice'>;
 
 export interface Rehearsal extends Headline {
@@ -21,6 +23,8 @@ export interface Rehearsal extends Headline {
   /** null if there was no run. */
   report: UpgradeReport | null;
   otherAttempts: Headline[];
+  /** Without the name of the program; undefined if it was not stored. */
+  command: string | undefined;
 }
 
 export interface UpgradeReport {
@@ -43,7 +47,8 @@ export function describeRehearsal(requested: UpgradeRequest, attempts: readonly 
   const { run, timeline } = shown;
   const request = run?.upgrade ?? requested;
   const otherAttempts = attempts.filter((attempt) => attempt !== shown).map(getHeadline);
-  const summary = { request, ...getHeadline(shown), otherAttempts };
+  const command = request.invocation?.command ?? shown.command;
+  const summary = { request, ...getHeadline(shown), otherAttempts, command };
   if (run?.decision === undefined) return { ...summary, endsOnOldVersion: false, report: null };
   const execution = traceExecution(request, run, timeline);
   const { steps, groups, endsOnOldVersion } = execution;
@@ -53,7 +58,7 @@ export function describeRehearsal(requested: UpgradeRequest, attempts: readonly 
     missing: nameMissingSteps(groups, request),
     outside: measureOutagesOutside(steps, run),
     rollbacks: listRollbacks(execution),
-    checklist: run.decision.checklist,
+    checklist: run.decision.checklist.map((check) => ({ ...check, finding: renameSteps(check.finding) })),
   };
   return { ...summary, endsOnOldVersion, report };
 }
@@ -61,8 +66,9 @@ export function describeRehearsal(requested: UpgradeRequest, attempts: readonly 
 function getHeadline({ outcome, run, reason = 'there was no run' }: Result): Headline {
   if (run?.decision === undefined)
     return { verdict: outcome === 'failed' ? 'no-go' : 'inconclusive', reasons: [reason], advice: [] };
-  const { verdict, advice } = run.decision;
-  return { verdict, reasons: listGrounds(run.decision), advice };
+  const { verdict, reasons, proved, notes, advice } = run.decision;
+  const grounds = verdict === 'go' ? [...proved, ...notes].filter((each) => !isAboutChanges(each)) : reasons;
+  return { verdict, reasons: grounds.map(renameSteps), advice };
 }
 
 /** The result of an upgrade that needs no run, because the user's files already show that it fails. */

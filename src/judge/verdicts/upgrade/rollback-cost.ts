@@ -4,6 +4,7 @@ import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../../model/cluster/migration.ts';
 import { listSteps } from '../../../model/cluster/upgrade-plan.ts';
 import { listStages } from '../../../model/cluster/upgrade-stages.ts';
+import type { Window } from '../../../model/history/measures/windows.ts';
 import { getStart, measureUnavailability, type Unavailability } from '../checks/unavailability.ts';
 import type { Execution } from './execution.ts';
 import { isSameStep } from './match-steps.ts';
@@ -24,6 +25,8 @@ interface RollbackCost {
   restarts: number;
   tookMs: number;
   writes: Unavailability;
+  /** Admin requests need a controller. null if none were sent. */
+  admin: Unavailability | null;
 }
 
 export function listRollbacks(execution: Execution): RollbackOption[] {
@@ -79,14 +82,19 @@ function measureRollback(steps: readonly Step[], { run }: Execution): RollbackCo
   const [first, last] = [steps[0], steps.at(-1)];
   if (first === undefined || last === undefined) return null;
   const restarted = steps.flatMap(({ node }) => node ?? []);
+  const isInside = (window: Window): boolean => {
+    const atMs = getStart(window, run);
+    return atMs >= first.fromMs && atMs < last.toMs;
+  };
+  // The last admin request that succeeded can be older than the rollback.
+  const overlaps = ({ fromMs, atMostMs }: Window): boolean =>
+    fromMs < last.toMs && fromMs + atMostMs > first.fromMs;
   return {
     nodes: new Set(restarted).size,
     restarts: restarted.length,
     tookMs: last.toMs - first.fromMs,
-    writes: measureUnavailability(run.produce, (window) => {
-      const atMs = getStart(window, run);
-      return atMs >= first.fromMs && atMs < last.toMs;
-    }),
+    writes: measureUnavailability(run.produce, isInside),
+    admin: run.admin && measureUnavailability(run.admin, overlaps),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
 
-import { pluralize } from '../../../base/text/words.ts';
+import { joinWithAnd, pluralize } from '../../../base/text/words.ts';
 import type { Statement } from '../../../features/statement.ts';
 import type { PlannedStep } from '../../../model/cluster/upgrade-plan.ts';
 import type { UpgradeRequest } from '../../formats/upgrade-json.ts';
@@ -42,11 +42,11 @@ export function checkSteps(execution: Execution): Statement {
     : { id, title, state: 'broken', finding: failures.join('; '), reasons: failures, advice: stepAdvice };
 }
 
-/** "broker-2 to 4.3.1", "phase migration-mode on broker-2", "rollback from copied". */
+/** "the restart of broker-2 with Kafka 4.3.1", "phase migration-mode on broker-2", "rollback from copied". */
 function nameFailed({ candidates }: FailedStep, request: UpgradeRequest): string {
   const listNames = (names: readonly string[]) => `${names.length > 1 ? 'one of ' : ''}${names.join(', ')}`;
   const first = candidates[0]!;
-  if (!isMigrationStep(first)) return listNames(candidates.map((step) => nameStep(step, request)));
+  if (!isMigrationStep(first)) return listNames(candidates.map((step) => `the ${nameStep(step, request)}`));
   const nodes = candidates.filter(isMigrationStep).flatMap(({ node }) => node ?? []);
   const name = first.what === 'migrate' ? `phase ${first.phase}` : `rollback from ${first.phase}`;
   return `${name}${nodes.length === 0 ? '' : ` on ${listNames(nodes)}`}`;
@@ -76,8 +76,8 @@ function findOrderViolation({ groups }: Execution): string[] {
     .filter(({ late }) => late.length > 0)
     .toSorted((a, b) => a.step.fromMs - b.step.fromMs);
   if (first === undefined) return [];
-  const name = first.step.what === 'finalize' ? 'features upgraded' : first.step.name;
-  return [`${name} before ${first.late.map((step) => step.name).join(', ')}`];
+  const late = joinWithAnd(first.late.map(({ name }) => `the ${name}`));
+  return [`the ${first.step.name} began before the end of ${late}`];
 }
 
 export function checkMigration(execution: Execution): Statement {
@@ -154,7 +154,7 @@ export function checkRollback(execution: Execution, rollbacks: readonly Rollback
 export function checkReplicas({ steps }: Execution): Statement {
   const id = 'replicas-in-sync';
   const title = 'All replicas in sync after each step';
-  const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => name);
+  const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => `the ${name}`);
   if (failed.length > 0) {
     const failures = failed.map((name) => `replicas out of sync after ${name}`);
     const advice =

@@ -33,31 +33,50 @@ export const phaseResults: Record<MigrationPhase, string> = {
   finalized: 'ZooKeeper shut down',
 };
 
-const restartTargets: Partial<Record<MigrationPhase, string>> = {
-  'migration-mode': 'into migration mode',
-  'kraft-brokers': 'to KRaft',
-  finalized: 'off ZooKeeper',
+/** The step that ends each phase. */
+const phaseEnds: Record<MigrationPhase, string> = {
+  controllers: 'start of the controllers',
+  'migration-mode': 'registration of the brokers with the controllers',
+  copied: 'copy of the metadata',
+  'dual-write': 'test of the dual write',
+  'kraft-brokers': 'check that all brokers use KRaft',
+  finalized: 'shutdown of ZooKeeper',
 };
 
-/**
- * "broker-2 to 4.3.1", "feature upgrade", "broker-2 into migration mode", "metadata copied", "broker-2 back
- * to ZooKeeper".
- */
-export function nameStep(step: PlannedStep, { from, to }: Pick<UpgradeRequest, 'from' | 'to'>): string {
-  switch (step.what) {
-    case 'finalize':
-      return 'feature upgrade';
-    case 'raise-protocol':
-      return 'protocol upgrade';
-    case 'roll':
-      if (from === to) return `restart of ${step.node}`;
-      return `${step.node} ${step.kafka === from ? 'back to' : 'to'} ${step.kafka}`;
-    case 'migrate':
-      if (step.node === undefined) return phaseResults[step.phase];
-      return `${step.node} ${restartTargets[step.phase] ?? `in ${step.phase}`}`;
-    case 'revert':
-      if (step.node !== undefined)
-        return `${step.node} back ${step.into === 'ZooKeeper' ? 'to' : 'into'} ${step.into}`;
-      return step.phase === 'controllers' ? 'controllers removed' : 'all brokers back on ZooKeeper';
-  }
+const restartModes: Partial<Record<MigrationPhase, string>> = {
+  'migration-mode': 'in migration mode',
+  'kraft-brokers': 'in KRaft mode',
+  finalized: 'without ZooKeeper',
+};
+
+type Versions = Pick<UpgradeRequest, 'from' | 'to'>;
+
+/** A noun phrase without its article: "restart of broker-2 with Kafka 4.3.1", "feature upgrade". */
+export function nameStep(step: PlannedStep, versions: Versions): string {
+  const restart = describeRestart(step, versions);
+  if (restart !== undefined) return `${restart.kind} of ${step.node} ${restart.how}`;
+  if (!isMigrationStep(step)) return step.what === 'finalize' ? 'feature upgrade' : 'protocol upgrade';
+  if (step.what === 'migrate') return phaseEnds[step.phase];
+  return step.phase === 'controllers' ? 'removal of the controllers' : 'end of the rollback to ZooKeeper';
+}
+
+/** When something happened: "while broker-3 restarted in migration mode", "during the feature upgrade". */
+export function describeTime(step: PlannedStep | undefined, versions: Versions): string {
+  if (step === undefined) return 'outside any upgrade step';
+  const restart = describeRestart(step, versions);
+  if (restart === undefined) return `during the ${nameStep(step, versions)}`;
+  return `while ${step.node} ${restart.kind === 'restart' ? 'restarted' : 'was rolled back'} ${restart.how}`;
+}
+
+function describeRestart(
+  step: PlannedStep,
+  { from, to }: Versions,
+): { kind: 'restart' | 'rollback'; how: string } | undefined {
+  if (step.node === undefined) return undefined;
+  if (step.what === 'revert') return { kind: 'rollback', how: `to ${step.into}` };
+  if (step.what === 'migrate')
+    return { kind: 'restart', how: restartModes[step.phase] ?? `in ${step.phase}` };
+  return step.kafka === from && from !== to
+    ? { kind: 'rollback', how: `to Kafka ${from}` }
+    : { kind: 'restart', how: `with Kafka ${step.kafka}` };
 }

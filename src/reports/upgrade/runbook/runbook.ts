@@ -3,7 +3,7 @@
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import type { Rehearsal } from '../../../judge/verdicts/upgrade/rehearsal.ts';
 import { verdictWords } from '../../run/verdict-word.ts';
-import { nameRehearsal } from '../document.ts';
+import { nameRehearsal } from '../sections/verdict.ts';
 import { type Block, shell, text } from './blocks.ts';
 import { changeBrokerFile, describePresentFile, readBrokerSettings } from './broker-file.ts';
 import { declareFunctions } from './commands.ts';

@@ -52,12 +52,11 @@ export function writeConfiguration(rehearsal: Rehearsal): Table[] {
 }
 
 function describeBrokers(configuration: ConfigurationSummary): string[] {
-  const { file, kept, security, replaced, leftOut, copied = [], preparations = [] } = configuration;
+  const { file, kept, security, replaced, leftOut, copied = [] } = configuration;
   if (file === null)
     return ["The brokers used Kafka's default configuration. Your own settings were not rehearsed."];
   const ignored = `These settings were ignored: ${leftOut.join(', ')}. A setting is ignored if it needs a plug-in, login or feature that the test cluster lacks, refers to a host or file, is too large for the test cluster, or is unknown to Kafka.`;
   return [
-    ...preparations.map((phrase) => `Before the upgrade, ${phrase}.`),
     `The brokers used ${pluralize(kept, 'setting')} from ${file}.`,
     ...(security === undefined ? [] : [`Clients and brokers used ${security}, as in your configuration.`]),
     ...(copied.length === 0

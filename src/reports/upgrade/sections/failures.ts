@@ -16,7 +16,7 @@ export function writeFaults(faults: Run['faults'], steps: readonly Step[]): Tabl
       nodes.length > 0 ? nodes.join(', ') : pluralize(links.length, 'link'),
       formatDuration(injectedAtMs),
       healedAtMs === null ? 'never' : `after ${formatDuration(healedAtMs - injectedAtMs)}`,
-      during.length > 1 ? `${during[0]} to ${during.at(-1)}` : (during[0] ?? 'no step'),
+      during.length > 1 ? `from the ${during[0]} to the ${during.at(-1)}` : (during[0] ?? 'no step'),
     ];
   });
   const heads = ['fault', 'target', 'start', 'healed', 'during'];

@@ -23,19 +23,21 @@ import { findLongestOutage, formatWindow } from '../../../judge/verdicts/checks/
 import { listLimits } from '../../../judge/verdicts/objectives/limits.ts';
 import { describeNoOutage, listGroupWaits } from '../../../judge/verdicts/upgrade/judgement.ts';
 import type { UpgradeReport } from '../../../judge/verdicts/upgrade/rehearsal.ts';
+import { describeTime } from '../../../judge/verdicts/upgrade/step-names.ts';
 import { findStep } from '../../../judge/verdicts/upgrade/steps.ts';
 import { newestKafkaVersion } from '../../../model/cluster/mode.ts';
 import { formatOutage as formatLongestOutage } from '../../../model/history/measures/outages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
+import { toSentence } from '../sentences.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {
   const { maxOutageMs, beforeAfter } = request;
   const limits = listLimits({ ...run, consume: getJudgedReads(run) });
   const { produce, safety } = run;
-  const where = (outage: Window) => findStep(outage, steps, run)?.name ?? 'between or after steps';
+  const where = (outage: Window) => describeTime(findStep(outage, steps, run), request);
   const describe = (outage: Window, limitMs = maxOutageMs) =>
-    `unavailable for ${formatWindow(outage)} (${where(outage)}; limit ${formatDuration(limitMs)})`;
+    `unavailable for ${formatWindow(outage)} ${where(outage)} (limit ${formatDuration(limitMs)})`;
   const writes = findLongestOutage(produce);
   const consume = getJudgedReads(run);
   const reads = consume && findLongestOutage(consume);
@@ -47,16 +49,19 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
     reads === null
       ? `${describeNoOutage('Reads were', consume ?? produce)}.`
       : `Reads from the test topic were ${describe(reads, limits.get('consume.longestMs'))}.`;
-  const ofData = `${formatKnown(safety.lost, formatCount)} of ${pluralize(safety.acknowledged, 'acknowledged record')} lost, ${formatKnown(safety.duplicates, formatCount)} duplicated.`;
+  const ofData = `Kafka acknowledged ${pluralize(safety.acknowledged, 'record')}. Lost: ${formatKnown(safety.lost, formatCount)}. Duplicated: ${formatKnown(safety.duplicates, formatCount)}.`;
   const rows = [
     ...(run.service === null
       ? []
-      : [['Service output', `${describeService(run.service)}; ${describeWaiting(run.service)}`]]),
+      : [
+          [
+            'Service output',
+            toSentence(`service: ${describeService(run.service)} (${describeWaiting(run.service)})`),
+          ],
+        ]),
     ['Producers', ofProducers],
     ...(consume === null ? [] : [['Consumers', ofConsumers]]),
-    ...(isMeasuredTopicFragile(run)
-      ? [['New topics', describeNewTopics(run.workload.replicationFactor!)]]
-      : []),
+    ...(isMeasuredTopicFragile(run) ? [['New topics', aboutNewTopics]] : []),
     ...listFragileTopics(run).map((topic) => ['Your topics', describeTopic(topic)]),
     ...listAcceptedTopics(run).map((each) => [
       'Your topics',
@@ -64,31 +69,21 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
     ]),
     ...listGroupWaits(run).map(({ client, longest }) => [
       'Consumer groups',
-      `A ${client} consumer group received no records for ${formatWindow(longest)} (${where(longest)}). How long a group waits depends on its client library and its settings.`,
+      `A ${client} consumer group received no records for ${formatWindow(longest)} ${where(longest)}. How long a group waits depends on its client library and its settings.`,
     ]),
     ['Test records', ofData],
     ...(beforeAfter?.alarms ?? []).map((alarm) => ['Faults after the upgrade', alarm]),
   ];
-  return { title: 'What users will notice', heads: ['', 'in the rehearsal'], rows };
+  return { title: 'What users will notice', heads: ['', ''], rows };
 }
 
-function describeNewTopics(replicationFactor: number): string {
-  const advice =
-    replicationFactor > 2
-      ? `Set min.insync.replicas=${replicationFactor - 1}.`
-      : 'Set default.replication.factor=3 and min.insync.replicas=2 on the brokers and controllers, and give existing topics three replicas, too.';
-  return `With your brokers' default settings, a topic rejects writes while one of its brokers restarts. ${advice} If your topics override these defaults, rehearse with --topics.`;
-}
-
-export function adviseOnTopic(replicationFactor: number, minIsr: number): string {
-  if (replicationFactor > 2) return `Set its min.insync.replicas to ${replicationFactor - 1}.`;
-  return `Increase the replication factor to 3${minIsr > 2 ? ', and set min.insync.replicas to 2' : ''}.`;
-}
+const aboutNewTopics =
+  "With your brokers' default settings, a topic rejects writes while one of its brokers restarts.";
 
 function describeTopic({ topic, replicationFactor, minIsr, offlineMs, refusedMs }: Topic): string {
   return replicationFactor === 1
-    ? `Partitions of ${topic} were offline for up to ${formatDuration(offlineMs)}, because they have only one replica. ${adviseOnTopic(replicationFactor, minIsr)} If this downtime is acceptable, add the topic to "accept" in the project file.`
-    : `Topic ${topic} rejected writes for up to ${formatDuration(refusedMs)}, because it needs ${minIsr} of its ${replicationFactor} replicas in sync. ${adviseOnTopic(replicationFactor, minIsr)}`;
+    ? `Partitions of ${topic} were offline for up to ${formatDuration(offlineMs)}, because they have only one replica.`
+    : `Topic ${topic} rejected writes for up to ${formatDuration(refusedMs)}, because it needs ${minIsr} of its ${replicationFactor} replicas in sync.`;
 }
 
 export function writeApplications(

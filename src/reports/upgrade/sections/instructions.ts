@@ -37,7 +37,9 @@ export function writeProductionChecks(request: UpgradeRequest, steps: readonly S
       ],
     );
   }
-  if (hasEligibleReplicas) {
+  // With a file of the user, this is either a required change or not necessary.
+  const { file, preflight, preparations } = request.configuration ?? {};
+  if (hasEligibleReplicas && !(file && (preflight ?? preparations))) {
     rows.push([
       'Before the feature upgrade, min.insync.replicas is set as a cluster-wide dynamic default. Otherwise Kafka takes the value from the controllers, where it defaults to 1.',
       `${commands.setMinIsr.text}, where N is the value from your broker configuration. N must be lower than the replication factor. After the feature upgrade, Kafka refuses to change this setting for a single broker.`,

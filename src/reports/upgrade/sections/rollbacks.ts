@@ -1,62 +1,88 @@
-/** How to go back, and what that cost. */
+/** The point of no return of each stage, and what the way back costs before it. */
 
-import type { Table } from '../../../base/text/table.ts';
-import { formatKnown } from '../../../base/text/words.ts';
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import { formatUnavailability } from '../../../judge/verdicts/checks/unavailability.ts';
+import { formatUnavailability, formatWindow } from '../../../judge/verdicts/checks/unavailability.ts';
 import type { UpgradeReport } from '../../../judge/verdicts/upgrade/rehearsal.ts';
 import { formatRollback, type RollbackOption } from '../../../judge/verdicts/upgrade/rollback-cost.ts';
-import type { MigrationPhase } from '../../../model/cluster/migration.ts';
+import type { ReversiblePhase } from '../../../model/cluster/migration.ts';
 import { findStage, protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import { outlineRunbook } from '../runbook/outline.ts';
+import type { Section } from '../section.ts';
 
-const phaseRollbacks: Record<MigrationPhase, string> = {
-  controllers: 'Remove the controllers. No broker restarts.',
-  'migration-mode': 'Each broker restarts once.',
-  copied: 'Each broker restarts once.',
-  'dual-write': 'Each broker restarts once.',
-  'kraft-brokers': 'Each broker restarts twice.',
-  finalized: 'Not possible, because ZooKeeper no longer receives metadata changes.',
+type Row = [state: string, wayBack: string];
+
+const fromMigrationMode: Row = [
+  'Brokers in migration mode',
+  'Stop the KRaft controllers, edit znodes in ZooKeeper by hand, and restart each broker. Until the znodes are edited, the cluster has no controller, so it cannot elect leaders or change topics.',
+];
+
+const ofMigration: Record<ReversiblePhase, Row> = {
+  controllers: ['Controllers started', 'Remove the controllers. No broker restarts.'],
+  'migration-mode': fromMigrationMode,
+  copied: fromMigrationMode,
+  'dual-write': fromMigrationMode,
+  'kraft-brokers': [
+    'Brokers in KRaft mode',
+    'Restart each broker in migration mode, and then do everything in the row above. Each broker restarts twice.',
+  ],
 };
 
-export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Table {
-  const rows = rollbacks.map((option) => [
-    ...describeRollback(option, request),
-    ['finalized', 'finalize', 'raise-protocol'].includes(option.after)
-      ? '–'
-      : formatKnown(
-          option.cost,
-          (cost) => `${formatRollback(cost)}, writes unavailable: ${formatUnavailability(cost.writes)}`,
-          'not rehearsed',
-        ),
+const isPointOfNoReturn = ({ after }: RollbackOption): boolean =>
+  after === 'finalized' || after === 'finalize' || after === 'raise-protocol';
+
+export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Section[] {
+  if (rollbacks.length === 0) return [];
+  const points = rollbacks.filter(isPointOfNoReturn).map((point) => describePoint(point, request));
+  const ways = rollbacks.filter((option) => !isPointOfNoReturn(option));
+  const byState = Map.groupBy(ways, (option) => describeWayBack(option, request)[0]);
+  const rows = Array.from(byState.values(), (same) => [
+    ...describeWayBack(same[0]!, request),
+    describeCost(same),
   ]);
-  // Points with the same rollback share a row.
-  const merged = [...Map.groupBy(rows, ([, how, cost]) => `${how} ${cost}`).values()].map((same) => [
-    same.map(([after]) => after).join(', '),
-    ...same[0]!.slice(1),
-  ]);
-  return { title: 'Rollback', heads: ['after', 'how to roll back', 'cost'], rows: merged };
+  return [
+    {
+      title: points.length > 1 ? 'Points of no return' : 'Point of no return',
+      items:
+        points.length > 0
+          ? points
+          : ['There is none, because this upgrade raises no protocol version and no feature.'],
+      heads: ['state', 'way back', 'rehearsed'],
+      rows,
+    },
+  ];
 }
 
-function describeRollback({ of, after }: RollbackOption, request: UpgradeRequest): [string, string] {
-  if (of === 'migration') return [after, phaseRollbacks[after]];
+function describePoint({ of }: RollbackOption, request: UpgradeRequest): string {
+  const step = outlineRunbook(request).find((each) => each.isIrreversible && each.stage.kind === of);
+  const where = step === undefined ? '' : ` (step ${step.number} of the runbook)`;
+  const old = `Kafka ${findStage(request, of)!.from}`;
+  return {
+    'zookeeper-upgrade': `There is no way back to ${old} once ${protocolKey} is raised${where}.`,
+    migration: `There is no way back to ZooKeeper once the first controller restarts without it${where}.`,
+    upgrade: `There is no way back to ${old} once the features are upgraded${where}, because Kafka generally cannot downgrade metadata.version. Restoring a backup of the metadata is a last resort: later metadata changes are lost, and the data of newer topics is moved to directories that end in -stray.`,
+  }[of];
+}
+
+function describeWayBack({ of, after }: RollbackOption, request: UpgradeRequest): Row {
+  if (of === 'migration') return ofMigration[after as ReversiblePhase];
   const { from, to } = findStage(request, of)!;
-  if (after === 'raise-protocol')
-    return [
-      'protocol upgrade',
-      `Not possible, because Kafka does not support a lower ${protocolKey} after that.`,
-    ];
-  if (of === 'zookeeper-upgrade')
-    return [`all brokers on ${to}`, `Restart each broker with Kafka ${from} on its old disk.`];
-  if (after === 'finalize') {
-    return [
-      'feature upgrade',
-      'Generally not possible, because Kafka cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray.',
-    ];
-  }
-  if (after === 'controllers') {
-    return [`all controllers on ${to}`, `Restart each controller with Kafka ${from} on its old disk.`];
-  }
-  const order =
-    request.mode === 'kraft-combined' ? 'each node' : 'the brokers, then the controllers, one at a time,';
-  return [`all nodes on ${to}`, `Restart ${order} with Kafka ${from} on the old disks.`];
+  const restart = (nodes: string): string => `Restart ${nodes} with Kafka ${from}, one at a time.`;
+  if (of === 'zookeeper-upgrade') return [`Brokers on ${to}`, restart('the brokers')];
+  if (after === 'controllers') return [`Controllers on ${to}`, restart('the controllers')];
+  const nodes = request.mode === 'kraft-combined' ? 'the nodes' : 'the brokers and then the controllers';
+  return [`All nodes on ${to}`, restart(nodes)];
+}
+
+/** @param same the phases that have the same way back */
+function describeCost(same: readonly RollbackOption[]): string {
+  const { after, cost } = same.find((each) => each.cost !== null) ?? {};
+  if (!cost) return 'no';
+  const { writes, admin } = cost;
+  return [
+    `yes${same.length > 1 ? `, after ${after}` : ''}: ${formatRollback(cost)}`,
+    writes.longest === null
+      ? 'writes stayed available'
+      : `writes were unavailable for ${formatUnavailability(writes)}`,
+    ...(admin?.longest ? [`admin requests were unavailable for ${formatWindow(admin.longest)}`] : []),
+  ].join('; ');
 }

@@ -15,13 +15,15 @@ import { migrationPhases } from '../../../model/cluster/migration.ts';
 import { findStage, getStageKind, type Route } from '../../../model/cluster/upgrade-stages.ts';
 import { describeFeatureUpgrade } from './instructions.ts';
 
+export const stepsTitle = 'Steps of the rehearsal';
+
 const stepColumns = [
   ...['', 'step', 'start', 'duration', 'writes unavailable', 'reads unavailable', 'leader changes'],
   ...['failed writes', 'slowest write', 'p99 write latency', 'max. consumer lag', 'rollback'],
 ];
 
 /** Leaves out columns without any value. */
-export function writeSteps({ request, endsOnOldVersion }: Rehearsal, report: UpgradeReport): Table {
+export function writeSteps({ request }: Rehearsal, report: UpgradeReport): Table {
   const { steps, outside, missing } = report;
   const hasOutside = outside.writes.spans.length + (outside.reads?.spans.length ?? 0) > 0;
   const rows = steps.map((step, i) => writeStep(step, i + 1, request));
@@ -31,7 +33,7 @@ export function writeSteps({ request, endsOnOldVersion }: Rehearsal, report: Upg
   }
   const isUsed = (_: string, column: number) => rows.some((row) => row[column] !== '–');
   return {
-    title: endsOnOldVersion ? 'Steps of upgrade and rollback' : 'Steps',
+    title: stepsTitle,
     heads: stepColumns.filter(isUsed),
     rows: rows.map((row) => row.filter(isUsed)),
     notes: [

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { getValue } from '../../../../src/judge/numbers/measures.ts';
-import { writeHeadline } from '../../../../src/reports/upgrade/document.ts';
-import { evaluateRehearsal, outlineDecision } from './evaluate-rehearsal.ts';
+import { evaluateRehearsal, outlineDecision, writeHeadline } from './evaluate-rehearsal.ts';
 import {
   actionsOf,
   availability,
@@ -53,16 +52,6 @@ describe('go', () => {
     expect(outlineDecision(request, run)).toBe('go');
     expect(outlineDecision({ ...request, maxGroupWaitMs: 30_000 }, run)).toBe(
       'no-go | limit:groups.kafkajs.longestMs | 1 reason | broker-1',
-    );
-  });
-
-  it('with what the user has to change first (wording)', () => {
-    const configuration = {
-      ...{ file: 'server.properties', kept: 1, replaced: [], leftOut: [], newDefaults: [] },
-      preparations: ['add a reporter'],
-    };
-    expect(headlineOf({ ...request, configuration }, literalUpgrade())).toMatch(
-      /available; first add a reporter$/,
     );
   });
 
@@ -166,7 +155,7 @@ describe('no-go', () => {
   it('if writes may have been unavailable for too long (wording)', () => {
     const produce = availability([], [window(55_000, 10_001, 9_600)]);
     expect(headlineOf(request, literalUpgrade({ produce }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: writes unavailable for 9.6 to 10.0 s during broker-2 to 4.3.1 (limit 10.0 s)',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: writes unavailable for 9.6 to 10.0 s while broker-2 restarted with Kafka 4.3.1 (limit 10.0 s)',
     );
   });
 
@@ -216,7 +205,7 @@ describe('no-go', () => {
       { task: 'roll', node: 'broker-3' },
     );
     expect(headlineOf(request, literalUpgrade({ actions, harness, outcome: 'inconclusive' }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: broker-3 to 4.3.1 failed: replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0; broker-2 ended on Kafka 3.9.2 instead of 4.3.1; features not upgraded',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: the restart of broker-3 with Kafka 4.3.1 failed: replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0; broker-2 ended on Kafka 3.9.2 instead of 4.3.1; features not upgraded',
     );
   });
 
@@ -367,6 +356,7 @@ describe('a rollback', () => {
           nodes: 6,
           restarts: 6,
           tookMs: 60_000,
+          admin: null,
           writes: {
             longest: window(75_000, 700),
             totalMs: { atLeast: 1_100, atMost: 1_100 },

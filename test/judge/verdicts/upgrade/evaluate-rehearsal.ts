@@ -7,6 +7,7 @@ import { decideRun } from '../../../../src/judge/verdicts/decide-run.ts';
 import { traceExecution } from '../../../../src/judge/verdicts/upgrade/execution.ts';
 import { findMigrationState } from '../../../../src/judge/verdicts/upgrade/final-state.ts';
 import { describeRehearsal, type Rehearsal } from '../../../../src/judge/verdicts/upgrade/rehearsal.ts';
+import { writeVerdict } from '../../../../src/reports/upgrade/sections/verdict.ts';
 import { literalResult } from '../../literal-results.ts';
 
 /** @param reason why there is no run */
@@ -22,6 +23,10 @@ export function decideAttempt(
 
 export const evaluateRehearsal = (...given: Parameters<typeof decideAttempt>): Rehearsal =>
   describeRehearsal(given[0], [decideAttempt(...given)]);
+
+/** The verdict with the phrases of its decision. */
+export const writeHeadline = (rehearsal: Rehearsal): string =>
+  `${writeVerdict(rehearsal).title}: ${rehearsal.reasons.join('; ')}`;
 
 /**
  * A decision without its wording, such as "no-go | steps, versions | 2 reasons | broker-3": the ids of the

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { migrationPhases, type ReversiblePhase } from '../../../../src/model/cluster/migration.ts';
-import { writeHeadline } from '../../../../src/reports/upgrade/document.ts';
-import { evaluateRehearsal, outlineDecision } from './evaluate-rehearsal.ts';
+import { evaluateRehearsal, outlineDecision, writeHeadline } from './evaluate-rehearsal.ts';
 import {
   addUpgrade,
   fullMigration,
@@ -100,9 +99,9 @@ describe('a rollback to ZooKeeper', () => {
     const done = [...migrateUntil('kraft-brokers'), ...rollBack('kraft-brokers'), ...fullMigration];
     const { steps } = reportOf(withRollback, literalMigration({ actions: timed(done) }));
     expect(steps.map(({ name }) => name).slice(11, 18)).toEqual([
-      ...['broker-1 back into migration mode', 'broker-2 back into migration mode'],
-      ...['broker-3 back into migration mode', 'broker-1 back to ZooKeeper', 'broker-2 back to ZooKeeper'],
-      ...['broker-3 back to ZooKeeper', 'all brokers back on ZooKeeper'],
+      ...[1, 2, 3].map((id) => `rollback of broker-${id} to migration mode`),
+      ...[1, 2, 3].map((id) => `rollback of broker-${id} to ZooKeeper`),
+      'end of the rollback to ZooKeeper',
     ]);
   });
 

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { nameStep } from '../../../../src/judge/verdicts/upgrade/step-names.ts';
-import { writeHeadline } from '../../../../src/reports/upgrade/document.ts';
 import { renderMarkdown } from '../../../../src/reports/upgrade/render.ts';
 import { writeProcedure } from '../../../../src/reports/upgrade/sections/procedure.ts';
-import { evaluateRehearsal, outlineDecision } from './evaluate-rehearsal.ts';
+import { evaluateRehearsal, outlineDecision, writeHeadline } from './evaluate-rehearsal.ts';
 import { addUpgrade, fullMigration, literalMigration, request, timed } from './literal-migration.ts';
 import { actionsOf, brokers, withTrouble } from './literal-upgrade.ts';
 
@@ -29,10 +28,10 @@ test('each of the three stages has its own rollback (wording)', () => {
     'Go, Kafka 3.6.2 to 3.9.2, then ZooKeeper to KRaft, then to 4.4.0:',
   );
   const document = renderMarkdown(rehearsal);
-  expect(document).toMatch(/broker-3 to 3\.9\.2 .* to 3\.6\.2 \|/);
+  expect(document).toMatch(/broker-3 with Kafka 3\.9\.2 .* to 3\.6\.2 \|/);
   expect(document).toMatch(/protocol upgrade .* impossible \|/);
-  expect(document).toMatch(/broker-3 to KRaft .* to ZooKeeper \|/);
-  expect(document).toMatch(/broker-3 to 4\.4\.0 .* to 3\.9\.2 \|/);
+  expect(document).toMatch(/broker-3 in KRaft mode .* to ZooKeeper \|/);
+  expect(document).toMatch(/broker-3 with Kafka 4\.4\.0 .* to 3\.9\.2 \|/);
 });
 
 test('the way can end with the migration, whose controllers never had the old version', () => {

@@ -1,0 +1,206 @@
+import { describe, expect, it } from 'vitest';
+import { renameSteps } from '../../../src/base/compatibility/step-names.ts';
+import type { Run } from '../../../src/judge/formats/run-json.ts';
+import { readResults } from '../../../src/judge/storage/read-results.ts';
+import { readUpgradeRequest } from '../../../src/judge/storage/upgrade-file.ts';
+import type { Rehearsal } from '../../../src/judge/verdicts/upgrade/rehearsal.ts';
+import { readRehearsal } from '../../../src/reports/upgrade/files.ts';
+import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
+import { outlineRunbook } from '../../../src/reports/upgrade/runbook/outline.ts';
+import { writeVerdict } from '../../../src/reports/upgrade/sections/verdict.ts';
+import { toSentence } from '../../../src/reports/upgrade/sentences.ts';
+import { formatVerdict } from '../../../src/reports/upgrade/terminal.ts';
+import { evaluateRehearsal } from '../../judge/verdicts/upgrade/evaluate-rehearsal.ts';
+import {
+  fullMigration,
+  literalMigration,
+  migrateUntil,
+  request as migration,
+  rollBack,
+  timed,
+} from '../../judge/verdicts/upgrade/literal-migration.ts';
+import {
+  availability,
+  fullUpgrade,
+  literalUpgrade,
+  request,
+  window,
+} from '../../judge/verdicts/upgrade/literal-upgrade.ts';
+import { refuseMigration, rehearseMigration } from './team-migration.ts';
+
+const readStored = (folder: string): Rehearsal =>
+  readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results);
+
+const readFirstPage = (rehearsal: Rehearsal): string => renderMarkdown(rehearsal).split('\n# Details')[0]!;
+
+const readSection = (rehearsal: Rehearsal, title: string): string =>
+  readFirstPage(rehearsal).split(`## ${title}\n`)[1]!.split('\n## ')[0]!;
+
+const { safety } = literalUpgrade();
+const longOutage = { produce: availability([window(35_000, 12_000, 11_500)], []) };
+
+describe('"What must change first"', () => {
+  it.each<[string, Rehearsal, number]>([
+    ['a go', rehearseMigration(), 2],
+    ['a go of an earlier version', rehearseMigration({}, { preparations: ['set a', 'set b'] }), 4],
+    ['a stored go', readStored('results/reference/teams/logistics/whole-way'), 2],
+    ['a no-go', rehearseMigration(longOutage), 3],
+    ['a no-go because of two topics', readStored('test/decisions/upgrade-with-topics-at-their-minimum'), 2],
+    ['a no-go without a run', refuseMigration(), 3],
+    ['an inconclusive run', rehearseMigration({ safety: { ...safety, lost: null } }), 2],
+  ])('is the same list everywhere, and the verdict counts it: %s', (_, rehearsal, count) => {
+    const ofMarkdown = readSection(rehearsal, 'What must change first').match(/(?<=^\d\. ).*/gm)!;
+    expect(ofMarkdown).toHaveLength(count);
+    const html = renderHtml(rehearsal)
+      .replaceAll('<wbr>', '')
+      .replaceAll('&apos;', "'")
+      .replaceAll('&quot;', '"');
+    expect(/<ol>.*<\/ol>/s.exec(html)![0].match(/(?<=<li>).*(?=<\/li>)/g)).toEqual(ofMarkdown);
+    const terminal = formatVerdict(rehearsal).replaceAll(/\n {5}/g, ' ');
+    expect(terminal.match(/(?<=^ {2}\d\. ).*/gm)).toEqual(ofMarkdown);
+    for (const text of [renderMarkdown(rehearsal), html, terminal.replaceAll('\n', ' ')]) {
+      expect(text.match(/\d+(?= (required )?changes?\b)/g)).toEqual([`${count}`]);
+      expect(text).not.toMatch(/first set|Before the upgrade, set/i);
+    }
+  });
+
+  it('has the order and the step numbers of the runbook', () => {
+    const rehearsal = rehearseMigration();
+    const numberOf = (wanted: string) =>
+      outlineRunbook(rehearsal.request).find(({ id }) => id === wanted)!.number;
+    expect(readSection(rehearsal, 'What must change first')).toMatch(
+      new RegExp(
+        `factor=3 .*\\(step ${numberOf('controllers')} of.*\n.*Authorizer.*\\(step ${numberOf('kraft-brokers')} of`,
+      ),
+    );
+  });
+
+  it('begins with what blocks the upgrade', () => {
+    expect(readFirstPage(refuseMigration())).toContain(
+      '\n1. Blocking: The file sets no broker.id. Set one.\n',
+    );
+  });
+
+  it('leaves optional changes and the diff to the details', () => {
+    const rehearsal = rehearseMigration();
+    expect(readFirstPage(rehearsal) + formatVerdict(rehearsal)).not.toContain('log.message.format.version');
+    expect(renderMarkdown(rehearsal)).toMatch(
+      /## Optional changes[^#]*format\.version.*Not every change is an edit/s,
+    );
+  });
+
+  it('is not contradicted by a further change under "Check in production"', () => {
+    const { request, report } = readStored('results/reference/teams/logistics/whole-way');
+    const asksForDefault = (configuration: typeof request.configuration): boolean =>
+      renderMarkdown(evaluateRehearsal({ ...request, configuration }, report!.run)).includes(
+        '--entity-default',
+      );
+    expect(asksForDefault(request.configuration)).toBe(false);
+    expect(asksForDefault({ ...request.configuration!, file: null })).toBe(true);
+  });
+});
+
+describe('the verdict has whole sentences', () => {
+  const violate = (name: string, count: number): Partial<Run> => ({
+    verdicts: [{ name, outcome: 'failed', count, witnesses: [] }],
+  });
+  const ongoing = { ...window(45_000, 5_000), toMs: null, ongoing: true };
+
+  it.each<[Partial<Run>, string]>([
+    [{}, 'No acknowledged record was lost.'],
+    [{}, 'Writes were always available.'],
+    [
+      { consume: availability([window(55_000, 12_000)], []) },
+      'Reads were unavailable for 12.0 s while broker-2 restarted with Kafka 4.3.1 (limit 10.0 s).',
+    ],
+    [
+      { produce: availability([ongoing], []) },
+      'Writes were still unavailable at the end of the measurement.',
+    ],
+    [violate('no-reordering', 1), '1 record was out of order.'],
+    [violate('no-duplicates', 1_200), '1,200 duplicates were in the log.'],
+    [violate('no-lost-writes', 3), 'The test topic lost 3 acknowledged records.'],
+    [violate('replicas-agree', 2), '2 offsets had different records on different replicas.'],
+    [{ actions: fullUpgrade.slice(0, -1) }, 'The features were not upgraded.'],
+    [{ healed: null }, 'The cluster was not healthy at the end.'],
+    [
+      { safety: { ...safety, lost: null } },
+      'kafka-chaos could not check whether acknowledged records were lost.',
+    ],
+  ])('%#: %j', (changes, sentence) => {
+    expect(writeVerdict(evaluateRehearsal(request, literalUpgrade(changes))).grounds).toContain(sentence);
+  });
+
+  it.each([
+    ['service: lost 2 of 90 inputs', 'Your service lost 2 of 90 inputs.'],
+    ['java could not write for 12.0 s', 'The java producer could not write for 12.0 s.'],
+    [
+      'orders, audit: no writes for up to 12.0 s',
+      'Writes to orders, audit were unavailable for up to 12.0 s.',
+    ],
+    [
+      'at 2 MB/s, median latency 4 ms before',
+      'The cluster was not clearly slower at 2 MB/s: median latency 4 ms before.',
+    ],
+    ['broker-2 crashed with exit code 1', 'broker-2 crashed with exit code 1.'],
+  ])('%s', (phrase, sentence) => {
+    expect(toSentence(phrase)).toBe(sentence);
+  });
+
+  it('as bullets below the conclusion', () => {
+    expect(renderHtml(rehearseMigration(longOutage))).toMatch(
+      /<\/h1>\n<p>Do not start the migration\..*<\/p>\n<ul>\n<li>Writes were unavailable .* while broker-3 restarted in migration mode/,
+    );
+  });
+});
+
+it.each([
+  ['1 s during broker-3 into migration mode (limit', '1 s while broker-3 restarted in migration mode (limit'],
+  ['during broker-1 back to 3.9.2', 'while broker-1 was rolled back to Kafka 3.9.2'],
+  ['after controller-2 off ZooKeeper', 'after the restart of controller-2 without ZooKeeper'],
+  ['node-3 to 4.3.1 failed', 'the restart of node-3 with Kafka 4.3.1 failed'],
+  ['during metadata copied', 'during the copy of the metadata'],
+])('a stored verdict gets the present names of its steps: %s', (stored, present) => {
+  expect(renameSteps(stored)).toBe(present);
+  expect(renameSteps(present)).toBe(present);
+});
+
+describe('the way back', () => {
+  it('has a point of no return for each stage, with its step of the runbook', () => {
+    const rehearsal = readStored('results/reference/teams/logistics/whole-way');
+    const points = readSection(rehearsal, 'Points of no return').matchAll(
+      /^- There is no way back to (.+?) once .*step (\d+)/gm,
+    );
+    const steps = outlineRunbook(rehearsal.request).filter(({ isIrreversible }) => isIrreversible);
+    expect(Array.from(points, ([, target, step]) => [target, Number(step)])).toEqual(
+      ['Kafka 3.6.2', 'ZooKeeper', 'Kafka 3.9.2'].map((target, i) => [target, steps[i]!.number]),
+    );
+  });
+
+  it('from dual write names the edits of znodes, and the time without a controller', () => {
+    const actions = timed([...migrateUntil('dual-write'), ...rollBack('dual-write'), ...fullMigration]);
+    const run = literalMigration({ actions, admin: availability([window(47_000, 8_000)]) });
+    const rehearsal = evaluateRehearsal({ ...migration, rollbackAfter: 'dual-write' }, run);
+    expect(readSection(rehearsal, 'Point of no return')).toMatch(
+      /migration mode \| Stop the KRaft controllers, edit znodes .* no controller.* \| yes, after dual-write: 3 restarts .* admin requests were unavailable for 8\.0 s/,
+    );
+  });
+});
+
+it('lists each gap once', () => {
+  expect(readSection(rehearseMigration(), 'Not checked').trim().split('\n')).toEqual([
+    '- Your topics; your internal topics: --topics was not given.',
+    '- Your own certificates, logins and permissions: the test cluster does not use them.',
+  ]);
+});
+
+it.each([
+  ['a run', rehearseMigration()],
+  ['a no-go without a run', refuseMigration()],
+])('names the command, the version and the files of %s', (_, rehearsal) => {
+  const about = readSection(rehearsal, 'About this rehearsal');
+  expect(about).toContain('with kafka-chaos 1.2.3');
+  expect(about).toContain('| kafka-chaos upgrade --from zk --to 4.4.0 --broker-config server.properties');
+  expect(about).toContain(`${'a'.repeat(64)} server.properties`);
+  expect(about).toMatch(/b{64} .* sed '3d;4d' client\.properties \\\| sha256sum/);
+});
