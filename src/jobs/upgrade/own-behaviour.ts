@@ -30,7 +30,7 @@ const retiredByKRaft: readonly Retirement[] = [
 /** The feature upgrade enables eligible leader replicas (KIP-966). */
 const retiredByFeatures: Retirement = [
   /^min\.insync\.replicas$/,
-  'the cluster-wide dynamic default overrides it',
+  'after the feature upgrade, the cluster-wide dynamic default applies',
 ];
 
 /** @param isRemoved whether the old version documents a setting, and the new version does not */

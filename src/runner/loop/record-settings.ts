@@ -52,6 +52,8 @@ const select = (values: Values, isWanted: (key: string) => boolean): Values =>
 function isComparable(key: string, hasZooKeeper: boolean): boolean {
   if (key === sessionKeys.zooKeeper) return hasZooKeeper;
   if (key === sessionKeys.kraft || key === sessionKeys.heartbeat) return !hasZooKeeper;
+  // Its name ends like that of a path.
+  if (key === 'num.recovery.threads.per.data.dir') return true;
   const isSetBySteps = [...seededBrokerKeys, ...keysRemovedInKRaft].includes(key);
   return !isSetBySteps && !isSiteSpecific(key) && !key.startsWith('zookeeper.');
 }

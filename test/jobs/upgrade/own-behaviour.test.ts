@@ -39,6 +39,9 @@ it('names only the settings that had an effect in KRaft before a rolling upgrade
       key: 'log.message.timestamp.difference.max.ms',
       instead: 'use log.message.timestamp.before.max.ms and log.message.timestamp.after.max.ms',
     },
-    { key: 'min.insync.replicas', instead: 'the cluster-wide dynamic default overrides it' },
+    {
+      key: 'min.insync.replicas',
+      instead: 'after the feature upgrade, the cluster-wide dynamic default applies',
+    },
   ]);
 });

@@ -136,6 +136,7 @@ describe('a rolling upgrade', () => {
     const key = 'log.message.timestamp.after.max.ms';
     const rehearsal = upgrade({ [key]: '9223372036854775807' }, { [key]: '3600000' });
     expect(readSection(rehearsal)).toContain(`(${key}) | no limit | 1 h |`);
+    expect(readSection(rehearsal)).toContain('The session timeout stays 9 s');
     expect(readTerminal(rehearsal)).toContain(`${key} changes from no limit to 1 h`);
   });
 });

@@ -11,12 +11,16 @@ vi.mock('../../../src/runner/loop/facts.ts', () => ({
       'zookeeper.session.timeout.ms': '18000',
       'min.insync.replicas': '2',
       'num.partitions': '12',
+      'num.recovery.threads.per.data.dir': '2',
+      'log.dir': '/data',
       listeners: 'CLIENT://:9092',
       'ssl.keystore.location': '/keys/broker.pem',
       'max.connections': '2147483646',
     },
   }),
 }));
+
+const ofBroker = { 'min.insync.replicas': '2', 'num.recovery.threads.per.data.dir': '2' };
 
 async function record(answer: { exitCode: number; printed: string }) {
   const cluster = {
@@ -37,14 +41,14 @@ it('takes each value from the role on which it takes effect, and nothing that th
   num.partitions=1 sensitive=false synonyms={}
 `;
   expect(await record({ exitCode: 0, printed })).toEqual({
-    settings: { 'broker.session.timeout.ms': '9000', 'min.insync.replicas': '2', 'num.partitions': '1' },
+    settings: { ...ofBroker, 'broker.session.timeout.ms': '9000', 'num.partitions': '1' },
     notes: [],
   });
 });
 
 it("does not use a broker's value if the controller cannot be asked", async () => {
   expect(await record({ exitCode: 1, printed: 'bootstrap-controller is not a recognized option' })).toEqual({
-    settings: { 'min.insync.replicas': '2' },
+    settings: ofBroker,
     notes: [expect.stringContaining('the settings of the controllers after the upgrade could not be read')],
   });
 });

@@ -22,6 +22,7 @@ const subjects: Readonly<Record<string, string>> = {
   'auto.leader.rebalance.enable': 'Leadership returns to a restarted broker',
   'controlled.shutdown.enable': 'A broker hands over its partitions before it stops',
   'controller.quorum.fetch.timeout.ms': 'Time until a failed active controller is replaced',
+  'num.recovery.threads.per.data.dir': 'Threads that recover a log directory after a crash',
   'default.replication.factor': 'Replicas of a new topic',
   'num.partitions': 'Partitions of a new topic',
   'auto.create.topics.enable': 'Clients create missing topics',
@@ -183,6 +184,10 @@ function describeBasis(
     sentences.push(`${which} that matters for failures or for clients has a different value afterwards.`);
   }
   if (findChangedSessions(behaviour)) sentences.push('The computed times were not measured.');
+  else if (sessions !== undefined && hasRows)
+    sentences.push(
+      `The session timeout stays ${formatMs(sessions.after.timeoutMs)}, so a crash is detected as quickly as before.`,
+    );
   if (sessions === undefined && (isRecorded || mode === 'zk-to-kraft'))
     sentences.push('Not checked: the session timeout of a broker, and so the time of a failover.');
   return sentences.join(' ');
