@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { maskSetting } from '../../base/secrets/mask-settings.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { secretEnding } from '../../base/secrets/names.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
@@ -40,6 +41,13 @@ const secretSetting = new RegExp(
   'i',
 );
 
+/** Results also hide the value of a setting that they do not know, such as that of a plug-in. */
+function hasSecret(line: string): boolean {
+  const [, key, value] = /^\s*([a-z][\w-]*\.[\w.-]+)\s*[=:]\s*(.+)/.exec(line) ?? [];
+  const isHidden = key !== undefined && maskSetting(key, value!) !== value;
+  return isHidden || secretSetting.test(line) || maskText(line) !== line;
+}
+
 /** `kafka-topics.sh` prints too many of these lines to search each for secrets. */
 const partitionLine = /^\s*Topic: \S+\s+Partition: \d/;
 
@@ -55,7 +63,7 @@ function findSecretLines(lines: readonly string[]): Set<number> {
     if (indent < 0 || partitionLine.test(line)) continue;
     // A value goes on after a backslash, and in the lines that YAML indents further.
     if (!isContinued && indent <= secretIndent) secretIndent = Infinity;
-    if (secretIndent === Infinity && (secretSetting.test(line) || maskText(line) !== line))
+    if (secretIndent === Infinity && hasSecret(line))
       secretIndent = indent;
     if (secretIndent !== Infinity) found.add(i + 1);
     isContinued = line.endsWith('\\');

@@ -21,7 +21,7 @@ import { writeApplications, writeImpact } from './sections/impact.ts';
 import { writeInstructions, writeProductionChecks } from './sections/instructions.ts';
 import { writeNotChecked } from './sections/not-checked.ts';
 import { writeProcedure } from './sections/procedure.ts';
-import { writeRollbacks } from './sections/rollbacks.ts';
+import { writeLastResort, writeRollbacks } from './sections/rollbacks.ts';
 import { writePhases, writeSteps } from './sections/steps-table.ts';
 import { type Verdict, writeVerdict } from './sections/verdict.ts';
 
@@ -62,6 +62,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
       ...ofFiles,
       writeChecklist(report, request),
       writeProductionChecks(request, report.steps),
+      ...writeLastResort(report),
       writeSteps(rehearsal, report),
       ...writeFaults(report.run.faults, report.steps),
       ...writeApplications(listApplications(report.run), request),

@@ -288,6 +288,11 @@ test('the files of an upgrade have no secret', async () => {
   expect(files['rehearsed/upgrade.json']).toContain('server.properties');
   expect(files['rehearsed/upgrade.md']).toContain('broker-1');
   expect(files['refused/upgrade.md']).toContain('vendor.unlock=');
+  for (const name of ['rehearsed', 'refused']) {
+    const { invocation } = JSON.parse(files[`${name}/upgrade.json`]!);
+    expect(invocation.inputs).toMatchObject([{ option: '--broker-config', secretLines: [1] }]);
+    expect(files[`${name}/upgrade.md`]).toMatch(/kafka-chaos upgrade .*--set-after .*SHA-256 [\da-f]{64}/s);
+  }
 });
 
 test('the command and the output of a --client program show no secret', async () => {

@@ -31,6 +31,7 @@ test.each([
 
 test.each<[string, number[]]>([
   ['a.b=1\nssl.key.password=SECRET\nc.d=2\n', [2]],
+  ['num.partitions=3\nvendor.unlock=SECRET\n', [2]],
   ['#ssl.key.password = SECRET\r\nssl.keystore.password SECRET\r\nc.d=2', [1, 2]],
   ['sasl.jaas.config=Login required \\\nusername="a" \\\n  user_a="SECRET";\nc.d=2\n', [1, 2, 3]],
   ['kafka:\n  sasl.jaas.config: >\n    Login\n    SECRET\n  acks: all\n', [2, 3, 4]],

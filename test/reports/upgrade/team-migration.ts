@@ -1,4 +1,5 @@
 /** A migration to Kafka 4 with the findings, gaps and files that a team with ACLs has. */
+import { describeOwnBehaviour } from '../../../src/jobs/upgrade/own-behaviour.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import type {
   ConfigurationSummary,
@@ -44,6 +45,11 @@ const withoutTopics = { subject: 'your topics', reason: '--topics was not given'
 
 const configuration: ConfigurationSummary = {
   ...{ file: 'server.properties', kept: 4, replaced: [], leftOut: [], newDefaults: [] },
+  behaviour: describeOwnBehaviour(
+    { 'zookeeper.session.timeout.ms': '25000', 'min.insync.replicas': '2', 'log.dirs': '/a,/b' },
+    { ...request, to: '4.4.0' },
+    () => false,
+  ),
   preflight: {
     findings,
     diff: ['@@ server.properties @@', '-log.message.format.version=3.0'],

@@ -35,7 +35,7 @@ function describeInput({ path, sha256, secretLines }: InputFile): string {
   if (sha256 === undefined) return `${path} was not a regular file, so it has no checksum`;
   if (secretLines === undefined) return `SHA-256 ${sha256} ${path}`;
   const filter = formatCommand(['sed', secretLines.map((line) => `${line}d`).join(';'), path]);
-  return `SHA-256 ${sha256} without the lines that have secrets: ${filter} | sha256sum`;
+  return `SHA-256 ${sha256} without the lines that may have secrets: ${filter} | sha256sum`;
 }
 
 function describeRun({ durationMs, cluster, workload, load }: Run): string {

@@ -23,7 +23,7 @@ const ofMigration: Record<ReversiblePhase, Row> = {
   'dual-write': fromMigrationMode,
   'kraft-brokers': [
     'Brokers in KRaft mode',
-    'Restart each broker in migration mode, and then do everything in the row above. Each broker restarts twice.',
+    'Restart each broker in migration mode first, and then do everything in the row above.',
   ],
 };
 
@@ -52,6 +52,14 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
   ];
 }
 
+export function writeLastResort({ rollbacks }: UpgradeReport): Section[] {
+  const notes = [
+    'Kafka generally cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray.',
+  ];
+  const title = 'If you must go back after the feature upgrade';
+  return rollbacks.some(({ after }) => after === 'finalize') ? [{ title, heads: [], rows: [], notes }] : [];
+}
+
 function describePoint({ of }: RollbackOption, request: UpgradeRequest): string {
   const step = outlineRunbook(request).find((each) => each.isIrreversible && each.stage.kind === of);
   const where = step === undefined ? '' : ` (step ${step.number} of the runbook)`;
@@ -59,7 +67,7 @@ function describePoint({ of }: RollbackOption, request: UpgradeRequest): string 
   return {
     'zookeeper-upgrade': `There is no way back to ${old} once ${protocolKey} is raised${where}.`,
     migration: `There is no way back to ZooKeeper once the first controller restarts without it${where}.`,
-    upgrade: `There is no way back to ${old} once the features are upgraded${where}, because Kafka generally cannot downgrade metadata.version. Restoring a backup of the metadata is a last resort: later metadata changes are lost, and the data of newer topics is moved to directories that end in -stray.`,
+    upgrade: `There is no way back to ${old} once the features are upgraded${where}.`,
   }[of];
 }
 
