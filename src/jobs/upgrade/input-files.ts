@@ -63,8 +63,7 @@ function findSecretLines(lines: readonly string[]): Set<number> {
     if (indent < 0 || partitionLine.test(line)) continue;
     // A value goes on after a backslash, and in the lines that YAML indents further.
     if (!isContinued && indent <= secretIndent) secretIndent = Infinity;
-    if (secretIndent === Infinity && hasSecret(line))
-      secretIndent = indent;
+    if (secretIndent === Infinity && hasSecret(line)) secretIndent = indent;
     if (secretIndent !== Infinity) found.add(i + 1);
     isContinued = line.endsWith('\\');
   }

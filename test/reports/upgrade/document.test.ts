@@ -65,12 +65,14 @@ describe('upgrade.md', () => {
 
       ## Point of no return
 
-      - There is no way back to Kafka 3.9.2 once the features are upgraded (step 4 of the runbook), because Kafka generally cannot downgrade metadata.version. Restoring a backup of the metadata is a last resort: later metadata changes are lost, and the data of newer topics is moved to directories that end in -stray.
+      - There is no way back to Kafka 3.9.2 once the features are upgraded (step 4 of the runbook).
 
       | state | way back | rehearsed |
       | --- | --- | --- |
-      | Controllers on 4.3.1 | Restart the controllers with Kafka 3.9.2, one at a time. | yes: 3 restarts in 30.0 s; writes stayed available |
+      | Controllers on 4.3.1 | Restart the controllers with Kafka 3.9.2, one at a time. | yes |
       | All nodes on 4.3.1 | Restart the brokers and then the controllers with Kafka 3.9.2, one at a time. | no |
+
+      The rehearsed rollback after the upgrade of the controllers took 3 restarts in 30.0 s. Writes stayed available.
 
       ## About this rehearsal
 
@@ -120,6 +122,10 @@ describe('upgrade.md', () => {
       | With OAuth, the token and JWKS URLs are allowed on every node. | List them in the system property org.apache.kafka.sasl.oauthbearer.allowed.urls. |
       | Your logging configuration and your scripts work with Kafka 4. | Convert log4j.properties to Log4j 2. Look for the config/kraft directory, MirrorMaker 1, KafkaLog4jAppender, and the options --zookeeper, --authorizer and --whitelist, which were all removed. |
       | A custom principal builder implements KafkaPrincipalSerde. | Compile your plug-ins against the new version. |
+
+      ## If you must go back after the feature upgrade
+
+      Kafka generally cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray.
 
       ## Steps of the rehearsal
 

@@ -182,7 +182,7 @@ describe('the way back', () => {
     const run = literalMigration({ actions, admin: availability([window(47_000, 8_000)]) });
     const rehearsal = evaluateRehearsal({ ...migration, rollbackAfter: 'dual-write' }, run);
     expect(readSection(rehearsal, 'Point of no return')).toMatch(
-      /migration mode \| Stop the KRaft controllers, edit znodes .* no controller.* \| yes, after dual-write: 3 restarts .* admin requests were unavailable for 8\.0 s/,
+      /migration mode \| Stop the KRaft controllers, edit znodes .* no controller.* \| yes \|.*after the phase dual-write took 3 restarts .* Admin requests were unavailable for up to 8\.0 s/s,
     );
   });
 });

@@ -53,8 +53,10 @@ describe('the document of a migration', () => {
       | state | way back | rehearsed |
       | --- | --- | --- |
       | Controllers started | Remove the controllers. No broker restarts. | no |
-      | Brokers in migration mode | Stop the KRaft controllers, edit znodes in ZooKeeper by hand, and restart each broker. Until the znodes are edited, the cluster has no controller, so it cannot elect leaders or change topics. | yes, after dual-write: 3 restarts in 32.0 s; writes were unavailable for 800 to 900 ms |
-      | Brokers in KRaft mode | Restart each broker in migration mode, and then do everything in the row above. Each broker restarts twice. | no |
+      | Brokers in migration mode | Stop the KRaft controllers, edit znodes in ZooKeeper by hand, and restart each broker. Until the znodes are edited, the cluster has no controller, so it cannot elect leaders or change topics. | yes |
+      | Brokers in KRaft mode | Restart each broker in migration mode first, and then do everything in the row above. | no |
+
+      The rehearsed rollback after the phase dual-write took 3 restarts in 32.0 s. Writes were unavailable for 800 to 900 ms.
 
       ## About this rehearsal
 

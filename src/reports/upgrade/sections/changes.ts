@@ -30,7 +30,9 @@ export function listRequiredChanges(known: Known): string[] {
 
 export function writeRequiredChanges(known: Known): Section {
   const items = listRequiredChanges(known);
-  const notes = items.length === 0 ? ['kafka-chaos found nothing that must change.'] : [];
+  const caveat =
+    known.request.configuration?.file === null ? ', but it did not see your broker settings' : '';
+  const notes = items.length === 0 ? [`kafka-chaos found nothing that must change${caveat}.`] : [];
   return { title: changesTitle, items, isNumbered: true, heads: [], rows: [], notes };
 }
 

@@ -41,6 +41,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const writes = findLongestOutage(produce);
   const consume = getJudgedReads(run);
   const reads = consume && findLongestOutage(consume);
+  const admin = run.admin && findLongestOutage(run.admin);
   const ofProducers =
     writes === null
       ? `${describeNoOutage('Writes were', produce)}.`
@@ -71,6 +72,9 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
       'Consumer groups',
       `A ${client} consumer group received no records for ${formatWindow(longest)} ${where(longest)}. How long a group waits depends on its client library and its settings.`,
     ]),
+    ...(admin === null
+      ? []
+      : [['Admin tools', `Admin requests were unavailable for up to ${formatDuration(admin.atMostMs)}.`]]),
     ['Test records', ofData],
     ...(beforeAfter?.alarms ?? []).map((alarm) => ['Faults after the upgrade', alarm]),
   ];

@@ -1,7 +1,8 @@
 /** The point of no return of each stage, and what the way back costs before it. */
 
+import { formatDuration } from '../../../base/text/words.ts';
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import { formatUnavailability, formatWindow } from '../../../judge/verdicts/checks/unavailability.ts';
+import { formatUnavailability } from '../../../judge/verdicts/checks/unavailability.ts';
 import type { UpgradeReport } from '../../../judge/verdicts/upgrade/rehearsal.ts';
 import { formatRollback, type RollbackOption } from '../../../judge/verdicts/upgrade/rollback-cost.ts';
 import type { ReversiblePhase } from '../../../model/cluster/migration.ts';
@@ -37,7 +38,7 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
   const byState = Map.groupBy(ways, (option) => describeWayBack(option, request)[0]);
   const rows = Array.from(byState.values(), (same) => [
     ...describeWayBack(same[0]!, request),
-    describeCost(same),
+    same.some(({ cost }) => cost !== null) ? 'yes' : 'no',
   ]);
   return [
     {
@@ -48,6 +49,7 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
           : ['There is none, because this upgrade raises no protocol version and no feature.'],
       heads: ['state', 'way back', 'rehearsed'],
       rows,
+      notes: ways.flatMap(describeCost),
     },
   ];
 }
@@ -81,16 +83,16 @@ function describeWayBack({ of, after }: RollbackOption, request: UpgradeRequest)
   return [`All nodes on ${to}`, restart(nodes)];
 }
 
-/** @param same the phases that have the same way back */
-function describeCost(same: readonly RollbackOption[]): string {
-  const { after, cost } = same.find((each) => each.cost !== null) ?? {};
-  if (!cost) return 'no';
+function describeCost({ of, after, cost }: RollbackOption): string[] {
+  if (cost === null) return [];
   const { writes, admin } = cost;
+  const start = of === 'migration' ? `the phase ${after}` : `the upgrade of the ${after}`;
+  const ofWrites =
+    writes.longest === null ? 'stayed available' : `were unavailable for ${formatUnavailability(writes)}`;
+  const ofAdmin = admin?.longest
+    ? ` Admin requests were unavailable for up to ${formatDuration(admin.longest.atMostMs)}.`
+    : '';
   return [
-    `yes${same.length > 1 ? `, after ${after}` : ''}: ${formatRollback(cost)}`,
-    writes.longest === null
-      ? 'writes stayed available'
-      : `writes were unavailable for ${formatUnavailability(writes)}`,
-    ...(admin?.longest ? [`admin requests were unavailable for ${formatWindow(admin.longest)}`] : []),
-  ].join('; ');
+    `The rehearsed rollback after ${start} took ${formatRollback(cost)}. Writes ${ofWrites}.${ofAdmin}`,
+  ];
 }
