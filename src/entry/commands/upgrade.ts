@@ -40,7 +40,7 @@ import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-s
 import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
 import { mergeSettings } from '../../model/cluster/settings.ts';
 import { readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
-import { formatStages } from '../../reports/upgrade/sections/procedure.ts';
+import { formatStages } from '../../reports/upgrade/stages.ts';
 import { formatEdits, formatPreflight, formatVerdict } from '../../reports/upgrade/terminal.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';

@@ -45,7 +45,7 @@ interface Gate {
 
 /**
  * What the active controller reports at the end of a phase. The rehearsal waits for it, and so does the
- * printed procedure. `dual-write` has no metric: a new topic in ZooKeeper proves it.
+ * runbook. `dual-write` has no metric: a new topic in ZooKeeper proves it.
  */
 export const migrationGates: Readonly<Record<Exclude<MigrationPhase, 'dual-write'>, Gate>> = {
   controllers: { metric: 'ZkMigrationState', value: 2 },

@@ -1,5 +1,6 @@
 /**
- * Every command that reports and docs give for production. Words in capitals are placeholders.
+ * Every command that reports and docs give for production, except for those of the runbook. Words in
+ * capitals are placeholders.
  * test/live/upgrades/commands.test.ts runs each one on the oldest and the newest release that it is for.
  */
 import type { StandingMode } from '../cluster/mode.ts';
@@ -21,7 +22,6 @@ const quorum = 'kafka-metadata-quorum.sh --bootstrap-server HOST:9092';
 const reassign =
   'kafka-reassign-partitions.sh --bootstrap-server HOST:9092 --reassignment-json-file replicas.json';
 const format = 'kafka-storage.sh format --cluster-id CLUSTER --config server.properties';
-const zookeeper = 'zookeeper-shell.sh HOST:2181';
 const kraft = ['kraft'] as const;
 const zk = ['zk'] as const;
 const dynamic = { modes: kraft, quorum: 'dynamic', since: '3.9' } as const;
@@ -71,11 +71,6 @@ export const commands = {
   },
 
   startZooKeeper: { text: 'zookeeper-server-start.sh zookeeper.properties', modes: zk },
-  readController: { text: `${zookeeper} get /controller`, modes: zk },
-  readControllerEpoch: { text: `${zookeeper} get /controller_epoch`, modes: zk },
-  setControllerEpoch: { text: `${zookeeper} set /controller_epoch N`, modes: zk },
-  deleteController: { text: `${zookeeper} delete /controller`, modes: zk },
-  deleteMigration: { text: `${zookeeper} delete /migration`, modes: zk },
 } satisfies Record<string, Command>;
 
 /** Replaces placeholders: `{ 'HOST:9092': 'broker-1:9092' }`. */

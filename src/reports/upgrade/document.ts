@@ -18,9 +18,8 @@ import { writeChecklist } from './sections/checklist.ts';
 import { writeConfiguration } from './sections/configuration.ts';
 import { writeFailureComparison, writeFaults } from './sections/failures.ts';
 import { writeApplications, writeImpact } from './sections/impact.ts';
-import { writeInstructions, writeProductionChecks } from './sections/instructions.ts';
 import { writeNotChecked } from './sections/not-checked.ts';
-import { writeProcedure } from './sections/procedure.ts';
+import { writeProductionChecks } from './sections/production-checks.ts';
 import { writeLastResort, writeRollbacks } from './sections/rollbacks.ts';
 import { writePhases, writeSteps } from './sections/steps-table.ts';
 import { type Verdict, writeVerdict } from './sections/verdict.ts';
@@ -42,7 +41,7 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
   const limits = [...writeNotChecked(rehearsal), ...writeAbout(rehearsal)];
   const ofFiles = [...writeOptionalChanges(request), ...writeEdits(request)];
   if (report === null) {
-    const details = hasChanges ? [writeProductionChecks(request, []), ...writeProcedure(request)] : [];
+    const details = hasChanges ? [writeProductionChecks(request, [])] : [];
     return {
       verdict,
       sections: [...changes, ...writeBehaviour(rehearsal), ...limits],
@@ -67,8 +66,6 @@ export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
       ...writeFaults(report.run.faults, report.steps),
       ...writeApplications(listApplications(report.run), request),
       ...writePhases(report),
-      ...writeProcedure(request),
-      ...writeInstructions(request),
       ...writeConfiguration(rehearsal),
       ...writeFailureComparison(request),
     ],

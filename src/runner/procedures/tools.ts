@@ -24,7 +24,6 @@ const mainClasses: Readonly<Record<string, readonly string[]>> = {
   ],
   'kafka-storage.sh': ['org.apache.kafka.tools.StorageTool', 'kafka.tools.StorageTool'],
   'kafka-topics.sh': ['org.apache.kafka.tools.TopicCommand', 'kafka.admin.TopicCommand'],
-  'zookeeper-shell.sh': ['org.apache.zookeeper.ZooKeeperMainWithTlsSupportForKafka'],
 };
 
 /**
@@ -49,9 +48,8 @@ export async function runCommand(
     return word === 'server.properties' ? cluster.java.propertiesOf(node) : word;
   });
   const written = Object.fromEntries(Object.entries(files).map(([name, text]) => [pathOf(name), text]));
-  const options = tool === 'zookeeper-shell.sh' ? ['-server'] : [];
   for (const mainClass of mainClasses[tool!] ?? []) {
-    const { exitCode, printed } = await cluster.java.run(node, mainClass, [...options, ...args], written);
+    const { exitCode, printed } = await cluster.java.run(node, mainClass, args, written);
     if (exitCode === 0) return printed;
     if (/Could not find or load main class/.test(printed)) continue;
     const lastLines = printed.trim().split('\n').slice(-3).join(' ');

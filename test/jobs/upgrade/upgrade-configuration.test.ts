@@ -13,7 +13,6 @@ import { readBrokerConfigFile } from '../../../src/kafka/setup/read-setup.ts';
 import type { DocumentedSetting } from '../../../src/model/cluster/settings.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
-import { writeProcedure } from '../../../src/reports/upgrade/sections/procedure.ts';
 import { evaluateRehearsal } from '../../judge/verdicts/upgrade/evaluate-rehearsal.ts';
 import { literalTimeline, literalUpgrade } from '../../judge/verdicts/upgrade/literal-upgrade.ts';
 
@@ -111,13 +110,13 @@ test('adds nothing to the verdict without files', async () => {
   expect(configuration.preflight).toBeUndefined();
 });
 
-test('the verdict and the procedure of a migration have the defaults for new topics', async () => {
+test('the verdict and the runbook of a migration have the defaults for new topics', async () => {
   const migration = { from: '3.9.2', to: '3.9.2', mode: 'zk-to-kraft', maxOutageMs: 1_000 } as const;
   const brokerConfig = { path, settings: { 'num.partitions': '8', 'default.replication.factor': '5' } };
   const { configuration } = await checkConfiguration(migration, { brokerConfig }, environment, say);
   const values = 'num.partitions=8, default.replication.factor=5';
   expect(configuration.preflight?.findings).toMatchObject([{ remedy: expect.stringContaining(values) }]);
-  expect(writeProcedure({ ...migration, configuration })[0]!.rows.join()).toContain(values);
+  expect(configuration.controllerSettings?.join(', ')).toBe(values);
 });
 
 test('a migration says that it had the log directories and the authorizer of the file', async () => {

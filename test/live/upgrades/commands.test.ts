@@ -10,7 +10,7 @@ import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { listMembers } from '../../../src/model/cluster/cluster.ts';
 import type { SpareRole, StandingMode } from '../../../src/model/cluster/mode.ts';
 import { killProcess } from '../../../src/model/cluster/process-life.ts';
-import { findNodes, findSpare, getPort } from '../../../src/model/cluster/topology.ts';
+import { findNodes, findSpare } from '../../../src/model/cluster/topology.ts';
 import { type Command, commands } from '../../../src/model/cluster/upgrade-commands.ts';
 import { findZooKeeperLeader } from '../../../src/model/cluster/zookeeper.ts';
 import { replaceNode } from '../../../src/runner/procedures/replace-node.ts';
@@ -183,26 +183,6 @@ describe.each(scenarios)('$mode $kafka, $quorum', ({ mode, kafka, quorum, to }) 
     const level = parseDefaultLevels(exitCode, printed).get('metadata.version') ?? levelOf34;
     const upgrade = { NAME: 'metadata.version', LEVEL: String(level) };
     expect(await run(commands.upgradeFeatures, upgrade)).toMatch(/metadata\.version was upgraded/);
-  });
-
-  testIf(mode === 'zk')('the steps of a rollback to ZooKeeper elect a new controller', async () => {
-    const { cluster } = scene;
-    const server = listMembers(cluster, 'zookeeper')[0]!;
-    const address = { 'HOST:2181': `${server.name}:${getPort(cluster.topology.nodes, server, 'zookeeper')}` };
-    await run({ text: 'zookeeper-shell.sh HOST:2181 create /migration {}' }, address).catch(() => {});
-    expect(await run(commands.readController, address)).toMatch(/"brokerid":\d/);
-    const epoch = /^(\d+)$/m.exec(await run(commands.readControllerEpoch, address))![1];
-    await run(commands.setControllerEpoch, { ...address, N: String(Number(epoch) + 10) });
-    await run(commands.deleteController, address);
-    await run(commands.deleteMigration, address);
-    await eventually('there is a controller', async () =>
-      run(commands.readController, address).then(
-        (printed) => /"brokerid":\d/.test(printed),
-        () => false,
-      ),
-    );
-    const next = /^(\d+)$/m.exec(await run(commands.readControllerEpoch, address))![1];
-    expect(Number(next)).toBeGreaterThan(Number(epoch) + 10);
   });
 
   const isForThis = (command: Command) =>

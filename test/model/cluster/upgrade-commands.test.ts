@@ -13,9 +13,9 @@ const known = [
   ...texts.map((text) => text.replace(/ (--bootstrap-server )?HOST:\d+/, '')),
 ].toSorted((a, b) => b.length - a.length);
 const files = globSync(['README.md', 'docs/**/*.{md,yml,yaml}', 'src/**/*.ts'], { cwd: root }).filter(
-  // The list itself, the classes behind the tools, and the health check of an example's own broker.
+  // The list itself, the tools that only a rehearsal runs, and the health check of an example's own broker.
   // The runbook has a live test of its own.
-  (file) => !/(upgrade-commands|procedures\/tools)\.ts$|\/compose\.yaml$|\/runbook\//.test(file),
+  (file) => !/(upgrade-commands|procedures\/tools|record-settings)\.ts$|\/compose\.yaml$|\/runbook\//.test(file),
 );
 
 /** Of the tools. Another word after a command is prose. */

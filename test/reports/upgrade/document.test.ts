@@ -148,18 +148,6 @@ describe('upgrade.md', () => {
       "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
 
       The test client does not retry. Where it counts a failed write, a client that retries would see a delay. The test client reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
-
-      When you no longer need to be able to roll back, run the feature upgrade: kafka-features.sh --bootstrap-server HOST:9092 upgrade --feature metadata.version=29
-
-      ## How to upgrade
-
-      | step | instructions | continue when |
-      | --- | --- | --- |
-      | controllers to 4.3.1 | Restart each controller with Kafka 4.3.1 on its old disk. | all replicas are in sync |
-      | brokers to 4.3.1 | Restart each broker with Kafka 4.3.1 on its old disk. | all replicas are in sync |
-      | feature upgrade | When you no longer need to be able to roll back, raise the features to the default levels of the new version. | kafka-features.sh --bootstrap-server HOST:9092 describe shows the new levels |
-
-      Restart one node at a time, and the active controller last. After each restart, wait until the node serves requests and all replicas are in sync.
       "
     `);
   });

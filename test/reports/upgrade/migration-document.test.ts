@@ -148,28 +148,6 @@ describe('the document of a migration', () => {
       | dual-write | dual write active | a new topic is in ZooKeeper |
       | kraft-brokers | all brokers on KRaft | MigratingZkBrokerCount is 0 |
       | finalized | ZooKeeper shut down | ZkMigrationState is 3; ZooKeeper is shut down |
-
-      ## How to migrate
-
-      | step | instructions | continue when |
-      | --- | --- | --- |
-      | controllers | Format each controller with Kafka 3.9.2 and the id of the existing cluster. Set process.roles=controller, a node.id that no broker has, listeners, controller.listener.names, controller.quorum.voters and zookeeper.metadata.migration.enable=true. Copy inter.broker.listener.name or security.inter.broker.protocol, the protocol and login of that listener, and the zookeeper.\\* settings from the brokers. With ACLs, set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer, and add the users of all nodes to super.users. Before the controllers start, copy the brokers' default.replication.factor, min.insync.replicas, num.partitions to them. Otherwise, new topics get one partition and one replica (KAFKA-19655). Also copy the settings for leader elections, topic deletion, policies and authorization. With tiered storage, also set remote.log.storage.system.enable=true on them. If the controller listener uses SASL, set sasl.mechanism.controller.protocol, which is GSSAPI by default, and the JAAS configuration of that listener on all controllers and brokers. If it uses TLS, they all need a key store and a trust store for it. | ZkMigrationState is 2 on the active controller |
-      | migration-mode | Restart each broker with zookeeper.metadata.migration.enable=true, controller.quorum.voters and controller.listener.names. Add the controller listener to listener.security.protocol.map. | MigratingZkBrokerCount is the number of brokers on the active controller |
-      | copied | The controllers copy the metadata. They begin only when every broker that has a replica is running, so first reassign the replicas of retired brokers. | ZkMigrationState is 1 on the active controller |
-      | dual-write | Create a topic, and delete it. | both changes appear under /brokers/topics in ZooKeeper |
-      | kraft-brokers | Restart each broker with process.roles=broker, and with its id in node.id instead of broker.id. Remove inter.broker.protocol.version, log.message.format.version, control.plane.listener.name and the zookeeper.\\* settings. With ACLs, set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer. | MigratingZkBrokerCount is 0 on the active controller |
-      | finalized | This step cannot be undone. Restart each controller without the zookeeper.\\* settings. Shut down ZooKeeper only when this step is complete. | ZkMigrationState is 3 on the active controller |
-
-      Restart one node at a time, and the active controller last. After each restart, wait until the node serves requests and all replicas are in sync.
-
-      ## How to roll back
-
-      | after phase | instructions |
-      | --- | --- |
-      | migration-mode, copied, dual-write | Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller\\_epoch higher than the kraftControllerEpoch in /controller, unless it is already higher; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings. Make sure that the controllers cannot start again, and erase their metadata directories before another migration. |
-      | kraft-brokers | Restart every broker with its ZooKeeper configuration and the migration settings. Then follow the instructions in the row above, which restart every broker a second time. |
-
-      Use these commands in ZooKeeper: "zookeeper-shell.sh HOST:2181 get /controller" shows the kraftControllerEpoch. "zookeeper-shell.sh HOST:2181 get /controller\\_epoch" shows the epoch in ZooKeeper. If the epoch in ZooKeeper is not higher than the kraftControllerEpoch, run "zookeeper-shell.sh HOST:2181 set /controller\\_epoch N", where N is higher than the kraftControllerEpoch. Then run "zookeeper-shell.sh HOST:2181 delete /controller" and "zookeeper-shell.sh HOST:2181 delete /migration". If zookeeper.connect ends with a path, such as /kafka, append that path to HOST:2181. With zookeeper.set.acl=true, the shell needs the login of the brokers. Try the first two commands before you stop the controllers.
       "
     `);
   });

@@ -13,7 +13,6 @@ import { phaseResults } from '../../../judge/verdicts/upgrade/step-names.ts';
 import type { Step } from '../../../judge/verdicts/upgrade/steps.ts';
 import { migrationPhases } from '../../../model/cluster/migration.ts';
 import { findStage, getStageKind, type Route } from '../../../model/cluster/upgrade-stages.ts';
-import { describeFeatureUpgrade } from './instructions.ts';
 
 export const stepsTitle = 'Steps of the rehearsal';
 
@@ -40,7 +39,6 @@ export function writeSteps({ request }: Rehearsal, report: UpgradeReport): Table
       ...(missing.length === 0 ? [] : [`Not completed: ${missing.join(', ')}.`]),
       '"Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.',
       'The test client does not retry. Where it counts a failed write, a client that retries would see a delay. The test client reads without a consumer group. A consumer group can wait longer, for example until its old session expires.',
-      ...steps.flatMap(describeFeatureUpgrade),
     ],
   };
 }

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { nameStep } from '../../../../src/judge/verdicts/upgrade/step-names.ts';
 import { renderMarkdown } from '../../../../src/reports/upgrade/render.ts';
-import { writeProcedure } from '../../../../src/reports/upgrade/sections/procedure.ts';
 import { evaluateRehearsal, outlineDecision, writeHeadline } from './evaluate-rehearsal.ts';
 import { addUpgrade, fullMigration, literalMigration, request, timed } from './literal-migration.ts';
 import { actionsOf, brokers, withTrouble } from './literal-upgrade.ts';
@@ -62,13 +61,4 @@ test('an upgrade with ZooKeeper is rolled back, and is complete only with the ne
     verdict: 'no-go',
     report: { missing: [nameStep({ what: 'raise-protocol' }, upgrade)] },
   });
-});
-
-test('the procedure has the gate of the rehearsal before the step that cannot be undone', () => {
-  const { rows } = writeProcedure(wholeWay)[0]!;
-  const last = rows.findIndex(([step]) => step === 'finalized');
-  expect(rows[last - 1]!.at(-1)).toMatch(/MigratingZkBrokerCount \D+ 0/);
-  expect(rows.find(([step]) => step === 'controllers')![1]).toMatch(
-    /Kafka 3\.9\.2.*remote\.log\.storage\.system\.enable/,
-  );
 });

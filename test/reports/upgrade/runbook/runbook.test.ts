@@ -1,4 +1,4 @@
-/** test/live/upgrades/runbook.test.ts follows a runbook. These tests cover the setups that it does not have. */
+/** A live test follows the runbook. These tests cover the setups that it does not have. */
 import { execFileSync } from 'node:child_process';
 import { parse } from 'dot-properties';
 import { describe, expect, test } from 'vitest';

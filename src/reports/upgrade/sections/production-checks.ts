@@ -1,15 +1,11 @@
-/**
- * What people do by hand in production: checks before the upgrade, the feature upgrade, and the rollback of a
- * migration.
- */
+/** What the test cluster cannot show, so that people have to check it in production. */
 
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import type { Step } from '../../../judge/verdicts/upgrade/steps.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
-import { commands, fillIn } from '../../../model/cluster/upgrade-commands.ts';
+import { commands } from '../../../model/cluster/upgrade-commands.ts';
 import { listUpgradeNotes } from './upgrade-notes.ts';
 
-/** What the test cluster cannot show. */
 export function writeProductionChecks(request: UpgradeRequest, steps: readonly Step[]) {
   const hasEligibleReplicas = steps.some(({ raised = {} }) => 'eligible.leader.replicas.version' in raised);
   const rows = [
@@ -50,37 +46,4 @@ export function writeProductionChecks(request: UpgradeRequest, steps: readonly S
     heads: ['check', 'how'],
     rows: [...rows, ...listUpgradeNotes(request)],
   };
-}
-
-export function describeFeatureUpgrade({ what, raised = {} }: Step): string[] {
-  const levels = Object.entries(raised).map(([name, to]) => `${name}=${to}`);
-  if (what !== 'finalize' || levels.length === 0) return [];
-  const command = fillIn(commands.upgradeFeatures, { 'NAME=LEVEL': levels.join(' --feature ') });
-  return [`When you no longer need to be able to roll back, run the feature upgrade: ${command}`];
-}
-
-/** How to roll back a migration by hand. */
-export function writeInstructions({ mode }: UpgradeRequest) {
-  if (mode !== 'zk-to-kraft') return [];
-  const rows = [
-    [
-      'migration-mode, copied, dual-write',
-      'Wait until ZkWriteBehindLag is 0, and stop the controllers. The cluster has no controller now, so make the following changes in ZooKeeper immediately. Set /controller_epoch higher than the kraftControllerEpoch in /controller, unless it is already higher; otherwise partitions may be left without a leader (KAFKA-20488). Delete /controller, and then delete /migration. Restart every broker once, without the migration settings. Make sure that the controllers cannot start again, and erase their metadata directories before another migration.',
-    ],
-    [
-      'kraft-brokers',
-      'Restart every broker with its ZooKeeper configuration and the migration settings. Then follow the instructions in the row above, which restart every broker a second time.',
-    ],
-  ];
-  const { readController, readControllerEpoch, setControllerEpoch, deleteController, deleteMigration } =
-    commands;
-  const steps = [
-    `Use these commands in ZooKeeper: "${readController.text}" shows the kraftControllerEpoch.`,
-    `"${readControllerEpoch.text}" shows the epoch in ZooKeeper.`,
-    `If the epoch in ZooKeeper is not higher than the kraftControllerEpoch, run "${setControllerEpoch.text}", where N is higher than the kraftControllerEpoch.`,
-    `Then run "${deleteController.text}" and "${deleteMigration.text}".`,
-    'If zookeeper.connect ends with a path, such as /kafka, append that path to HOST:2181. With zookeeper.set.acl=true, the shell needs the login of the brokers. Try the first two commands before you stop the controllers.',
-  ];
-  const heads = ['after phase', 'instructions'];
-  return [{ title: 'How to roll back', heads, rows, notes: [steps.join(' ')] }];
 }
