@@ -59,7 +59,8 @@ export function readUpgrade(
     );
   }
   // A migration can have settings for its new controllers.
-  const modes = flags.mode ?? (cluster.modeOfFiles ? [cluster.modeOfFiles] : chooseModes(cluster));
+  const knownMode = cluster.modeOfFiles ?? (seemsToUseZooKeeper(files) ? 'zk' : undefined);
+  const modes = flags.mode ?? (knownMode ? [knownMode] : chooseModes(cluster));
   const isMigration =
     from === 'zk' || to === 'kraft' || (`${modes}` === 'zk' && needsKRaft(to) && !needsKRaft(from));
   const read = isMigration ? readMigration : readRollingUpgrade;
@@ -90,6 +91,14 @@ export function readUpgrade(
       settingsAfter === undefined ? experiment : addBrokerSettings(experiment, request.to, settingsAfter),
     settingsAfter,
   };
+}
+
+/** Start scripts often add zookeeper.connect. A provider's file has such settings in either mode. */
+function seemsToUseZooKeeper({ brokerConfig, provider }: SetupFiles): boolean {
+  const keys = Object.keys(brokerConfig?.settings ?? {});
+  if (provider !== undefined || keys.some((key) => /^(node\.id|controller\.(quorum|listener)\.)/.test(key)))
+    return false;
+  return keys.some((key) => /^(zookeeper\.|broker\.id\.generation\.|reserved\.broker\.)/.test(key));
 }
 
 const needsKRaft = (version: string): boolean => Number.parseInt(version, 10) >= 4;

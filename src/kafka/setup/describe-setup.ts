@@ -7,7 +7,7 @@ import { compareVersions, defaultSizes, getRelease, modeNames } from '../../mode
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { type BrokerConfig, selectUsed } from './broker-config.ts';
-import { findProtocol, findSecurity } from './broker-security.ts';
+import { findProtocol, findSecurity, listMechanisms } from './broker-security.ts';
 import type { SetupFiles } from './read-setup.ts';
 import { findRealNodes } from './real-nodes.ts';
 import { findRealState } from './real-state.ts';
@@ -31,7 +31,7 @@ export function listDifferences(
   const isMigration = modes.includes('zk-to-kraft');
   const startMode = isMigration ? 'zk' : modes[0]!;
   const votersKey = startMode === 'kraft' ? 'controllers' : startMode === 'zk' ? 'zookeepers' : 'brokers';
-  const login = security ?? findSecurity(written) ?? findProtocol(written);
+  const login = security ?? findSecurity(written) ?? describeOtherLogin(written);
   const testLogin = settings.cluster?.security ?? 'PLAINTEXT';
   const isSameVersion = (other = ''): boolean => other === version || other.startsWith(`${version}.`);
   const ofDefaults = { name: 'new topics', replicationFactor: Number(written['default.replication.factor']) };
@@ -93,6 +93,12 @@ export function listDifferences(
       },
   ];
   return differences.filter((each) => each !== false);
+}
+
+/** For brokers without a mechanism that the test cluster can have. Kafka's default is Kerberos. */
+function describeOtherLogin(settings: Readonly<Record<string, string>>): string {
+  const protocol = findProtocol(settings);
+  return protocol === 'PLAINTEXT' ? protocol : `${protocol}:${listMechanisms(settings)[0] ?? 'GSSAPI'}`;
 }
 
 export const describeUserTopic = ({ name, partitions, replicationFactor, config }: TopicSpec): string =>

@@ -12,3 +12,12 @@ export function findListenerProtocol(settings: Readonly<Record<string, string>>,
   const entries = splitNames(settings['listener.security.protocol.map']).map((each) => each.split(/\s*:\s*/));
   return entries.findLast(([each]) => each === name)?.[1] ?? name;
 }
+
+export function findInterBrokerListener(brokers: Readonly<Record<string, string>>): {
+  name: string;
+  protocol: string;
+} {
+  const name =
+    brokers['inter.broker.listener.name'] || brokers['security.inter.broker.protocol'] || 'PLAINTEXT';
+  return { name, protocol: findListenerProtocol(brokers, name) };
+}

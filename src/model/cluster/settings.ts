@@ -197,6 +197,7 @@ export interface DocumentedSetting {
   type: string;
   /** Such as `[1,...]`; empty if the type allows all values. */
   validValues: string;
+  isDeprecated?: true;
 }
 
 /** Each has its own list in Kafka's documentation. The clients are those of Java. */
@@ -226,7 +227,8 @@ export function parseDocumentedSettings(html: string): DocumentedSettings {
         return value === undefined || value === 'null' ? null : toText(value);
       };
       const [type, validValues] = [read('Type') ?? '', read('Valid Values') ?? ''];
-      return [key!, { default: read('Default'), type, validValues }];
+      const isDeprecated = /This config(uration)? (is|has been) deprecated/.test(entry);
+      return [key!, { default: read('Default'), type, validValues, ...(isDeprecated && { isDeprecated }) }];
     }),
   );
 }

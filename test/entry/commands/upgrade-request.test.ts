@@ -62,3 +62,17 @@ test('--kafka must not contradict the version in --from', () => {
   expect(() => read({ ...flags, kafka: '3.8.1' })).toThrow('--from 3.6.2 contradicts --kafka 3.8.1');
   expect(read({ ...flags, kafka: '3.6.2' }).request.from).toBe('3.6.2');
 });
+
+test.each([
+  ['zk-to-kraft', { 'zookeeper.connection.timeout.ms': '6000' }, undefined],
+  ['zk-to-kraft', { 'broker.id.generation.enable': 'true' }, undefined],
+  ['kraft', { 'zookeeper.session.timeout.ms': '6000', 'node.id': '1' }, undefined],
+  ['kraft', { 'zookeeper.session.timeout.ms': '6000' }, 'Amazon MSK'],
+  ['kraft', { 'num.io.threads': '8' }, undefined],
+])(
+  'a file without zookeeper.connect and process.roles is rehearsed as %s: %j',
+  (mode, settings, provider) => {
+    const files = { brokerConfig: { path: 'a.properties', settings }, provider };
+    expect(read({ from: '3.9.2', to: '4.4.0' }, files).request.mode).toBe(mode);
+  },
+);

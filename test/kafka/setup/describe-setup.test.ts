@@ -12,7 +12,7 @@ test("says where the test cluster differs from the user's cluster", () => {
     cluster: { version: '3.8.1', mode: 'kraft-combined' as const, brokers: 5, ignored: ['log.dirs'] },
   };
   expect(listDifferences({ brokerConfig: file }, testCluster).map(({ subject }) => subject)).toEqual([
-    'your own login (SASL_SSL)',
+    'your own login (SASL_SSL:OAUTHBEARER)',
     'your Kafka version 3.8.1',
     expect.stringMatching(/combined.* mode/),
     'outages with 5 brokers',

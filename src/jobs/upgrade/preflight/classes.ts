@@ -32,6 +32,8 @@ export async function checkClasses(
     if (isOwn && (await hasClass(after, name))) continue;
     if (isOwn && (await hasClass(before, name)))
       inspection.findings.push(describeRemoved(name, keys, after.kafkaVersion));
+    else if (isOwn && keys.includes('authorizer.class.name') && name.endsWith('AclAuthorizer'))
+      inspection.findings.push(describeOutdated(name, before.kafkaVersion));
     else inspection.notChecked.push(describePlugIn(name, keys, after.kafkaVersion, isMigration));
   }
   return inspection;
@@ -48,6 +50,13 @@ function describeRemoved(name: string, keys: readonly string[], version: string)
   return { severity: 'blocking', problem, remedy: `use ${successor}`, edit };
 }
 
+/** The runbook would copy it to the controllers, as if it were a plug-in. */
+const describeOutdated = (name: string, version: string): SetupProblem => ({
+  severity: 'blocking',
+  problem: `Kafka ${version} does not have the class ${name}, so your brokers cannot be running with this file`,
+  remedy: `pass the file that they use today; with ZooKeeper, Kafka's authorizer is ${zooKeeperAuthorizer}`,
+});
+
 function describePlugIn(name: string, keys: string[], version: string, isMigration: boolean): Gap {
   if (isMigration && keys.includes('authorizer.class.name')) {
     return {
@@ -57,6 +66,8 @@ function describePlugIn(name: string, keys: string[], version: string, isMigrati
   }
   return {
     subject: `the plug-in ${name}`,
-    reason: `it is not part of Kafka, so make sure that it supports Kafka ${version} in KRaft mode`,
+    reason: ownPackage.test(name)
+      ? `neither version of Kafka has this class; if an earlier Kafka had it, your brokers no longer run with this file`
+      : `it is not part of Kafka, so make sure that it supports Kafka ${version} in KRaft mode`,
   };
 }

@@ -1,25 +1,51 @@
-/** Finds the settings of the brokers that the controllers decide in KRaft mode. */
+/** Finds what the controllers need from the brokers' configuration. */
 
 import { listControllerSettings } from '../../../kafka/setup/broker-config.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findRealState } from '../../../kafka/setup/real-state.ts';
+import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
 import type { SetupProblem, Upgrade } from './finding.ts';
 
 export function checkControllerSettings(files: SetupFiles, upgrade: Upgrade): SetupProblem[] {
   // Strimzi gives its controllers the same settings.
   if (files.brokerConfig?.cluster !== undefined) return [];
-  if (upgrade.mode === 'zk-to-kraft') return copyToControllers(files);
+  if (upgrade.mode === 'zk-to-kraft')
+    return files.provider === undefined ? [...copyToControllers(files), ...giveControllersAccess(files)] : [];
   return upgrade.mode === 'kraft' && reachesVersion(upgrade, '4.1') ? keepMinIsr(files) : [];
 }
 
-function copyToControllers({ brokerConfig, provider }: SetupFiles): SetupProblem[] {
+function copyToControllers({ brokerConfig }: SetupFiles): SetupProblem[] {
   const settings = listControllerSettings(brokerConfig?.settings ?? {});
-  if (settings.length === 0 || provider !== undefined) return [];
+  if (settings.length === 0) return [];
   return [
     {
       severity: 'required',
       problem: "the new controllers decide on new topics and leaders, and do not use the brokers' settings",
       remedy: `set ${settings.join(', ')} on the controllers`,
+      step: 'controllers',
+    },
+  ];
+}
+
+/** Certificates and keytabs take time to get, so the approver has to know. */
+function giveControllersAccess(files: SetupFiles): SetupProblem[] {
+  const { settings } = findRealState(files);
+  const { protocol } = findInterBrokerListener(settings);
+  const isOn = (key: string): boolean => settings[key]?.toLowerCase() === 'true';
+  const needs = [
+    protocol.endsWith('SSL') && 'a certificate that the brokers trust',
+    protocol.startsWith('SASL') && "the brokers' inter-broker login",
+    (isOn('zookeeper.set.acl') || isOn('zookeeper.ssl.client.enable')) &&
+      "the brokers' identity in ZooKeeper",
+    Boolean(settings['authorizer.class.name']) && 'a listener on which all nodes log in as a super user',
+  ].filter((each) => each !== false);
+  if (needs.length === 0) return [];
+  return [
+    {
+      severity: 'required',
+      problem: 'your cluster is secured, and the migration hangs if the new controllers cannot connect',
+      remedy: `give the controllers ${new Intl.ListFormat('en').format(needs)}`,
       step: 'controllers',
     },
   ];

@@ -26,8 +26,13 @@ export function findDocumentedChanges(
       return old ? { severity: 'optional', problem, remedy: 'remove it', edit: { [key]: null } } : [];
     }
     const rule = findBrokenRule(value, current);
+    if (rule === undefined) {
+      const problem = `Kafka ${to} still uses ${key}, but has deprecated it`;
+      const remedy = "find its replacement in Kafka's upgrade notes before your next upgrade";
+      return current.isDeprecated ? { severity: 'optional', problem, remedy } : [];
+    }
     // The brokers run with the old version, so they cannot really have a value that it rejects.
-    if (rule === undefined || isUnresolved(value) || (old && findBrokenRule(value, old))) return [];
+    if (isUnresolved(value) || (old && findBrokenRule(value, old))) return [];
     // A value such as -1 has a special meaning, to which the default is closer than the limit.
     const limit = Number(value) > 0 ? findExceededLimit(value, current.validValues) : undefined;
     return {

@@ -28,7 +28,7 @@ export function listUnchecked(
       return 'kafka-chaos does not run config providers';
     return findDocumented(key, releases)
       ? 'the test cluster does not have your files and hosts'
-      : 'Kafka itself has no such setting';
+      : "Kafka's brokers have no such setting";
   };
   const unchecked = [
     ...Array.from(Map.groupBy(skipped, explain), ([reason, keys]) => ({ subject: listNames(keys), reason })),

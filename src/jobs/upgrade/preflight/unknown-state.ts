@@ -20,6 +20,12 @@ export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
         subject: 'whether Strimzi is ready',
         reason: 'your Kafka resource has no status; pass the output of kubectl get',
       },
+    (mode ?? files.brokerConfig?.cluster ?? files.provider ?? files.origin) === undefined &&
+      upgrade.mode.startsWith('kraft') &&
+      compareVersions(upgrade.from, '4.0') < 0 && {
+        subject: 'whether your brokers use KRaft',
+        reason: 'your files have no process.roles; if the brokers use ZooKeeper, rehearse with --mode zk',
+      },
     files.origin !== undefined &&
       state.reassignedTopics === undefined && {
         subject: 'reassignments in progress',

@@ -1,10 +1,11 @@
 /** How the brokers' configuration file changes from step to step. */
 
 import type { Finding, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer, zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
 import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
-import { chooseControllerListener, findInterBrokerListener, getPrefix } from './controller-listener.ts';
+import { chooseControllerListener, getPrefix } from './controller-listener.ts';
 import { findStepOfFinding, listFindings, type OutlinedStep } from './outline.ts';
 import { applyEdit, type Edit, type Properties, selectKeys } from './properties.ts';
 import { inFile } from './variables.ts';

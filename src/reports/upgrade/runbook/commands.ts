@@ -1,8 +1,9 @@
 /** The commands of the runbook, for a POSIX shell. test/live/upgrades/runbook.test.ts executes them. */
 
+import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { migrationGates } from '../../../model/cluster/migration.ts';
 import type { Check } from './blocks.ts';
-import { findInterBrokerListener, getPrefix } from './controller-listener.ts';
+import { getPrefix } from './controller-listener.ts';
 import type { Properties } from './properties.ts';
 import { getInstallation, isUsed } from './variables.ts';
 

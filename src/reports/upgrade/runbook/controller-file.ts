@@ -1,9 +1,10 @@
 /** controller.properties for the new controllers of a migration. */
 
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { topicDefaultKeys } from '../../../model/cluster/settings.ts';
 import { addSuperUsers, migrationKey, readControllerSettings, replaceAuthorizer } from './broker-file.ts';
-import { chooseControllerListener, findInterBrokerListener, getPrefix } from './controller-listener.ts';
+import { chooseControllerListener, getPrefix } from './controller-listener.ts';
 import { formatLines, type Properties, selectKeys } from './properties.ts';
 import { inFile } from './variables.ts';
 

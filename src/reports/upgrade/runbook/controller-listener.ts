@@ -3,7 +3,7 @@
  * cannot work before there is a quorum, and one known user is all that super.users needs.
  */
 
-import { defaultProtocols, findListenerProtocol, splitNames } from '../../../model/cluster/listeners.ts';
+import { defaultProtocols, findInterBrokerListener, splitNames } from '../../../model/cluster/listeners.ts';
 import { type Properties, showValue } from './properties.ts';
 
 export interface ControllerListener {
@@ -17,12 +17,6 @@ export interface ControllerListener {
 export const newPassword = '<a new password>';
 const user = 'kraft-node';
 const mapKey = 'listener.security.protocol.map';
-
-export function findInterBrokerListener(brokers: Properties): { name: string; protocol: string } {
-  const name =
-    brokers['inter.broker.listener.name'] || brokers['security.inter.broker.protocol'] || 'PLAINTEXT';
-  return { name, protocol: findListenerProtocol(brokers, name) };
-}
 
 export const getPrefix = (listener: string): string => `listener.name.${listener.toLowerCase()}.`;
 

@@ -1,10 +1,11 @@
 /** The instructions for the migration from ZooKeeper to KRaft. */
 
+import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { type Block, check, type Instructions, place, shell, text } from './blocks.ts';
 import { removeKeys } from './broker-file.ts';
 import { areReplicasInSync, passGate, requireValue, startKafka, stopKafka, topicsTool } from './commands.ts';
 import { formatGroups } from './controller-file.ts';
-import { chooseControllerListener, findInterBrokerListener, newPassword } from './controller-listener.ts';
+import { chooseControllerListener, newPassword } from './controller-listener.ts';
 import { applyEdit, formatDiff, type Properties } from './properties.ts';
 import { type NodeKind, restartNodes } from './restart.ts';
 import type { StepContext, StepWriter } from './step-context.ts';

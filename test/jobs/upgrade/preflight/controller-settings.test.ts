@@ -39,3 +39,14 @@ test('a migration gives the value to the new controllers, so it needs no dynamic
     },
   ]);
 });
+
+test('names the certificates and logins that the controllers of a secured cluster need', () => {
+  const secured = {
+    'security.inter.broker.protocol': 'SSL',
+    'zookeeper.set.acl': 'true',
+    'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer',
+  };
+  expect(checkControllerSettings(file(secured), { ...upgrade, mode: 'zk-to-kraft' })[1]!.remedy).toBe(
+    "give the controllers a certificate that the brokers trust, the brokers' identity in ZooKeeper, and a listener on which all nodes log in as a super user",
+  );
+});

@@ -34,7 +34,12 @@ test.each<[string, string, Properties, Upgrade]>([
   ['a missing mechanism', 'required', sasl, migration],
   ['Kerberos', '', { ...sasl, ...kerberos }, migration],
   ['Kerberos in 4.0.0', 'required', kerberos, { ...upgrade, to: '4.0.0' }],
-  ['ZooKeeper ACLs in 3.9.1', 'required', { 'zookeeper.set.acl': 'true' }, { ...migration, from: '3.9.1' }],
+  [
+    'ZooKeeper ACLs in 3.9.1',
+    'required,required',
+    { 'zookeeper.set.acl': 'true' },
+    { ...migration, from: '3.9.1' },
+  ],
   ['leaving an old patch', '', {}, { ...upgrade, from: '3.9.0' }],
   ['an unknown patch', '', {}, { ...upgrade, to: '4.3.10' }],
   ['an unknown release', '', {}, { ...upgrade, to: '9.0.0' }],
