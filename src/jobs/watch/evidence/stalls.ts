@@ -25,6 +25,13 @@ export interface Stalls {
   key: string;
 }
 
+/**
+ * When the elections began that a probed partition waits for. That can be long after its last write: a
+ * partition that moved while a dead broker was still in the ISR takes no part in the failover.
+ */
+const getFailoverStartNs = ({ movedNs, sinceNs }: { movedNs: number; sinceNs: number }): number =>
+  Math.min(movedNs, sinceNs);
+
 /** Returns a function that is called regularly. */
 export function trackStalls(
   watermarks: Handovers['watermarks'] = new Map(),
@@ -85,7 +92,7 @@ export function trackStalls(
           (watermark?.sinceNs ?? -Infinity) >= acknowledgedNs - 1e9;
         const alike = [
           ...(watermark?.state === 'paused' ? [watermark] : []),
-          ...moved.filter((each) => movedNs >= each.acknowledgedNs && !isMeasured(each)),
+          ...moved.filter((each) => movedNs >= getFailoverStartNs(each) && !isMeasured(each)),
           // A leader can be slow because of its followers, and a partition without any does not wait for
           // them.
           ...atSlowLeaders.filter(

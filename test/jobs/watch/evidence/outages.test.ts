@@ -10,7 +10,12 @@ import type { Event } from '../../../../src/model/history/entry.ts';
 import { measureOtherTopics } from '../../../../src/model/history/measures/other-topics.ts';
 import { createScene, partition, silence, snapshot } from './scene.ts';
 
-type Step = [second: number, partitions: SeenPartition[], silent?: ReturnType<typeof silence>];
+type Step = [
+  second: number,
+  partitions: SeenPartition[],
+  silent?: ReturnType<typeof silence>,
+  probed?: Probed[],
+];
 
 /** @returns the outage of each topic in seconds */
 function measure(steps: Step[]) {
@@ -19,8 +24,8 @@ function measure(steps: Step[]) {
   const outages = trackTopicOutages(scene, snapshot(0, steps[0]![1]), inspect);
   const findStalls = trackStalls();
   const fold = measureOtherTopics();
-  for (const [second, partitions, silent = new Map()] of steps) {
-    outages.add(snapshot(second, partitions), findStalls(silent, [], second * 1e9));
+  for (const [second, partitions, silent = new Map(), probed = []] of steps) {
+    outages.add(snapshot(second, partitions), findStalls(silent, probed, second * 1e9));
     for (const body of events.splice(0)) fold.add({ type: 'event', timeNs: second * 1e9, ...body } as Event);
   }
   return Object.fromEntries(fold.result()!.affected.map(({ topic, outageMs }) => [topic, outageMs! / 1_000]));
@@ -110,6 +115,29 @@ describe('the probe shows', () => {
     expect(stalls.findStart(ledBy(3, { movedNs: 4.1e9 }))).toBe(4e9);
     expect(stalls.findStart(ledBy(2))).toBeUndefined();
   });
+
+  // A snapshot has the time of its request, so it can be older than the last look at the dead broker.
+  test.each([4.9, 5])(
+    'how long a failover at %d s takes, but not for a partition that moved earlier',
+    (at) => {
+      const name = 'probe-0';
+      const failedOver = { leader: 3, isr: [1, 3], movedNs: at * 1e9 };
+      const elected = { leader: 3, movedNs: 1.1e9 };
+      const all = (orders: Partial<SeenPartition>, logs: Partial<SeenPartition>) => [
+        partition('orders-0', orders),
+        partition('logs-0', logs),
+      ];
+      const afterFencing = all({ ...elected, isr: [1, 3] }, failedOver);
+      expect(
+        measure([
+          [0, all({ leader: 1 }, { leader: 2 })],
+          [4.95, all(elected, { leader: 2 }), silence(1, 2), [probed({ name, leader: 2 }, 1, true)]],
+          [5, afterFencing, new Map(), [probed({ name, ...failedOver }, 1, true)]],
+          [6, afterFencing, new Map(), [probed({ name, ...failedOver }, 6, false)]],
+        ]),
+      ).toEqual({ orders: 4, logs: 5 });
+    },
+  );
 
   test('nothing about a partition whose own high watermark was followed', () => {
     const moved = [probed({ leader: 2, movedNs: 4.1e9 }, 4, true)];
