@@ -39,7 +39,7 @@ function requireMechanism(settings: Properties, listener: string): SetupProblem[
   const enabled = listMechanisms(settings);
   if (enabled.length === 0 || enabled.includes('GSSAPI')) return [];
   const problem = `without ${mechanismKey}, the brokers try to log in to the controllers with Kerberos`;
-  return [{ severity: 'required', problem, ...suggestPlain(listener), step: 'preparation' }];
+  return [{ severity: 'required', problem, ...suggestPlain(listener), step: 'controllers' }];
 }
 
 function replaceScram(settings: Properties, listener: string, isMigration: boolean): SetupProblem[] {
@@ -55,7 +55,7 @@ function replaceScram(settings: Properties, listener: string, isMigration: boole
       ? 'the controller gets your SCRAM users from ZooKeeper only after the brokers have logged in to it'
       : scramProblem;
   // A single controller, or the first one of a dynamic quorum, can be formatted with its users.
-  return [{ severity: voters > 1 ? 'blocking' : 'required', problem, remedy, edit, step: 'preparation' }];
+  return [{ severity: voters > 1 ? 'blocking' : 'required', problem, remedy, edit, step: 'controllers' }];
 }
 
 function suggestPlain(listener: string): Required<Pick<SetupProblem, 'remedy' | 'edit'>> {

@@ -28,12 +28,10 @@ export const place = (where: string): Block => ({ kind: 'place', text: `On ${whe
 
 export const shell = (...lines: string[]): Block => ({ kind: 'code', language: 'sh', lines });
 
-export const check = (...checks: Check[]): Block[] => [
-  text('Check:'),
-  shell(
-    ...checks.flatMap(({ meaning, command, output }) => [
-      `# ${meaning} Prints ${output || 'nothing'}.`,
-      command,
-    ]),
-  ),
-];
+export function check(...checks: Check[]): Block[] {
+  const lines = checks.flatMap(({ meaning, command, output }) => [
+    `# ${meaning} Prints ${output || 'nothing'}.`,
+    command,
+  ]);
+  return lines.length === 0 ? [] : [text('Check:'), shell(...lines)];
+}

@@ -5,21 +5,13 @@ import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer, zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
 import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
-import { chooseControllerListener, getPrefix } from './controller-listener.ts';
+import { chooseControllerListener, getPrefix, removeControllerListener } from './controller-listener.ts';
 import { findStepOfFinding, listFindings, type OutlinedStep } from './outline.ts';
-import { applyEdit, type Edit, type Properties, selectKeys } from './properties.ts';
+import { applyEdit, type Edit, type Properties, removeKeys } from './properties.ts';
+import { readBrokerSettings } from './stored-settings.ts';
 import { inFile } from './variables.ts';
 
 export const migrationKey = 'zookeeper.metadata.migration.enable';
-
-/** Earlier versions stored only the settings that the controllers need. */
-export const readBrokerSettings = ({ configuration }: UpgradeRequest): Properties =>
-  configuration?.settings?.brokers ?? readControllerSettings({ configuration });
-
-export const readControllerSettings = ({
-  configuration,
-}: Pick<UpgradeRequest, 'configuration'>): Properties =>
-  Object.fromEntries((configuration?.controllerSettings ?? []).map((line) => line.split(/=(.*)/s)));
 
 /** The file before the first step. It stands for all brokers, so it has variables for what differs. */
 export function describePresentFile(request: UpgradeRequest): Properties {
@@ -29,7 +21,8 @@ export function describePresentFile(request: UpgradeRequest): Properties {
   return applyEdit(settings, {
     ...(!hasGeneratedId && { ['node.id' in settings ? 'node.id' : 'broker.id']: inFile('NODE_ID') }),
     'zookeeper.connect': inFile('ZOOKEEPER'),
-    // The user's copy may be prepared for a later step.
+    // The user's copy may be a draft for a later step.
+    ...removeControllerListener(settings),
     [migrationKey]: null,
     'process.roles': null,
   });
@@ -38,7 +31,7 @@ export function describePresentFile(request: UpgradeRequest): Properties {
 /** @returns the file after the step */
 export function changeBrokerFile(file: Properties, step: OutlinedStep, request: UpgradeRequest): Properties {
   const isDue = (finding: Finding): boolean =>
-    finding.topics === undefined && findStepOfFinding(request, finding)?.id === step.id;
+    !['topics', 'controllers'].includes(step.id) && findStepOfFinding(request, finding)?.id === step.id;
   const edits = listFindings(request)
     .filter(isDue)
     .map(({ edit = {} }) => ('broker.id' in edit ? { ...edit, 'broker.id': inFile('NODE_ID') } : edit));
@@ -59,7 +52,7 @@ function findEdit(file: Properties, { id, stage }: OutlinedStep, request: Upgrad
         [migrationKey]: 'true',
         [protocolKey]: file[protocolKey] ?? next,
         'controller.quorum.voters': inFile('VOTERS'),
-        ...chooseControllerListener(file).settings,
+        ...chooseControllerListener(request).settings,
         ...(needsControllerPrincipals(file) && addSuperUsers(file, inFile('CONTROLLER_PRINCIPALS'))),
       };
     case 'kraft-brokers':
@@ -75,9 +68,6 @@ function findEdit(file: Properties, { id, stage }: OutlinedStep, request: Upgrad
       return {};
   }
 }
-
-export const removeKeys = (file: Properties, keys: RegExp): Edit =>
-  Object.fromEntries(Object.keys(selectKeys(file, (key) => keys.test(key))).map((key) => [key, null]));
 
 export const replaceAuthorizer = (file: Properties): Properties =>
   file['authorizer.class.name'] === zooKeeperAuthorizer ? { 'authorizer.class.name': kraftAuthorizer } : {};

@@ -3,9 +3,10 @@
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { topicDefaultKeys } from '../../../model/cluster/settings.ts';
-import { addSuperUsers, migrationKey, readControllerSettings, replaceAuthorizer } from './broker-file.ts';
-import { chooseControllerListener, getPrefix } from './controller-listener.ts';
+import { addSuperUsers, migrationKey, replaceAuthorizer } from './broker-file.ts';
+import { type ControllerListener, getPrefix } from './controller-listener.ts';
 import { formatLines, type Properties, selectKeys } from './properties.ts';
+import { readControllerSettings } from './stored-settings.ts';
 import { inFile } from './variables.ts';
 
 /** By the comment above them. */
@@ -15,8 +16,11 @@ export type SettingGroups = Readonly<Record<string, Properties>>;
 const securityKeys = /^(ssl|sasl|config\.providers|security\.providers)\b/;
 
 /** @param brokers their file before the migration */
-export function describeControllerFile(brokers: Properties, request: UpgradeRequest): SettingGroups {
-  const { name, settings, user } = chooseControllerListener(brokers);
+export function describeControllerFile(
+  brokers: Properties,
+  { name, settings, user }: ControllerListener,
+  request: UpgradeRequest,
+): SettingGroups {
   const interBroker = findInterBrokerListener(brokers);
   const authorizer = selectKeys(brokers, (key) => key === 'authorizer.class.name');
   const hasAuthorizer = Boolean(brokers['authorizer.class.name']);

@@ -3,8 +3,11 @@
  * cannot work before there is a quorum, and one known user is all that super.users needs.
  */
 
+import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { defaultProtocols, findInterBrokerListener, splitNames } from '../../../model/cluster/listeners.ts';
-import { type Properties, showValue } from './properties.ts';
+import { listFindings } from './outline.ts';
+import { applyEdit, type Edit, type Properties, removeKeys, selectKeys, showValue } from './properties.ts';
+import { readBrokerSettings } from './stored-settings.ts';
 
 export interface ControllerListener {
   name: string;
@@ -20,13 +23,38 @@ const mapKey = 'listener.security.protocol.map';
 
 export const getPrefix = (listener: string): string => `listener.name.${listener.toLowerCase()}.`;
 
-export function chooseControllerListener(brokers: Properties): ControllerListener {
+/** The settings of a controller listener that the user's file already has, apart from its protocol. */
+function selectOwnListener(brokers: Properties): Properties {
+  const [name] = splitNames(brokers['controller.listener.names']);
+  const keys = ['controller.listener.names', 'sasl.mechanism.controller.protocol'];
+  return name ? selectKeys(brokers, (key) => keys.includes(key) || key.startsWith(getPrefix(name))) : {};
+}
+
+/** A broker that uses ZooKeeper does not start with a controller listener, except in migration mode. */
+export function removeControllerListener(brokers: Properties): Edit {
+  const [name] = splitNames(brokers['controller.listener.names']);
+  if (!name) return {};
+  const others = brokers[mapKey]
+    ?.split(',')
+    .filter((entry) => entry.split(':')[0]!.trim().toUpperCase() !== name);
+  return {
+    ...removeKeys(selectOwnListener(brokers), /./),
+    ...removeKeys(brokers, /^controller\.quorum\.(voters|bootstrap\.servers)$/),
+    ...(others && { [mapKey]: others.join() }),
+  };
+}
+
+export function chooseControllerListener(request: UpgradeRequest): ControllerListener {
+  const corrections = listFindings(request).flatMap(({ step, edit = {} }) =>
+    step === 'controllers' ? [edit] : [],
+  );
+  const brokers = corrections.reduce<Properties>(applyEdit, readBrokerSettings(request));
   const [own] = splitNames(brokers['controller.listener.names']);
-  if (own) {
-    const isOfListener = ([key]: [string, string]): boolean =>
-      key === mapKey || key.startsWith('controller.listener.') || key.startsWith(getPrefix(own));
-    return { name: own, settings: Object.fromEntries(Object.entries(brokers).filter(isOfListener)) };
-  }
+  if (own)
+    return {
+      name: own,
+      settings: { ...selectKeys(brokers, (key) => key === mapKey), ...selectOwnListener(brokers) },
+    };
   const protocols = brokers[mapKey] ?? defaultProtocols;
   // With ZooKeeper, this name often belongs to the control plane listener.
   const name = splitNames(protocols).some((entry) => /^CONTROLLER\s*:/.test(entry)) ? 'KRAFT' : 'CONTROLLER';

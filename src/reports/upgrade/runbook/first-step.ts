@@ -2,23 +2,34 @@
 
 import { capitalize } from '../../risks.ts';
 import { type Block, type Check, check, type Instructions, place, text } from './blocks.ts';
-import { areReplicasInSync, topicsTool } from './commands.ts';
+import { areReplicasInSync, canUseZooKeeper, topicsTool } from './commands.ts';
 import { findStepOfFinding, listFindings } from './outline.ts';
 import type { StepContext } from './step-context.ts';
 
-const canRestart: Check = {
-  meaning: 'No partition refuses writes while one of its brokers restarts.',
-  command: `${topicsTool} --describe --at-min-isr-partitions`,
+const listPartitions = (meaning: string, filter: string): Check => ({
+  meaning,
+  command: `${topicsTool} --describe --${filter}-partitions`,
   output: '',
+});
+
+const ofPartitions: Check[] = [
+  listPartitions('Every partition has a leader.', 'unavailable'),
+  areReplicasInSync,
+  listPartitions('Every partition can accept writes.', 'under-min-isr'),
+  listPartitions('Every partition can accept writes with one broker down.', 'at-min-isr'),
+];
+
+const hasNoEarlierAttempt: Check = {
+  meaning: 'ZooKeeper has no data from an earlier migration.',
+  command: `zk get /migration 2>/dev/null | grep -c '"kraft_metadata_offset":[0-9]'`,
+  output: '0',
 };
 
-const ofZooKeeper: Check[] = [
-  { meaning: 'You can read from ZooKeeper.', command: 'zk get /controller | grep -c brokerid', output: '1' },
-  {
-    meaning: 'No earlier attempt has left /migration, which would make the controllers skip the copy.',
-    command: `zk get /migration 2>/dev/null | grep -c '"kraft_metadata_offset":[0-9]'`,
-    output: '0',
-  },
+const ofZooKeeper: Block[] = [
+  ...check(canUseZooKeeper, hasNoEarlierAttempt),
+  text(
+    'With data from an earlier migration, the controllers would skip the copy. If that migration was rolled back, run `zk delete /migration`.',
+  ),
 ];
 
 export function checkCluster({ request }: StepContext): Instructions {
@@ -26,10 +37,7 @@ export function checkCluster({ request }: StepContext): Instructions {
   const items = listFindings(request)
     .filter((finding) => finding.severity !== 'optional' && !findStepOfFinding(request, finding))
     .map(({ problem, remedy }) => `${capitalize(problem)}: ${remedy}.`);
-  const changes: Block[] = [
-    text('No later step makes these required changes, so make them now:'),
-    { kind: 'list', items },
-  ];
+  const changes: Block[] = [text('Make these changes before you start:'), { kind: 'list', items }];
   return {
     blocks: [
       ...(items.length === 0 ? [] : changes),
@@ -37,7 +45,11 @@ export function checkCluster({ request }: StepContext): Instructions {
         `Go through "Check in production" in the report.${isMigration ? " Back up ZooKeeper's data directory." : ''}`,
       ),
       place('one broker'),
-      ...check(areReplicasInSync, canRestart, ...(isMigration ? ofZooKeeper : [])),
+      ...check(...ofPartitions),
+      text(
+        'If the last check lists partitions, raise their replication factor, or accept their outage during each restart.',
+      ),
+      ...(isMigration ? ofZooKeeper : []),
     ],
     wayBack: [],
   };

@@ -16,6 +16,9 @@ export function applyEdit(settings: Properties, edit: Edit): Properties {
   return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== null));
 }
 
+export const removeKeys = (settings: Properties, keys: RegExp): Edit =>
+  Object.fromEntries(Object.keys(settings).flatMap((key) => (keys.test(key) ? [[key, null]] : [])));
+
 /** A hidden value says where the operator finds the real one. */
 export const showValue = (key: string, value: string): string =>
   value.includes(placeholder) ? `<your ${key}>` : value;

@@ -3,6 +3,7 @@
 import { type Block, type Check, check, type Instructions, place, shell, text } from './blocks.ts';
 import {
   areReplicasInSync,
+  hasNoPlaceholders,
   isBrokerRunning,
   isControllerCaughtUp,
   isInstalled,
@@ -37,11 +38,17 @@ export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }:
     shell(`cp -pn "$CONFIG" ${copy}`),
     text('Change the file:'),
     { kind: 'code', language: 'diff', lines: diff },
+    ...check(...hasNoPlaceholders(diff)),
   ];
   return {
     blocks: [
       place(`each ${kind}, one at a time`),
-      ...(from === to ? [] : check(isInstalled(to))),
+      ...(from === to
+        ? []
+        : [
+            text(`Install Kafka ${to}, with your plug-ins and your logging configuration.`),
+            ...check(isInstalled(to)),
+          ]),
       ...(diff.length === 0 ? [] : edit),
       text(`Restart the ${kind}:`),
       shell(stopKafka, startKafka(to)),

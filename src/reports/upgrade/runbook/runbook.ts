@@ -5,14 +5,16 @@ import type { Rehearsal } from '../../../judge/verdicts/upgrade/rehearsal.ts';
 import { verdictWords } from '../../run/verdict-word.ts';
 import { nameRehearsal } from '../sections/verdict.ts';
 import { type Block, shell, text } from './blocks.ts';
-import { changeBrokerFile, describePresentFile, readBrokerSettings } from './broker-file.ts';
-import { declareFunctions } from './commands.ts';
+import { changeBrokerFile, describePresentFile } from './broker-file.ts';
 import { describeControllerFile } from './controller-file.ts';
+import { chooseControllerListener } from './controller-listener.ts';
 import { checkCluster } from './first-step.ts';
+import { declareFunctions } from './functions.ts';
 import { migrationSteps } from './migration-steps.ts';
 import { findManager, type OutlinedStep, outlineRunbook, type StepId } from './outline.ts';
 import { formatDiff } from './properties.ts';
 import type { StepContext, StepWriter } from './step-context.ts';
+import { readBrokerSettings } from './stored-settings.ts';
 import { upgradeSteps } from './upgrade-steps.ts';
 import { declareVariables, getInstallation } from './variables.ts';
 
@@ -63,27 +65,36 @@ function describeUse(request: UpgradeRequest): string[] {
   const { listeners, 'advertised.listeners': advertised } = configuration?.settings?.brokers ?? {};
   const isGuessed = mode === 'zk-to-kraft' && (listeners ?? advertised) === undefined;
   return [
-    `The rehearsal had the same steps, but its own addresses and logins, so follow this runbook on a staging cluster first. To measure what clients notice, run \`kafka-chaos watch\` at the same time.`,
+    `The rehearsal had the same steps, but other addresses and logins. Try this runbook on a staging cluster first. To measure what clients notice, run \`kafka-chaos watch\` at the same time.`,
     ...(isGuessed
       ? [
           "The results do not show your brokers' `listeners`, so the files below assume Kafka's default, one PLAINTEXT listener. If you have others, rehearse again with your complete file in `--broker-config`.",
         ]
       : []),
-    'Go on to the next node or step only when each check prints what its comment says. Repeat a check until it does. In each rolling restart, restart the active controller last.',
+    'Go on to the next node or step only when each check prints what its comment says. Repeat a check until it does. In each rolling restart, restart the active controller last: it is the node whose metric `ActiveControllerCount` is 1.',
   ];
 }
 
 function writeSteps(request: UpgradeRequest, raised: StepContext['raised']): Section[] {
   const outline = outlineRunbook(request);
   let brokers = describePresentFile(request);
+  const listener = chooseControllerListener(request);
   let controllers = {};
   return outline.map((step, index) => {
-    if (step.id === 'controllers') controllers = describeControllerFile(brokers, request);
+    if (step.id === 'controllers') controllers = describeControllerFile(brokers, listener, request);
     const changed = changeBrokerFile(brokers, step, request);
     const diff = formatDiff(brokers, changed);
-    const { blocks, wayBack } = writers[step.id]({ request, step, brokers, diff, controllers, raised });
+    const { blocks, wayBack } = writers[step.id]({
+      request,
+      step,
+      brokers,
+      diff,
+      listener,
+      controllers,
+      raised,
+    });
     brokers = changed;
-    const warning = 'This step cannot be undone. Wait with it until the cluster has run well for some time.';
+    const warning = 'This step cannot be undone. Do it only after the cluster has run well for some days.';
     return {
       title: `Step ${step.number}: ${step.title}${step.isIrreversible ? ' (point of no return)' : ''}`,
       blocks: [...(step.isIrreversible ? [text(warning)] : []), ...blocks],
@@ -92,11 +103,8 @@ function writeSteps(request: UpgradeRequest, raised: StepContext['raised']): Sec
   });
 }
 
-/** Only these steps leave a state in which the cluster cannot stay for good. */
-const undoneTogether: readonly StepId[] = [
-  ...(['controllers', 'migration-mode', 'dual-write'] as const),
-  'controller-upgrade',
-];
+/** The way back of the next step leads to the state after these, in which a cluster should not stay. */
+const undoneTogether: readonly StepId[] = ['migration-mode', 'dual-write', 'controller-upgrade'];
 
 const continueWayBack = (step: OutlinedStep, previous: OutlinedStep | undefined): Block[] =>
   previous !== undefined && undoneTogether.includes(previous.id)
@@ -118,11 +126,11 @@ function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Sec
     title: 'Variables',
     blocks: [
       text(
-        'Fill in the variables, and save this as `variables.sh` on the machine of each node. Load it in every shell, with `. ./variables.sh`.',
+        'Fill in the variables, and save one `variables.sh` for each node. Load it in every shell, with `. ./variables.sh`. If a node has further environment variables, such as `LOG_DIR` or `JMX_PORT`, add them to `start_kafka`.',
       ),
       shell(...variables, ...functions),
       text(
-        "In the files below, replace each variable with its value, and `<your KEY>` with the value that KEY has in your brokers' file.",
+        "In the files below, replace each variable with its value, and `<your KEY>` with the value that KEY has in your brokers' file. If a template or environment variables generate the file, make the changes there.",
       ),
     ],
     wayBack: [],

@@ -1,5 +1,6 @@
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import type { Instructions } from './blocks.ts';
+import type { ControllerListener } from './controller-listener.ts';
 import type { OutlinedStep } from './outline.ts';
 import type { Properties } from './properties.ts';
 
@@ -10,7 +11,8 @@ export interface StepContext {
   /** The brokers' file before the step, and the lines that the step changes in it. */
   brokers: Properties;
   diff: string[];
-  /** The new controllers' file, in a migration. */
+  /** The new controllers' listener and their file, in a migration. */
+  listener: ControllerListener;
   controllers: Readonly<Record<string, Properties>>;
   /** The feature levels that the rehearsal has raised. */
   raised: Readonly<Record<string, string>>;

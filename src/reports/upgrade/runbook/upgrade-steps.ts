@@ -12,19 +12,24 @@ import type { StepContext, StepWriter } from './step-context.ts';
 import { getInstallation } from './variables.ts';
 
 export const upgradeSteps = {
-  preparation: ({ step, diff }) =>
-    restartNodes(step, { kind: 'broker', from: step.stage.from, to: step.stage.from, diff }),
+  preparation: (context) => reconfigureBrokers(context, context.step.stage.from),
   'zookeeper-upgrade': ({ step, diff }) => restartNodes(step, { ...step.stage, kind: 'broker', diff }),
-  protocol: ({ step, diff }) => ({
-    blocks: restartNodes(step, { kind: 'broker', from: step.stage.to, to: step.stage.to, diff }).blocks,
-    wayBack: [text(`There is none, because Kafka does not support a lower \`${protocolKey}\` afterwards.`)],
-  }),
+  protocol: (context) => reconfigureBrokers(context, context.step.stage.to),
   topics: changeTopics,
   'controller-upgrade': ({ step }) => restartNodes(step, { ...step.stage, kind: 'controller', diff: [] }),
   'broker-upgrade': ({ request, step, diff }) =>
     restartNodes(step, { ...step.stage, kind: request.mode === 'kraft-combined' ? 'node' : 'broker', diff }),
   features: upgradeFeatures,
 } satisfies Record<string, StepWriter>;
+
+function reconfigureBrokers({ step, diff }: StepContext, version: string): Instructions {
+  const { blocks, wayBack } = restartNodes(step, { kind: 'broker', from: version, to: version, diff });
+  if (!diff.some((line) => line.startsWith(`-${protocolKey}=`))) return { blocks, wayBack };
+  return {
+    blocks,
+    wayBack: [text(`There is none, because Kafka does not support a lower \`${protocolKey}\` afterwards.`)],
+  };
+}
 
 function changeTopics({ request }: StepContext): Instructions {
   const describe = `${configsTool} --describe --entity-type topics`;

@@ -4,25 +4,28 @@ import { formatCommand } from '../../../base/format-command.ts';
 import type { Properties } from './properties.ts';
 
 const ofCluster = {
-  BOOTSTRAP: 'several brokers, as HOST:PORT,HOST:PORT',
-  ADMIN_CONFIG: 'the client properties of a super user; /dev/null without TLS and SASL',
+  BOOTSTRAP: 'the inter-broker listeners of several brokers, as HOST:PORT,HOST:PORT',
+  ADMIN_CONFIG: 'client properties for that listener, of a super user; /dev/null without TLS and SASL',
   BROKER_COUNT: 'the number of brokers',
   MIN_ISR: 'the min.insync.replicas that is in effect on your brokers',
   ZOOKEEPER: 'your zookeeper.connect, with its path if it has one',
-  JAAS_FILE: "the brokers' JAAS file; the controllers and ZooKeeper's shell need it too",
+  ZOOKEEPER_JAAS_FILE: "the brokers' JAAS file, if they log in to ZooKeeper with SASL",
+  ZOOKEEPER_TLS_FILE: 'a file with your zookeeper.ssl.* settings, without config providers',
   VOTERS: '3 or 5 new controllers, as ID@HOST:PORT,ID@HOST:PORT; no broker may have these ids',
-  CONTROLLER_PRINCIPALS: "those of the controllers' certificates, as User:NAME;User:NAME",
+  CONTROLLER_PRINCIPALS: "the controllers' certificates after your mapping rules, as User:NAME;User:NAME",
 };
 
 const ofNode = {
-  NODE_ID: 'its id',
-  CONFIG: 'the path of its properties file',
+  NODE_ID: "this node's id; a broker has it in meta.properties",
+  CONFIG: "the path of this node's properties file",
+  HEAP_OPTS: "this node's KAFKA_HEAP_OPTS, such as -Xms6g -Xmx6g",
+  JVM_OPTS: "this node's KAFKA_OPTS, such as its JAAS file and its agents",
 };
 
 const ofController = {
-  CONTROLLER_ADDRESS: 'its HOST:PORT in VOTERS',
-  METADATA_DIR: 'a new, empty directory for its metadata log',
-  CONTROLLER_JMX_PORT: 'a free port; it is open to everybody unless KAFKA_JMX_OPTS secures it',
+  CONTROLLER_ADDRESS: "this controller's HOST:PORT in VOTERS",
+  METADATA_DIR: 'a new, empty directory for the metadata log',
+  CONTROLLER_JMX_PORT: 'a free port, on which the checks read metrics; only this machine can reach it',
 };
 
 type Variable = keyof (typeof ofCluster & typeof ofNode & typeof ofController);

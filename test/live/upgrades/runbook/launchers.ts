@@ -16,8 +16,7 @@ const tools = {
 };
 
 const runClass = `home=$(dirname "$0")/..
-jmx=\${JMX_PORT:+-Dcom.sun.management.jmxremote.port=$JMX_PORT}
-exec java $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $KAFKA_OPTS $jmx \\
+exec java $KAFKA_HEAP_OPTS $KAFKA_JVM_PERFORMANCE_OPTS $KAFKA_OPTS \\
   -Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false \\
   -Dlog4j.configuration="file:$home/log4j.properties" -Dlevel="\${LEVEL:-OFF}" -Dlog4j2.level="\${LEVEL:-OFF}" \\
   -cp "$home/libs/*" "$@"`;
@@ -41,6 +40,7 @@ LEVEL=INFO nohup ${launch} ${main} "$2" >> "$LOG_DIR/kafkaServer.out" 2>&1 < /de
 const stopDaemon = (main: string) => `for process in /proc/[0-9]*; do
   grep -qzxF ${main} "$process/cmdline" 2> /dev/null && kill "\${process#/proc/}" && exit
 done
+echo No kafka server to stop
 exit 1`;
 
 const zooKeeper = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';

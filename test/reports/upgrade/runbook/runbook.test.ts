@@ -86,6 +86,7 @@ describe('the steps', () => {
 
   test('prepare the brokers in a restart of their own if the migration needs that', () => {
     const settings = { 'zookeeper.connect': 'zk:2181', 'inter.broker.protocol.version': '3.7' };
+    expect(findStep(write(migration, settings), 'Prepare')).toContain('There is none');
     expect(readDiff(write(migration, settings), 'Prepare the brokers')).toEqual([
       '-inter.broker.protocol.version=3.7',
       '+inter.broker.protocol.version=3.9',
@@ -142,7 +143,7 @@ describe('the controllers', () => {
       num.partitions=8"
     `);
     expect(findStep(runbook, 'controllers')).toMatch(
-      /kafka-cluster\.sh cluster-id.*\nkafka-storage\.sh format --cluster-id=/,
+      /kafka-cluster\.sh cluster-id.*\n.*\nkafka-storage\.sh format --cluster-id=/,
     );
   });
 
@@ -194,6 +195,23 @@ describe('the controllers', () => {
   });
 });
 
+test('a draft with a controller listener is not taken for the file of the running brokers', () => {
+  const draft = {
+    'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,QUORUM:SSL',
+    'controller.listener.names': 'QUORUM',
+    'zookeeper.metadata.migration.enable': 'true',
+  };
+  expect(readDiff(write(migration, { ...withZooKeeper, ...draft }), 'migration mode')).toEqual(
+    expect.arrayContaining(Object.entries(draft).map(([key, value]) => `+${key}=${value}`)),
+  );
+});
+
+test('the way back from migration mode erases the controllers, which would otherwise skip the next copy', () => {
+  expect(findStep(write(migration, withZooKeeper), 'migration mode')).toMatch(
+    /delete \/migration.*rm -r "\$\{METADATA_DIR/s,
+  );
+});
+
 describe("the user's text", () => {
   const rules = String.raw`RULE:^CN=(.*?)\,.*$/$1/,<b>\`\`\`'`;
   const rehearsal = rehearse(migration, {
@@ -228,9 +246,8 @@ test('declares each variable that it uses, and no other', () => {
     const code = ['sh', 'diff', 'properties'].flatMap((language) => listCode(runbook, language)).join('\n');
     const used = new Set(code.match(/(?<=\$\{?)[A-Z]\w+/g));
     const declared = new Set(code.match(/(?<=^ *)[A-Z]\w+(?==)/gm));
-    expect(used.symmetricDifference(declared)).toEqual(
-      new Set(runbook.includes('KRAFT_EPOCH') ? ['KRAFT_EPOCH'] : []),
-    );
+    expect(used.difference(declared)).toEqual(new Set());
+    expect(new Set(code.match(/^\w+(?==.* # )/gm)).difference(used)).toEqual(new Set());
   }
 });
 
