@@ -20,7 +20,8 @@ const preview = (files: SetupFiles, change: Upgrade) => [
   ...checkRisks(assessRisks(files, {}, undefined, 'upgrade')).findings.filter(
     ({ severity, remedy }) => severity !== 'optional' && !/weak-quorum/.test(remedy),
   ),
-  ...inspectFiles(files, change),
+  // The findings for the controllers have their own tests.
+  ...inspectFiles(files, change).filter(({ step }) => step !== 'controllers' && step !== 'features'),
 ];
 const protocol = 'inter.broker.protocol.version';
 const anonymous = {
