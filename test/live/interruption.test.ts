@@ -87,7 +87,7 @@ test('a suite goes on after a cluster that does not boot, and Ctrl-C keeps the r
   const [finished, interrupted] = results.filter(({ experiment }) => experiment === 'quick-kill');
   // The run is too short to warm up, so it may be inconclusive.
   expect(finished!.outcome).toMatch(/^(passed|inconclusive)$/);
-  expect(interrupted!.reason).toBe('interrupted during this run');
+  expect(interrupted!.reason).toBe('kafka-chaos was interrupted during this run');
   for (const report of ['summary.md', 'junit.xml']) {
     const text = readFileSync(join(out, report), 'utf8');
     expect(text, report).toContain('log.segment.bytes');

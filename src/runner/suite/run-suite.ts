@@ -130,7 +130,7 @@ export async function runSuite(
         invalid.add(each);
       }
       if (isDiskFull(cause)) stopReason = `the disk that holds the results is full (${description.folder})`;
-      const reason = signal.aborted ? 'interrupted during this run' : maskText(cause.message);
+      const reason = signal.aborted ? 'kafka-chaos was interrupted during this run' : maskText(cause.message);
       return { ...description, outcome: 'not run', reason, tookMs: getTookMs() };
     } finally {
       display.end();
@@ -164,7 +164,7 @@ export async function runSuite(
   const worker = async () => {
     await using executor = suite.openExecutor?.();
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-      if (signal.aborted) stopReason ??= 'interrupted before this run began';
+      if (signal.aborted) stopReason ??= 'kafka-chaos was interrupted before this run began';
       const reason = failedStarts.findSkipReason(next) ?? suite.findSkipReason?.(next, results);
       if (reason !== undefined && stopReason === undefined) {
         store(notRun(next, reason));

@@ -216,8 +216,8 @@ describe('a suite', () => {
     expect(inShort).toEqual(['a 1 passed', 'b 1 not run', 'c 1 not run']);
     expect(results.map(({ reason }) => reason)).toEqual([
       undefined,
-      'interrupted during this run',
-      'interrupted before this run began',
+      'kafka-chaos was interrupted during this run',
+      'kafka-chaos was interrupted before this run began',
     ]);
   });
 
