@@ -69,6 +69,8 @@ export interface MetricMeaning {
   role?: 'guarantee' | 'outage';
   /** Who had the outage. `--max-outage` limits the outages that have a party. */
   party?: Party;
+  /** What a verdict says before "for 12.0 s", such as "writes were unavailable". Default: the label. */
+  clause?: string;
   /** If the metric is only a part of an outage, `--max-outage` limits this field of the feature instead. */
   wholeOutage?: string;
   /** The field of the feature that adds up this guarantee and others, and by which they are judged. */

@@ -2,14 +2,14 @@ import type { Gap } from '../base/gap.ts';
 
 /**
  * One statement about a run, with its evidence. The verdict follows from all statements: see
- * results/checks/decision.ts.
+ * judge/verdicts/checks/decision.ts.
  */
 export type Statement = Standing & {
   /** The gate knows a failure by it, so it never changes. */
   id: string;
   title: string;
   finding: string;
-  /** What a go may say because of this statement, such as "no records lost in 12 topics". */
+  /** What a go may say because of this statement, such as "no acknowledged record was lost". */
   claims?: readonly string[];
   /** What the statement does not cover. */
   gaps?: readonly Gap[];
@@ -27,7 +27,10 @@ export type Standing =
   | { state: Harmless }
   | {
       state: 'broken' | 'inconclusive';
-      /** Phrases for the headline. They are empty if another statement names the same cause. */
+      /**
+       * Whole clauses without a capital letter or a full stop, like claims and notes. They are empty if
+       * another statement names the same cause.
+       */
       reasons: readonly string[];
     };
 

@@ -41,6 +41,7 @@ export const clients: Feature<Record<string, z.output<typeof client>>> = {
       {
         field: `${name}.produce.longestMs`,
         label: `${name} could not write`,
+        clause: `the ${name} producer could not write`,
         ...outage(name),
         // If a leader does not respond, this library waits for its request timeout only in some runs.
         ...(name === 'platformatic' &&
@@ -91,6 +92,7 @@ export const groups: Feature<Groups> = {
       {
         field: `${name}.longestMs`,
         label: `${name} group waited`,
+        clause: `the ${name} consumer group waited`,
         ...outage(name),
         chanceMs: 60_000,
         ...(silence && { wholeOutage: `${name}.silence.longestMs` }),

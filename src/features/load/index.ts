@@ -16,7 +16,13 @@ export const load: Feature<Load | null, LoadOverTime> = {
   schema: schema.default(null),
   measure: measureLoad,
   metrics: () => [
-    { field: 'producers.outageMs', label: 'writes of the load unavailable', role: 'outage', party: 'kafka' },
+    {
+      field: 'producers.outageMs',
+      label: 'writes of the load unavailable',
+      clause: 'writes of the load were unavailable',
+      role: 'outage',
+      party: 'kafka',
+    },
     { field: 'lost', label: 'acknowledged records of the load lost', role: 'guarantee', owner: 'load' },
     { field: 'before.p99Ms', label: 'p99 latency of the load before the fault' },
     { field: 'catchUpMs', label: 'catch-up of a broker' },

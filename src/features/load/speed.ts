@@ -52,7 +52,7 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): S
   const worse = compared.filter(({ measure }) => hasGrown(before[measure]!, after[measure]!));
   const proved = worse.filter(({ measure }) => isBeyondNoise(before, after, measure));
   if (proved.length > 0) {
-    const failures = [`slower at ${rate}: ${proved.map(describe).join('; ')}`];
+    const failures = [`the cluster became slower at ${rate}: ${proved.map(describe).join('; ')}`];
     const advice =
       'Compare the settings and the defaults of the two versions, and confirm the difference on your own hardware.';
     return { id, title, state: 'broken', finding, reasons: failures, advice };
@@ -69,7 +69,13 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): S
     };
   if (compared.some(({ measure }) => couldHideGrowth(before, after, measure)))
     return notChecked('the period before the upgrade was too noisy', ` (${finding})`);
-  return { id, title, state: 'proved', finding, claims: [`at ${rate}, ${finding}`] };
+  return {
+    id,
+    title,
+    state: 'proved',
+    finding,
+    claims: [`the cluster was not clearly slower at ${rate}: ${finding}`],
+  };
 }
 
 type Compared = (typeof compared)[number]['measure'];

@@ -21,7 +21,7 @@ export function listLoadStatements(
   const wasStopped = run.harness.troubles.some(({ task }) => task === 'environment');
   const failures = [
     ...(load.lost && !hasLimit('lost')
-      ? [`${pluralize(load.lost, 'acknowledged record')} of the load lost`]
+      ? [`Kafka lost ${pluralize(load.lost, 'acknowledged record')} of the load`]
       : []),
     ...(load.stillBehind > 0 && load.machineLimit === null && !wasStopped
       ? [`the cluster did not catch up with a load of ${rate}`]

@@ -30,11 +30,21 @@ const violation = <Field extends string>(field: Field, label: string) => ({
 const slowestInput = {
   field: 'slowestMs',
   label: 'service output delayed',
+  clause: 'the output of your service was delayed',
   role: 'outage',
   party: 'service',
 } as const;
-const apiOutage = { ...slowestInput, field: 'requests.longestMs', label: 'API accepted no request' } as const;
-const commandOutage = { ...apiOutage, label: 'input command did not succeed' } as const;
+const apiOutage = {
+  ...slowestInput,
+  field: 'requests.longestMs',
+  label: 'API accepted no request',
+  clause: 'your API accepted no request',
+} as const;
+const commandOutage = {
+  ...apiOutage,
+  label: 'input command did not succeed',
+  clause: 'your input command did not succeed',
+} as const;
 const deadLetters = { field: 'deadLettered', label: 'valid inputs in the dead-letter topic' } as const;
 
 export const service: Feature<MeasuredService | null, ServiceOverTime> = {
@@ -48,6 +58,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
     {
       field: 'silenceMs',
       label: 'service without output',
+      clause: 'your service had no output',
       // With less than one input per second, a partition has long gaps although nothing is waiting.
       ...((slowestMs === undefined || partitions.length <= (workload.service?.rate ?? Infinity)) && {
         role: 'outage' as const,

@@ -7,27 +7,67 @@ import type { OutputDefect } from './events.ts';
 import { describeLostInputs, describeRewind, describeStandstill } from './failure.ts';
 import type { MeasuredService } from './measure/index.ts';
 
+/** How each finding begins. A summary has a heading that names the service, and a verdict has none. */
+const summaryWords = {
+  subject: '',
+  unchecked: 'not checked:',
+  correct: 'correct in this run:',
+  wrong: 'wrong output:',
+  stuck: 'stuck: the service',
+  behind: 'not caught up:',
+  atLeastOnce: 'at least once:',
+  reordered: 'out of order:',
+  exactlyOnce: (inputs: string): string => `exactly once in this run: ${inputs}`,
+};
+type Words = typeof summaryWords;
+
+const verdictWords: Words = {
+  subject: 'your service ',
+  unchecked: 'your service was not checked, because',
+  correct: 'the output of your service was correct:',
+  wrong: 'the output of your service was wrong:',
+  stuck: 'your service',
+  behind: 'your service did not catch up:',
+  atLeastOnce: 'your service lost no input, but',
+  reordered: 'your service changed the order:',
+  exactlyOnce: (inputs) => `your service processed ${inputs} exactly once`,
+};
+
+/** "your service processed 4,310 inputs exactly once, in any order (no output for up to 2.0 s)". */
+export const stateService = (service: MeasuredService): string =>
+  `${describeService(service, undefined, undefined, verdictWords)} (${describeWaiting(service)})`;
+
 /**
  * "at least once: 12 of 4,310 inputs appeared in the output twice".
  * @param faultAtMs when the first fault took effect
  */
-export function describeService(service: MeasuredService, faultAtMs?: number, fault = 'the fault'): string {
+export function describeService(
+  service: MeasuredService,
+  faultAtMs?: number,
+  fault = 'the fault',
+  words: Words = summaryWords,
+): string {
   const { lostByKafka } = service;
   const ofKafka = `Kafka lost ${pluralize(lostByKafka, 'acknowledged input')}; for the remaining inputs: `;
-  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(service, faultAtMs, fault)}`;
+  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(service, faultAtMs, fault, words)}`;
 }
 
-function describeOutputs(service: MeasuredService, faultAtMs: number | undefined, fault: string): string {
+function describeOutputs(
+  service: MeasuredService,
+  faultAtMs: number | undefined,
+  fault: string,
+  words: Words,
+): string {
   const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
     service;
   const { malformed, defect, deadLettered, rewound } = service;
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
-  if (inputs === 0) return 'not checked: no input record was written';
+  if (inputs === 0) return `${words.unchecked} no input record was written`;
   if (state === 'caught-up' && problems !== null) {
     if (problems.length === 0)
-      return `correct in this run: your check function accepts the output of ${pluralize(inputs, 'input')}`;
+      return `${words.correct} your check function accepts the output of ${pluralize(inputs, 'input')}`;
     const more = problems.length > shownProblems ? [`${problems.length - shownProblems} more`] : [];
-    return `wrong output: ${[...problems.slice(0, shownProblems), ...more].join('; ')}`;
+    return `${words.wrong} ${[...problems.slice(0, shownProblems), ...more].join('; ')}`;
   }
   const waiting =
     problems === null
@@ -39,17 +79,23 @@ function describeOutputs(service: MeasuredService, faultAtMs: number | undefined
       : `${waiting}, but may still arrive`;
   const copies = `${ofAll(duplicated)} appeared in the output ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
   const findings = [
-    ...(state === 'stuck' ? [`stuck: the service ${describeStandstill(service)}, and ${waiting}`] : []),
-    ...(state === 'behind' ? [`not caught up: ${pending}`] : []),
-    ...(defect ? [`wrong output: ${ofAll(malformed)} appeared ${defectPhrases[defect]}`] : []),
-    ...(lost ? [`${describeLostInputs(service)}, ${describePeriod(lostSent!, faultAtMs, fault)}`] : []),
+    ...(state === 'stuck' ? [`${words.stuck} ${describeStandstill(service)}, and ${waiting}`] : []),
+    ...(state === 'behind' ? [`${words.behind} ${pending}`] : []),
+    ...(defect ? [`${words.wrong} ${ofAll(malformed)} appeared ${defectPhrases[defect]}`] : []),
+    ...(lost
+      ? [`${words.subject}${describeLostInputs(service)}, ${describePeriod(lostSent!, faultAtMs, fault)}`]
+      : []),
     ...(deadLettered
       ? [`${ofAll(deadLettered)} went to the dead-letter topic${lost === 0 ? ', none lost' : ''}`]
       : []),
-    ...(rewound ? [describeRewind(service)] : []),
-    ...(duplicated > 0 ? [lost === 0 && !defect && !rewound ? `at least once: ${copies}` : copies] : []),
+    ...(rewound ? [`${words.subject}${describeRewind(service)}`] : []),
+    ...(duplicated > 0
+      ? [lost === 0 && !defect && !rewound ? `${words.atLeastOnce} ${copies}` : copies]
+      : []),
     ...(reordered && !service.anyOrder
-      ? [`out of order: ${ofAll(reordered)} appeared in the output after a later input with the same key`]
+      ? [
+          `${words.reordered} ${ofAll(reordered)} appeared in the output after a later input with the same key`,
+        ]
       : []),
     ...(aborted
       ? [
@@ -63,7 +109,7 @@ function describeOutputs(service: MeasuredService, faultAtMs: number | undefined
       : reordered === null
         ? ', order not checked'
         : ', in any order';
-  return findings.join('; ') || `exactly once in this run: ${pluralize(inputs, 'input')}${order}`;
+  return findings.join('; ') || `${words.exactlyOnce(pluralize(inputs, 'input'))}${order}`;
 }
 
 const shownProblems = 3;
@@ -94,12 +140,12 @@ export function listServiceStatements(
   const { expect, violations, lostByKafka } = service;
   const finding = `${describeService(service)} (${describeWaiting(service)})`;
   const check = { id: 'service-guarantee', title: `Service: ${expect.replaceAll('-', ' ')}`, finding };
-  const reasons = [`service: ${finding}`];
+  const reasons = [stateService(service)];
   if ((violations && !hasLimit('violations')) || (lostByKafka > 0 && !hasLimit('lostByKafka')))
     return [{ ...check, state: 'broken', reasons }];
   if (violations === null) return [{ ...check, state: 'inconclusive', reasons }];
   const state = violations + lostByKafka > 0 || service.deadLettered ? 'noted' : 'proved';
-  // The summary of a watch has the same words in a row of their own.
+  // The summary of a watch has the same facts in a row of their own.
   return [{ ...check, state, claims: change === null ? reasons : [] }];
 }
 

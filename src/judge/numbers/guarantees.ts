@@ -9,6 +9,8 @@ interface Guarantee {
   finding: Exclude<keyof Run['safety'], 'acknowledged' | 'redelivered'>;
   /** "acknowledged record", "lost". */
   violation: readonly [noun: string, rest: string];
+  /** What a clause says after the noun, if "was" or "were" and the rest do not fit. */
+  predicate?: string;
 }
 
 /** By the name of the checker. */
@@ -23,8 +25,13 @@ export const guarantees: Readonly<Record<string, Guarantee>> = {
   'replicas-agree': {
     finding: 'divergent',
     violation: ['offset', 'with different records on different replicas'],
+    predicate: 'had different records on different replicas',
   },
-  'committed-offsets': { finding: 'offsetRewinds', violation: ['committed offset', 'moved backwards'] },
+  'committed-offsets': {
+    finding: 'offsetRewinds',
+    violation: ['committed offset', 'moved backwards'],
+    predicate: 'moved backwards',
+  },
 };
 
 /** Whether the expectation allows no lost record in the test topic, and the run lost some. */

@@ -15,9 +15,10 @@ export interface Metric extends MetricMeaning {
 
 type Declared = Omit<Metric, 'unit'>;
 
-const outage = (measure: Measure, label: string): Declared => ({
+const outage = (measure: Measure, label: string, clause: string): Declared => ({
   measure,
   label,
+  clause,
   role: 'outage',
   party: 'kafka',
 });
@@ -35,12 +36,14 @@ export function listMetrics(run: MeasuredRun): Metric[] {
 }
 
 const ofCluster = ({ faults, otherTopics }: MeasuredRun): Declared[] => [
-  outage('produce.longestMs', 'writes unavailable'),
+  outage('produce.longestMs', 'writes unavailable', 'writes were unavailable'),
   { measure: 'produce.unavailableMs', label: 'writes unavailable in total' },
-  outage('consume.longestMs', 'reads unavailable'),
-  outage('admin.longestMs', 'administration unavailable'),
-  outage('newClients.longestMs', 'new clients unavailable'),
-  ...(otherTopics === null ? [] : [outage('topics.longestOutageMs', 'your topics unavailable')]),
+  outage('consume.longestMs', 'reads unavailable', 'reads were unavailable'),
+  outage('admin.longestMs', 'administration unavailable', 'admin requests were unavailable'),
+  outage('newClients.longestMs', 'new clients unavailable', 'new clients could not connect'),
+  ...(otherTopics === null
+    ? []
+    : [outage('topics.longestOutageMs', 'your topics unavailable', 'your topics were unavailable')]),
   // A run without faults has no recovery. It must not count as a recovery that never happened.
   ...(faults.length === 0 ? [] : [{ measure: 'recovery.fullIsrMs', label: 'time to full ISR' } as const]),
   { measure: 'actions.createTopicsMs', label: 'topic creation' },
@@ -56,8 +59,16 @@ const ofTestTopic = ({ workload }: MeasuredRun): Declared[] =>
 
 const ofZones = ({ zones }: MeasuredRun): Declared[] =>
   Object.keys(zones).flatMap((zone) => [
-    outage(`zones.${zone}.produce.longestMs`, `writes unavailable in zone ${zone}`),
-    outage(`zones.${zone}.consume.longestMs`, `reads unavailable in zone ${zone}`),
+    outage(
+      `zones.${zone}.produce.longestMs`,
+      `writes unavailable in zone ${zone}`,
+      `writes were unavailable in zone ${zone}`,
+    ),
+    outage(
+      `zones.${zone}.consume.longestMs`,
+      `reads unavailable in zone ${zone}`,
+      `reads were unavailable in zone ${zone}`,
+    ),
   ]);
 
 const ofFeatures = (run: MeasuredRun): Declared[] =>

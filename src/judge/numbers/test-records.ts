@@ -3,7 +3,7 @@ import { askFeatures, splitMeasure } from '../formats/features.ts';
 import type { MeasuredRun } from './measures.ts';
 import { getTraits } from './measures.ts';
 
-const hasOtherRecords = (run: MeasuredRun): boolean =>
+export const hasOtherRecords = (run: MeasuredRun): boolean =>
   run.change !== null || askFeatures(run, ({ hasOwnRecords }) => hasOwnRecords).includes(true);
 
 export const nameRecords = (runs: readonly MeasuredRun[]): string =>

@@ -185,7 +185,7 @@ describe('the speed after an upgrade', () => {
 
   test('is slower with three times the latency, or twice the CPU time', () => {
     expect(collectReasons([compare(() => took(30))], 'broken')).toEqual([
-      'slower at 5 MB/s: median latency 10 ms before, 30 ms after',
+      'the cluster became slower at 5 MB/s: median latency 10 ms before, 30 ms after',
     ]);
     expect(collectReasons([compare(() => ({ brokerCpus: 1, machineBusy: 0.75 }))], 'broken')[0]).toContain(
       '100 ms before, 200 ms after',

@@ -225,7 +225,56 @@ test('a go names the stall that it accepts (wording)', () => {
   expect(watch.decision!.proved).toContain(
     'no outage over 10.0 s (except service without output for 25.1 s, as allowed)',
   );
-  expect(upgrade.decision!.notes).toContain('accepted: we know');
+  expect(upgrade.decision!.notes).toContain('your project file accepts an exception: we know');
+});
+
+test('a rehearsal gives a whole clause for each outage and each broken guarantee (wording)', () => {
+  const rehearsed = { ...sound, mirror: null, service: { ...sound.service!, maxCopies: 2 } };
+  // The words for these depend on further fields.
+  const metrics = listDeclared(rehearsed).filter(
+    ({ measure }) => !/^service\.(malformed|late)/.test(measure),
+  );
+  const reasons = metrics.flatMap((metric) => {
+    const { upgrade } = judge(withValue(rehearsed, metric, metric.unit === 'ms' ? 12_000 : 2));
+    return upgrade.decision!.reasons.map((reason) => reason.replace(/ while .*| \(no output .*/, ''));
+  });
+  expect([...new Set(reasons)]).toMatchInlineSnapshot(`
+    [
+      "writes were unavailable for 12.0 s",
+      "reads were unavailable for 12.0 s",
+      "admin requests were unavailable for 12.0 s",
+      "new clients could not connect for 12.0 s",
+      "writes to orders were unavailable for 12.0 s (limit 10.0 s)",
+      "the test topic lost 2 acknowledged records",
+      "2 duplicates were in the log",
+      "2 records were out of order",
+      "2 failed writes were found in the log",
+      "2 corrupted records were in the log",
+      "2 offsets had different records on different replicas",
+      "2 committed offsets moved backwards",
+      "writes were unavailable in zone a for 12.0 s",
+      "reads were unavailable in zone a for 12.0 s",
+      "the java producer could not write for 12.0 s",
+      "the number of acknowledged records of java lost was 2 (limit 0)",
+      "the number of records dropped by java was 2 (limit 0)",
+      "the number of records of java duplicated was 2 (limit 0)",
+      "the number of records of java out of order was 2 (limit 0)",
+      "the java consumer group waited for 12.0 s",
+      "the number of records never delivered to java was 2 (limit 0)",
+      "the number of records skipped by java was 2 (limit 0)",
+      "your service had no output for 12.0 s (limit 10.0 s)",
+      "the output of your service was delayed for 12.0 s (limit 10.0 s)",
+      "your API accepted no request for 12.0 s (limit 10.0 s)",
+      "your service lost 2 of 1,116 inputs, sent 0 ms after the start",
+      "Kafka lost 2 acknowledged inputs; for the remaining inputs: your service processed 1,116 inputs exactly once, in order for each key",
+      "2 inputs of an aborted transaction appeared in the output (set isolation.level=read_committed in the consumer, and check that your library supports it)",
+      "your service lost no input, but 2 of 1,116 inputs appeared in the output twice",
+      "your service changed the order: 2 of 1,116 inputs appeared in the output after a later input with the same key",
+      "your service was unavailable for 12.0 s",
+      "writes of the load were unavailable for 12.0 s (limit 10.0 s)",
+      "Kafka lost 2 acknowledged records of the load",
+    ]
+  `);
 });
 
 test('a partition that gets few inputs has not stalled', () => {

@@ -28,7 +28,7 @@ test.skipIf('missing' in compose).each([
     'loses a setting',
     { FORGET: 'retention.ms' },
     1,
-    /No-go changed: topic orders: retention\.ms is missing, was 86400000/,
+    /No-go the metadata of the cluster changed: topic orders: retention\.ms is missing, was 86400000/,
   ],
 ])('an upgrade from 3.9.2 to 4.3.1 that %s', async (_, env: Record<string, string>, expected, answer) => {
   const { reference } = await findKafkaImage(docker, { version: '4.3.1', say: () => {} });

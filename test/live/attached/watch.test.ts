@@ -119,7 +119,7 @@ describe.skipIf('missing' in compose)('watch', () => {
     await Promise.all(brokers.map((broker) => broker.kill()));
     watch.process.kill('SIGINT');
     const { status, text, said } = await watch.ended;
-    expect(text).toContain('No-go cluster not healthy at the end: after 10 s, no broker responds');
+    expect(text).toContain('No-go the cluster was not healthy at the end: after 10 s, no broker responds');
     expect(said).toContain('cannot be deleted: no broker responds');
     expect(status).toBe(1);
     expect(existsSync(join(watch.out, 'report.html'))).toBe(true);

@@ -175,7 +175,7 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
     expect([status, decision?.verdict, errors]).toEqual([2, 'inconclusive', {}]);
     expect(decision?.reasons).toEqual([
       expect.stringMatching(/^the login service at \S+ is down/),
-      'could not check whether acknowledged records were lost',
+      'kafka-chaos could not check whether acknowledged records were lost',
     ]);
     expect(text).not.toContain('cannot be deleted');
     user.expectNoLeaks();

@@ -149,7 +149,9 @@ test('with a login on 2.4.1, a deleted ACL is a No-go', async () => {
   const { decision, change } = readRun();
   expect(decision).toMatchObject({
     verdict: 'no-go',
-    reasons: ['changed: ACL User:shop from host * ALLOW WRITE on TOPIC or (PREFIXED) is missing'],
+    reasons: [
+      'the metadata of the cluster changed: ACL User:shop from host * ALLOW WRITE on TOPIC or (PREFIXED) is missing',
+    ],
   });
   expect(change!.changed).toContain('topic orders: partitions is 2, was 1');
   expect(listBrokerErrors(kafka)).toEqual([]);

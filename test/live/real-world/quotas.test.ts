@@ -101,6 +101,6 @@ test('a broker that dies while it throttles the probe is an outage', async () =>
   );
   expect(produce.longestThrottledMs).toBeDefined();
   expect(produce.longestMs).toBeGreaterThan(downMs - noiseMs);
-  expect(decision!.reasons[0]).toMatch(/^writes unavailable/);
+  expect(decision!.reasons[0]).toMatch(/^writes were unavailable/);
   expect(status).toBe(1);
 });

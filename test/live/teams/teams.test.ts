@@ -132,5 +132,7 @@ async function expectStallToFail(
   await Promise.all([stall(command), expectStatus(command, 1)]);
   const failures = listReasons(readLastRun(project)).filter(({ outcome }) => outcome === 'failed');
   expect(failures).not.toEqual([]);
-  for (const { reason } of failures) expect(reason).toMatch(/service (without output|output delayed)/);
+  // An experiment names the metric, and the verdict of an upgrade or a watch has a clause.
+  for (const { reason } of failures)
+    expect(reason).toMatch(/service (without output|output delayed|had no output|was delayed)/);
 }

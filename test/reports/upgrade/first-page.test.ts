@@ -3,12 +3,11 @@ import { renameSteps } from '../../../src/base/compatibility/step-names.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { readUpgradeRequest } from '../../../src/judge/storage/upgrade-file.ts';
-import type { Rehearsal } from '../../../src/judge/verdicts/upgrade/rehearsal.ts';
+import { describeRehearsal, type Rehearsal } from '../../../src/judge/verdicts/upgrade/rehearsal.ts';
 import { readRehearsal } from '../../../src/reports/upgrade/files.ts';
 import { renderHtml, renderMarkdown } from '../../../src/reports/upgrade/render.ts';
 import { outlineRunbook } from '../../../src/reports/upgrade/runbook/outline.ts';
 import { writeVerdict } from '../../../src/reports/upgrade/sections/verdict.ts';
-import { toSentence } from '../../../src/reports/upgrade/sentences.ts';
 import { formatVerdict } from '../../../src/reports/upgrade/terminal.ts';
 import { evaluateRehearsal } from '../../judge/verdicts/upgrade/evaluate-rehearsal.ts';
 import {
@@ -132,19 +131,18 @@ describe('the verdict has whole sentences', () => {
   });
 
   it.each([
-    ['service: lost 2 of 90 inputs', 'Your service lost 2 of 90 inputs.'],
-    ['java could not write for 12.0 s', 'The java producer could not write for 12.0 s.'],
-    [
-      'orders, audit: no writes for up to 12.0 s',
-      'Writes to orders, audit were unavailable for up to 12.0 s.',
-    ],
-    [
-      'at 2 MB/s, median latency 4 ms before',
-      'The cluster was not clearly slower at 2 MB/s: median latency 4 ms before.',
-    ],
+    ['no acknowledged record lost (test topic)', 'No acknowledged record was lost (test topic).'],
+    ['writes unavailable for 1.2 s', 'Writes were unavailable for 1.2 s.'],
+    ['writes always available', 'Writes were always available.'],
+    ['orders, audit: no writes for up to 12.0 s', 'For orders, audit: no writes for up to 12.0 s.'],
+    ['features not upgraded', 'Features not upgraded.'],
     ['broker-2 crashed with exit code 1', 'broker-2 crashed with exit code 1.'],
-  ])('%s', (phrase, sentence) => {
-    expect(toSentence(phrase)).toBe(sentence);
+  ])('also if an earlier version stored "%s"', (phrase, sentence) => {
+    const { run } = evaluateRehearsal(request, literalUpgrade()).report!;
+    const decision = { ...run.decision!, proved: ['valid only with the 2 required changes', phrase] };
+    const [stored] = readResults('results/reference/teams/logistics/whole-way').results;
+    const rehearsal = describeRehearsal(request, [{ ...stored!, run: { ...run, decision } }]);
+    expect(writeVerdict(rehearsal).grounds).toEqual([sentence]);
   });
 
   it('as bullets below the conclusion', () => {

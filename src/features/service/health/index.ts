@@ -22,7 +22,15 @@ export const serviceHealth: Feature<Availability | null> = {
     .default(null)
     .describe("Availability of the user's service, measured by its health check; null without one"),
   measure: ({ serviceHealthEveryMs }) => ignoreWarmUp(measureUnpartitioned('call', serviceHealthEveryMs)),
-  metrics: () => [{ field: 'longestMs', label: 'service unavailable', role: 'outage', party: 'service' }],
+  metrics: () => [
+    {
+      field: 'longestMs',
+      label: 'service unavailable',
+      clause: 'your service was unavailable',
+      role: 'outage',
+      party: 'service',
+    },
+  ],
   // Its command and its address can change with every build, and builds must stay comparable.
   identity: (_, { serviceHealth }) => ({ serviceHealth: serviceHealth && 'yours' }),
   gaps: (_, run) => (run.workload.service === undefined ? [unseenRecords, ...listProxyGaps(run)] : []),

@@ -13,7 +13,7 @@ export function checkServing(run: MeasuredRun): Statement {
   const { produce, consume } = run;
   const failures = Object.entries({ writes: produce, reads: consume }).flatMap(([what, availability]) =>
     availability !== null && isOngoing(availability)
-      ? `${what} still unavailable at the end of the measurement`
+      ? `${what} were still unavailable at the end of the measurement`
       : [],
   );
   const doubts = produce.ok === 0 || produce.longestMs === null ? [explainUnmeasuredWrites(run)] : [];

@@ -42,7 +42,7 @@ export function checkRecords(run: MeasuredRun): Statement {
   if (failures.length > 0)
     return { id, title, state: 'broken', finding: failures.join('; '), reasons: failures, advice };
   if (lost === null) {
-    const doubts = ['could not check whether acknowledged records were lost'];
+    const doubts = ['kafka-chaos could not check whether acknowledged records were lost'];
     return { id, title, state: 'inconclusive', finding: 'unknown', reasons: doubts };
   }
   if (violated.length > 0)
@@ -56,9 +56,13 @@ export function checkRecords(run: MeasuredRun): Statement {
 }
 
 function describeFinding({ name, count, witnesses }: MeasuredRun['verdicts'][number]): string {
-  if (name === 'no-lost-writes') return describeLoss(count ?? witnesses.length);
-  const [noun, rest] = guarantees[name]?.violation ?? ['finding', `of ${name}`];
-  return `${pluralize(count ?? witnesses.length, noun)} ${rest}`;
+  const found = count ?? witnesses.length;
+  if (name === 'no-lost-writes') return describeLoss(found);
+  const guarantee = guarantees[name];
+  if (guarantee === undefined) return `the check ${name} had ${pluralize(found, 'finding')}`;
+  const [noun, rest] = guarantee.violation;
+  const predicate = guarantee.predicate ?? `${found === 1 ? 'was' : 'were'} ${rest}`;
+  return `${pluralize(found, noun)} ${predicate}`;
 }
 
 export function checkCrashes({ processes }: MeasuredRun): Statement {
@@ -82,7 +86,8 @@ export function checkInventory(
   const byFeatures = harness.notes.flatMap(({ inventoryChanges }) =>
     inventoryChanges === undefined ? [] : `; changed by the feature upgrade: ${inventoryChanges.join('; ')}`,
   );
-  const failures = differences === 0 ? [] : [`changed: ${listDifferences(inventory)}`];
+  const failures =
+    differences === 0 ? [] : [`the metadata of the cluster changed: ${listDifferences(inventory)}`];
   return {
     id,
     title,
@@ -133,7 +138,7 @@ export function checkHealthAfter({ healed, harness }: MeasuredRun): Statement {
   const title = 'Cluster healthy at the end';
   if (healed === null) {
     const cause = harness.troubles.find(({ task }) => task === 'recovery')?.error;
-    const failures = [`cluster not healthy at the end${cause === undefined ? '' : `: ${cause}`}`];
+    const failures = [`the cluster was not healthy at the end${cause === undefined ? '' : `: ${cause}`}`];
     const advice =
       'Read the logs of the nodes that are missing or out of sync, and change nothing else until they are back.';
     return { id, title, state: 'broken', finding: 'not healthy', reasons: failures, advice };

@@ -76,7 +76,10 @@ export function checkObjectives(judged: Judged): Statement[] {
 export function qualifyDecision(decision: Decision, run: MeasuredRun): Decision {
   return {
     ...decision,
-    notes: [...decision.notes, ...listUsedAcceptances(run).map(({ why }) => `accepted: ${why}`)],
+    notes: [
+      ...decision.notes,
+      ...listUsedAcceptances(run).map(({ why }) => `your project file accepts an exception: ${why}`),
+    ],
     notChecked: [...listUncheckedObjectives(run), ...decision.notChecked],
   };
 }
@@ -102,12 +105,13 @@ function checkCount(expectation: Expectation, run: MeasuredRun): Statement {
   const { name, measure, atMost = 0 } = expectation;
   const value = getValue(run, measure);
   const finding = `${value === null ? 'unknown' : formatMeasure(measure, value)} (limit ${formatMeasure(measure, atMost)})`;
-  const label = listMetrics(run).find((each) => each.measure === measure)?.label ?? name;
+  const { label = name, unit } = listMetrics(run).find((each) => each.measure === measure) ?? {};
+  const subject = unit === 'times' ? `the number of ${label}` : `the value of "${label}"`;
   return {
     id: `limit:${measure}`,
     title: `Within the limit: ${label}`,
     finding,
-    ...judge(expectation, run, `${label}: ${finding}`),
+    ...judge(expectation, run, `${subject} was ${finding}`),
   };
 }
 
@@ -115,11 +119,13 @@ function checkOutage(expectation: Expectation & { atMost: number }, judged: Judg
   const { name, measure, atMost } = expectation;
   const { run } = judged;
   const ms = getValue(run, measure);
-  const finding = `${describeOutage(measure, judged)} (limit ${formatDuration(atMost)})`;
+  const { party = 'clients', clause = name } =
+    listJudgedOutages(run).find((each) => each.measure === measure) ?? {};
+  const limit = `(limit ${formatDuration(atMost)})`;
+  const finding = `${describeOutage(measure, judged)} ${limit}`;
   const lead =
-    ms && measure === 'topics.longestOutageMs' ? blameTopics(run, Math.min(ms, atMost)) : `${name} for`;
-  const reason = ms ? `${lead} ${finding}` : `${name}: ${finding}`;
-  const { party = 'clients' } = listJudgedOutages(run).find((each) => each.measure === measure) ?? {};
+    ms && measure === 'topics.longestOutageMs' ? blameTopics(run, Math.min(ms, atMost)) : `${clause} for`;
+  const reason = ms ? `${lead} ${finding}` : `kafka-chaos could not measure how long ${clause} ${limit}`;
   const ofWatch = party === 'kafka' && run.change !== null ? [adviceOnAddresses] : [];
   const steps = [advice[party], ...ofWatch, explainAcceptance(run, party)];
   return {
@@ -148,8 +154,8 @@ function describeOutage(measure: Measure, { run, locate }: Judged): string {
   return longest ? `${formatWindow(longest)} ${locate(longest)}` : formatDuration(ms);
 }
 
-/** "orders, payments: no writes for up to". */
+/** "writes to orders, payments were unavailable for up to". */
 function blameTopics(run: MeasuredRun, fromMs: number): string {
   const names = listReplicatedTopics(run).flatMap((each) => (getOutageMs(each) >= fromMs ? each.topic : []));
-  return `${shortenList(names.join(', '))}: no writes for${names.length > 1 ? ' up to' : ''}`;
+  return `writes to ${shortenList(names.join(', '))} were unavailable for${names.length > 1 ? ' up to' : ''}`;
 }

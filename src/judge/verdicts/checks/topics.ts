@@ -56,20 +56,26 @@ function findMeasuredTopic(run: MeasuredRun): string[] {
   ];
 }
 
-/**
- * One phrase for each cause: "legacy: only 1 replica, so it is offline whenever its broker restarts
- * (measured: up to 15.0 s)".
- */
+/** One clause for each cause. */
 function describeFragileTopics(topics: readonly Topic[]): string[] {
-  const describeCause = ({ replicationFactor, minIsr }: Topic) =>
-    replicationFactor === 1
-      ? 'only 1 replica, so it is offline whenever its broker restarts'
-      : `writes require ${minIsr} of ${replicationFactor} replicas, so every broker restart blocks them`;
-  return [...Map.groupBy(topics, describeCause)].map(([cause, same]) => {
+  const byCause = Map.groupBy(topics, ({ replicationFactor, minIsr }) =>
+    replicationFactor === 1 ? 'single' : `${minIsr}/${replicationFactor}`,
+  );
+  return Array.from(byCause.values(), (same) => {
     const longestMs = Math.max(...same.map(getOutageMs));
-    const names = shortenList(same.map(({ topic }) => topic).join(', '));
-    return `${names}: ${cause} (measured: up to ${formatDuration(longestMs)})`;
+    return `${explainFragility(same)} (measured: up to ${formatDuration(longestMs)})`;
   });
+}
+
+/** @param topics at least one, all with the same cause */
+function explainFragility(topics: readonly Topic[]): string {
+  const { replicationFactor, minIsr } = topics[0]!;
+  const names = shortenList(topics.map(({ topic }) => topic).join(', '));
+  if (replicationFactor > 1)
+    return `writes to ${names} require ${minIsr} of ${replicationFactor} replicas, so every broker restart blocks them`;
+  return topics.length === 1
+    ? `topic ${names} has only 1 replica, so it is offline whenever its broker restarts`
+    : `the topics ${names} have only 1 replica, so each is offline whenever its broker restarts`;
 }
 
 /** The same for a watched cluster, in which a change need not restart any broker. */

@@ -10,7 +10,7 @@ import type { FailureComparison, UpgradeRequest } from '../../formats/upgrade-js
 import { isKafkajsWanted } from '../../numbers/activities.ts';
 import { isMeasuredTopicFragile } from '../../numbers/fragile-topics.ts';
 import type { MeasuredRun, UndecidedRun } from '../../numbers/measures.ts';
-import { addTestTopic } from '../../numbers/test-records.ts';
+import { hasOtherRecords } from '../../numbers/test-records.ts';
 import { checkNewClients, checkServing, getJudgedReads } from '../checks/availability.ts';
 import {
   checkCrashes,
@@ -91,7 +91,7 @@ function listStatements(execution: Execution): Statement[] {
     ...(preflight === undefined ? [] : [checkPreflight(preflight)]),
     ...ownTroubles.map(stateOwnTrouble),
     checkHealthBefore(run),
-    ifComplete(claiming(addTestTopic('no acknowledged record lost', run), checkTestRecords(run))),
+    ifComplete(claiming(describeNoLoss(run), checkTestRecords(run))),
     ...[...safety, checkCrashes(run), checkNewClients(run), ...checkUserClients(judged)].map(ofEffects),
     ...[
       checkSteps(execution),
@@ -126,7 +126,9 @@ function checkOutages(judged: Judged): Statement[] {
 }
 
 function checkFaultExperiments({ alarms, missing = [], undecided = [] }: FailureComparison): Statement {
-  const failures = alarms.map((alarm) => `worse after the upgrade: ${alarm.replace(/\.$/, '')}`);
+  const failures = alarms.map(
+    (alarm) => `a fault experiment was worse after the upgrade: ${alarm.replace(/\.$/, '')}`,
+  );
   return {
     id: 'fault-experiments',
     title: 'No fault experiment is worse after the upgrade',
@@ -152,17 +154,20 @@ export function listGroupWaits(run: MeasuredRun): { client: string; longest: Win
   });
 }
 
+const describeNoLoss = (run: MeasuredRun): string =>
+  hasOtherRecords(run) ? 'the test topic lost no acknowledged record' : 'no acknowledged record was lost';
+
 /** A slow probe would not have noticed an outage that people do. */
 export const describeNoOutage = (what: string, { thresholdMs }: MeasuredRun['produce']): string =>
   thresholdMs > 1_000
-    ? `${what} never unavailable for more than ${formatDuration(thresholdMs)}`
-    : `${what} always available`;
+    ? `${what} were never unavailable for more than ${formatDuration(thresholdMs)}`
+    : `${what} were always available`;
 
 function describeWrites({ produce }: MeasuredRun): string {
   const longest = findLongestOutage(produce);
   return longest === null
     ? describeNoOutage('writes', produce)
-    : `writes unavailable for ${formatWindow(longest)}`;
+    : `writes were unavailable for ${formatWindow(longest)}`;
 }
 
 /** Even in a go, people notice a group that waits longer than the producers. */

@@ -11,9 +11,6 @@ export const preflightTitle = 'Checks of your files before the rehearsal';
 export const listBlockers = (preflight: Preflight | undefined): string[] =>
   (preflight?.findings ?? []).filter(({ severity }) => severity === 'blocking').map(({ problem }) => problem);
 
-/** Whether a ground of a go only points to required changes. Earlier versions also named some of them. */
-export const isAboutChanges = (phrase: string): boolean => /^(valid only with|first) /.test(phrase);
-
 export function checkPreflight({ findings, notChecked: gaps }: Preflight): Statement {
   const id = 'preflight';
   const title = preflightTitle;
@@ -23,6 +20,6 @@ export function checkPreflight({ findings, notChecked: gaps }: Preflight): State
     return { id, title, state: 'proved', finding, gaps };
   }
   const finding = `${pluralize(required.length, 'required change')} under "${changesTitle}" in upgrade.html`;
-  const claims = [`valid only with the ${finding}, and not for your files as they are`];
+  const claims = [`this verdict is valid only with the ${finding}, and not for your files as they are`];
   return { id, title, state: 'noted', finding, claims, gaps };
 }

@@ -1,5 +1,6 @@
 /** An upgrade or a migration with its decision, for the people who have to approve the real one. */
 
+import { isEarlierCondition, rewordGround } from '../../../base/compatibility/sentences.ts';
 import { renameSteps } from '../../../base/compatibility/step-names.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { Result } from '../../formats/suite-json.ts';
@@ -8,7 +9,7 @@ import { type Decision, describeGaps } from '../checks/decision.ts';
 import type { Outages } from '../checks/unavailability.ts';
 import { getFinalResults } from '../outcomes.ts';
 import { traceExecution } from './execution.ts';
-import { isAboutChanges } from './preflight.ts';
+import { checkPreflight } from './preflight.ts';
 import { listRollbacks, type RollbackOption } from './rollback-cost.ts';
 import { nameMissingSteps } from './step-names.ts';
 import { measureOutagesOutside, type Step } from './steps.ts';
@@ -67,8 +68,12 @@ function getHeadline({ outcome, run, reason = 'there was no run' }: Result): Hea
   if (run?.decision === undefined)
     return { verdict: outcome === 'failed' ? 'no-go' : 'inconclusive', reasons: [reason], advice: [] };
   const { verdict, reasons, proved, notes, advice } = run.decision;
-  const grounds = verdict === 'go' ? [...proved, ...notes].filter((each) => !isAboutChanges(each)) : reasons;
-  return { verdict, reasons: grounds.map(renameSteps), advice };
+  // The reports of a rehearsal list the required changes, and state this condition themselves.
+  const preflight = run.upgrade?.configuration?.preflight;
+  const conditions = (preflight && checkPreflight(preflight).claims) ?? [];
+  const isCondition = (ground: string): boolean => conditions.includes(ground) || isEarlierCondition(ground);
+  const grounds = verdict === 'go' ? [...proved, ...notes].filter((each) => !isCondition(each)) : reasons;
+  return { verdict, reasons: grounds.map(rewordGround).map(renameSteps), advice };
 }
 
 /** The result of an upgrade that needs no run, because the user's files already show that it fails. */

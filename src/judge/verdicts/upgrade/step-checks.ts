@@ -30,7 +30,7 @@ export function checkSteps(execution: Execution): Statement {
   const failures = [
     ...(failed === undefined ? [] : [`${nameFailed(failed, execution.request)} failed: ${failed.error}`]),
     ...troubles.map(({ what, task, error }) =>
-      task === 'revert' && error ? `rollback failed: ${error}` : what,
+      task === 'revert' && error ? `the rollback failed: ${error}` : `a step failed (${what})`,
     ),
     ...findSkippedSteps(execution, groups.slice(0, failed?.group)),
     ...findOrderViolation(execution),
@@ -42,13 +42,13 @@ export function checkSteps(execution: Execution): Statement {
     : { id, title, state: 'broken', finding: failures.join('; '), reasons: failures, advice: stepAdvice };
 }
 
-/** "the restart of broker-2 with Kafka 4.3.1", "phase migration-mode on broker-2", "rollback from copied". */
+/** "the restart of broker-2 with Kafka 4.3.1", "the phase copied", "the rollback from copied". */
 function nameFailed({ candidates }: FailedStep, request: UpgradeRequest): string {
   const listNames = (names: readonly string[]) => `${names.length > 1 ? 'one of ' : ''}${names.join(', ')}`;
   const first = candidates[0]!;
   if (!isMigrationStep(first)) return listNames(candidates.map((step) => `the ${nameStep(step, request)}`));
   const nodes = candidates.filter(isMigrationStep).flatMap(({ node }) => node ?? []);
-  const name = first.what === 'migrate' ? `phase ${first.phase}` : `rollback from ${first.phase}`;
+  const name = first.what === 'migrate' ? `the phase ${first.phase}` : `the rollback from ${first.phase}`;
   return `${name}${nodes.length === 0 ? '' : ` on ${listNames(nodes)}`}`;
 }
 
@@ -59,7 +59,9 @@ function findSkippedSteps(execution: Execution, groups: readonly StepGroup[]): s
     step.what === 'roll' ? findVersion(step.node, execution) === expected : step.what !== 'finalize';
   const hidden = groups.map(({ done, missing }) => ({ done, missing: missing.filter(isHidden) }));
   const names = nameMissingSteps(hidden, execution.request);
-  return names.length === 0 ? [] : [`skipped: ${names.join(', ')}`];
+  return names.length === 0
+    ? []
+    : [`${names.length === 1 ? 'a step was' : 'these steps were'} skipped: ${names.join(', ')}`];
 }
 
 /**
@@ -124,7 +126,7 @@ export function checkFeatures(execution: Execution): Statement {
     title,
     state: 'broken',
     finding: 'not upgraded',
-    reasons: isExplained ? [] : ['features not upgraded'],
+    reasons: isExplained ? [] : ['the features were not upgraded'],
   };
 }
 
@@ -156,7 +158,7 @@ export function checkReplicas({ steps }: Execution): Statement {
   const title = 'All replicas in sync after each step';
   const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => `the ${name}`);
   if (failed.length > 0) {
-    const failures = failed.map((name) => `replicas out of sync after ${name}`);
+    const failures = failed.map((name) => `replicas were out of sync after ${name}`);
     const advice =
       'Read the log of the affected broker in the report to see why its replicas did not catch up.';
     return {

@@ -8,7 +8,7 @@ import {
   formatKnown,
   pluralize,
 } from '../../../base/text/words.ts';
-import { describeService, describeWaiting } from '../../../features/service/statements.ts';
+import { stateService } from '../../../features/service/statements.ts';
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import type { listApplications } from '../../../judge/numbers/activities.ts';
 import {
@@ -28,7 +28,7 @@ import { findStep } from '../../../judge/verdicts/upgrade/steps.ts';
 import { newestKafkaVersion } from '../../../model/cluster/mode.ts';
 import { formatOutage as formatLongestOutage } from '../../../model/history/measures/outages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
-import { toSentence } from '../sentences.ts';
+import { endSentence } from '../sentences.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {
@@ -44,22 +44,15 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const admin = run.admin && findLongestOutage(run.admin);
   const ofProducers =
     writes === null
-      ? `${describeNoOutage('Writes were', produce)}.`
+      ? `${describeNoOutage('Writes', produce)}.`
       : `Writes to the test topic were ${describe(writes, limits.get('produce.longestMs'))}. A client that keeps retrying until the outage ends sees a delay instead of an error.`;
   const ofConsumers =
     reads === null
-      ? `${describeNoOutage('Reads were', consume ?? produce)}.`
+      ? `${describeNoOutage('Reads', consume ?? produce)}.`
       : `Reads from the test topic were ${describe(reads, limits.get('consume.longestMs'))}.`;
   const ofData = `Kafka acknowledged ${pluralize(safety.acknowledged, 'record')}. Lost: ${formatKnown(safety.lost, formatCount)}. Duplicated: ${formatKnown(safety.duplicates, formatCount)}.`;
   const rows = [
-    ...(run.service === null
-      ? []
-      : [
-          [
-            'Service output',
-            toSentence(`service: ${describeService(run.service)} (${describeWaiting(run.service)})`),
-          ],
-        ]),
+    ...(run.service === null ? [] : [['Service output', endSentence(stateService(run.service))]]),
     ['Producers', ofProducers],
     ...(consume === null ? [] : [['Consumers', ofConsumers]]),
     ...(isMeasuredTopicFragile(run) ? [['New topics', aboutNewTopics]] : []),

@@ -5,7 +5,7 @@ import { changesTitle, listBlockers } from '../../../judge/verdicts/upgrade/pref
 import type { Rehearsal } from '../../../judge/verdicts/upgrade/rehearsal.ts';
 import { modeNames } from '../../../model/cluster/mode.ts';
 import { verdictWords } from '../../run/verdict-word.ts';
-import { toSentence } from '../sentences.ts';
+import { endSentence } from '../sentences.ts';
 import { listRequiredChanges } from './changes.ts';
 
 export interface Verdict {
@@ -64,11 +64,11 @@ function listGrounds({ request, report, reasons, otherAttempts }: Rehearsal): st
       `The check of your files found ${pluralize(length, 'blocking problem')}, so no cluster was started.`,
     ];
   return [
-    ...reasons.map(toSentence),
+    ...reasons.map(endSentence),
     ...otherAttempts.map((other) =>
       [
         `The verdict of another attempt was ${verdictWords[other.verdict]}.`,
-        ...other.reasons.map(toSentence),
+        ...other.reasons.map(endSentence),
       ].join(' '),
     ),
   ];

@@ -35,7 +35,7 @@ describe('go', () => {
   it('with a tolerated outage of writes, which it reports (wording)', () => {
     const produce = availability([window(41_000, 10_000, 9_600)], []);
     expect(headlineOf(request, literalUpgrade({ produce }))).toBe(
-      'Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record lost; writes unavailable for 9.6 to 10.0 s',
+      'Go, Kafka 3.9.2 to 4.3.1 in KRaft: no acknowledged record was lost; writes were unavailable for 9.6 to 10.0 s',
     );
   });
 
@@ -137,7 +137,7 @@ describe('a topic that nobody can write to while one broker restarts is a no-go 
     };
     const run = literalUpgrade({ otherTopics });
     expect(headlineOf(request, run)).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: payments: writes require 3 of 3 replicas, so every broker restart blocks them (measured: up to 9.0 s); legacy: only 1 replica, so it is offline whenever its broker restarts (measured: up to 7.0 s)',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: writes to payments require 3 of 3 replicas, so every broker restart blocks them (measured: up to 9.0 s); topic legacy has only 1 replica, so it is offline whenever its broker restarts (measured: up to 7.0 s)',
     );
     expect(getValue(run, 'topics.fragile')).toBe(2);
   });
@@ -148,14 +148,14 @@ describe('no-go', () => {
     const safety = { ...literalUpgrade().safety, lost: 3 };
     const verdicts = [verdict('no-lost-writes', 3), verdict('no-reordering', 1)];
     expect(headlineOf(request, literalUpgrade({ safety, verdicts, outcome: 'failed' }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: the test topic lost 3 acknowledged records; 1 record out of order',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: the test topic lost 3 acknowledged records; 1 record was out of order',
     );
   });
 
   it('if writes may have been unavailable for too long (wording)', () => {
     const produce = availability([], [window(55_000, 10_001, 9_600)]);
     expect(headlineOf(request, literalUpgrade({ produce }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: writes unavailable for 9.6 to 10.0 s while broker-2 restarted with Kafka 4.3.1 (limit 10.0 s)',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: writes were unavailable for 9.6 to 10.0 s while broker-2 restarted with Kafka 4.3.1 (limit 10.0 s)',
     );
   });
 
@@ -205,7 +205,7 @@ describe('no-go', () => {
       { task: 'roll', node: 'broker-3' },
     );
     expect(headlineOf(request, literalUpgrade({ actions, harness, outcome: 'inconclusive' }))).toBe(
-      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: the restart of broker-3 with Kafka 4.3.1 failed: replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0; broker-2 ended on Kafka 3.9.2 instead of 4.3.1; features not upgraded',
+      'No-go, Kafka 3.9.2 to 4.3.1 in KRaft: the restart of broker-3 with Kafka 4.3.1 failed: replicas still out of sync 120 s after broker-3 restarted: kafka-chaos-0; broker-2 ended on Kafka 3.9.2 instead of 4.3.1; the features were not upgraded',
     );
   });
 

@@ -23,7 +23,7 @@ const reportOf = (...given: Given) => evaluateRehearsal(...given).report!;
 const findCheck = (run: Run, wanted: string, given = request) =>
   reportOf(given, run).checklist.find(({ id }) => id === wanted);
 
-const success = 'no acknowledged record lost; writes always available';
+const success = 'no acknowledged record was lost; writes were always available';
 const noGo = 'No-go, ZooKeeper to KRaft on Kafka 3.9.2: ';
 
 const is =
@@ -158,7 +158,7 @@ describe('a migration is a no-go', () => {
       harness: withTrouble(error, 60_000, { task: 'migrate', phase: 'copied' }),
     });
     const state = 'the cluster was rolled back to ZooKeeper';
-    expect(headlineOf(request, run)).toBe(`${noGo}phase copied failed: ${error}; ${state}`);
+    expect(headlineOf(request, run)).toBe(`${noGo}the phase copied failed: ${error}; ${state}`);
     expect(findCheck(run, 'migration')).toMatchObject({
       passed: false,
       finding: state,
@@ -305,7 +305,7 @@ describe('a migration is a no-go', () => {
     const expectations = [{ name: 'nothing changed', bound: '= 0', measured: 4, outcome: 'failed' as const }];
     const run = literalMigration({ inventory, expectations, outcome: 'failed' });
     const changes =
-      'changed: topic a is gone, orders: retention.ms is 1, not 2, group g: 3, not 4 and 1 more';
+      'the metadata of the cluster changed: topic a is gone, orders: retention.ms is 1, not 2, group g: 3, not 4 and 1 more';
     expect(headlineOf(request, run)).toBe(noGo + changes);
     expect(findCheck(run, 'inventory')).toMatchObject({
       passed: false,

@@ -94,7 +94,7 @@ export const misjudged: Change[] = [
     why: 'For a producer, the refused writes and the time without a leader are one outage of more than 10 s.',
     // Eight topics stop for about the same time, and a reason names only five. The judge compares the outage
     // of each topic.
-    reasons: [/no writes for up to/],
+    reasons: [/^writes to .+ were unavailable for up to/],
     options: [...allowClicks, ...allowOverlaps],
     prepare: forbidUncleanElections,
     async make({ nodes, kafka }) {
