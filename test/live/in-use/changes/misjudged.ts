@@ -3,7 +3,7 @@
  * verdict that names a library which the team does not use) is checked after every change.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { logins, newestVersion } from '../cluster/layout.ts';
+import { logins, newestVersion, topics } from '../cluster/layout.ts';
 import { installTopicPolicy } from '../cluster/topic-policy.ts';
 import {
   allOf,
@@ -223,5 +223,27 @@ export const misjudged: Change[] = [
     keepsController: true,
     prepare: installTopicPolicy,
     make: () => sleep(1_000),
+  },
+  {
+    id: 'A19',
+    name: 'a preferred leader election happens while a killed broker is still in the ISR',
+    verdict: 'no-go',
+    why: 'profiles resumes as soon as the broker is fenced. Only the partitions that the broker led can take a second longer.',
+    options: [...allowClicks, ...strictLimit],
+    probedOutageMs: 2_000,
+    async prepare({ kafka }) {
+      await kafka.move('profiles', [[1, 2, 3]]);
+      await kafka.electPreferredLeaders();
+      await kafka.move('profiles', topics.profiles.replicas);
+    },
+    async make({ nodes, kafka }) {
+      await nodes.kill(2);
+      // By then, the offsets no longer show that profiles is busy.
+      await sleep(1_500);
+      await kafka.electPreferredLeaders();
+      await kafka.waitUntilFenced(2);
+      await nodes.start(2);
+      await kafka.waitUntilInSync();
+    },
   },
 ];
