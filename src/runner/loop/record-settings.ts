@@ -60,7 +60,8 @@ function isComparable(key: string, hasZooKeeper: boolean): boolean {
 
 async function readTick(cluster: Cluster): Promise<Values> {
   const log = await withAbilities(cluster, 'logs').logs.read(listMembers(cluster, 'zookeeper')[0]!);
-  const tickMs = /tickTime set to (\d+)/.exec(log)?.[1];
+  // A standalone server logs only the second form.
+  const tickMs = /(?:tickTime set to|with tickTime) (\d+)/.exec(log)?.[1];
   if (tickMs === undefined) throw new EnvironmentError('its log has no tickTime');
   return { [sessionKeys.tick]: tickMs };
 }

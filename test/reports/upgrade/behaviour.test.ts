@@ -67,6 +67,7 @@ describe('a migration', () => {
     const text = readSection(migrate({ [zooKeeperKey]: '30000' }, { settingsInEffect }));
     expect(text).toContain('| 20 s | 20 s |');
     expect(text).not.toContain('set broker.session');
+    expect(readTerminal(migrate({}, { settingsInEffect }))).toContain('survives a pause of 20 s as before (');
   });
 
   it('says how to keep a fast failover', () => {

@@ -52,3 +52,23 @@ it("does not use a broker's value if the controller cannot be asked", async () =
     notes: [expect.stringContaining('the settings of the controllers after the upgrade could not be read')],
   });
 });
+
+it.each(['tickTime set to 3000', 'Created server with tickTime 3000 ms minSessionTimeout 6000 ms'])(
+  'records the session of ZooKeeper, whose log says "%s"',
+  async (line) => {
+    const cluster = {
+      topology: createTopology('zk', defaultSizes),
+      isMember: () => true,
+      coordinatedBy: () => 'zookeeper',
+      logs: { read: async () => line },
+    } as unknown as Cluster;
+    const emitQuietly = vi.fn();
+    await recordSettings({ cluster, emitQuietly, note() {}, signal: new AbortController().signal }, 'before');
+    expect(emitQuietly.mock.lastCall?.[0].settings).toEqual({
+      ...ofBroker,
+      'num.partitions': '12',
+      'zookeeper.session.timeout.ms': '18000',
+      tickTime: '3000',
+    });
+  },
+);

@@ -60,7 +60,7 @@ export function summarizeBehaviour(rehearsal: Rehearsal): string[] {
   }
   const { before, after } = sessions;
   const compare = (field: 'timeoutMs' | 'pauseMs'): string =>
-    `${formatMs(after[field])} instead of ${formatMs(before[field])}`;
+    `${formatMs(after[field])} ${after[field] === before[field] ? 'as before' : `instead of ${formatMs(before[field])}`}`;
   const cause = request.mode === 'zk-to-kraft' ? `KRaft ignores ${sessionKeys.zooKeeper}. ` : '';
   const change = `${cause}Afterwards, the session timeout of a broker is ${compare('timeoutMs')}, so a broker survives a pause of ${compare('pauseMs')} (computed, not measured).`;
   return [[change, ...adviseOnSession(sessions).slice(0, 1)].join(' ')];
