@@ -62,5 +62,7 @@ export function writeLaunchers(folder: string) {
     write('log4j.properties', log4j),
     ...Object.entries(scripts).map(([name, script]) => write(`bin/${name}.sh`, `#!/bin/sh\n${script}`)),
     'chmod +x bin/*',
+    // Every server has awk, but this image has it only under the name of its implementation.
+    'ln -s /usr/bin/mawk bin/awk',
   ].join('\n');
 }
