@@ -133,6 +133,13 @@ describe('a rolling upgrade', () => {
     expect(renderMarkdown(rehearsal)).toContain('| group.coordinator.threads | 1 | 4 |');
   });
 
+  it('says that eligible leader replicas change an election', () => {
+    const run = literalUpgrade();
+    const raised = { 'eligible.leader.replicas.version': '1' };
+    const actions = run.actions.map((each) => (each.what === 'finalize' ? { ...each, raised } : each));
+    expect(readSection(evaluateRehearsal(addFile(rolling), { ...run, actions }))).toContain('can lead (ELR)');
+  });
+
   it('shows a changed default that matters for clients', () => {
     const key = 'log.message.timestamp.after.max.ms';
     const rehearsal = upgrade({ [key]: '9223372036854775807' }, { [key]: '3600000' });

@@ -27,7 +27,7 @@ export function declareFunctions(code: string, brokers: Properties): string[] {
   return [
     '',
     "# Run these two as Kafka's user. If systemd runs the node, let them call systemctl instead,",
-    '# and point the unit to the installation in $1 first.',
+    '# and give the unit the installation in $1 and the options below.',
     'start_kafka() {',
     ...(hasMetrics ? openLocalJmx : []),
     `  KAFKA_HEAP_OPTS="$HEAP_OPTS" KAFKA_OPTS="$JVM_OPTS${hasMetrics ? ' $JMX' : ''}" "$1/bin/kafka-server-start.sh" -daemon "$CONFIG"`,

@@ -37,7 +37,11 @@ export function writeBehaviour(rehearsal: Rehearsal): Table[] {
   if (request.configuration === undefined) return [];
   const behaviour = compareBehaviour(rehearsal);
   const sessions = findChangedSessions(behaviour);
-  const rows = [...(sessions ? listSessionRows(sessions) : []), ...listOtherRows(behaviour, request)];
+  const rows = [
+    ...(sessions ? listSessionRows(sessions) : []),
+    ...listOtherRows(behaviour, request),
+    ...listFeatureRows(rehearsal),
+  ];
   const notes = [
     ...(sessions ? [adviseOnSession(sessions).join(' '), ...explainGrantedTimeout(sessions, request)] : []),
     ...describeRetired(request),
@@ -144,6 +148,19 @@ function listOtherRows(behaviour: Behaviour, { mode, configuration }: UpgradeReq
       ],
     ),
   ];
+}
+
+/** Of the new features, only eligible leader replicas (KIP-966) change what a failure does. */
+function listFeatureRows({ report }: Rehearsal): Row[] {
+  const hasEligibleReplicas = report?.steps.some(
+    ({ raised = {} }) => 'eligible.leader.replicas.version' in raised,
+  );
+  const row: Row = [
+    'The last in-sync replica fails, without unclean elections',
+    'The partition waits for it.',
+    'With min.insync.replicas above 1, another complete replica can lead (ELR).',
+  ];
+  return hasEligibleReplicas ? [row] : [];
 }
 
 /** Kafka's documentation adds a unit to a default, as in "3600000 (1 hour)". */

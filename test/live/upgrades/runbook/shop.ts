@@ -6,9 +6,9 @@ import { brokerIds, getClientPort, passwords } from './team-cluster.ts';
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, Kafka, ResourcePatternTypes, logLevel } =
   kafkajs;
 
-const connect = (username: keyof typeof passwords) =>
+const connect = (username: keyof typeof passwords, ids = brokerIds) =>
   new Kafka({
-    brokers: brokerIds.map((id) => `127.0.0.1:${getClientPort(id)}`),
+    brokers: ids.map((id) => `127.0.0.1:${getClientPort(id)}`),
     sasl: { mechanism: 'scram-sha-512', username, password: passwords[username] },
     logLevel: logLevel.NOTHING,
   });
@@ -47,6 +47,11 @@ export async function openShop(overrides: Record<string, string> = {}) {
     };
     await admin.createAcls({ acl: [acl] });
   });
+  // Each broker reads a new ACL from ZooKeeper in its own time.
+  for (const id of brokerIds) {
+    const listAllowed = () => withClient(connect('shop', [id]).admin(), (admin) => admin.listTopics());
+    await expect.poll(listAllowed, { timeout: 30_000 }).toEqual(['orders']);
+  }
 }
 
 /** @returns the values that were acknowledged */
