@@ -34,7 +34,14 @@ function enterMigrationMode(context: StepContext): Instructions {
       place('one controller, after the last broker'),
       ...check(passGate('migration-mode', 'All brokers have registered with the controllers.')),
     ],
-    wayBack: [...returnToZooKeeper(), ...wayBack, ...removeControllers()],
+    wayBack: [
+      ...returnToZooKeeper(),
+      ...wayBack,
+      text(
+        'If replicas stay out of sync, search the logs of the other brokers for "A metric named". Such a broker can no longer change an ISR, so restart it next.',
+      ),
+      ...removeControllers(),
+    ],
   };
 }
 
