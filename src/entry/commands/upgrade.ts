@@ -38,6 +38,7 @@ import { listBlockers } from '../../judge/verdicts/upgrade/preflight.ts';
 import { refuseUpgrade } from '../../judge/verdicts/upgrade/rehearsal.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
 import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
+import { findManager } from '../../kafka/setup/real-state.ts';
 import { mergeSettings } from '../../model/cluster/settings.ts';
 import { readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
 import { formatStages } from '../../reports/upgrade/stages.ts';
@@ -90,7 +91,8 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
     const steps = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);
     process.stdout.write(
-      describeUserFiles(preview.files, preview.fitted) + formatPreflight(request, preview.preflight),
+      describeUserFiles(preview.files, preview.fitted) +
+        formatPreflight(request, { preflight: preview.preflight, managedBy: findManager(files) }),
     );
     const isBlocked = listBlockers(preview.preflight).length > 0;
     process.stdout.write(

@@ -1,11 +1,12 @@
 /** What a rehearsal stores of the user's setup, so that `report` can write the runbook again. */
 
+import type { Gap } from '../../base/gap.ts';
 import { maskSetting } from '../../base/secrets/mask-settings.ts';
 import type { ConfigurationSummary, Finding } from '../../judge/formats/upgrade-json.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
-import { findRealState } from '../../kafka/setup/real-state.ts';
+import { addHiddenSettings, findManager, findRealState } from '../../kafka/setup/real-state.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
-import { type Properties, type SetupProblem, unknownValue } from './preflight/finding.ts';
+import { listNames, type Properties, type SetupProblem, unknownValue } from './preflight/finding.ts';
 
 interface RunbookInput extends SetupFiles {
   givenSettings?: Settings | undefined;
@@ -17,16 +18,27 @@ export function describeForRunbook({
   settingsAfter,
   ...files
 }: RunbookInput): Pick<ConfigurationSummary, 'settings' | 'managedBy'> {
-  const { settings, operator } = findRealState(files);
-  const managedBy = (files.brokerConfig?.cluster ?? operator) === undefined ? files.provider : 'Strimzi';
+  const managedBy = findManager(files);
   if (managedBy !== undefined) return { managedBy };
+  // With a file, the runbook has to agree with the findings, which do not know `--set`.
+  const given = files.brokerConfig === undefined ? givenSettings.broker : {};
   return {
     settings: {
-      brokers: maskSettings({ ...settings, ...givenSettings.broker }),
+      brokers: maskSettings({ ...findRealState(files).settings, ...addHiddenSettings(files), ...given }),
       controllers: maskSettings(givenSettings.controller ?? {}),
       withNewVersion: maskSettings(settingsAfter),
     },
   };
+}
+
+/** The runbook follows the file, so the rehearsal has not tested a value that `--set` has replaced. */
+export function listReplacedBySet({ brokerConfig }: SetupFiles, { broker = {} }: Settings = {}): Gap[] {
+  const keys = Object.keys(broker).filter(
+    (key) => brokerConfig && brokerConfig.settings[key] !== broker[key],
+  );
+  const reason =
+    'the rehearsal used the value of --set, but the runbook follows your file; put the value there';
+  return keys.length === 0 ? [] : [{ subject: `your brokers' own ${listNames(keys)}`, reason }];
 }
 
 export function maskFinding(found: SetupProblem): Finding {
@@ -47,9 +59,10 @@ export function maskFinding(found: SetupProblem): Finding {
   };
 }
 
-function chooseStep({ severity, edit, topics, step }: SetupProblem): Finding['step'] {
+function chooseStep({ severity, edit, topics, step, isManual }: SetupProblem): Finding['step'] {
   // The user has to correct the file, and to rehearse again.
   if (severity === 'blocking') return undefined;
+  if (isManual) return undefined;
   // Removing a harmless override from many topics is not worth a step.
   if (topics !== undefined) return severity === 'required' ? 'topics' : undefined;
   return step ?? (edit && 'new-version');

@@ -33,7 +33,7 @@ import {
 } from '../../kafka/setup/fit-setup.ts';
 import type { TestCluster } from '../../kafka/setup/own-settings.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
-import { findRealState } from '../../kafka/setup/real-state.ts';
+import { addHiddenSettings, findRealState } from '../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
@@ -43,10 +43,11 @@ import type { Release } from './preflight/ask-kafka.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';
 import type { Inspection, SetupProblem } from './preflight/finding.ts';
 import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
+import { omitKeys } from './preflight/parser-input.ts';
 import { checkRisks } from './preflight/risks.ts';
 import { listUnchecked } from './preflight/unchecked.ts';
 import { listUnknownState } from './preflight/unknown-state.ts';
-import { describeForRunbook, maskFinding } from './runbook-input.ts';
+import { describeForRunbook, listReplacedBySet, maskFinding } from './runbook-input.ts';
 import { compareTraits } from './traits.ts';
 
 const offsetReplicas = 'offsets.topic.replication.factor';
@@ -180,6 +181,7 @@ export async function checkConfiguration(
   notChecked.push(
     ...traits.notChecked,
     ...listUnchecked(files, { before, after }, leftOut),
+    ...listReplacedBySet(original, cluster?.settings),
     ...listUnknownState(original, request),
   );
 
@@ -195,7 +197,8 @@ export async function checkConfiguration(
       kept: Object.keys(selectUsed(written, fitted.brokerConfig)).length,
       ...others,
       behaviour: describeOwnBehaviour(
-        findRealState(original).settings,
+        // A dynamic value keeps its effect.
+        omitKeys(findRealState(original).settings, (key) => brokerConfig?.dynamic?.includes(key) ?? false),
         request,
         (key) => before.nodes.has(key) && !after.nodes.has(key),
       ),
@@ -205,7 +208,9 @@ export async function checkConfiguration(
       ...(topics.length > 0 && { topics: { count: topics.length, leftOut: fitted.leftOutOfTopics } }),
       newDefaults: findNewDefaults(written, before.nodes, after.nodes),
       ...describeForRunbook({ ...original, givenSettings: cluster?.settings, settingsAfter }),
-      ...(brokerConfig !== undefined && { controllerSettings: listControllerSettings(written) }),
+      ...(brokerConfig !== undefined && {
+        controllerSettings: listControllerSettings(addHiddenSettings(files)),
+      }),
       ...(hasPreflight && { preflight: summarize(original, { findings, notChecked }) }),
     },
   };

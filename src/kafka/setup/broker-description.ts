@@ -13,6 +13,7 @@ interface Section {
   /** Such as `broker 1` or `topic orders`. */
   entity: string;
   values: Values;
+  dynamic: string[];
 }
 
 export const describeCommand = 'kafka-configs.sh --describe --all --entity-type brokers';
@@ -47,7 +48,9 @@ export function readBrokerDescription(text: string): BrokerSettings {
   // Settings depend on each other, so they all come from one broker, of the most common kind.
   const kinds = Map.groupBy(brokers, ([, values]) => JSON.stringify(different.map((key) => values[key])));
   const [broker, values = defaults] = [...kinds.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? [];
-  const hidden = Object.keys(values).filter((key) => values[key] === null && !isSiteSpecific(key));
+  const hidden = Object.keys(values).filter((key) => values[key] === null);
+  const ignored = hidden.filter((key) => !isSiteSpecific(key));
+  const dynamic = [...new Set(sections.flatMap((section) => section.dynamic))];
   const isPartial = !sections.some(({ scope }) => scope === 'All');
   const racks = Array.from(brokers, ([entity, own]) => [
     entity.replace('broker ', ''),
@@ -56,7 +59,7 @@ export function readBrokerDescription(text: string): BrokerSettings {
   const notes = [
     different.length > 0 &&
       `the brokers differ in ${shortenList(different.join(', '))}; all test brokers use the settings of ${broker}`,
-    hidden.length > 0 && `ignoring settings whose values Kafka hides: ${shortenList(hidden.join(', '))}`,
+    ignored.length > 0 && `ignoring settings whose values Kafka hides: ${shortenList(ignored.join(', '))}`,
     values['process.roles'] === 'broker' &&
       'this output does not show the settings of your controllers, such as their broker.session.timeout.ms; to add one, use --set controller:KEY=VALUE',
   ];
@@ -65,6 +68,8 @@ export function readBrokerDescription(text: string): BrokerSettings {
       Object.entries(values).filter((setting): setting is [string, string] => setting[1] !== null),
     ),
     notes: notes.filter((note) => note !== false),
+    ...(hidden.length > 0 && { hidden }),
+    ...(dynamic.length > 0 && { dynamic }),
     ...(different.length > 0 && { differing: different }),
     ...(isPartial ? { unread: staticSettings } : brokers.size > 1 && { racks: Object.fromEntries(racks) }),
   };
@@ -75,7 +80,7 @@ function readSections(text: string): Section[] {
   for (const [index, untrimmed] of text.split('\n').entries()) {
     const line = untrimmed.trim();
     const [, scope, entity] = heading.exec(line) ?? [];
-    if (scope !== undefined) sections.push({ scope, entity: entity!, values: {} });
+    if (scope !== undefined) sections.push({ scope, entity: entity!, values: {}, dynamic: [] });
     if (scope !== undefined || !partOfEntry.test(line)) continue;
     const [, key, value, sensitive, synonyms = ''] = entry.exec(line) ?? [];
     if (key === undefined || synonyms.includes(' synonyms={'))
@@ -84,10 +89,13 @@ function readSections(text: string): Section[] {
         `this line is not one complete setting; redirect the output of ${describeCommand} to a file, and pass that file unchanged`,
       );
     // grep removes the heading.
-    if (sections.length === 0) sections.push({ scope: 'All', entity: 'broker without an id', values: {} });
+    if (sections.length === 0)
+      sections.push({ scope: 'All', entity: 'broker without an id', values: {}, dynamic: [] });
     // Synonyms are in the order of precedence, so the first one is the source of the value.
-    if (/^\w+_BROKER_CONFIG:([^=]+)/.exec(synonyms)?.[1] === key)
-      sections.at(-1)!.values[key] = sensitive === 'true' || value === 'null' ? null : value!;
+    if (/^\w+_BROKER_CONFIG:([^=]+)/.exec(synonyms)?.[1] !== key) continue;
+    const section = sections.at(-1)!;
+    section.values[key] = sensitive === 'true' || value === 'null' ? null : value!;
+    if (synonyms.startsWith('DYNAMIC_')) section.dynamic.push(key);
   }
   return sections;
 }

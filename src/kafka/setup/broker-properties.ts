@@ -26,6 +26,10 @@ export interface BrokerSettings {
   racks?: Record<string, string | null>;
   /** The keys in which the brokers differ. `settings` has the values of one broker. */
   differing?: string[];
+  /** The keys that are set, but whose values Kafka hides. `settings` lacks them. */
+  hidden?: string[];
+  /** The keys that have a dynamic value, which overrides the file of a broker. */
+  dynamic?: string[];
   /** All settings, by Kafka's names. */
   settings: Record<string, string>;
   /** What the user must be told about the file: phrases without its name. */

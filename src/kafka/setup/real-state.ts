@@ -1,4 +1,5 @@
 /** Combines what `init` read from the team's cluster with the state that the team's files show. */
+import { placeholder } from '../../base/secrets/names.ts';
 import { type ClusterState, nameMetadataVersion } from './cluster-state.ts';
 import type { SetupFiles } from './read-setup.ts';
 
@@ -25,6 +26,16 @@ export function findRealState({ brokerConfig, partitions = [], origin }: SetupFi
     migrationSign: findMigrationSign(state),
   };
 }
+
+/** The settings of the file, and a placeholder for each one whose value Kafka hides. */
+export const addHiddenSettings = ({ brokerConfig }: SetupFiles): Record<string, string> => ({
+  ...Object.fromEntries((brokerConfig?.hidden ?? []).map((key) => [key, placeholder])),
+  ...brokerConfig?.settings,
+});
+
+/** @returns the operator or provider that writes the files of the nodes, and restarts them */
+export const findManager = (files: SetupFiles): string | undefined =>
+  (files.brokerConfig?.cluster ?? files.origin?.state?.operator) === undefined ? files.provider : 'Strimzi';
 
 /** Only running brokers count, because a file may be prepared for a migration that has not begun. */
 function findMigrationSign({ operator, settings }: ClusterState): string | undefined {

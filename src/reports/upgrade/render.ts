@@ -14,7 +14,7 @@ import type { Section } from './section.ts';
 import { stepsTitle } from './sections/steps-table.ts';
 
 const detailsTitle = 'Details';
-const pointToRunbook = (link: string): string => `The steps for the operator are in the runbook, ${link}.`;
+const pointToRunbook = (link: string): string => `The operator's instructions are in the runbook, ${link}.`;
 
 export function renderMarkdown(rehearsal: Rehearsal): string {
   const { verdict, sections, details } = writeDocument(rehearsal);

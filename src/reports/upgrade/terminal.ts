@@ -1,7 +1,7 @@
 /** The verdict of a rehearsal and its lists, in the words of the document. */
 
 import { indent, wrapListItem, wrapParagraph, wrapText } from '../../base/text/words.ts';
-import type { ConfigurationSummary, Preflight, UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
+import type { ConfigurationSummary, UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import type { Rehearsal } from '../../judge/verdicts/upgrade/rehearsal.ts';
 import { canChangeUpgradeVerdict, summarizeGaps } from '../gap-summary.ts';
 import type { Section } from './section.ts';
@@ -26,8 +26,11 @@ export const formatEdits = (request: UpgradeRequest): string =>
   formatSections([...writeOptionalChanges(request), ...writeEdits(request)]);
 
 /** For a dry run. */
-export function formatPreflight(planned: UpgradeRequest, preflight: Preflight | undefined): string {
-  const request = { ...planned, configuration: { preflight } as ConfigurationSummary };
+export function formatPreflight(
+  planned: UpgradeRequest,
+  found: Pick<ConfigurationSummary, 'preflight' | 'managedBy'>,
+): string {
+  const request = { ...planned, configuration: found as ConfigurationSummary };
   const unchecked = writeNotChecked({ request, report: null });
   return (
     formatSections([writeRequiredChanges({ request })]) + formatEdits(request) + formatSections(unchecked)

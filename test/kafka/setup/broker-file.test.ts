@@ -21,7 +21,11 @@ describe('the output of kafka-configs.sh', () => {
       'All configs for topic orders are:',
       entry('min.insync.replicas=3'),
     );
-    expect(file).toEqual({ settings: { 'node.id': '1', listeners: 'SSL://:9093', 'num.io.threads': '4' } });
+    expect(file).toEqual({
+      hidden: ['ssl.key.password'],
+      dynamic: ['num.io.threads'],
+      settings: { 'node.id': '1', listeners: 'SSL://:9093', 'num.io.threads': '4' },
+    });
   });
 
   test('uses the most common configuration of several brokers', () => {
@@ -49,6 +53,7 @@ describe('the output of kafka-configs.sh', () => {
     expect(
       read('Dynamic configs for broker 1 are:', entry('num.io.threads=6', 'DYNAMIC_BROKER'), ...defaults),
     ).toEqual({
+      dynamic: ['num.io.threads', 'min.insync.replicas'],
       settings: { 'num.io.threads': '6', 'min.insync.replicas': '2' },
       unread: expect.objectContaining({ reason: expect.stringContaining('only the dynamic settings') }),
     });

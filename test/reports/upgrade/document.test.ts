@@ -83,7 +83,7 @@ describe('upgrade.md', () => {
 
       This was one rehearsal of 3 min on one machine, with 3 controllers and 3 brokers in containers. The test client wrote 100 records per second to 2 partitions. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
 
-      The steps for the operator are in the runbook, [runbook.md](runbook.md).
+      The operator's instructions are in the runbook, [runbook.md](runbook.md).
 
       # Details
 

@@ -175,6 +175,25 @@ describe('the way back', () => {
     );
   });
 
+  it('is not promised if a provider restarts the brokers', () => {
+    const section = readSection(rehearseMigration({}, { managedBy: 'Amazon MSK' }), 'Points of no return');
+    expect(section).toContain('Amazon MSK decides');
+    expect(section).not.toMatch(/Restart|of the runbook/);
+  });
+
+  it('ends with the preparation if that raises the protocol version', () => {
+    const edit = { 'inter.broker.protocol.version': '3.9' };
+    const findings = [
+      { severity: 'required', problem: 'a', remedy: 'b', step: 'preparation', edit } as const,
+    ];
+    const rehearsal = rehearseMigration({}, { preflight: { findings, diff: [], notChecked: [] } });
+    expect(readSection(rehearsal, 'Points of no return').match(/step \d+/g)).toEqual([
+      'step 2',
+      'step 7',
+      'step 11',
+    ]);
+  });
+
   it('from dual write names the edits of znodes, and the time without a controller', () => {
     const actions = timed([...migrateUntil('dual-write'), ...rollBack('dual-write'), ...fullMigration]);
     const run = literalMigration({ actions, admin: availability([window(47_000, 8_000)]) });

@@ -67,7 +67,7 @@ describe('the document of a migration', () => {
 
       This was one rehearsal of 4 min on one machine, with 3 ZooKeeper nodes, 3 brokers and 3 controllers in containers. The test client wrote 100 records per second to 2 partitions. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
 
-      The steps for the operator are in the runbook, [runbook.md](runbook.md).
+      The operator's instructions are in the runbook, [runbook.md](runbook.md).
 
       # Details
 

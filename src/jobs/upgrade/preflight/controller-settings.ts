@@ -2,7 +2,7 @@
 
 import { listControllerSettings } from '../../../kafka/setup/broker-config.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import { findRealState } from '../../../kafka/setup/real-state.ts';
+import { addHiddenSettings, findRealState } from '../../../kafka/setup/real-state.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
 import type { SetupProblem, Upgrade } from './finding.ts';
@@ -15,8 +15,8 @@ export function checkControllerSettings(files: SetupFiles, upgrade: Upgrade): Se
   return upgrade.mode === 'kraft' && reachesVersion(upgrade, '4.1') ? keepMinIsr(files) : [];
 }
 
-function copyToControllers({ brokerConfig }: SetupFiles): SetupProblem[] {
-  const settings = listControllerSettings(brokerConfig?.settings ?? {});
+function copyToControllers(files: SetupFiles): SetupProblem[] {
+  const settings = listControllerSettings(addHiddenSettings(files));
   if (settings.length === 0) return [];
   return [
     {
@@ -60,7 +60,7 @@ function keepMinIsr({ brokerConfig, topics }: SetupFiles): SetupProblem[] {
     brokerConfig?.settings ?? {};
   // Without the user's topics, the test topic has these defaults, and too few replicas are a no-go.
   const isAtRisk = Number(minIsr) > 1 && (topics !== undefined || Number(minIsr) < Number(replicas));
-  if (!isAtRisk) return [];
+  if (!isAtRisk || brokerConfig?.dynamic?.includes('min.insync.replicas')) return [];
   return [
     {
       severity: 'required',

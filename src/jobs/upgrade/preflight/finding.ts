@@ -36,6 +36,8 @@ export interface SetupProblem {
   topics?: ReadonlySet<string>;
   /** When the runbook makes the change. Without one, an edit is made together with the new version. */
   step?: Finding['step'];
+  /** No step of the runbook can make the edit. */
+  isManual?: boolean;
 }
 
 export interface Inspection {

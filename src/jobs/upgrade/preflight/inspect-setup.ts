@@ -33,17 +33,27 @@ import { checkUpgradeNotes } from './upgrade-notes.ts';
 /** The checks that need no Kafka image. */
 export function inspectFiles(files: SetupFiles, upgrade: Upgrade): SetupProblem[] {
   const { settings } = findRealState(files);
+  const ofNotes = checkUpgradeNotes(files, upgrade).map((finding) => adaptToDynamic(finding, files));
   return [
     ...checkProtocolVersion(files, upgrade),
     ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(files, upgrade) : []),
-    ...checkControllerSettings(files, upgrade),
+    // The controllers need the new names of renamed settings.
+    ...checkControllerSettings(applyFindings(files, ofNotes), upgrade),
     ...checkControllerQuorum(files, upgrade),
     ...checkControllerLogin(settings, upgrade),
     ...checkPresentState(files, upgrade),
     ...checkReplicas(files, upgrade),
-    ...checkUpgradeNotes(files, upgrade),
+    ...ofNotes,
     ...checkPatches(settings, upgrade),
   ];
+}
+
+/** A dynamic value overrides the file, so no step of the runbook can change it. */
+function adaptToDynamic(finding: SetupProblem, { brokerConfig }: SetupFiles): SetupProblem {
+  const isDynamic = !finding.topics && brokerConfig?.dynamic?.some((key) => key in (finding.edit ?? {}));
+  return isDynamic
+    ? { ...finding, remedy: `${finding.remedy}, in the dynamic configuration`, isManual: true }
+    : finding;
 }
 
 /**

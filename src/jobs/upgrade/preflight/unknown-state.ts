@@ -4,9 +4,10 @@ import type { Gap } from '../../../base/gap.ts';
 import { listMechanisms } from '../../../kafka/setup/broker-security.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../../kafka/setup/real-nodes.ts';
-import { findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
-import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';
+import { findManager, findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
+import { compareVersions, getRelease, reachesVersion } from '../../../model/cluster/mode.ts';
 import { commands } from '../../../model/cluster/upgrade-commands.ts';
+import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
 import { raisesMetadataVersion, type Upgrade } from './finding.ts';
 
 export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
@@ -20,11 +21,17 @@ export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
         subject: 'whether Strimzi is ready',
         reason: 'your Kafka resource has no status; pass the output of kubectl get',
       },
-    (mode ?? files.brokerConfig?.cluster ?? files.provider ?? files.origin) === undefined &&
+    (mode ?? files.brokerConfig?.cluster ?? files.origin) === undefined &&
       upgrade.mode.startsWith('kraft') &&
       compareVersions(upgrade.from, '4.0') < 0 && {
         subject: 'whether your brokers use KRaft',
-        reason: 'your files have no process.roles; if the brokers use ZooKeeper, rehearse with --mode zk',
+        reason: 'your files do not show the mode; if the brokers use ZooKeeper, rehearse with --mode zk',
+      },
+    upgrade.mode === 'kraft' &&
+      files.brokerConfig !== undefined &&
+      findManager(files) === undefined && {
+        subject: "your controllers' configuration",
+        reason: "the rehearsal derives it from the brokers' file",
       },
     files.origin !== undefined &&
       state.reassignedTopics === undefined && {
@@ -42,7 +49,7 @@ export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
 }
 
 function listMigrationGaps(
-  { migrationSign }: RealState,
+  { migrationSign, settings }: RealState,
   version: string | undefined,
   { from, via }: Upgrade,
 ): Gap[] {
@@ -55,6 +62,12 @@ function listMigrationGaps(
       subject: 'a /migration znode of an earlier attempt',
       reason: 'if a rollback left it in ZooKeeper, the controllers do not copy your metadata again',
     },
+    via === undefined &&
+      compareVersions(getRelease(settings[protocolKey]?.match(/^\d+\.\d+/)?.[0] ?? from), getRelease(from)) <
+        0 && {
+        subject: `the restart that raises ${protocolKey}`,
+        reason: 'the test cluster starts with the new value',
+      },
     via === undefined &&
       from.startsWith(`${version}.`) && {
         subject: `whether your brokers run Kafka ${from}`,

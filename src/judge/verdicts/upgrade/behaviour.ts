@@ -32,7 +32,12 @@ export function compareBehaviour(rehearsal: Rehearsal): Behaviour {
   // The test cluster had another value than the user's brokers.
   const isOwn = (key: string): boolean => !leftOut.includes(key) && !replaced.includes(key);
   const ofSession: readonly string[] = Object.values(sessionKeys);
-  const changed = record === undefined ? newDefaults : listChanged(record);
+  const { withNewVersion = {} } = request.configuration?.settings ?? {};
+  const applySetAfter = (each: ChangedSetting): ChangedSetting => ({
+    ...each,
+    after: withNewVersion[each.key] ?? each.after,
+  });
+  const changed = record === undefined ? newDefaults.map(applySetAfter) : listChanged(record);
   return {
     isRecorded: record !== undefined,
     sessions: ofSession.every(isOwn) ? compareSessions(rehearsal, record) : undefined,
@@ -59,7 +64,10 @@ function compareSessions({ request, report }: Rehearsal, record?: SettingsInEffe
     (configuration?.file === null ? {} : undefined);
   // In a rolling upgrade, the same file would only predict the same session.
   if (written === undefined || mode !== 'zk-to-kraft') return undefined;
-  const [first, last] = [predictSession(written, true), predictSession(written, false)];
+  const [first, last] = [
+    predictSession(written, true),
+    predictSession({ ...written, ...configuration?.settings?.controllers }, false),
+  ];
   return first && last && { before: first, after: last, isRecorded: false };
 }
 

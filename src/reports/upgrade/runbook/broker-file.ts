@@ -7,7 +7,7 @@ import { getRelease } from '../../../model/cluster/mode.ts';
 import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
 import { chooseControllerListener, getPrefix, removeControllerListener } from './controller-listener.ts';
 import { findStepOfFinding, listFindings, type OutlinedStep } from './outline.ts';
-import { applyEdit, type Edit, type Properties, removeKeys } from './properties.ts';
+import { applyEdit, type Edit, type Properties, removeKeys, showValue } from './properties.ts';
 import { readBrokerSettings } from './stored-settings.ts';
 import { inFile } from './variables.ts';
 
@@ -73,7 +73,9 @@ export const replaceAuthorizer = (file: Properties): Properties =>
   file['authorizer.class.name'] === zooKeeperAuthorizer ? { 'authorizer.class.name': kraftAuthorizer } : {};
 
 export const addSuperUsers = (file: Properties, users: string): Properties => ({
-  'super.users': [...(file['super.users'] ?? '').split(';'), users].filter((each) => each.trim()).join(';'),
+  'super.users': [...showValue('super.users', file['super.users'] ?? '').split(';'), users]
+    .filter((each) => each.trim())
+    .join(';'),
 });
 
 /** In migration mode, the controllers send requests to the brokers, with their own certificates. */

@@ -4,7 +4,7 @@ import type { Finding, UpgradeRequest } from '../../../judge/formats/upgrade-jso
 import { planRequest } from '../../../judge/verdicts/upgrade/match-steps.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
 import type { ForwardPart } from '../../../model/cluster/upgrade-plan.ts';
-import { getStageKind, listStages, type Stage } from '../../../model/cluster/upgrade-stages.ts';
+import { getStageKind, listStages, protocolKey, type Stage } from '../../../model/cluster/upgrade-stages.ts';
 
 export type StepId =
   | 'start'
@@ -59,11 +59,14 @@ export function outlineRunbook(request: UpgradeRequest): OutlinedStep[] {
     if (index === 0) ids.unshift('start', ...(needsRestart ? (['preparation'] as const) : []));
     return ids.map((id) => ({ id, stage }));
   });
+  const raisesProtocol = findings.some(
+    ({ step, edit = {} }) => step === 'preparation' && protocolKey in edit,
+  );
   return steps.map(({ id, stage }, index) => ({
     id,
     number: index + 1,
     title: nameStep(id, stage, request),
-    isIrreversible: irreversible.includes(id),
+    isIrreversible: irreversible.includes(id) || (id === 'preparation' && raisesProtocol),
     stage,
   }));
 }

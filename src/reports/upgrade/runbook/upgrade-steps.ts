@@ -16,7 +16,7 @@ export const upgradeSteps = {
   'zookeeper-upgrade': ({ step, diff }) => restartNodes(step, { ...step.stage, kind: 'broker', diff }),
   protocol: (context) => reconfigureBrokers(context, context.step.stage.to),
   topics: changeTopics,
-  'controller-upgrade': ({ step }) => restartNodes(step, { ...step.stage, kind: 'controller', diff: [] }),
+  'controller-upgrade': upgradeControllers,
   'broker-upgrade': ({ request, step, diff }) =>
     restartNodes(step, { ...step.stage, kind: request.mode === 'kraft-combined' ? 'node' : 'broker', diff }),
   features: upgradeFeatures,
@@ -24,11 +24,20 @@ export const upgradeSteps = {
 
 function reconfigureBrokers({ step, diff }: StepContext, version: string): Instructions {
   const { blocks, wayBack } = restartNodes(step, { kind: 'broker', from: version, to: version, diff });
-  if (!diff.some((line) => line.startsWith(`-${protocolKey}=`))) return { blocks, wayBack };
+  if (!step.isIrreversible) return { blocks, wayBack };
   return {
     blocks,
     wayBack: [text(`There is none, because Kafka does not support a lower \`${protocolKey}\` afterwards.`)],
   };
+}
+
+function upgradeControllers({ request, step }: StepContext): Instructions {
+  const { blocks, wayBack } = restartNodes(step, { ...step.stage, kind: 'controller', diff: [] });
+  const hasEdits =
+    request.mode === 'kraft' && listFindings(request).some((each) => each.step === 'new-version');
+  const reminder =
+    "If a controller's file has a line that the next step removes from the brokers' file, make the same change there before the restart.";
+  return { blocks: [...(hasEdits ? [text(reminder)] : []), ...blocks], wayBack };
 }
 
 function changeTopics({ request }: StepContext): Instructions {

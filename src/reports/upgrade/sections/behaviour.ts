@@ -27,8 +27,8 @@ const subjects: Readonly<Record<string, string>> = {
   'num.partitions': 'Partitions of a new topic',
   'auto.create.topics.enable': 'Clients create missing topics',
   'message.max.bytes': 'Largest accepted record batch',
-  'log.message.timestamp.after.max.ms': 'Limit for record timestamps in the future',
-  'log.message.timestamp.before.max.ms': 'Limit for record timestamps in the past',
+  'log.message.timestamp.after.max.ms': 'Limit for producer timestamps in the future',
+  'log.message.timestamp.before.max.ms': 'Limit for producer timestamps in the past',
   'offsets.retention.minutes': 'Minutes for which an empty group keeps its offsets',
 };
 

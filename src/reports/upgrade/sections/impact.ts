@@ -38,6 +38,15 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const where = (outage: Window) => describeTime(findStep(outage, steps, run), request);
   const describe = (outage: Window, limitMs = maxOutageMs) =>
     `unavailable for ${formatWindow(outage)} ${where(outage)} (limit ${formatDuration(limitMs)})`;
+  const describeWait = (wait: Window): string => {
+    const restarts = steps.filter(
+      ({ node, fromMs, toMs }) =>
+        node?.startsWith('broker') && toMs > wait.fromMs && fromMs < (wait.toMs ?? Infinity),
+    );
+    return restarts.length > 1
+      ? `, through ${restarts.length} restarts of brokers. The rehearsal restarts them seconds apart, and each restart can make a group begin its rebalance again.`
+      : ` ${where(wait)}. How long a group waits depends on its client library and its settings.`;
+  };
   const writes = findLongestOutage(produce);
   const consume = getJudgedReads(run);
   const reads = consume && findLongestOutage(consume);
@@ -63,7 +72,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
     ]),
     ...listGroupWaits(run).map(({ client, longest }) => [
       'Consumer groups',
-      `A ${client} consumer group received no records for ${formatWindow(longest)} ${where(longest)}. How long a group waits depends on its client library and its settings.`,
+      `A ${client} consumer group received no records for ${formatWindow(longest)}${describeWait(longest)}`,
     ]),
     ...(admin === null
       ? []

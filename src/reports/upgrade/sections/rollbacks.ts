@@ -7,7 +7,7 @@ import type { UpgradeReport } from '../../../judge/verdicts/upgrade/rehearsal.ts
 import { formatRollback, type RollbackOption } from '../../../judge/verdicts/upgrade/rollback-cost.ts';
 import type { ReversiblePhase } from '../../../model/cluster/migration.ts';
 import { findStage, protocolKey } from '../../../model/cluster/upgrade-stages.ts';
-import { outlineRunbook } from '../runbook/outline.ts';
+import { findManager, outlineRunbook } from '../runbook/outline.ts';
 import type { Section } from '../section.ts';
 
 type Row = [state: string, wayBack: string];
@@ -33,7 +33,11 @@ const isPointOfNoReturn = ({ after }: RollbackOption): boolean =>
 
 export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Section[] {
   if (rollbacks.length === 0) return [];
-  const points = rollbacks.filter(isPointOfNoReturn).map((point) => describePoint(point, request));
+  const points = [
+    ...describePreparation(request),
+    ...rollbacks.filter(isPointOfNoReturn).map((point) => describePoint(point, request)),
+  ];
+  const manager = findManager(request);
   const ways = rollbacks.filter((option) => !isPointOfNoReturn(option));
   const byState = Map.groupBy(ways, (option) => describeWayBack(option, request)[0]);
   const rows = Array.from(byState.values(), (same) => [
@@ -48,8 +52,8 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
           ? points
           : ['There is none, because this upgrade raises no protocol version and no feature.'],
       heads: ['state', 'way back', 'rehearsed'],
-      rows,
-      notes: ways.flatMap(describeCost),
+      rows: manager === undefined ? rows : [],
+      notes: [...(manager === undefined ? [] : [describeManager(manager)]), ...ways.flatMap(describeCost)],
     },
   ];
 }
@@ -62,8 +66,23 @@ export function writeLastResort({ rollbacks }: UpgradeReport): Section[] {
   return rollbacks.some(({ after }) => after === 'finalize') ? [{ title, heads: [], rows: [], notes }] : [];
 }
 
+const describePreparation = (request: UpgradeRequest): string[] =>
+  outlineRunbook(request)
+    .filter(({ id, isIrreversible }) => id === 'preparation' && isIrreversible)
+    .map(
+      ({ number }) =>
+        `There is no way back to an older Kafka once ${protocolKey} is raised (step ${number} of the runbook).`,
+    );
+
+const describeManager = (manager: string): string =>
+  manager === 'Strimzi'
+    ? "Strimzi's operator does a rollback too. It upgrades the features right after the restarts, unless you set spec.kafka.metadataVersion to your present version first."
+    : `${manager} decides when it takes these steps, and whether it offers a rollback. Check its documentation.`;
+
 function describePoint({ of }: RollbackOption, request: UpgradeRequest): string {
-  const step = outlineRunbook(request).find((each) => each.isIrreversible && each.stage.kind === of);
+  const step = outlineRunbook(request).find(
+    (each) => each.isIrreversible && each.id !== 'preparation' && each.stage.kind === of,
+  );
   const where = step === undefined ? '' : ` (step ${step.number} of the runbook)`;
   const old = `Kafka ${findStage(request, of)!.from}`;
   return {

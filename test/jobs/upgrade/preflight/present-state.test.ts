@@ -98,7 +98,7 @@ test('says which state is unknown', () => {
   const features = { 'metadata.version': 25, 'group.version': 1 };
   const known = fromInit({ features, fencedBrokers: [], reassignedTopics: [] });
   expect(list(known, { ...upgrade, from: '4.0.2' })).toBe(
-    'enabling transaction.version; removed controllers that are still registered',
+    "your controllers' configuration; enabling transaction.version; removed controllers that are still registered",
   );
 });
 

@@ -4,10 +4,16 @@ import { parse } from 'dot-properties';
 import { describe, expect, test } from 'vitest';
 import type { Properties } from '../../../../src/jobs/upgrade/preflight/finding.ts';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
-import { describeForRunbook, maskFinding } from '../../../../src/jobs/upgrade/runbook-input.ts';
+import {
+  describeForRunbook,
+  listReplacedBySet,
+  maskFinding,
+} from '../../../../src/jobs/upgrade/runbook-input.ts';
 import type { UpgradeRequest } from '../../../../src/judge/formats/upgrade-json.ts';
 import type { Rehearsal } from '../../../../src/judge/verdicts/upgrade/rehearsal.ts';
 import { listControllerSettings } from '../../../../src/kafka/setup/broker-config.ts';
+import { parseBrokerFile } from '../../../../src/kafka/setup/broker-file.ts';
+import { addHiddenSettings } from '../../../../src/kafka/setup/real-state.ts';
 import { renderRunbookHtml, renderRunbookMarkdown } from '../../../../src/reports/upgrade/runbook/render.ts';
 import { writeRunbook } from '../../../../src/reports/upgrade/runbook/runbook.ts';
 
@@ -22,7 +28,7 @@ function rehearse(route: UpgradeRequest, settings: Properties, others = {}) {
   const configuration = {
     ...{ file: 'server.properties', kept: 0, replaced: [], leftOut: [], newDefaults: [] },
     ...describeForRunbook(files),
-    controllerSettings: listControllerSettings(settings),
+    controllerSettings: listControllerSettings(addHiddenSettings(files)),
     preflight: { findings: inspectFiles(files, route).map(maskFinding), diff: [], notChecked: [] },
   };
   const report = { steps: [{ what: 'finalize', raised }] };
@@ -86,7 +92,7 @@ describe('the steps', () => {
 
   test('prepare the brokers in a restart of their own if the migration needs that', () => {
     const settings = { 'zookeeper.connect': 'zk:2181', 'inter.broker.protocol.version': '3.7' };
-    expect(findStep(write(migration, settings), 'Prepare')).toContain('There is none');
+    expect(findStep(write(migration, settings), 'Prepare')).toMatch(/point of no return.*There is none/s);
     expect(readDiff(write(migration, settings), 'Prepare the brokers')).toEqual([
       '-inter.broker.protocol.version=3.7',
       '+inter.broker.protocol.version=3.9',
@@ -210,6 +216,54 @@ test('the way back from migration mode erases the controllers, which would other
   expect(findStep(write(migration, withZooKeeper), 'migration mode')).toMatch(
     /delete \/migration.*rm -r "\$\{METADATA_DIR/s,
   );
+});
+
+describe('the output of kafka-configs.sh', () => {
+  function describeBroker(...entries: [key: string, value: string | null, source: string][]) {
+    const lines = entries.map(
+      ([key, value, source]) =>
+        `  ${key}=${value} sensitive=${value === null} synonyms={${source}_BROKER_CONFIG:${key}=${value}}`,
+    );
+    return {
+      brokerConfig: {
+        path: 'a.txt',
+        ...parseBrokerFile(['All configs for broker 1 are:', ...lines].join('\n')),
+      },
+    };
+  }
+
+  test('hides values that the controllers need, so the runbook asks for them', () => {
+    const files = describeBroker(
+      ['authorizer.class.name', aclAuthorizer['authorizer.class.name'], 'STATIC'],
+      ['super.users', null, 'STATIC'],
+      ['ssl.key.password', null, 'STATIC'],
+    );
+    expect(readControllerFile(write(migration, {}, files))).toMatchObject({
+      'super.users': '<your super.users>;User:kraft-node',
+      'ssl.key.password': '<your ssl.key.password>',
+    });
+  });
+
+  test('shows dynamic values, which no edit of a file can change', () => {
+    const files = describeBroker(
+      ['metric.reporters', 'com.example.Reporter', 'DYNAMIC_DEFAULT'],
+      ['min.insync.replicas', '2', 'DYNAMIC_DEFAULT'],
+    );
+    expect(inspectFiles(files, rolling)).toHaveLength(1);
+    const runbook = write(rolling, {}, files);
+    expect(findStep(runbook, 'Check the cluster')).toContain(
+      'to metric.reporters, in the dynamic configuration',
+    );
+    expect(listCode(runbook, 'diff')).toEqual([]);
+  });
+});
+
+test('follows the file where --set differs, and the report says so', () => {
+  const [settings, givenSettings] = [{ 'num.partitions': '3' }, { broker: { 'num.partitions': '9' } }];
+  expect(readControllerFile(write(migration, settings, { givenSettings }))).toMatchObject(settings);
+  expect(listReplacedBySet({ brokerConfig: { path: 'a', settings } }, givenSettings)).toMatchObject([
+    { subject: "your brokers' own num.partitions" },
+  ]);
 });
 
 describe("the user's text", () => {
