@@ -13,6 +13,8 @@ import { createTopology } from '../../src/model/cluster/topology.ts';
 import { summaryMd } from '../../src/reports/suite/summary-md.ts';
 import { readRehearsal } from '../../src/reports/upgrade/files.ts';
 import { renderMarkdown } from '../../src/reports/upgrade/render.ts';
+import { renderRunbookMarkdown } from '../../src/reports/upgrade/runbook/render.ts';
+import { writeRunbook } from '../../src/reports/upgrade/runbook/runbook.ts';
 import { reference } from '../findings/stored-runs.ts';
 
 const suites = globSync('**/summary.md', { cwd: reference })
@@ -28,6 +30,9 @@ test.each(globSync('**/upgrade.json', { cwd: reference }).map(dirname))('the rep
   const folder = join(reference, name);
   const rehearsal = readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results);
   await expect(renderMarkdown(rehearsal)).toMatchFileSnapshot(join(folder, 'upgrade.md'));
+  await expect(renderRunbookMarkdown(writeRunbook(rehearsal))).toMatchFileSnapshot(
+    join(folder, 'runbook.md'),
+  );
 });
 
 test.each(['kraft', 'zk'] as const)('the summary of the search in the mode %s', async (mode) => {

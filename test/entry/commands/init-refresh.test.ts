@@ -146,7 +146,7 @@ test("the version comes from Strimzi's resource", async () => {
 test('upgrade checks the state that init read last', async () => {
   const upgrade = () => execute(['upgrade', '--to', '4.4.0', '--dry-run']);
   await init({ state: { fencedBrokers: [9] } }, '--refresh');
-  expect(await upgrade()).toMatchObject({ status: 1, stdout: expect.stringContaining('broker 9 is fenced') });
+  expect(await upgrade()).toMatchObject({ status: 1, stdout: expect.stringContaining('Broker 9 is fenced') });
   await init({ state: { features: { 'metadata.version': 20 } } }, '--refresh');
   expect(await upgrade()).toMatchObject({
     status: 0,

@@ -59,6 +59,7 @@ function changeTopics({ request }: StepContext): Instructions {
           output: '0',
         })),
       ),
+      text('If an override remains, its topic was not in the file of `--topics`. Change it in the same way.'),
     ],
     wayBack: [text('Set the values of `overrides-before.txt` again, with `--add-config`.')],
   };

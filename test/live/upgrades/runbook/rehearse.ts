@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { execute } from '../../program.ts';
+import { topicNames } from './shop.ts';
 import type { Team } from './team-cluster.ts';
 
 /** Runs `upgrade` with the team's files. @returns runbook.md */
@@ -13,7 +14,9 @@ export async function rehearse({ versions, writeBrokerProperties, overrides }: T
   ) as [string, string, string];
   writeFileSync(brokers, writeBrokerProperties(1));
   const configs = Object.entries(overrides ?? {}).map((entry) => entry.join('='));
-  writeFileSync(topics, `Topic: orders\tPartitionCount: 6\tReplicationFactor: 3\tConfigs: ${configs}\n`);
+  const describeTopic = (name: string) =>
+    `Topic: ${name}\tPartitionCount: 6\tReplicationFactor: 3\tConfigs: ${configs}\n`;
+  writeFileSync(topics, topicNames.map(describeTopic).join(''));
   const { status, stdout, stderr } = await execute([
     ...['upgrade', '--from', versions[0]!, '--to', versions.at(-1)!],
     ...['--broker-config', brokers, '--topics', topics, '--out', out],

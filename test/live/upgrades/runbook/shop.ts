@@ -29,12 +29,14 @@ const withAdmin = <T>(use: (admin: kafkajs.Admin) => Promise<T>) => withClient(c
 
 export const countBrokers = () => withAdmin(async (admin) => (await admin.describeCluster()).brokers.length);
 
+export const topicNames = ['orders', 'salaries'];
+
 /** The user "shop" may write to "orders", but not to "salaries". */
 export async function openShop(overrides: Record<string, string> = {}) {
   const configEntries = Object.entries(overrides).map(([name, value]) => ({ name, value }));
   await withAdmin(async (admin) => {
     await admin.createTopics({
-      topics: ['orders', 'salaries'].map((topic) => ({ topic, numPartitions: 6, configEntries })),
+      topics: topicNames.map((topic) => ({ topic, numPartitions: 6, configEntries })),
     });
     const acl = {
       resourceType: AclResourceTypes.TOPIC,
