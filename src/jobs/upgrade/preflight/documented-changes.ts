@@ -28,7 +28,7 @@ export function findDocumentedChanges(
     const rule = findBrokenRule(value, current);
     if (rule === undefined) {
       const problem = `Kafka ${to} still uses ${key}, but has deprecated it`;
-      const remedy = "find its replacement in Kafka's upgrade notes before your next upgrade";
+      const remedy = "read in Kafka's upgrade notes what happens when it is removed";
       return current.isDeprecated ? { severity: 'optional', problem, remedy } : [];
     }
     // The brokers run with the old version, so they cannot really have a value that it rejects.
