@@ -62,7 +62,7 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
   expect(run.inventory).toMatchObject({ comparisons: 2, differences: 0 });
   expect(run.inventory!.compared).toMatch(/4 ACLs/);
   // The controllers get only the printed values, and these are enough to keep the defaults of new topics.
-  expect(document).toContain(`From your file: ${defaults.join(', ')}.`);
+  expect(document).toContain(`Set ${defaults.join(', ')} on the controllers`);
   expect(run.inventory!.compared).toContain('a new topic (4 partitions, 3 replicas, min.insync.replicas=2)');
   // A migration without an upgrade changes only the session, whatever the test cluster and its steps set.
   expect(run.settingsInEffect).toEqual({

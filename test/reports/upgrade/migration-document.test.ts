@@ -52,7 +52,7 @@ describe('the document of a migration', () => {
 
       | state | way back | rehearsed |
       | --- | --- | --- |
-      | Controllers started | Remove the controllers. No broker restarts. | no |
+      | Controllers started | Remove the controllers. No broker restarts. | yes |
       | Brokers in migration mode | Stop the KRaft controllers, edit znodes in ZooKeeper by hand, and restart each broker. Until the znodes are edited, the cluster has no controller, so it cannot elect leaders or change topics. | yes |
       | Brokers in KRaft mode | Restart each broker in migration mode first, and then do everything in the row above. | no |
 

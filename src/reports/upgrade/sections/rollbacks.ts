@@ -40,9 +40,12 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
   const manager = findManager(request);
   const ways = rollbacks.filter((option) => !isPointOfNoReturn(option));
   const byState = Map.groupBy(ways, (option) => describeWayBack(option, request)[0]);
+  // The way back from a later state of a stage includes that of the earlier ones.
+  const isRehearsed = (option: RollbackOption): boolean =>
+    ways.slice(ways.indexOf(option)).some(({ of, cost }) => of === option.of && cost !== null);
   const rows = Array.from(byState.values(), (same) => [
     ...describeWayBack(same[0]!, request),
-    same.some(({ cost }) => cost !== null) ? 'yes' : 'no',
+    same.some(isRehearsed) ? 'yes' : 'no',
   ]);
   return [
     {
