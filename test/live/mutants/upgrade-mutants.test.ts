@@ -35,7 +35,7 @@ test.each([
     file: 'src/runner/procedures/rolling-restart.ts',
     // Without waiting for the node either, because it may be in sync before the next check.
     text: 'await restartUntilServing(context, node);',
-    instead: "context.recordAction({ ...action, node: node.name, detail: '' }); continue;",
+    instead: "context.recordAction({ ...action, node: node.name, detail: '' }); return;",
     mode: 'kraft-combined',
     reason: /Replicas were out of sync after/,
   },
