@@ -15,7 +15,8 @@ const known = [
 const files = globSync(['README.md', 'docs/**/*.{md,yml,yaml}', 'src/**/*.ts'], { cwd: root }).filter(
   // The list itself, the tools that only a rehearsal runs, and the health check of an example's own broker.
   // The runbook has a live test of its own.
-  (file) => !/(upgrade-commands|procedures\/tools|record-settings)\.ts$|\/compose\.yaml$|\/runbook\//.test(file),
+  (file) =>
+    !/(upgrade-commands|procedures\/tools|record-settings)\.ts$|\/compose\.yaml$|\/runbook\//.test(file),
 );
 
 /** Of the tools. Another word after a command is prose. */
