@@ -2,9 +2,10 @@
 
 import { maskSetting } from '../../base/secrets/mask-settings.ts';
 import type { OwnBehaviour } from '../../judge/formats/upgrade-json.ts';
+import type { Properties } from '../../model/cluster/edit.ts';
 import { reachesVersion } from '../../model/cluster/mode.ts';
 import { sessionKeys } from '../../model/cluster/session.ts';
-import { type Properties, splitList, type Upgrade } from './preflight/finding.ts';
+import { splitList, type Upgrade } from './preflight/finding.ts';
 import { successors } from './preflight/upgrade-notes.ts';
 
 type Retirement = readonly [keys: RegExp, instead: string];

@@ -17,10 +17,11 @@ import {
   listLogDirectories,
   maxLogDirectories,
 } from '../../model/cluster/cluster-settings.ts';
+import type { Properties } from '../../model/cluster/edit.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import { type ClusterSettings, getSecurity } from '../../model/cluster/security.ts';
 import { needsDynamicQuorum } from './preflight/controller-quorum.ts';
-import { listNames, type Properties, splitList, type Upgrade } from './preflight/finding.ts';
+import { listNames, splitList, type Upgrade } from './preflight/finding.ts';
 
 interface Context extends Upgrade, RealState {
   files: SetupFiles;

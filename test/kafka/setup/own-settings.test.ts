@@ -1,4 +1,4 @@
-/** What the user is told about each setting must agree with the files that the test brokers really get. */
+/** The reported use of each setting must agree with the files that the test brokers really get. */
 import { parse } from 'dot-properties';
 import { expect, test } from 'vitest';
 import { nodeProperties } from '../../../src/drivers/docker/configuration.ts';

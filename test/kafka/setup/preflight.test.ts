@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { assessRisks } from '../../../src/jobs/risks/assess.ts';
 import type { Release } from '../../../src/jobs/upgrade/preflight/ask-kafka.ts';
 import { writeDiff } from '../../../src/jobs/upgrade/preflight/edits.ts';
-import type { Properties, Upgrade } from '../../../src/jobs/upgrade/preflight/finding.ts';
+import type { Upgrade } from '../../../src/jobs/upgrade/preflight/finding.ts';
 import { inspectFiles, inspectSetup } from '../../../src/jobs/upgrade/preflight/inspect-setup.ts';
 import { checkRisks } from '../../../src/jobs/upgrade/preflight/risks.ts';
 import { listUnchecked } from '../../../src/jobs/upgrade/preflight/unchecked.ts';
@@ -10,6 +10,7 @@ import { compareTraits } from '../../../src/jobs/upgrade/traits.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readDescribedPartitions } from '../../../src/kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../src/kafka/setup/read-setup.ts';
+import type { Properties } from '../../../src/model/cluster/edit.ts';
 
 const upgrade: Upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' };
 const migration: Upgrade = { ...upgrade, mode: 'zk-to-kraft' };

@@ -1,8 +1,9 @@
 /** Questions that only the jars of a Kafka version can answer. Each one starts a JVM. */
+
 import { stringify } from 'dot-properties';
 import { EnvironmentError } from '../../../base/errors.ts';
 import type { KnownSettings } from '../../../kafka/setup/fit-setup.ts';
-import type { Properties } from './finding.ts';
+import type { Properties } from '../../../model/cluster/edit.ts';
 
 export interface Release extends KnownSettings {
   /**

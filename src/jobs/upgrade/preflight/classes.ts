@@ -1,9 +1,10 @@
 /** Looks up the classes of a configuration in Kafka's jars. All other classes are plug-ins. */
 
 import type { Gap } from '../../../base/gap.ts';
+import type { Properties } from '../../../model/cluster/edit.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer } from '../../../model/cluster/migration.ts';
 import { hasClass, type Releases } from './ask-kafka.ts';
-import { type Inspection, type Properties, type SetupProblem, splitList } from './finding.ts';
+import { type Inspection, type SetupProblem, splitList } from './finding.ts';
 
 const className = /^([a-z]\w*\.)+[A-Z][\w$]*$/;
 const ownPackage = /^(org\.apache\.)?kafka\./;

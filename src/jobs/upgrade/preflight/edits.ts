@@ -1,18 +1,15 @@
 /** Applies the edits of findings to a copy of the user's setup, and shows them as a diff. */
+
 import { basename } from 'node:path';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import { type Edit, formatSetting, type Properties, type SetupProblem } from './finding.ts';
+import { applyEdit, type Edit, type Properties } from '../../../model/cluster/edit.ts';
+import { formatSetting, type SetupProblem } from './finding.ts';
 
 /** @param topic undefined for the brokers */
 function mergeEdits(findings: readonly SetupProblem[], topic?: string): Edit {
   const own = findings.filter(({ topics }) => (topic === undefined ? !topics : topics?.has(topic)));
   return Object.assign({}, ...own.map(({ edit }) => edit));
-}
-
-function applyEdit(settings: Properties, edit: Edit): Properties {
-  const entries = Object.entries({ ...settings, ...edit });
-  return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== null));
 }
 
 export function applyFindings(files: SetupFiles, findings: readonly SetupProblem[]): SetupFiles {

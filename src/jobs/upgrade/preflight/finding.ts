@@ -6,12 +6,8 @@ import { shortenList } from '../../../base/text/words.ts';
 import type { Finding } from '../../../judge/formats/upgrade-json.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import type { Edit } from '../../../model/cluster/edit.ts';
 import { getRelease, type Mode } from '../../../model/cluster/mode.ts';
-
-export type Properties = Readonly<Record<string, string>>;
-
-/** New values by key; null removes a setting. */
-export type Edit = Readonly<Record<string, string | null>>;
 
 export interface Upgrade {
   from: string;

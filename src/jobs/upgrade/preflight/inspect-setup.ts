@@ -5,6 +5,7 @@ import { allSettledOrThrow } from '../../../base/promises.ts';
 import { findRefusedValues } from '../../../kafka/setup/broker-config.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
+import type { Properties } from '../../../model/cluster/edit.ts';
 import { zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import type { Releases } from './ask-kafka.ts';
 import { checkClasses } from './classes.ts';
@@ -13,14 +14,7 @@ import { checkControllerQuorum } from './controller-quorum.ts';
 import { checkControllerSettings } from './controller-settings.ts';
 import { findDocumentedChanges, findMissingClaims } from './documented-changes.ts';
 import { applyFindings } from './edits.ts';
-import {
-  type Inspection,
-  inspectTopics,
-  listNames,
-  type Properties,
-  type SetupProblem,
-  type Upgrade,
-} from './finding.ts';
+import { type Inspection, inspectTopics, listNames, type SetupProblem, type Upgrade } from './finding.ts';
 import { checkMigrationLimits } from './migration-limits.ts';
 import { askParser } from './parser.ts';
 import { omitKeys } from './parser-input.ts';

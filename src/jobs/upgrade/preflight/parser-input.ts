@@ -1,14 +1,16 @@
 /**
  * Makes a complete configuration for Kafka's parser, without the user's secrets, files, plug-ins and hosts.
  */
+
 import { isIP } from 'node:net';
 import { isReference } from '../../../kafka/setup/broker-config.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
+import type { Properties } from '../../../model/cluster/edit.ts';
 import { defaultProtocols } from '../../../model/cluster/listeners.ts';
 import { type Coordination, zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import { type DocumentedSetting, reservedKafkaKeys } from '../../../model/cluster/settings.ts';
 import type { Releases } from './ask-kafka.ts';
-import { type Properties, splitList } from './finding.ts';
+import { splitList } from './finding.ts';
 
 /** These depend on each other, so the parser gets all of them or none. */
 export const listenerKeys: readonly string[] = [

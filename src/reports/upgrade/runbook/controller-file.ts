@@ -1,11 +1,12 @@
 /** controller.properties for the new controllers of a migration. */
 
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import type { Properties } from '../../../model/cluster/edit.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { topicDefaultKeys } from '../../../model/cluster/settings.ts';
 import { addSuperUsers, migrationKey, replaceAuthorizer } from './broker-file.ts';
 import { type ControllerListener, getPrefix } from './controller-listener.ts';
-import { formatLines, type Properties, selectKeys } from './properties.ts';
+import { formatLines, selectKeys } from './properties.ts';
 import { readControllerSettings } from './stored-settings.ts';
 import { inFile } from './variables.ts';
 

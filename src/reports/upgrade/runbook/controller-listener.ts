@@ -4,9 +4,10 @@
  */
 
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import { applyEdit, type Edit, type Properties } from '../../../model/cluster/edit.ts';
 import { defaultProtocols, findInterBrokerListener, splitNames } from '../../../model/cluster/listeners.ts';
 import { listFindings } from './outline.ts';
-import { applyEdit, type Edit, type Properties, removeKeys, selectKeys, showValue } from './properties.ts';
+import { removeKeys, selectKeys, showValue } from './properties.ts';
 import { readBrokerSettings } from './stored-settings.ts';
 
 export interface ControllerListener {

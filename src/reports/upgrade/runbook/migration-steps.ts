@@ -1,8 +1,9 @@
 /** The instructions for the migration from ZooKeeper to KRaft. */
 
+import { applyEdit, type Properties } from '../../../model/cluster/edit.ts';
 import { check, type Instructions, place, shell, text } from './blocks.ts';
 import { areReplicasInSync, passGate, topicsTool } from './commands.ts';
-import { applyEdit, formatDiff, type Properties, removeKeys } from './properties.ts';
+import { formatDiff, removeKeys } from './properties.ts';
 import { type NodeKind, restartNodes } from './restart.ts';
 import { returnToZooKeeper } from './return-to-zookeeper.ts';
 import { removeControllers, startControllers } from './start-controllers.ts';

@@ -2,19 +2,10 @@
 
 import { stringify } from 'dot-properties';
 import { placeholder } from '../../../base/secrets/names.ts';
-
-export type Properties = Readonly<Record<string, string>>;
-
-/** New values by key; null removes a setting. */
-export type Edit = Readonly<Record<string, string | null>>;
+import type { Edit, Properties } from '../../../model/cluster/edit.ts';
 
 export const selectKeys = (settings: Properties, isSelected: (key: string) => boolean): Properties =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => isSelected(key)));
-
-export function applyEdit(settings: Properties, edit: Edit): Properties {
-  const entries = Object.entries({ ...settings, ...edit });
-  return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== null));
-}
 
 export const removeKeys = (settings: Properties, keys: RegExp): Edit =>
   Object.fromEntries(Object.keys(settings).flatMap((key) => (keys.test(key) ? [[key, null]] : [])));

@@ -1,5 +1,6 @@
 /** The first step of a migration. */
 
+import type { Properties } from '../../../model/cluster/edit.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { type Block, check, type Instructions, place, shell, text } from './blocks.ts';
 import {
@@ -13,7 +14,6 @@ import {
 } from './commands.ts';
 import { formatGroups } from './controller-file.ts';
 import { type ControllerListener, newPassword } from './controller-listener.ts';
-import type { Properties } from './properties.ts';
 import type { StepContext } from './step-context.ts';
 
 export function startControllers({ step, brokers, controllers, listener }: StepContext): Instructions {

@@ -1,8 +1,8 @@
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import type { Properties } from '../../../model/cluster/edit.ts';
 import type { Instructions } from './blocks.ts';
 import type { ControllerListener } from './controller-listener.ts';
 import type { OutlinedStep } from './outline.ts';
-import type { Properties } from './properties.ts';
 
 /** What the instructions of a step are written from. */
 export interface StepContext {

@@ -1,8 +1,8 @@
 /** A live test follows the runbook. These tests cover the setups that it does not have. */
+
 import { execFileSync } from 'node:child_process';
 import { parse } from 'dot-properties';
 import { describe, expect, test } from 'vitest';
-import type { Properties } from '../../../../src/jobs/upgrade/preflight/finding.ts';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
 import {
   describeForRunbook,
@@ -14,6 +14,7 @@ import type { Rehearsal } from '../../../../src/judge/verdicts/upgrade/rehearsal
 import { listControllerSettings } from '../../../../src/kafka/setup/broker-config.ts';
 import { parseBrokerFile } from '../../../../src/kafka/setup/broker-file.ts';
 import { addHiddenSettings } from '../../../../src/kafka/setup/real-state.ts';
+import type { Properties } from '../../../../src/model/cluster/edit.ts';
 import { renderRunbookHtml, renderRunbookMarkdown } from '../../../../src/reports/upgrade/runbook/render.ts';
 import { writeRunbook } from '../../../../src/reports/upgrade/runbook/runbook.ts';
 
