@@ -11,33 +11,31 @@ import (
 	"net"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
+
+	"github.com/google/nftables/expr"
+	"golang.org/x/sys/unix"
 )
 
-const (
-	// Before NAT, with which Docker changes the port of its resolver.
-	rawPriority     = -300
-	portUnreachable = 1
-)
+const dnsPort = 53
 
-// dnsMessages returns the netlink messages for the rule "dns lose", "dns reject" or "dns delay=MS". A delay starts its queue.
-func dnsMessages(table []byte, action string) ([][]byte, error) {
+// dnsRules translates "dns lose", "dns reject" or "dns delay=MS". A delay starts its queue.
+func dnsRules(action string) ([]rule, error) {
 	// A program gets an error at once if its own packet is dropped. To make it wait, the rules must hold back the responses.
-	ofResponses := func(verdict []byte) [][]byte {
-		return [][]byte{
-			dnsRule(table, "input", syscall.IPPROTO_UDP, verdict),
-			dnsRule(table, "input", syscall.IPPROTO_TCP, verdict),
+	ofResponses := func(verdict expr.Any) []rule {
+		return []rule{
+			{"input", append(matchPort(unix.IPPROTO_UDP, sourcePort, dnsPort), verdict)},
+			{"input", append(matchPort(unix.IPPROTO_TCP, sourcePort, dnsPort), verdict)},
 		}
 	}
 	switch name, value, _ := strings.Cut(action, "="); name {
 	case "lose":
-		return ofResponses(drop()), nil
+		return ofResponses(drop), nil
 	case "reject":
-		return [][]byte{
-			chain(table, "queries", "filter", hookOutput, rawPriority),
-			dnsRule(table, "queries", syscall.IPPROTO_UDP, reject(withICMP, portUnreachable)),
-			dnsRule(table, "queries", syscall.IPPROTO_TCP, reject(withReset, 0)),
+		unreachable := &expr.Reject{Type: unix.NFT_REJECT_ICMPX_UNREACH, Code: unix.NFT_REJECT_ICMPX_PORT_UNREACH}
+		return []rule{
+			{"queries", append(matchPort(unix.IPPROTO_UDP, destinationPort, dnsPort), unreachable)},
+			{"queries", append(matchPort(unix.IPPROTO_TCP, destinationPort, dnsPort), rejectWithReset)},
 		}, nil
 	case "delay":
 		count, err := strconv.ParseUint(value, 10, 32)
@@ -48,14 +46,6 @@ func dnsMessages(table []byte, action string) ([][]byte, error) {
 		return ofResponses(enqueue), err
 	}
 	return nil, fmt.Errorf("unknown option %q", action)
-}
-
-func dnsRule(table []byte, chainName string, protocol byte, verdict []byte) []byte {
-	serverPort := map[string]uint32{"input": 0, "queries": 2}[chainName]
-	return message(newRule, attribute(1, table), attribute(2, text(chainName)), attribute(4,
-		load("meta", 16), compare(equal, []byte{protocol}),
-		payload(portBase, serverPort, 2), compare(equal, []byte{0, 53}),
-		verdict))
 }
 
 type lookupResult struct {

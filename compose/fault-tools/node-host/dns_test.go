@@ -5,42 +5,9 @@ import (
 	"encoding/binary"
 	"io"
 	"net"
-	"os"
-	"os/exec"
-	"syscall"
 	"testing"
 	"time"
-	"unsafe"
 )
-
-// inOwnNetwork runs the calling test again, in a new process whose network has only a loopback interface.
-// It returns true in that process.
-func inOwnNetwork(t *testing.T) bool {
-	const marker = "KAFKA_CHAOS_OWN_NETWORK"
-	if os.Getenv(marker) != "" {
-		startLoopback(t)
-		return true
-	}
-	child := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
-	child.Env = append(os.Environ(), marker+"=1")
-	child.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET}
-	output, err := child.CombinedOutput()
-	if child.ProcessState == nil {
-		t.Skipf("a new network needs root: %v", err)
-	}
-	if err != nil {
-		t.Fatalf("%s", output)
-	}
-	return false
-}
-
-func startLoopback(t *testing.T) {
-	request := [40]byte{0: 'l', 1: 'o', 16: syscall.IFF_UP}
-	_, _, errno := syscall.Syscall(syscall.SYS_IOCTL, uintptr(openNetlink()), syscall.SIOCSIFFLAGS, uintptr(unsafe.Pointer(&request)))
-	if errno != 0 {
-		t.Fatal(errno)
-	}
-}
 
 // serveDNS answers "no such host" to every query on the port, over UDP and TCP.
 func serveDNS(t *testing.T, address string) {
@@ -98,14 +65,14 @@ func TestBreaksOnlyLookupsAndOnlyWhileTheRulesAreHeld(t *testing.T) {
 		{"dns delay=200", "answered", patience, 200},
 	} {
 		for _, protocol := range []string{"udp", "tcp"} {
-			socket, _ := holdRules([]string{each.rule})
+			held := hold(t, each.rule)
 			if got := lookUpAt(protocol, server, each.within); got.Outcome != each.outcome || got.Ms < each.leastMs {
 				t.Errorf("%s over %s: %+v", each.rule, protocol, got)
 			}
 			if got := lookUpAt(protocol, otherService, patience); got.Outcome != "answered" {
 				t.Errorf("%s over %s, on another port: %+v", each.rule, protocol, got)
 			}
-			syscall.Close(socket)
+			held.connection.CloseLasting()
 			if got := lookUpAt(protocol, server, patience); got.Outcome != "answered" {
 				t.Errorf("after %s over %s: %+v", each.rule, protocol, got)
 			}
@@ -115,7 +82,7 @@ func TestBreaksOnlyLookupsAndOnlyWhileTheRulesAreHeld(t *testing.T) {
 
 func TestRefusesUnknownDNSRules(t *testing.T) {
 	for _, rule := range []string{"dns", "dns slow", "dns delay=soon", "dns lose reject"} {
-		if _, err := tableMessages(text("t"), []string{rule}); err == nil {
+		if _, err := parseRules([]string{rule}); err == nil {
 			t.Errorf("%q was accepted", rule)
 		}
 	}

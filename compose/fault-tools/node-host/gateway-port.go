@@ -49,16 +49,23 @@ func watchDials(ports map[string]bool, onDial func(client string)) {
 	if err != nil {
 		return
 	}
-	const flags, syn, ack = 13, 0x02, 0x10
 	segment := make([]byte, 128)
 	for {
 		count, client, err := socket.ReadFromIP(segment)
 		if err != nil {
 			return
 		}
-		port := strconv.Itoa(int(binary.BigEndian.Uint16(segment[2:])))
-		if count > flags && segment[flags]&(syn|ack) == syn && ports[port] {
+		if ports[readDialedPort(segment[:count])] {
 			onDial(client.IP.String())
 		}
 	}
+}
+
+// readDialedPort returns an empty text for a TCP segment that does not open a connection.
+func readDialedPort(segment []byte) string {
+	const syn, ack = 0x02, 0x10
+	if len(segment) <= tcpFlags || segment[tcpFlags]&(syn|ack) != syn {
+		return ""
+	}
+	return strconv.Itoa(int(binary.BigEndian.Uint16(segment[destinationPort:])))
 }

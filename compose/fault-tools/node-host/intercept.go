@@ -153,5 +153,5 @@ func redirect(api string, data []byte) {
 			log.Fatalf("could not create the proxy for %s: %s", link.Name, body)
 		}
 	}
-	holdRules(wanted.Rules)
+	holdUntilExit(wanted.Rules)
 }

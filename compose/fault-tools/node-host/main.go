@@ -14,6 +14,7 @@
 //	host certificate ADDRESS             prints the certificate of a service, as PEM
 //	host packets RULE …                  drops or rejects packets in this network until it exits
 //	host packets "dns ACTION"            loses, rejects or delays the DNS lookups of this network until it exits
+//	host try-rules RULE …                prints which of the rules the kernel refuses
 //	host lookup WITHIN_MS NAME           looks up a name, and prints the outcome
 //	host intercept                       sends connections of this network through Toxiproxy until its input is closed
 //	host gateway PROJECT SERVICE ROUTE…  forwards each port to its addresses in turn, and prints who connects
@@ -70,6 +71,7 @@ var commands = map[string]func(arguments []string){
 	"ask-later":   pingLater,
 	"machine":     reportMachine,
 	"packets":     packets,
+	"try-rules":   tryRules,
 	"lookup":      lookup,
 	"intercept":   intercept,
 	"gateway":     gateway,

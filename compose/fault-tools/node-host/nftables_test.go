@@ -1,195 +1,158 @@
 package main
 
 import (
-	"encoding/binary"
-	"encoding/hex"
 	"fmt"
-	"math/rand"
-	"reflect"
-	"strings"
-	"syscall"
+	"net"
+	"runtime"
+	"slices"
 	"testing"
+	"time"
+
+	"github.com/google/nftables"
+	"github.com/google/nftables/expr"
 )
 
-// decode reads attributes independently of the code under test, and checks their lengths and padding.
-func decode(t *testing.T, data []byte) (kinds []uint16, values [][]byte) {
-	t.Helper()
-	for len(data) > 0 {
-		length := int(binary.LittleEndian.Uint16(data))
-		padded := (length + 3) &^ 3
-		if length < 4 || padded > len(data) {
-			t.Fatalf("invalid attribute %x", data)
-		}
-		kinds, values = append(kinds, binary.LittleEndian.Uint16(data[2:])), append(values, data[4:length])
-		data = data[padded:]
-	}
-	return kinds, values
-}
-
-// The attributes of each expression, in the order of their numbers in linux/netfilter/nf_tables.h. A * marks nested data.
-var attributeNames = map[string][]string{
-	"meta":      {"dreg", "key"},
-	"cmp":       {"sreg", "op", "*data"},
-	"payload":   {"dreg", "base", "offset", "len"},
-	"numgen":    {"dreg", "modulus", "type"},
-	"byteorder": {"sreg", "dreg", "op", "len", "size"},
-	"bitwise":   {"sreg", "dreg", "len", "*mask", "*xor"},
-	"immediate": {"dreg", "*data"},
-	"reject":    {"type", "code"},
-	"redir":     {"port-reg"},
-}
-
-// describe prints an expression, similar to `nft --debug=netlink`.
-func describe(t *testing.T, expression []byte) string {
-	_, parts := decode(t, expression)
-	name := strings.TrimSuffix(string(parts[0]), "\x00")
-	line := name
-	kinds, values := decode(t, parts[1])
-	for index, value := range values {
-		label, shown := attributeNames[name][kinds[index]-1], hex.EncodeToString(value)
-		if label[0] == '*' {
-			innerKinds, inner := decode(t, value)
-			label, shown = label[1:], hex.EncodeToString(inner[0])
-			if innerKinds[0] == 2 {
-				_, code := decode(t, inner[0])
-				shown = fmt.Sprint("verdict:", binary.BigEndian.Uint32(code[0]))
-			}
-		} else if len(value) == 4 {
-			shown = fmt.Sprint(binary.BigEndian.Uint32(value))
-		}
-		line += " " + label + "=" + shown
-	}
-	return line
-}
-
-func describeRule(t *testing.T, rule string) []string {
-	t.Helper()
-	messages, err := tableMessages(text("t"), []string{rule})
+func listTables(t *testing.T) []*nftables.Table {
+	tables, err := (&nftables.Conn{}).ListTables()
 	if err != nil {
 		t.Fatal(err)
 	}
-	last := messages[len(messages)-1]
-	kinds, values := decode(t, last[20:])
-	isRule := binary.LittleEndian.Uint16(last[4:]) == 0x0a06 && reflect.DeepEqual(kinds, []uint16{1, 2, 4})
-	if !isRule || string(values[0]) != "t\x00" || string(values[1]) != strings.Fields(rule)[0]+"\x00" {
-		t.Fatalf("%x is not a rule in this table and chain", last)
-	}
-	_, expressions := decode(t, values[2])
-	var lines []string
-	for _, each := range expressions {
-		lines = append(lines, describe(t, each))
-	}
-	return lines
+	return tables
 }
 
-func TestEncodesRules(t *testing.T) {
-	const (
-		notLoopback = "cmp sreg=1 op=1 data=6c6f0000000000000000000000000000"
-		incoming    = "meta dreg=1 key=6; " + notLoopback
-		outgoing    = "meta dreg=1 key=7; " + notLoopback
-		isIPv4      = "meta dreg=1 key=15; cmp sreg=1 op=0 data=02"
-		isTCP       = "meta dreg=1 key=16; cmp sreg=1 op=0 data=06"
-		random      = "numgen dreg=1 modulus=10000 type=1; byteorder sreg=1 dreg=1 op=1 len=4 size=4"
-		drop        = "counter; immediate dreg=0 data=verdict:0"
-	)
-	for rule, want := range map[string][]string{
-		"input lose=10 from=10.0.0.2 to-port=9092": {incoming,
-			isIPv4, "payload dreg=1 base=1 offset=12 len=4; cmp sreg=1 op=0 data=0a000002",
-			isTCP, "payload dreg=1 base=2 offset=2 len=2; cmp sreg=1 op=0 data=2384",
-			random, "cmp sreg=1 op=2 data=000003e8", drop},
-		"output lose=100 not-to=10.0.0.3": {outgoing,
-			isIPv4, "payload dreg=1 base=1 offset=16 len=4; cmp sreg=1 op=1 data=0a000003",
-			random, "cmp sreg=1 op=2 data=00002710", drop},
-		// In floating point, 0.57 % of 10,000 is just below 57.
-		"input lose=0.57": {incoming, random, "cmp sreg=1 op=2 data=00000039", drop},
-		"output reject from-port=9092": {outgoing,
-			isTCP, "payload dreg=1 base=2 offset=0 len=2; cmp sreg=1 op=0 data=2384",
-			"payload dreg=1 base=2 offset=13 len=1; bitwise sreg=1 dreg=1 len=1 mask=04 xor=00; cmp sreg=1 op=0 data=00",
-			"counter; reject type=1 code=00"},
-		"arrival redirect=20001": {incoming, "immediate dreg=1 data=4e21; counter; redir port-reg=1"},
+func TestRulesHitOnlyWhatTheyMatchAndCountIt(t *testing.T) {
+	if !inOwnNetwork(t) {
+		return
+	}
+	const server = "127.0.0.2:9092"
+	servePongs(t, server)
+	ask := func(expected string) string {
+		if expected == "unreachable" {
+			return pingOne(server, nil, 0, 200*time.Millisecond, time.Minute).Answer
+		}
+		return pingOne(server, nil, 0, time.Minute, time.Minute).Answer
+	}
+	held := hold(t, "input lose=100", "output reject")
+	if answer := ask("bytes"); answer != "bytes" {
+		t.Errorf("on the loopback interface: %s", answer)
+	}
+	held.connection.CloseLasting()
+
+	renameLoopback(t)
+	for rule, expected := range map[string]string{
+		"input lose=100 to-port=9092":                  "unreachable",
+		"output lose=100 from-port=9092":               "unreachable",
+		"input lose=100 to-port=9093":                  "bytes",
+		"input lose=0":                                 "bytes",
+		"input reject from=127.0.0.1 to=127.0.0.2":     "refused",
+		"output reject to-port=9092":                   "refused",
+		"input reject from=127.0.0.2 to-port=9092":     "bytes",
+		"input reject not-from=127.0.0.1 to-port=9092": "bytes",
+		"input reject not-to=127.0.0.3 to-port=9092":   "refused",
 	} {
-		if got, want := strings.Join(describeRule(t, rule), "; "), strings.Join(want, "; "); got != want {
-			t.Errorf("%s\n got %s\nwant %s", rule, got, want)
+		held := hold(t, rule)
+		answer := ask(expected)
+		if lost, err := held.countLost(); answer != expected || (lost > 0) != (expected != "bytes") || err != nil {
+			t.Errorf("%s: %s, %d packets lost, %v", rule, answer, lost, err)
+		}
+		held.connection.CloseLasting()
+	}
+}
+
+func TestLosesTheGivenShareOfPackets(t *testing.T) {
+	if !inOwnNetwork(t) {
+		return
+	}
+	renameLoopback(t)
+	held := hold(t, "output lose=25 to=127.0.0.2")
+	socket, _ := net.ListenPacket("udp", "127.0.0.1:0")
+	for range 4000 {
+		socket.WriteTo([]byte{0}, &net.UDPAddr{IP: net.IPv4(127, 0, 0, 2), Port: 9})
+	}
+	// The bounds are seven standard deviations from 1000.
+	if lost, err := held.countLost(); lost < 800 || lost > 1200 {
+		t.Errorf("%d of 4000 packets lost, %v", lost, err)
+	}
+}
+
+func TestOnlyAPartialLossNeedsRandomNumbers(t *testing.T) {
+	for text, expected := range map[string]bool{"input lose=99.9": true, "input lose=100": false, "input reject": false, "dns lose": false} {
+		rules, _ := parseRules([]string{text})
+		isNumgen := func(each expr.Any) bool { _, is := each.(*expr.Numgen); return is }
+		if slices.ContainsFunc(rules[0].expressions, isNumgen) != expected {
+			t.Errorf("%s uses numgen: %v", text, !expected)
 		}
 	}
 }
 
-func expectHex(t *testing.T, got []byte, want string) {
-	t.Helper()
-	if want = strings.ReplaceAll(want, " ", ""); hex.EncodeToString(got) != want {
-		t.Errorf("\n got %x\nwant %s", got, want)
+func TestRoundsAPercentage(t *testing.T) {
+	// In floating point, 0.57 % of 10,000 is just below 57.
+	expressions, _ := parseLoss("0.57")
+	if limit := expressions[2].(*expr.Cmp).Data; !slices.Equal(limit, []byte{0, 0, 0, 57}) {
+		t.Errorf("got %v", limit)
 	}
 }
 
-func TestCreatesAnOwnedTableAndItsChains(t *testing.T) {
-	messages, _ := tableMessages(text("t"), []string{"arrival redirect=1"})
-	// The flags REQUEST, ACK, CREATE and APPEND; no sequence number or port; the family inet; the name of the table.
-	const header = "050c 00000000 00000000 01000000 06000100 74000000"
-	const filter = "0b000700 66696c74 65720000"
-	for index, want := range []string{
-		"24000000 000a" + header + "08000200 00000002",
-		"48000000 030a" + header + "0a000300 696e7075 74000000 14000400 08000100 00000001 08000200 00000000" + filter,
-		"48000000 030a" + header + "0b000300 6f757470 75740000 14000400 08000100 00000003 08000200 00000000" + filter,
-		"44000000 030a" + header + "0c000300 61727269 76616c00 14000400 08000100 00000000 08000200 ffffff9c 08000700 6e617400",
-	} {
-		expectHex(t, messages[index], want)
+func TestTableLastsExactlyAsLongAsItsConnection(t *testing.T) {
+	if !inOwnNetwork(t) {
+		return
 	}
-	if messages, _ := tableMessages(text("t"), []string{"input reject"}); len(messages) != 4 {
-		t.Errorf("%d messages without a redirect: want a table, two chains and a rule", len(messages))
+	other := &nftables.Conn{}
+	other.AddTable(&nftables.Table{Family: nftables.TableFamilyINet, Name: "other"})
+	other.Flush()
+	holdUntilExit([]string{"arrival redirect=20001 to-port=9092"})
+	for range 3 {
+		runtime.GC()
+		time.Sleep(10 * time.Millisecond)
+	}
+	if tables := listTables(t); len(tables) != 2 {
+		t.Fatalf("%d tables after a garbage collection", len(tables))
+	}
+	heldUntilExit[0].connection.CloseLasting()
+	if tables := listTables(t); len(tables) != 1 || tables[0].Name != "other" {
+		t.Errorf("left: %v", tables)
 	}
 }
 
-func TestEncodesTheBeginAndEndOfABatch(t *testing.T) {
-	expectHex(t, message(batchBegin), "14000000 1000 0100 00000000 00000000 0000000a")
-	expectHex(t, message(batchEnd), "14000000 1100 0100 00000000 00000000 0000000a")
+// If this test fails, AddTable can replace createOwnedTable.
+func TestLibraryCannotCreateAnOwnedTable(t *testing.T) {
+	if !inOwnNetwork(t) {
+		return
+	}
+	connection, _ := nftables.New(nftables.AsLasting())
+	connection.AddTable(&nftables.Table{Family: nftables.TableFamilyINet, Name: "owned", Flags: ownedTable})
+	connection.Flush()
+	connection.CloseLasting()
+	if len(listTables(t)) == 0 {
+		t.Error("the kernel removed the table with its connection")
+	}
+}
+
+func TestAppliesManyRulesOrNone(t *testing.T) {
+	if !inOwnNetwork(t) {
+		return
+	}
+	var rules []string
+	for port := range 250 {
+		rules = append(rules, fmt.Sprintf("input reject from=10.0.0.2 to-port=%d", port))
+	}
+	// The kernel allows no redirect in a filter chain.
+	if _, err := holdRules(append(rules, "input redirect=1")); err == nil || len(listTables(t)) > 0 {
+		t.Fatalf("%v, and %d tables", err, len(listTables(t)))
+	}
+	held := hold(t, rules...)
+	if applied, err := held.connection.GetRules(held.table, held.chains["input"]); len(applied) != len(rules) {
+		t.Errorf("%d rules, %v", len(applied), err)
+	}
 }
 
 func TestRejectsInvalidRules(t *testing.T) {
 	for _, rule := range []string{
-		"", "input", "input to-port=9092", "input lose=some", "input reject to-port=65536", "input reject from=::1",
-		"input reject from=broker", "arrival redirect=-1", "input reject quickly",
+		"", "input", "input to-port=9092", "input lose=some", "input lose=101", "input lose=NaN", "input reject to-port=65536",
+		"input reject from=::1", "input reject from=broker", "arrival redirect=-1", "input reject quickly", "forward reject",
 	} {
-		if _, err := tableMessages(text("t"), []string{rule}); err == nil {
+		if _, err := parseRules([]string{rule}); err == nil {
 			t.Errorf("accepted %q", rule)
-		}
-	}
-}
-
-func TestReadsAcknowledgementsAndErrorsOfTheKernel(t *testing.T) {
-	// Messages of the type NLMSG_ERROR with the codes 0 and -1, and one of another type.
-	const ok, denied, other = "14000000020000000000000000000000" + "00000000", "14000000020000000000000000000000" + "ffffffff",
-		"14000000060a00000000000000000000" + "01000000"
-	response, _ := hex.DecodeString(ok + other + ok)
-	if count, err := countAcknowledged(response); count != 2 || err != nil {
-		t.Errorf("got %d and %v", count, err)
-	}
-	response, _ = hex.DecodeString(ok + denied)
-	if _, err := countAcknowledged(response); err != syscall.EPERM {
-		t.Errorf("got %v", err)
-	}
-}
-
-func countedRule() []byte {
-	const nested = syscall.NLA_F_NESTED
-	bytes, packets := binary.BigEndian.AppendUint64(nil, 9000), binary.BigEndian.AppendUint64(nil, 6)
-	counter := attribute(1|nested, attribute(1, text("counter")), attribute(2|nested, attribute(1, bytes), attribute(2, packets)))
-	return append(attribute(1, text("t")), attribute(4|nested, load("meta", 6), counter)...)
-}
-
-func TestReadsThePacketsOfACounter(t *testing.T) {
-	if packets := readCounter(countedRule()); packets != 6 {
-		t.Errorf("got %d", packets)
-	}
-}
-
-func TestFindSurvivesDamagedAttributes(t *testing.T) {
-	random := rand.New(rand.NewSource(1))
-	for round := 0; round < 3000; round++ {
-		data := countedRule()
-		data[random.Intn(12)] = byte(random.Intn(256))
-		data = data[:random.Intn(len(data)+1)]
-		if found := find(4, data); len(found) > len(data)/4 {
-			t.Fatalf("found %d attributes in %x", len(found), data)
 		}
 	}
 }

@@ -72,10 +72,6 @@ func milliseconds(text string) time.Duration {
 // "within" has expired. The timeout includes "wait", the time between connecting and sending.
 func pingOne(address string, payloadBytes []byte, wait, within, quiet time.Duration) reading {
 	began := time.Now()
-	since := func() *float64 {
-		milliseconds := float64(time.Since(began).Microseconds()) / 1000
-		return &milliseconds
-	}
 	found := reading{Address: address, Answer: "silent"}
 	connection, err := net.DialTimeout("tcp", address, within)
 	if err != nil {
@@ -86,10 +82,15 @@ func pingOne(address string, payloadBytes []byte, wait, within, quiet time.Durat
 		return found
 	}
 	defer connection.Close()
-	found.ConnectMs = since()
+	found.ConnectMs = millisecondsSince(began)
 	time.Sleep(wait)
 	connection.SetDeadline(began.Add(within))
-	_, err = connection.Write(payloadBytes)
+	found.exchange(connection, payloadBytes, began, within, quiet)
+	return found
+}
+
+func (found *reading) exchange(connection net.Conn, payloadBytes []byte, began time.Time, within, quiet time.Duration) {
+	_, err := connection.Write(payloadBytes)
 	var text []byte
 	buffer := make([]byte, 64*1024)
 	for err == nil {
@@ -99,10 +100,10 @@ func pingOne(address string, payloadBytes []byte, wait, within, quiet time.Durat
 			continue
 		}
 		if found.FirstMs == nil {
-			found.FirstMs = since()
+			found.FirstMs = millisecondsSince(began)
 			found.Answer = "bytes"
 		}
-		found.LastMs = since()
+		found.LastMs = millisecondsSince(began)
 		if silence := time.Now().Add(quiet); silence.Before(began.Add(within)) {
 			connection.SetDeadline(silence)
 		}
@@ -114,7 +115,7 @@ func pingOne(address string, payloadBytes []byte, wait, within, quiet time.Durat
 	}
 	var timeout net.Error
 	if !errors.As(err, &timeout) || !timeout.Timeout() {
-		found.ClosedMs = since()
+		found.ClosedMs = millisecondsSince(began)
 		found.Reset = !errors.Is(err, io.EOF)
 		if found.FirstMs == nil {
 			found.Answer = "closed"
@@ -127,5 +128,8 @@ func pingOne(address string, payloadBytes []byte, wait, within, quiet time.Durat
 		text = text[:textLimit]
 	}
 	found.Text = strings.ToValidUTF8(string(text), "?")
-	return found
+}
+
+func millisecondsSince(began time.Time) *float64 {
+	return new(float64(time.Since(began).Microseconds()) / 1000)
 }

@@ -1,19 +1,29 @@
 // Delays packets: a rule puts them into a queue of the kernel, and this program lets each one go on later.
+// The queues are a subsystem of their own, which google/nftables does not cover.
 package main
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"log"
-	"syscall"
+	"slices"
 	"time"
+
+	"github.com/google/nftables/expr"
+	"github.com/google/nftables/xt"
+	"github.com/mdlayher/netlink"
+	"golang.org/x/sys/unix"
 )
 
 // Kernel constants from linux/netfilter/nfnetlink_queue.h and xt_NFQUEUE.h.
 const (
-	queuedPacket    = 3<<8 | 0
-	queueVerdict    = 3<<8 | 1
-	queueConfig     = 3<<8 | 2
+	queuedPacket = unix.NFNL_SUBSYS_QUEUE<<8 | 0
+	queueVerdict = unix.NFNL_SUBSYS_QUEUE<<8 | 1
+	queueConfig  = unix.NFNL_SUBSYS_QUEUE<<8 | 2
+	// The types of their attributes.
+	packetHeader, verdictHeader, configCommand, configParameters = 1, 2, 1, 2
+
 	bindQueue       = 1
 	copyMetadata    = 1
 	acceptPacket    = 1
@@ -23,12 +33,17 @@ const (
 )
 
 // delayPackets starts a queue that lasts as long as this process, and returns the expression that puts a packet into it.
-func delayPackets(delay time.Duration) (enqueue []byte, err error) {
-	socket := openNetlink()
+func delayPackets(delay time.Duration) (enqueue expr.Any, err error) {
+	socket, err := netlink.Dial(unix.NETLINK_NETFILTER, nil)
+	if err != nil {
+		return nil, err
+	}
 	for queue := uint16(firstQueue); queue <= lastQueue; queue++ {
-		bind := queueMessage(queueConfig, syscall.NLM_F_ACK, queue,
-			attribute(1, []byte{bindQueue, 0, 0, 0}), attribute(2, number(0), []byte{copyMetadata}))
-		if err = exchange(socket, bind, 1); err == nil {
+		bind := netfilterMessage(queueConfig, unix.AF_UNSPEC, queue,
+			netlink.Attribute{Type: configCommand, Data: []byte{bindQueue, 0, 0, 0}},
+			netlink.Attribute{Type: configParameters, Data: []byte{0, 0, 0, 0, copyMetadata}})
+		bind.Header.Flags |= netlink.Acknowledge
+		if _, err = socket.Execute(bind); err == nil {
 			go releaseLater(socket, queue, delay)
 			return queueExpression(queue), nil
 		}
@@ -37,41 +52,46 @@ func delayPackets(delay time.Duration) (enqueue []byte, err error) {
 }
 
 // queueExpression uses the target of iptables, because some kernels lack the queue expression of nftables.
-func queueExpression(queue uint16) []byte {
+func queueExpression(queue uint16) expr.Any {
 	const revision, queueCount = 3, 1
-	var options []byte
+	var options xt.Unknown
 	for _, value := range []uint16{queue, queueCount, bypassIfUnbound, 0} {
-		options = binary.LittleEndian.AppendUint16(options, value)
+		options = binary.NativeEndian.AppendUint16(options, value)
 	}
-	return expression("target", attribute(1, text("NFQUEUE")), attribute(2, number(revision)), attribute(3, options))
+	return &expr.Target{Name: "NFQUEUE", Rev: revision, Info: &options}
 }
 
-func releaseLater(socket int, queue uint16, delay time.Duration) {
-	received := make([]byte, 64*1024)
+func releaseLater(socket *netlink.Conn, queue uint16, delay time.Duration) {
 	for {
-		length, _, err := syscall.Recvfrom(socket, received, 0)
-		// The kernel has dropped packets that came faster than they were read.
-		if err == syscall.ENOBUFS {
+		received, err := socket.Receive()
+		// The kernel has dropped packets: they came faster than they were read, or their interface is gone.
+		if errors.Is(err, unix.ENOBUFS) || errors.Is(err, unix.ENOENT) {
 			continue
 		}
 		if err != nil {
 			log.Fatal(err)
 		}
-		parsed, _ := syscall.ParseNetlinkMessage(received[:length])
-		for _, each := range parsed {
-			if each.Header.Type != queuedPacket {
-				continue
+		for _, each := range received {
+			if id := readPacketID(each); id != nil {
+				verdict := netfilterMessage(queueVerdict, unix.AF_UNSPEC, queue,
+					netlink.Attribute{Type: verdictHeader, Data: slices.Concat([]byte{0, 0, 0, acceptPacket}, id)})
+				time.AfterFunc(delay, func() { socket.Send(verdict) })
 			}
-			id := find(1, each.Data[4:])[0][:4]
-			verdict := queueMessage(queueVerdict, 0, queue, attribute(2, number(acceptPacket), id))
-			time.AfterFunc(delay, func() { exchange(socket, verdict, 0) })
 		}
 	}
 }
 
-func queueMessage(kind, flags, queue uint16, attributes ...[]byte) []byte {
-	encoded := message(kind, attributes...)
-	binary.LittleEndian.PutUint16(encoded[6:], syscall.NLM_F_REQUEST|flags)
-	binary.BigEndian.PutUint32(encoded[16:], uint32(queue))
-	return encoded
+// readPacketID returns nil for a message that does not announce a packet.
+func readPacketID(message netlink.Message) []byte {
+	const headerBytes, idBytes = 4, 4
+	if message.Header.Type != queuedPacket || len(message.Data) < headerBytes {
+		return nil
+	}
+	attributes, _ := netlink.UnmarshalAttributes(message.Data[headerBytes:])
+	for _, each := range attributes {
+		if each.Type == packetHeader && len(each.Data) >= idBytes {
+			return each.Data[:idBytes]
+		}
+	}
+	return nil
 }

@@ -71,15 +71,17 @@ func listRunningThreads(pid int) (running []int, err error) {
 	threads, err := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid))
 	for _, thread := range threads {
 		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/task/%s/stat", pid, thread.Name()))
-		if err != nil {
-			continue
-		}
-		// The state follows the name, which is in parentheses: t is stopped by a tracer, Z and X have exited.
-		if state := stat[strings.LastIndex(string(stat), ")")+2]; !strings.ContainsRune("tZX", rune(state)) {
+		if err == nil && isRunning(string(stat)) {
 			running = append(running, readPid(thread.Name()))
 		}
 	}
 	return running, err
+}
+
+// The state follows the name, which is in parentheses: t is stopped by a tracer, Z and X have exited.
+func isRunning(stat string) bool {
+	fields := strings.Fields(stat[strings.LastIndex(stat, ")")+1:])
+	return len(fields) > 0 && !strings.Contains("tZX", fields[0])
 }
 
 func ptrace(request, thread int, options uintptr) error {
