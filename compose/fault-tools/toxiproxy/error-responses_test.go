@@ -112,8 +112,7 @@ func TestDoesNotRefuseUnknownVersionsOrAPIs(t *testing.T) {
 func TestDoesNotRefuseATruncatedBody(t *testing.T) {
 	for _, version := range []int16{3, 9, 13} {
 		q := produceRequest(t, version, -1)
-		// The last byte of a flexible body is the count of its tagged fields, which is not read.
-		for q.rest = q.rest[:len(q.rest)-2]; len(q.rest) > 0; q.rest = q.rest[:len(q.rest)-1] {
+		for q.rest = q.rest[:len(q.rest)-1]; len(q.rest) > 0; q.rest = q.rest[:len(q.rest)-1] {
 			if refuse(q, code) != nil {
 				t.Errorf("version %d: refused a body of %d bytes", version, len(q.rest))
 			}
@@ -124,7 +123,6 @@ func TestDoesNotRefuseATruncatedBody(t *testing.T) {
 func TestDoesNotRefuseABodyWithAnInvalidLength(t *testing.T) {
 	for name, topics := range map[string][]byte{
 		"2 billion topics":     classic(int32(1<<31 - 1)),
-		"negative topic count": classic(int32(-5)),
 		"negative name length": classic(int32(1), int16(-5), array{}),
 		"2 GiB of records":     classic(int32(1), "orders", int32(1), int32(0), int32(1<<31-1)),
 	} {

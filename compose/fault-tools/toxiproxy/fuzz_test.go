@@ -4,6 +4,9 @@ import (
 	"bytes"
 	"math/rand"
 	"testing"
+
+	"github.com/twmb/franz-go/pkg/kbin"
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 func seedFrames() (frames [][]byte) {
@@ -26,8 +29,16 @@ func checkBytes(t *testing.T, data []byte, chunkSize uint8) {
 			t.Fatalf("a response of %d bytes to %x", len(response), data)
 		}
 	}
+	(&idleToxic{Spared: "app"}).isSpared(data)
+	if name, err := readMark(bytes.NewReader(data)); err == nil && name != string(data[1:1+int(data[0])]) {
+		t.Fatalf("read the mark %q from %x", name, data)
+	}
 	// The rule selects nothing, so every byte must arrive.
-	_, requests, responses := connect(t, `"apis": [], "do": "error"`)
+	r, requests, responses := connect(t, `"apis": [], "do": "error"`)
+	// Responses are searched only while one is expected. This id does not have the prefix, so it is never found.
+	expectations.Store(uint32(0), &expected{rule: r})
+	waiting.Add(1)
+	defer takeExpected(0)
 	for _, p := range []*pipe{requests, responses} {
 		for rest := bytes.NewBuffer(data); rest.Len() > 0; {
 			p.write(rest.Next(1 + int(chunkSize)))
@@ -75,4 +86,69 @@ func FuzzFrames(f *testing.F) {
 			checkBytes(t, data, chunkSize)
 		}
 	})
+}
+
+func FuzzTap(f *testing.F) {
+	for _, each := range exchanges {
+		for version := range each.newest + 1 {
+			d := dialogue{version: version, isFlexible: version >= each.flexibleSince}
+			f.Add(uint8(each.api), uint8(version), d.encode(each.request), d.encode(each.response))
+		}
+	}
+	f.Add(uint8(kmsg.ApiVersions), uint8(3), afterTags(fields{"sarama", "1.0"}, 3), []byte{})
+	f.Add(uint8(kmsg.SASLHandshake), uint8(0), classic("PLAIN"), classic(int16(0)))
+	f.Fuzz(func(t *testing.T, api, version uint8, requestBody, responseBody []byte) {
+		request, response := requestFrame(int16(api), int16(version), 7, "app", requestBody), responseFrame(7, string(responseBody))
+		d := newDialogue()
+		// addRequests and addResponses would hide a panic.
+		d.readRequest(request)
+		d.readResponse(response)
+		d.addRequests(join(request, requestBody))
+		d.addResponses(join(response, responseBody))
+		if d.end(closed); d.heldBytes != 0 || d.openWrites != 0 {
+			t.Fatalf("%d bytes and %d writes are still held", d.heldBytes, d.openWrites)
+		}
+	})
+}
+
+// The limit of decode holds only if countRecordBytes finds the same records as kmsg.
+func FuzzRecordBytes(f *testing.F) {
+	for version := range int16(19) {
+		f.Add(uint8(version), encode(writeOf(1), version, version >= 9))
+		f.Add(uint8(version), encode(fetched, version, version >= 12))
+		f.Add(uint8(version), encode(shareFetched(blob(secret)), version, true))
+	}
+	f.Fuzz(func(t *testing.T, version uint8, data []byte) {
+		for _, each := range []body{new(kmsg.ProduceRequest), new(kmsg.FetchResponse), new(kmsg.ShareFetchResponse)} {
+			each.SetVersion(int16(version) % (each.MaxVersion() + 1))
+			counted := countRecordBytes(each, scanner{kbin.Reader{Src: data}, each.IsFlexible()})
+			if each.ReadFrom(data) == nil && counted != sumRecordBytes(each) {
+				t.Fatalf("counted %d bytes in %+v", counted, each)
+			}
+		}
+	})
+}
+
+func sumRecordBytes(decoded body) (total int) {
+	switch b := decoded.(type) {
+	case *kmsg.ProduceRequest:
+		for _, t := range b.Topics {
+			for _, p := range t.Partitions {
+				total += len(p.Records)
+			}
+		}
+	case *kmsg.FetchResponse:
+		for _, t := range b.Topics {
+			for _, p := range t.Partitions {
+				total += len(p.RecordBatches)
+			}
+		}
+	case *kmsg.ShareFetchResponse:
+		for _, t := range b.Topics {
+			for _, p := range t.Partitions {
+				total += len(p.Records)
+			}
+		}
+	}
+	return total
 }

@@ -20,7 +20,7 @@ type idleState struct {
 	isForgotten bool
 }
 
-func (t *idleToxic) NewState() interface{} {
+func (t *idleToxic) NewState() any {
 	return &idleState{lastUsed: time.Now()}
 }
 
@@ -48,11 +48,11 @@ func (t *idleToxic) Pipe(stub *toxics.ToxicStub) {
 
 // The first bytes after a pause are the start of a request. Its header is enough.
 func (t *idleToxic) isSpared(data []byte) bool {
-	if _, found := readRequest(data); t.Spared == "" || (found != whole && found != incomplete) {
+	q, found := readRequest(data)
+	if t.Spared == "" || (found != whole && found != incomplete) {
 		return false
 	}
-	header := reader{data: data[headerBytes-2:]}
-	isMatch, _ := regexp.Match(t.Spared, header.take(int(header.int16())))
+	isMatch, _ := regexp.MatchString(t.Spared, q.client)
 	return isMatch
 }
 

@@ -5,13 +5,11 @@ package main
 import (
 	"flag"
 	"fmt"
-	"math/rand"
 	"net"
 	"net/http"
 	"os"
 	"os/signal"
 	"syscall"
-	"time"
 
 	"github.com/Shopify/toxiproxy/v2"
 	"github.com/Shopify/toxiproxy/v2/toxics"
@@ -38,7 +36,6 @@ func main() {
 		os.Exit(0)
 	}()
 
-	rand.Seed(time.Now().UnixNano())
 	toxics.Register("request", new(requestToxic))
 	toxics.Register("answers", new(responseToxic))
 	toxics.Register("capacity", new(capacityToxic))
@@ -59,5 +56,7 @@ func main() {
 		}
 		go http.Serve(listener, newTap(server, net.IPv4(127, 0, 0, 1)))
 	}
-	server.Listen(*host, *port)
+	if err := server.Listen(net.JoinHostPort(*host, *port)); err != nil {
+		logger.Fatal().Err(err).Send()
+	}
 }

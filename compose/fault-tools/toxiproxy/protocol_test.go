@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// The tests have their own encoder, so that a mistake in the reader or the writer cannot cancel itself out.
+// The tests have their own encoder, so that they check kmsg and our use of it against Kafka's schemas.
 type (
 	fields   []any
 	array    []any
@@ -163,7 +163,7 @@ func TestRecognizesWhatIsNotARequest(t *testing.T) {
 }
 
 func TestOnlyAWriteWithAcksZeroExpectsNoResponse(t *testing.T) {
-	for version := int16(3); version <= 13; version++ {
+	for version := int16(3); version <= 14; version++ {
 		for _, acks := range []int16{0, 1, -1} {
 			if q := produceRequest(t, version, acks); q.expectsResponse() != (acks != 0) {
 				t.Errorf("version %d, acks=%d: got %t", version, acks, q.expectsResponse())
@@ -175,10 +175,9 @@ func TestOnlyAWriteWithAcksZeroExpectsNoResponse(t *testing.T) {
 	}
 }
 
-func TestSkipsTaggedFields(t *testing.T) {
-	r := reader{data: []byte{2, 0, 1, 0xaa, 5, 2, 0xbb, 0xcc, 0, 42}, isFlexible: true}
-	r.tags()
-	if value := r.int16(); value != 42 || r.hasFailed {
-		t.Errorf("read %d, failed: %t", value, r.hasFailed)
+func TestSkipsTheTaggedFieldsOfAHeader(t *testing.T) {
+	r := openBody([]byte{2, 0, 1, 0xaa, 5, 2, 0xbb, 0xcc, 0, 42}, true)
+	if value := r.Int16(); value != 42 || !r.Ok() {
+		t.Errorf("read %d, ok: %t", value, r.Ok())
 	}
 }

@@ -129,10 +129,7 @@ func (t *responseToxic) Pipe(stub *toxics.ToxicStub) {
 func (t *responseToxic) forward(stub *toxics.ToxicStub, s *responseState) bool {
 	for s.held == nil && len(s.unread) > 0 {
 		if s.skipped > 0 {
-			count := s.skipped
-			if count > len(s.unread) {
-				count = len(s.unread)
-			}
+			count := min(s.skipped, len(s.unread))
 			s.skipped, s.unread = s.skipped-count, s.unread[count:]
 			continue
 		}

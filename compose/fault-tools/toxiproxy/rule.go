@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"regexp"
+	"slices"
 	"sync"
 	"time"
 )
@@ -109,10 +110,7 @@ func (r *rule) take(q request) func() {
 }
 
 func (r *rule) selects(q request) bool {
-	isWanted := false
-	for _, api := range r.APIs {
-		isWanted = isWanted || api == q.api
-	}
+	isWanted := slices.Contains(r.APIs, q.api)
 	for _, spellings := range r.Contains {
 		isFound := false
 		for _, each := range spellings {

@@ -4,6 +4,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 )
@@ -64,7 +65,7 @@ type evidence struct {
 	conversations map[*conversation]bool
 	// It has an entry for each broker.
 	isRefusing map[string]bool
-	topicNames recent[string, string]
+	topicNames recent[[16]byte, string]
 	sessions   recent[fetchSession, map[source]int64]
 	producers  recent[int64, bool]
 }
@@ -224,10 +225,8 @@ func (p *party) noteCall(broker string, q *call, how outcome) {
 }
 
 func addTopic(topics []string, topic string) []string {
-	for _, each := range topics {
-		if each == topic || len(topics) >= maxTopics {
-			return topics
-		}
+	if len(topics) >= maxTopics || slices.Contains(topics, topic) {
+		return topics
 	}
 	return append(topics, topic)
 }

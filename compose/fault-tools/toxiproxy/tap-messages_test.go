@@ -109,30 +109,32 @@ var exchanges = []struct {
 	wanted                     event
 }{
 	{0, 9, 13, writeOf(-1),
-		fields{orders(13, int16(6), i64, since(2, i64), since(5, i64), since(8, array{fields{i32, secret}}), since(8, secret))},
+		fields{orders(13, int16(6), i64, since(2, i64), since(5, i64), since(8, array{fields{i32, secret}}), since(8, secret)), since(1, i32)},
 		event{"api": 0, "outcome": 6, "topics": "[orders]"}},
 	{1, 12, 18, fetchOf(0, 0, fetchedFrom40, nil), fetched, event{"source": "orders-2", "offset": 40, "highest": 40}},
 	{2, 6, 11, nil, fields{since(2, i32), orders(never, int16(6), until(0, array{i64}), since(1, i64), since(1, i64), since(4, i32))},
 		event{"outcome": 6}},
 	{3, 9, 13, nil, metadataOf(3), event{"about": "orders-2", "broker": 3}},
 	{8, 8, 10, commitOf40, fields{since(3, i32), orders(10, int16(16))}, event{"group": "g", "source": "orders-2", "offset": 40, "outcome": 16}},
-	{9, 6, 10, fields{until(7, "g")},
+	{9, 6, 10, fields{until(7, "g"), until(7, array{}), since(8, array{}), since(7, false)},
 		fields{since(3, i32), until(7, offsetsAt40), versioned{2, 7, int16(0)}, since(8, array{fields{"g", offsetsAt40, int16(0)}})},
 		event{"kind": "wire-offset", "group": "g", "source": "orders-2", "offset": 40}},
-	{10, 3, 6, fields{until(3, "g"), since(1, int8(0))},
+	{10, 3, 6, fields{until(3, "g"), since(1, int8(0)), since(4, array{"g"})},
 		fields{since(1, i32), until(3, fields{int16(0), since(1, nullText{}), int32(3), "host", i32}),
 			since(4, array{fields{"g", int32(3), "host", i32, int16(0), nullText{}}})},
 		event{"about": "group", "broker": 3}},
-	{11, 6, 9, fields{"g", int32(45000), since(1, i32), "", since(5, nullText{}), "consumer"}, fields{since(2, i32), int16(0)},
+	{11, 6, 9, fields{"g", int32(45000), since(1, i32), "", since(5, nullText{}), "consumer", array{fields{"range", blob(secret)}}, since(8, secret)},
+		fields{since(2, i32), int16(0)},
 		event{"clientId": "billing", "sessionMs": 45000, "isStaticMember": false}},
-	{22, 2, 6, fields{"id", i32, since(3, int64(-1))}, fields{i32, int16(0), int64(5)}, event{"created": 1}},
+	{22, 2, 5, fields{"id", i32, since(3, int64(-1)), since(3, int16(-1))}, fields{i32, int16(0), int64(5), int16(0)}, event{"created": 1}},
 	{23, 4, 4, nil, fields{since(2, i32), array{fields{"orders", array{fields{int16(74), i32, since(1, i32), i64}}}}}, event{"outcome": 74}},
+	{24, 3, 3, nil, fields{i32, orders(never, int16(51))}, event{"outcome": 51}},
 	{28, 3, 6, fields{"id", "g", i64, int16(0), since(3, i32), since(3, "member"), since(3, nullText{}), orders(6, int64(40), since(2, i32), secret)},
 		fields{i32, orders(6, int16(0))}, event{"source": "orders-2", "offset": 40, "outcome": 0, "isTransactional": true}},
 	{36, 2, 2, fields{blob(secret)}, fields{int16(58), secret}, event{"outcome": 58}},
-	{68, 0, 1, fields{"g", "member", i32, "pod", nullText{}, int32(9)}, fields{i32, int16(0)},
+	{68, 0, 1, fields{"g", "member", i32, "pod", nullText{}, int32(9), array{"orders"}, since(1, nullText{}), nullText{}, array{}}, fields{i32, int16(0)},
 		event{"groupProtocol": "consumer", "isStaticMember": true, "rebalanceMs": 9}},
-	{88, 0, 1, fields{"g", "member", i32, int32(-1), nullText{}, "rack", int32(9)}, fields{i32, int16(0)},
+	{88, 0, 1, streamsHeartbeat, fields{i32, int16(0)},
 		event{"group": "g", "groupProtocol": "streams", "isStaticMember": false, "rebalanceMs": 9}},
 }
 
@@ -147,6 +149,14 @@ func TestTapReadsAllVersionsAndNoSecrets(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestTapReadsFixedFieldsOfNewerVersions(t *testing.T) {
+	d := newDialogue()
+	d.ask(18, 9, 3, fields{"sarama", "9.0", "a new field"}).answer(nil)
+	d.ask(heartbeat, 9, 4, nil).answer(fields{i32, int16(27), "a new field"})
+	d.ask(produce, 7, 9, writeOf(0))
+	expectEvents(t, d.take("end"), event{"software": "sarama", "version": "9.0"}, event{"api": heartbeat, "outcome": 27})
 }
 
 func TestTapFollowsFetchSessions(t *testing.T) {
@@ -164,7 +174,7 @@ func TestTapFollowsFetchSessions(t *testing.T) {
 func TestTapReadsLeaderHints(t *testing.T) {
 	d := newDialogue()
 	partition := classic(int32(2), int16(6), i64, i64, i64, raw{1, 0}, raw{1, 0, 9}, int32(3), i32, raw{0})
-	d.ask(produce, 10, 9, writeOf(1)).answer(fields{array{fields{"orders", array{raw(partition)}}}})
+	d.ask(produce, 10, 9, writeOf(1)).answer(fields{array{fields{"orders", array{raw(partition)}}}, i32})
 	expectEvents(t, d.take("poll"), event{"about": "orders-2", "broker": 3})
 }
 
@@ -215,7 +225,8 @@ func TestTapOutputIsBoundedInTightLoop(t *testing.T) {
 func TestTapReportsWhatItCannotRead(t *testing.T) {
 	for _, data := range [][]byte{
 		tlsHello,
-		requestFrame(produce, 14, 1, "", nil),
+		requestFrame(produce, 14, 1, "", afterTags(writeOf(1), 14)),
+		requestFrame(produce, 13, 1, "", afterTags(fields{"", int16(1), i32, array{fields{raw("an unknown topic"), array{}}}}, 13)),
 		requestFrame(offsetCommit, 2, 1, "", []byte(secret)),
 		bytes.Repeat(harmlessRequest, 70_000),
 	} {
