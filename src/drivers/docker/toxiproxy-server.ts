@@ -7,8 +7,8 @@ import pRetry from 'p-retry';
 import { Toxiproxy } from 'toxiproxy-node-client';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Relay } from '../../model/cluster/abilities/surroundings.ts';
-import { startContainer } from './container.ts';
 import { apiPort, tapPort, toxiproxyCommand } from './links.ts';
+import { inspectRunning, startWithPorts } from './published-ports.ts';
 import { startRelay } from './relay/relay.ts';
 
 export interface ToxiproxyServer {
@@ -33,7 +33,7 @@ export function startToxiproxy(
   image: string,
   ports: readonly number[] = [],
 ): Promise<ToxiproxyServer> {
-  // The engine chooses ports that are free on its own machine. It chooses others for the next container.
+  // Another program can take a port on this machine before the relay does. The next container has others.
   return pRetry(() => tryStart(docker, cluster, image, [apiPort, ...ports]), {
     retries: 8,
     minTimeout: 0,
@@ -47,22 +47,20 @@ async function tryStart(
   image: string,
   ports: readonly number[],
 ): Promise<ToxiproxyServer> {
-  const container = await startContainer(docker, cluster, 'toxiproxy', {
-    Image: image,
-    Cmd: [...toxiproxyCommand, ...(ports.includes(tapPort) ? [`-tap-port=${tapPort}`] : [])],
-    ...publishPorts(ports),
-  });
-  const { publishedPort, address } = await waitForPorts(container, ports);
+  const Cmd = [...toxiproxyCommand, ...(ports.includes(tapPort) ? [`-tap-port=${tapPort}`] : [])];
+  const { container, publishedPort, address } = await startWithPorts(
+    docker,
+    cluster,
+    'toxiproxy',
+    { Image: image, Cmd },
+    ports,
+  );
   const api = new Toxiproxy(`http://127.0.0.1:${publishedPort(apiPort)}`);
 
   let relay: Relay | undefined;
   if (isOnOtherHost(docker) || !(await isForwarded(publishedPort(apiPort)))) {
     // Its ports are free again, so a relay on the engine's machine would connect to itself without end.
-    const { Running, ExitCode } = (await container.inspect()).State;
-    if (!Running)
-      throw new EnvironmentError(
-        `Toxiproxy exited with status ${ExitCode} at its start; if another version of kafka-chaos has just replaced the image ${image}, run the two one after the other`,
-      );
+    await inspectRunning(container);
     relay = await startRelay(docker, { cluster, image, ports: ports.map(publishedPort) }).catch(
       async (error) => {
         await container.remove({ force: true });
@@ -77,33 +75,6 @@ async function tryStart(
     );
   });
   return { container, api, publishedPort, clientsAddress: address, relay };
-}
-
-/** The options of a container that publish each port at a free port of the engine's 127.0.0.1. */
-export function publishPorts(
-  ports: readonly number[],
-): Pick<Docker.ContainerCreateOptions, 'ExposedPorts' | 'HostConfig'> {
-  const anyFreePort = [{ HostIp: '127.0.0.1', HostPort: '0' }];
-  return {
-    ExposedPorts: Object.fromEntries(ports.map((port) => [`${port}/tcp`, {}])),
-    HostConfig: { PortBindings: Object.fromEntries(ports.map((port) => [`${port}/tcp`, anyFreePort])) },
-  };
-}
-
-/** @returns the published ports, and the address of the container in its first network */
-export async function waitForPorts(
-  container: Docker.Container,
-  ports: readonly number[],
-): Promise<{ publishedPort(port: number): number; address: string }> {
-  const { Networks, Ports } = await pRetry(async () => {
-    const { NetworkSettings, Name } = await container.inspect();
-    if (ports.every((port) => NetworkSettings.Ports[`${port}/tcp`]?.length)) return NetworkSettings;
-    throw new EnvironmentError(`Docker did not publish the ports of the container ${Name}`);
-  }, startRetries);
-  return {
-    publishedPort: (port) => Number(Ports[`${port}/tcp`]![0]!.HostPort),
-    address: Object.values(Networks)[0]!.IPAddress,
-  };
 }
 
 /** Then a local port with the same number belongs to another program. */

@@ -3,10 +3,10 @@
  * because that one leaves its networks for a moment when a fault changes its address.
  */
 import type Docker from 'dockerode';
-import { containerName, startContainer } from '../container.ts';
+import { containerName } from '../container.ts';
 import { hostProgram } from '../links.ts';
+import { startWithPorts } from '../published-ports.ts';
 import { startRelay } from '../relay/relay.ts';
-import { publishPorts, waitForPorts } from '../toxiproxy-server.ts';
 import type { GatewayTarget } from './gateway.ts';
 
 export interface UrlGateway extends AsyncDisposable {
@@ -24,14 +24,10 @@ export async function startUrlGateway(
   const ownPorts = urls.map((_, index) => firstPort + index);
   const routes = urls.map((url, index) => `${ownPorts[index]}=${getAddress(new URL(url))}`);
   await using cleanUp = new AsyncDisposableStack();
-  const container = await startContainer(docker, id, 'url-gateway', {
-    Image: image,
-    Entrypoint: [hostProgram],
-    Cmd: ['gateway', project, service, ...routes],
-    ...publishPorts(ownPorts),
-  });
+  const options = { Image: image, Entrypoint: [hostProgram], Cmd: ['gateway', project, service, ...routes] };
+  const { container, publishedPort } = await startWithPorts(docker, id, 'url-gateway', options, ownPorts);
   cleanUp.defer(() => container.remove({ force: true }));
-  const ports = ownPorts.map((await waitForPorts(container, ownPorts)).publishedPort);
+  const ports = ownPorts.map(publishedPort);
   if (proxies.relay !== undefined) {
     const name = 'gateway-relay';
     await startRelay(docker, { cluster: id, image, ports, name });
