@@ -13,6 +13,7 @@ export const cutDependencies = defineFault({
     'resets all connections of the schema registry and of each --dependency; healed by accepting them again',
   target: 'cluster',
   needs: ['compose'],
+  needsFor: () => ['refusedDependencies'],
   needsService: 'dependencies',
   parameters: z.strictObject({}),
   async inject({ service, signal }) {

@@ -9,6 +9,7 @@ export const cut = linkFault({
   kind: 'cut',
   summary: 'closes existing connections and refuses new ones; healed by accepting connections again',
   needs: 'links',
+  needsFor: () => ['refusedLinks'],
   parameters: z.strictObject({}),
   damage: () => ({
     effect: 'connections are refused',

@@ -11,6 +11,8 @@ export const dns = defineFault({
   summary: "makes the node's DNS lookups time out, fail or take longer; healed by restoring DNS",
   target: 'nodes',
   needs: ['dns'],
+  needsFor: ({ lookups }) =>
+    (({ 'time-out': [], fail: ['failedLookups'], slow: ['slowLookups'] }) as const)[lookups],
   parameters: dnsParameters,
   inject: ({ cluster, signal }, nodes, damage) =>
     injectEach(nodes, (node) => breakLookups(signal, cluster.dns.getResolver(node), node.name, damage)),

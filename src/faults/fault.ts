@@ -7,7 +7,7 @@ import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
-import type { AbilityName } from '../model/cluster/abilities/index.ts';
+import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
 import type { LoadControl } from '../model/cluster/load-control.ts';
@@ -70,7 +70,7 @@ export interface Fault<
   /** What the cluster must be able to do. */
   needs: readonly AbilityName[];
   /** What it must be able to do for some parameters, in addition. */
-  needsFor?(parameters: z.output<Parameters>): readonly AbilityName[];
+  needsFor?(parameters: z.output<Parameters>): readonly Need[];
   /**
    * The part of the run's service that it damages. For an instance, the parameter and the evidence
    * `instance` have its number.
@@ -98,6 +98,10 @@ export interface Fault<
     target: FaultTargets[Target],
     parameters: z.output<Parameters>,
   ): Promise<ActiveFault>;
+}
+
+export function listNeeds({ needs, needsFor }: Fault, parameters: Record<string, unknown>): Need[] {
+  return [...needs, ...(needsFor?.(parameters) ?? [])];
 }
 
 /** Healing shows that a fault never had an effect. */

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { bandwidth } from './bandwidth.ts';
 import { blackhole } from './blackhole.ts';
 import { cut } from './cut.ts';
-import { defineFault } from './fault.ts';
+import { defineFault, listNeeds } from './fault.ts';
 import { latency } from './latency.ts';
 import { damageLinks } from './link-damage.ts';
 import { reset } from './reset.ts';
@@ -27,7 +27,7 @@ export const flap = defineFault({
   summary: 'switches a network fault on and off repeatedly; healed by switching it off',
   target: 'links',
   needs: ['links', 'pings'],
-  needsFor: ({ of }) => repeatable[of.fault].needs,
+  needsFor: ({ of }) => listNeeds(repeatable[of.fault], of.with),
   parameters: z.strictObject({
     of: linkFaults
       .prefault({ fault: 'cut' })

@@ -3,6 +3,7 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
+import type { Need } from '../model/cluster/abilities/index.ts';
 import type { Direction, Toxic } from '../model/cluster/abilities/network.ts';
 import type { Switches } from '../model/cluster/abilities/switches.ts';
 import { type Cluster, withAbilities } from '../model/cluster/cluster.ts';
@@ -48,6 +49,7 @@ export function linkFault<const Kind extends string, Parameters extends z.ZodObj
   summary: string;
   /** Besides pings. */
   needs: 'links' | 'toxics' | 'packets';
+  needsFor?(): readonly Need[];
   parameters: Parameters;
   damage(parameters: z.output<Parameters>): LinkDamage;
 }): LinkFault<Kind, Parameters> {

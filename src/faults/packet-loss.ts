@@ -16,6 +16,7 @@ export const packetLoss = defineFault({
   summary: 'drops packets on network links at random; healed by delivering all packets again',
   target: 'links',
   needs: ['packets', 'pings'],
+  needsFor: ({ percent }) => (percent < 100 ? ['randomLoss'] : []),
   parameters: z.strictObject({
     percent: z.number().min(0.1).max(100).default(10).describe('percentage of packets to drop'),
     direction: direction.default('both').describe(direction.description!),

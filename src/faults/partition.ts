@@ -26,7 +26,8 @@ export const partition = defineFault({
   summary: 'creates a network partition by blocking the target links; healed by reconnecting both sides',
   target: 'links',
   needs: ['links', 'pings'],
-  needsFor: ({ as }) => (as === 'lost-packets' ? ['packets'] : []),
+  needsFor: ({ as }) =>
+    (({ silence: [], refusal: ['refusedLinks'], 'lost-packets': ['packets'] }) as const)[as],
   parameters: z.strictObject({
     as: z
       .enum(['silence', 'refusal', 'lost-packets'])

@@ -5,8 +5,9 @@ import { z } from 'zod';
 import { HarnessError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import { suggestNames } from '../base/text/suggest.ts';
+import { listNeeds } from '../faults/fault.ts';
 import { findFault } from '../faults/index.ts';
-import type { AbilityName } from '../model/cluster/abilities/index.ts';
+import type { Need } from '../model/cluster/abilities/index.ts';
 import { withAbilities } from '../model/cluster/cluster.ts';
 import type { Topology } from '../model/cluster/topology.ts';
 import type { CheckedUse } from './fault-use.ts';
@@ -90,11 +91,8 @@ export function listFaults(method: readonly Step[]): CheckedUse[] {
 }
 
 /** What a cluster must be able to do for the faults of a method. */
-export const listFaultNeeds = (method: readonly Step[]): AbilityName[] =>
-  listFaults(method).flatMap(({ fault, with: parameters }) => {
-    const { needs, needsFor } = findFault(fault);
-    return [...needs, ...(needsFor?.(parameters) ?? [])];
-  });
+export const listFaultNeeds = (method: readonly Step[]): Need[] =>
+  listFaults(method).flatMap(({ fault, with: parameters }) => listNeeds(findFault(fault), parameters));
 
 export const needsProxies = (method: readonly Step[]): boolean =>
   listFaultNeeds(method).some((ability) => ability === 'toxics' || ability === 'requests');

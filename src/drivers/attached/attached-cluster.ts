@@ -11,9 +11,11 @@ import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import type { Journal } from '../../model/cluster/repairs.ts';
 import { missingForSecurity } from '../../model/cluster/security.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
+import { featuresOfAttachedContainers } from '../docker/engine/kernel-features.ts';
 import { createApiSensor } from '../docker/engine/sensor.ts';
 import { javaClients } from '../docker/java-clients.ts';
 import { controlRequests, controlToxics } from '../docker/link-control.ts';
+import { findUnmetNeeds } from '../docker/try-kernel.ts';
 import { previewAccess } from './access.ts';
 import { type AttachedNode, type ClusterFile, findNode, hasOwnNetwork, topologyOf } from './cluster-file.ts';
 import { followCommand } from './commands.ts';
@@ -165,6 +167,7 @@ export function createAttachedCluster(
     explainMissing: (ability) =>
       reasons[ability] ?? 'the nodes of the cluster were not started by kafka-chaos',
     ...abilities,
+    ...(engine && { findUnmetNeeds: (needs) => findUnmetNeeds(engine, featuresOfAttachedContainers, needs) }),
     ...(pods && { watchRemarks: pods.watchRemarks, listSideEffects: pods.listSideEffects }),
     ...(java && { javaClients: java }),
   };

@@ -8,7 +8,7 @@ import { lookUpFrom, pingFrom } from '../docker/host-program.ts';
 import type { KafkaImage } from '../docker/images/kafka-image.ts';
 import { hostProgram } from '../docker/links.ts';
 import { followLog } from '../docker/logs.ts';
-import { holdRulesInContainers } from '../docker/packets.ts';
+import { holdRulesInContainers, rulePermissions } from '../docker/packets.ts';
 import { attachTo } from '../docker/streams.ts';
 import type { AttachedNode } from './cluster-file.ts';
 import { addTime } from './log-times.ts';
@@ -92,7 +92,7 @@ async function startInNetwork(
     Cmd: [...command],
     OpenStdin: true,
     StdinOnce: true,
-    HostConfig: { NetworkMode: `container:${container}`, CapDrop: ['ALL'], CapAdd: ['NET_ADMIN'] },
+    HostConfig: { NetworkMode: `container:${container}`, ...rulePermissions },
   });
   const { input, output, errors } = await attachTo(helper);
   const closed = new Promise((resolve) => input.once('close', resolve));

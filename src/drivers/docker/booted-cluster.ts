@@ -25,6 +25,7 @@ import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
 import { accessFiles, controlDisks } from './disk.ts';
+import { featuresOfBootedClusters } from './engine/kernel-features.ts';
 import { keepCluster, removeCluster } from './engine/leftovers.ts';
 import { startSensor } from './engine/sensor.ts';
 import { helpersOf } from './helpers.ts';
@@ -45,6 +46,7 @@ import { controlCertificates, controlLogins } from './security/control-secrets.t
 import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
 import { controlSlowDisks } from './slow-disks.ts';
 import { readTap } from './tap.ts';
+import { findUnmetNeeds } from './try-kernel.ts';
 
 interface BootedParts extends BootOptions {
   id: string;
@@ -145,6 +147,8 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     release: ({ keep = false } = {}) => (keep ? keepCluster : removeCluster)(docker, id),
 
     explainMissing: (ability) => missingOnEngine[ability] ?? missing[ability],
+    findUnmetNeeds: (needs) =>
+      findUnmetNeeds({ docker, image: toxiproxyImage }, featuresOfBootedClusters, needs),
     processes: controlProcesses(docker, containerOf, names),
     ...(!missingOnEngine.pausing && { pausing: controlPausing(containerOf) }),
     pings: pingHosts(topology, hostNamed, proxies, access.tls !== undefined),

@@ -37,6 +37,8 @@ export interface HeldRules {
 /** @throws EnvironmentError if the rules do not apply */
 export type HoldRules = (network: string, rules: readonly string[]) => Promise<HeldRules>;
 
+export const rulePermissions: Docker.HostConfig = { CapDrop: ['ALL'], CapAdd: ['NET_ADMIN'] };
+
 /** Long, because Docker is slow on a busy machine. */
 const heldWithinMs = 15_000;
 
@@ -53,7 +55,7 @@ export function holdRulesInContainers(
       Image: image,
       Entrypoint: [hostProgram],
       Cmd: ['packets', ...rules],
-      HostConfig: { NetworkMode: `container:${container}`, CapDrop: ['ALL'], CapAdd: ['NET_ADMIN'] },
+      HostConfig: { NetworkMode: `container:${container}`, ...rulePermissions },
     });
     const release = () => holder.remove({ force: true, v: true });
     const countLost = async () =>

@@ -17,6 +17,8 @@ interface Program {
   files: readonly ContainerFile[];
   env?: Readonly<Record<string, string>>;
   network?: string;
+  /** Capabilities, devices and security options. */
+  permissions?: Docker.HostConfig;
 }
 
 /**
@@ -25,7 +27,7 @@ interface Program {
  */
 export async function runOnce<Result>(
   docker: Docker,
-  { image, command, files, env = {}, network = 'none' }: Program,
+  { image, command, files, env = {}, network = 'none', permissions }: Program,
   use: (ended: Ended) => Promise<Result> | Result,
 ): Promise<Result> {
   const container = await docker.createContainer({
@@ -34,7 +36,7 @@ export async function runOnce<Result>(
     Cmd: command.slice(1),
     Env: Object.entries(env).map(([name, value]) => `${name}=${value}`),
     Labels: ownerLabels('facts'),
-    HostConfig: { NetworkMode: network, ...readableLog },
+    HostConfig: { NetworkMode: network, ...readableLog, ...permissions },
   });
   try {
     if (files.length > 0) await container.putArchive(tarOf(files), { path: '/' });

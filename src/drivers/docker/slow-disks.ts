@@ -15,8 +15,15 @@ import { executeIn } from './execute.ts';
 import type { Host } from './hosts.ts';
 import { type ContainerFile, readArchive, tarOf } from './tar.ts';
 
-const program = '/slow-disk';
+export const slowDiskProgram = '/slow-disk';
 const rulesFile = `${configurationDirectory}/slow-disk`;
+
+export const mountPermissions: Docker.HostConfig = {
+  CapAdd: ['SYS_ADMIN'],
+  Devices: [{ PathOnHost: '/dev/fuse', PathInContainer: '/dev/fuse', CgroupPermissions: 'rwm' }],
+  // AppArmor's profile for containers forbids to mount.
+  SecurityOpt: ['apparmor=unconfined'],
+};
 
 type Rule = Omit<DiskDelay, 'delayMs'> & { delayMs: DiskDelay['delayMs'] | 'fail' };
 
@@ -28,24 +35,18 @@ export async function withSlowDisk(
 ): Promise<{ create: Docker.ContainerCreateOptions; files: ContainerFile[] }> {
   const [{ Config }, [file]] = await Promise.all([
     docker.getImage(create.Image!).inspect(),
-    host.container.getArchive({ path: program }).then(readArchive),
+    host.container.getArchive({ path: slowDiskProgram }).then(readArchive),
   ]);
   const command = [create.Entrypoint ?? [], create.Cmd ?? []].flat();
   return {
     create: {
       ...create,
       User: '0',
-      Entrypoint: [program],
+      Entrypoint: [slowDiskProgram],
       Cmd: ['run', dataDirectory, rulesFile, Config.User, ...command],
-      HostConfig: {
-        ...HostConfig,
-        CapAdd: ['SYS_ADMIN'],
-        Devices: [{ PathOnHost: '/dev/fuse', PathInContainer: '/dev/fuse', CgroupPermissions: 'rwm' }],
-        // AppArmor's profile for containers forbids to mount.
-        SecurityOpt: ['apparmor=unconfined'],
-      },
+      HostConfig: { ...HostConfig, ...mountPermissions },
     },
-    files: [{ name: program, content: file!.content, isProgram: true }],
+    files: [{ name: slowDiskProgram, content: file!.content, isProgram: true }],
   };
 }
 
@@ -70,7 +71,7 @@ export function controlSlowDisks(containerOf: FindContainer): SlowDisks {
     delay: switchRule,
     fail: (node, folder) => switchRule(node, { delayMs: 'fail', operations: diskOperations, folder }),
     async measure(node, folder) {
-      const command = [program, 'write', posix.join(dataDirectory, folder)];
+      const command = [slowDiskProgram, 'write', posix.join(dataDirectory, folder)];
       const { exitCode, stdout, stderr } = await executeIn(containerOf(node), command);
       if (exitCode === 0) return JSON.parse(stdout);
       throw new EnvironmentError(`could not write to the disk of ${node.name}: ${stderr.trim()}`);

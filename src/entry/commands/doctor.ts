@@ -10,14 +10,23 @@ import { pluralize, wrapText } from '../../base/text/words.ts';
 import { findCompose } from '../../drivers/compose/command.ts';
 import { useAddress } from '../../drivers/docker/engine/address.ts';
 import { adviseInstall, type EngineConnection, reachEngine } from '../../drivers/docker/engine/engine.ts';
+import {
+  type FeaturesByNeed,
+  featuresOfAttachedContainers,
+  featuresOfBootedClusters,
+} from '../../drivers/docker/engine/kernel-features.ts';
 import { findLeftovers } from '../../drivers/docker/engine/leftovers.ts';
 import { findMissingAbilities, isPodman } from '../../drivers/docker/engine/traits.ts';
 import { findLocalKafkaImage } from '../../drivers/docker/images/kafka-image.ts';
 import { imageSourceVariable } from '../../drivers/docker/images/source.ts';
 import { hasToxiproxyImage, toxiproxyReference } from '../../drivers/docker/images/toxiproxy-image.ts';
 import { tryEngine } from '../../drivers/docker/trial.ts';
+import { findUnmetNeeds } from '../../drivers/docker/try-kernel.ts';
 import { findComposeFile } from '../../jobs/init/compose/find-project.ts';
+import { explainUnmet, type MissingAbilities, type Need } from '../../model/cluster/abilities/index.ts';
 import { adviseOnOffset, describeOffset } from '../../model/cluster/clock-offset.ts';
+import { loadAllExperiments } from '../../runner/experiment/load.ts';
+import { listClusterNeeds } from '../../runner/suite/service-requests.ts';
 import type { Command } from './definitions/index.ts';
 import { usualKafkaVersions } from './setup.ts';
 
@@ -31,6 +40,7 @@ interface Diagnosis {
   limit?: string;
 }
 
+const afterSetup = `run "${programName} setup", and then "doctor" again`;
 const gibibyte = 2 ** 30;
 /** For six nodes of about 300 MiB, and the images of two versions. */
 const required = { node: 24, cores: 2, memoryBytes: 4 * gibibyte, diskBytes: 5 * gibibyte };
@@ -192,8 +202,7 @@ async function aboutImages(docker: EngineConnection['docker']): Promise<Diagnosi
 
 async function aboutTrial(docker: EngineConnection['docker']): Promise<Diagnosis[]> {
   const subject = 'container';
-  if (!(await hasToxiproxyImage(docker)))
-    return [{ subject, found: 'not tried', fix: `run "${programName} setup", and then "doctor" again` }];
+  if (!(await hasToxiproxyImage(docker))) return [{ subject, found: 'not tried', fix: afterSetup }];
   try {
     const { isRelayed, offset } = await tryEngine(docker, toxiproxyReference);
     const clock = offset.aheadMs === 0 ? 'the same as on this machine' : describeOffset(offset.aheadMs);
@@ -208,8 +217,45 @@ async function aboutTrial(docker: EngineConnection['docker']): Promise<Diagnosis
 }
 
 async function aboutFaults(docker: EngineConnection['docker']): Promise<Diagnosis[]> {
-  const reasons = new Set(Object.values(await findMissingAbilities(docker)));
-  return [...reasons].map((limit) => ({ subject: 'faults', found: 'some experiments are skipped', limit }));
+  const subject = 'faults';
+  const missing = await findMissingAbilities(docker);
+  if (!(await hasToxiproxyImage(docker)))
+    return [{ subject, found: 'not tried', fix: afterSetup }, ...(await listSkipped(missing))];
+  const tryAll = (features: FeaturesByNeed) =>
+    findUnmetNeeds({ docker, image: toxiproxyReference }, features, Object.keys(features) as Need[]);
+  try {
+    const [ofBooted, ofAttached] = await Promise.all([
+      tryAll(featuresOfBootedClusters),
+      tryAll(featuresOfAttachedContainers),
+    ]);
+    const known = Object.values(ofBooted);
+    const onlyAttached = [...new Set(Object.values(ofAttached))].filter((reason) => !known.includes(reason));
+    const findings = [
+      ...(await listSkipped({ ...missing, ...ofBooted })),
+      ...onlyAttached.map((limit) => ({ subject, found: 'some do not work in attached containers', limit })),
+    ];
+    return findings.length > 0 ? findings : [{ subject, found: 'the engine supports all of them' }];
+  } catch (error) {
+    return [
+      { subject, found: 'not checked', fix: (error as Error).message },
+      ...(await listSkipped(missing)),
+    ];
+  }
+}
+
+/** One finding for each reason, with the built-in experiments that a suite skips for it. */
+async function listSkipped(missing: MissingAbilities): Promise<Diagnosis[]> {
+  const reasons = [...new Set(Object.values(missing))];
+  const experiments = reasons.length > 0 ? await loadAllExperiments() : [];
+  const skipped = Map.groupBy(experiments, (each) => explainUnmet(listClusterNeeds(each), missing));
+  return reasons.map((reason) => {
+    const names = skipped
+      .get(reason)
+      ?.map(({ name }) => name)
+      .join(', ');
+    const limit = `${names ?? 'some faults'} cannot run, because ${reason}`;
+    return { subject: 'faults', found: 'some experiments are skipped', limit };
+  });
 }
 
 async function aboutLeftovers(docker: EngineConnection['docker']): Promise<Diagnosis> {

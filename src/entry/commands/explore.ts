@@ -21,6 +21,7 @@ import {
 import { describeSession, openSession } from '../../jobs/session/session.ts';
 import { resolveSetup } from '../../jobs/session/team-setup.ts';
 import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
+import { planForEngine } from '../../jobs/session/try-engine.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import { explainUnfit } from '../../runner/experiment/fits.ts';
@@ -54,9 +55,9 @@ export const explore: Command<'explore'> = async (given, { say, handleSignals, p
   const menu = service === undefined ? ofKafka : listServiceChoices(service, ofKafka);
   // The planner knows which faults the engine supports, and which can reach this service.
   const tests = new Map(menu.map((use) => [use, testOf(use)]));
-  const possible = plan([...tests.values()], cluster, { skipUnfit: true }).map(
-    (run) => run.experiment.method,
-  );
+  const surroundings = { say, signal, dryRun };
+  const fit = await planForEngine([...tests.values()], cluster, { skipUnfit: true }, surroundings);
+  const possible = fit.map((run) => run.experiment.method);
   const choices = menu
     .filter((use) => possible.includes(tests.get(use)!.method))
     .filter((use) => running === undefined || explainUnfit(testOf(use), running) === undefined);

@@ -6,6 +6,7 @@ import { assignRisks } from '../../jobs/risks/assign-risks.ts';
 import { type ChosenCluster, selectFit } from '../../jobs/session/running-cluster.ts';
 import type { TeamSetup } from '../../jobs/session/team-setup.ts';
 import { listNamingSettings } from '../../jobs/session/test-cluster.ts';
+import { planForEngine } from '../../jobs/session/try-engine.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -14,7 +15,7 @@ import { explainUnfit } from '../../runner/experiment/fits.ts';
 import { loadExperiment } from '../../runner/experiment/load.ts';
 import { suites } from '../../runner/experiment/suites.ts';
 import { requireMirror } from '../../runner/participants/mirror.ts';
-import { type Planned, plan, readShard, selectShard } from '../../runner/suite/plan.ts';
+import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../../runner/suite/plan.ts';
 import type { Terminal } from './definitions/definition.ts';
 import type { Request } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
@@ -34,11 +35,11 @@ type Skipped = NonNullable<Results['skipped']>;
 export async function planRuns(
   request: Request<'run'>,
   { what, experiments: selected }: Selection,
-  { cluster, setup }: { cluster: ChosenCluster; setup: TeamSetup },
+  { cluster, setup, signal }: { cluster: ChosenCluster; setup: TeamSetup; signal: AbortSignal },
   { say, project, typed }: Terminal,
   { only, names, change = (experiment) => experiment }: PlanVariation,
 ): Promise<{ runs: Planned[]; whole: Planned[]; shard: Results['shard']; skipped: Skipped }> {
-  const { suite, repeat, longestPause } = request;
+  const { suite, repeat, longestPause, dryRun } = request;
   const { running, modes } = cluster;
   const attacks = names?.map(splitAttackName) ?? (await listTypedAttacks(request.experiment));
   const listServices = ({ name }: Experiment): string[] =>
@@ -65,7 +66,8 @@ export async function planRuns(
   const isAttached = running !== undefined && changed.length > 0;
   const hasFixedModes =
     (request.mode ?? (suite && request.brokerConfig)) !== undefined || suite === 'essentials';
-  const planned = plan(isAttached ? selectFit(changed, running, { suite, say }) : changed, cluster, {
+  const fit = isAttached ? selectFit(changed, running, { suite, say }) : changed;
+  const options: PlanOptions = {
     useOwnModes: !hasFixedModes,
     repeat,
     set: listNamingSettings(cluster, project),
@@ -73,8 +75,12 @@ export async function planRuns(
     keepSetup: suites.some((each) => each === suite),
     onSkip: (experiment, reason) => skipped.push({ experiment, reason }),
     say,
-  }).filter(only ?? (() => true));
-  const whole = assignRisks(planned, setup.assessment);
+  };
+  // The check before the session refuses an experiment that was named.
+  const planned = options.skipUnfit
+    ? await planForEngine(fit, cluster, options, { say, signal, dryRun })
+    : plan(fit, cluster, options);
+  const whole = assignRisks(planned.filter(only ?? (() => true)), setup.assessment);
   reportSkipped(skipped, say);
   if (whole.length === 0) {
     throw new UsageError(

@@ -83,7 +83,7 @@ export async function runSelected(
   const { runs, whole, shard, skipped } = await planRuns(
     request,
     selection,
-    { cluster, setup },
+    { cluster, setup, signal },
     terminal,
     variation,
   );

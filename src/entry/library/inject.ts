@@ -4,9 +4,10 @@ import { renameService } from '../../base/compatibility/service.ts';
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { parseData } from '../../base/text/parse-data.ts';
-import { type ActiveFault, NoEffectError } from '../../faults/fault.ts';
+import { type ActiveFault, listNeeds, NoEffectError } from '../../faults/fault.ts';
 import { type FaultKind, findFault } from '../../faults/index.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
+import { explainUnmet } from '../../model/cluster/abilities/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import type { ServiceControl } from '../../model/cluster/service-control.ts';
 import type { Evidence } from '../../model/history/entry.ts';
@@ -75,6 +76,9 @@ export async function injectFault(
   }
   const problem = validateUse(use, topology, partitions.length);
   if (problem !== undefined) throw new UsageError(problem);
+  const needs = listNeeds(findFault(use.fault), use.with);
+  const unmet = explainUnmet(needs, await cluster.findUnmetNeeds?.(needs));
+  if (unmet !== undefined) throw new UsageError(`not possible in this cluster: ${unmet}`);
 
   const context = { cluster, admin, topic, signal, service: scene.service };
   const damaged = {

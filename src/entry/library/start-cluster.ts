@@ -1,9 +1,13 @@
 /** Boots a cluster for the tests of other programs. */
 
 import { z } from 'zod';
+import { UsageError } from '../../base/errors.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { parseData } from '../../base/text/parse-data.ts';
+import type { DockerDriver } from '../../drivers/docker/driver.ts';
+import { featuresOfBootedClusters } from '../../drivers/docker/engine/kernel-features.ts';
 import { prepareEnvironment } from '../../drivers/docker/environment.ts';
+import { findUnmetNeeds } from '../../drivers/docker/try-kernel.ts';
 import { chooseModes, readTeamCluster } from '../../jobs/session/team-cluster.ts';
 import { addSetup } from '../../jobs/session/test-cluster.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
@@ -94,6 +98,7 @@ export async function provideCluster({
   const settings = mergeSettings(spreadOverRoles(brokerSettings, mode), wanted.settings);
   const { diskBytes, keep, seed } = options;
   const slowDisks = options.slowDisks ? topology.nodes.map(({ name }) => name) : [];
+  if (options.slowDisks) await requireSlowDisks(driver);
   const request = { topology, settings, diskBytes, slowDisks };
   const cluster = await driver.provide(request, { say, progress() {} }, signal);
   try {
@@ -109,4 +114,11 @@ export async function provideCluster({
   }
   if (keep) await cluster.release({ keep });
   return { cluster, seed };
+}
+
+async function requireSlowDisks({ docker, toxiproxyImage: image }: DockerDriver): Promise<void> {
+  const { slowDisks: reason } = await findUnmetNeeds({ docker, image }, featuresOfBootedClusters, [
+    'slowDisks',
+  ]);
+  if (reason !== undefined) throw new UsageError(`cannot start a cluster with slow disks: ${reason}`);
 }

@@ -1,11 +1,14 @@
 /** The last check before a session opens. A dry run ends after it, so both refuse the same. */
 import { StartError, UsageError } from '../../base/errors.ts';
 import { explainMissingProgram } from '../../base/missing-program.ts';
+import { explainUnmet } from '../../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { type ClusterFacts, refuseRun } from '../../runner/experiment/refuse-run.ts';
 import { inspectParticipants } from '../../runner/participants/index.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
+import { listClusterNeeds } from '../../runner/suite/service-requests.ts';
 import { readKafkaSettings, type Surroundings } from './ask-engine.ts';
+import { tryFaults } from './try-engine.ts';
 
 export interface CheckedRuns {
   /** Each run that cannot start has its `refusal`. */
@@ -16,7 +19,10 @@ export interface CheckedRuns {
   warnings: string[];
 }
 
-/** @throws UsageError if no run can start, and the errors of `checkServices` */
+/**
+ * @throws UsageError if no run can start, or if the engine cannot cause a fault
+ * @throws the errors of `checkServices`
+ */
 export async function checkRuns(
   planned: readonly Planned[],
   cluster: WantedCluster,
@@ -45,6 +51,15 @@ export async function checkRuns(
     warnings.push(
       `not checked: whether Kafka ${version} accepts your settings, because its image is not on this machine yet`,
     );
+  const missing = await tryFaults(planned, cluster, surroundings);
+  if (missing === undefined)
+    warnings.push(
+      'not checked: whether the engine supports these faults, because that needs a running engine with the Toxiproxy image',
+    );
+  for (const { experiment } of planned) {
+    const unmet = explainUnmet(listClusterNeeds(experiment), missing);
+    if (unmet !== undefined) throw new UsageError(`${experiment.name} cannot run on this cluster: ${unmet}`);
+  }
   const runs = planned.map((run, i) => (errors[i] ? { ...run, refusal: errors[i].message } : run));
   return { runs, serviceLines, warnings };
 }

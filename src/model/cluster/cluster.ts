@@ -3,7 +3,13 @@
  * code behind them.
  */
 import { UsageError } from '../../base/errors.ts';
-import type { Abilities, AbilityName } from './abilities/index.ts';
+import {
+  type Abilities,
+  type AbilityName,
+  isAbility,
+  type MissingAbilities,
+  type Need,
+} from './abilities/index.ts';
 import type { Access } from './access.ts';
 import type { Coordination } from './migration.ts';
 import type { Journal } from './repairs.ts';
@@ -46,8 +52,13 @@ export interface Cluster extends Partial<Abilities> {
   coordinatedBy(node: Node): Coordination;
   /** Why the cluster does not have an ability, as the end of a sentence. */
   explainMissing?(ability: AbilityName): string | undefined;
+  /**
+   * Tries whether the kernel of the nodes meets these needs. Runs do that before they have a cluster.
+   * @throws EnvironmentError if the engine does not work
+   */
+  findUnmetNeeds?(needs: readonly Need[]): Promise<MissingAbilities>;
   /** What faults with these needs do besides their damage. The user confirms it before a run. */
-  listSideEffects?(needs: readonly AbilityName[]): string[];
+  listSideEffects?(needs: readonly Need[]): string[];
   /**
    * Reports what the reader of the results has to know about a fault, such as a node that returned by itself.
    */
@@ -81,8 +92,8 @@ export const podAbilities: readonly AbilityName[] = [
  * @returns why the cluster does not have all of these abilities, as the end of a sentence; undefined if it
  *   has
  */
-export function explainMissing(cluster: Cluster, names: readonly AbilityName[]): string | undefined {
-  const missing = names.find((name) => cluster[name] === undefined);
+export function explainMissing(cluster: Cluster, needs: readonly Need[]): string | undefined {
+  const missing = needs.filter(isAbility).find((name) => cluster[name] === undefined);
   if (missing !== undefined && cluster.pods === undefined && podAbilities.includes(missing))
     return 'the nodes do not run on Kubernetes';
   return missing && (cluster.explainMissing?.(missing) ?? `this cluster does not support "${missing}"`);

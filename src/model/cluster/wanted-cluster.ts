@@ -92,12 +92,8 @@ export function wantCluster(modes: readonly Mode[], given: Given, others: Settin
  * @returns why a cluster that kafka-chaos boots with these settings would lack one of the abilities;
  *   undefined if it has all
  */
-export function explainUnbootable(
-  settings: Settings,
-  needs: readonly AbilityName[],
-  missingOnEngine: MissingAbilities = {},
-): string | undefined {
+export function explainUnbootable(settings: Settings, needs: readonly AbilityName[]): string | undefined {
   if (needs.some((name) => podAbilities.includes(name)))
     return 'it needs Kafka on Kubernetes; run "attach" with --namespace, and add --cluster';
-  return explainWrongSecurity(settings, needs) ?? needs.map((name) => missingOnEngine[name]).find(Boolean);
+  return explainWrongSecurity(settings, needs);
 }

@@ -5,6 +5,7 @@ import type { Say } from '../../base/say.ts';
 import { maskData, rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import type { UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
+import { explainUnmet, isAbility } from '../../model/cluster/abilities/index.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
 import { explainUnsupported, type Mode, type Sizes } from '../../model/cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../model/cluster/settings.ts';
@@ -50,7 +51,7 @@ export interface Planned extends Pick<RunPlan, 'topics' | 'objectives' | 'disks'
   refusal?: string;
 }
 
-interface PlanOptions {
+export interface PlanOptions {
   /** Run an experiment that has none of the wanted modes in all modes of its own. */
   useOwnModes?: boolean;
   repeat?: number | undefined;
@@ -148,9 +149,11 @@ function findObstacle(
   const { name, workload } = experiment;
   const refusal = findRefusal(experiment, 'any');
   if (refusal !== undefined) return { reason: refusal, refusal: `${name} cannot run: ${refusal}` };
+  const needs = listClusterNeeds(experiment);
   const missing =
     explainMissingTransactions(workload, kafkaVersion) ??
-    (running ? undefined : explainUnbootable(settings, listClusterNeeds(experiment), missingOnEngine));
+    (running ? undefined : explainUnbootable(settings, needs.filter(isAbility))) ??
+    explainUnmet(needs, missingOnEngine);
   if (missing !== undefined)
     return { reason: missing, refusal: `${name} cannot run on this cluster: ${missing}` };
   const reason = validateMode(mode, { ...experiment, settings }, sizes, running?.topology);

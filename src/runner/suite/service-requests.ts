@@ -1,6 +1,6 @@
 /** A service gets links of its own, on which its requests can be read, also in a cluster with TLS. */
 import { findRemoteControl } from '../../base/remote-control.ts';
-import type { AbilityName } from '../../model/cluster/abilities/index.ts';
+import type { Need } from '../../model/cluster/abilities/index.ts';
 import type { Sizes } from '../../model/cluster/mode.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
@@ -50,5 +50,5 @@ function chooseLinks(experiment: Experiment, settings: Settings): Sizes['service
 }
 
 /** What the faults need of the whole cluster. */
-export const listClusterNeeds = (experiment: Experiment): AbilityName[] =>
+export const listClusterNeeds = (experiment: Experiment): Need[] =>
   listFaultNeeds(experiment.method).filter((need) => need !== 'requests' || !readsOnlyService(experiment));

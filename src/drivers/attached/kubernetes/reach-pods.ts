@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pRetry from 'p-retry';
 import { allSettledOrThrow } from '../../../base/promises.ts';
-import type { Abilities, AbilityName } from '../../../model/cluster/abilities/index.ts';
+import type { Abilities, Need } from '../../../model/cluster/abilities/index.ts';
 import type { Logs, Pausing, Processes } from '../../../model/cluster/abilities/processes.ts';
 import type { Cluster } from '../../../model/cluster/cluster.ts';
 import { convertLogLine } from '../../../model/cluster/local-times.ts';
@@ -143,10 +143,7 @@ async function startHelpers({ helpers, limits, places }: PodContext): Promise<vo
   await allSettledOrThrow(others.map((start) => start()));
 }
 
-function listSideEffects(
-  { kubectl, pods, places, limits }: PodContext,
-  needs: readonly AbilityName[],
-): string[] {
+function listSideEffects({ kubectl, pods, places, limits }: PodContext, needs: readonly Need[]): string[] {
   const hosts = new Set([...places.values()].flatMap(({ name }) => pods.get(name)?.spec.nodeName ?? []));
   return [
     `the pods are in the namespace ${kubectl.namespace}, reached through ${nameContext(kubectl)}`,

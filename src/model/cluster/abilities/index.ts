@@ -66,5 +66,23 @@ export interface Abilities {
   loadPods: LoadPods;
 }
 export type AbilityName = keyof Abilities;
-/** Why each of these abilities is missing, as the end of a sentence. */
-export type MissingAbilities = Partial<Record<AbilityName, string>>;
+
+/** Uses of an ability that need more of the kernel than the ability itself. Only the engine can lack them. */
+const variants = [
+  'randomLoss',
+  'refusedLinks',
+  'refusedDependencies',
+  'failedLookups',
+  'slowLookups',
+] as const;
+
+/** What a fault with its parameters can require. */
+export type Need = AbilityName | (typeof variants)[number];
+export const isAbility = (need: Need): need is AbilityName => !variants.some((variant) => variant === need);
+
+/** Why each of these needs is not met, as the end of a sentence. */
+export type MissingAbilities = Partial<Record<Need, string>>;
+
+/** @returns the reason for the first need that is not met */
+export const explainUnmet = (needs: readonly Need[], missing: MissingAbilities = {}): string | undefined =>
+  needs.map((need) => missing[need]).find(Boolean);
