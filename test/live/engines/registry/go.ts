@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { runCommand } from '../../../../src/base/run-command.ts';
 import { followEngine } from '../../../../src/drivers/docker/images/build.ts';
 import { goModules } from '../../../../src/drivers/docker/images/compile-go.ts';
+import { unpackFromDebian } from '../../../../src/drivers/docker/images/debian-packages.ts';
 import { definitionFolder } from '../../../../src/drivers/docker/images/definition.ts';
 import { goImage } from '../../../../src/drivers/docker/images/toxiproxy-image.ts';
-import { unpackFromDebian } from '../../debian-release.ts';
 import { engineAddress, install, type StandIn, stateFolder } from '../stand-ins/engines.ts';
 
 const folder = join(stateFolder, 'go');

@@ -1,7 +1,7 @@
 /** Gets packages of a newer Debian release, without installing them. */
 import { existsSync, globSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { runCommand } from '../../src/base/run-command.ts';
+import { runCommand } from '../../../base/run-command.ts';
 
 const debianKeys = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
