@@ -4,17 +4,19 @@
  *
  *     node src/start.mjs SCRIPT.ts [argument…]        runs a script of this project
  *     node src/start.mjs --run TOOL [argument…]       runs a tool of node_modules/.bin
+ *     node src/start.mjs --install                    installs everything, and runs nothing
  *     node src/start.mjs --prepare SCRIPT.ts          runs a script if npm makes a package of this clone: see `prepare`
  *
  * A modern Node replaces itself with execve, so that no process stays in between. An old Node cannot, and
  * waits as the parent.
  */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   accessSync,
   closeSync,
   constants,
+  mkdirSync,
   openSync,
   readFileSync,
   realpathSync,
@@ -38,6 +40,7 @@ const smallYoungGeneration = '--max-semi-space-size=8';
 const oldestNode = '24.11.0';
 const isNodeModern = process.versions.node.localeCompare(oldestNode, 'en', { numeric: true }) >= 0;
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
+const lockFile = join(root, 'package-lock.json');
 const modules = join(root, 'node_modules');
 /** Written last, so that an incomplete installation does not have it. */
 const stamp = join(modules, '.kafka-chaos-installed');
@@ -45,13 +48,18 @@ const bins = join(modules, '.bin');
 /** Only for a machine whose own Node is too old. */
 const nodeFolder = join(modules, 'node');
 const installedNode = join(nodeFolder, 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
+/** npm leaves a folder alone if its name starts with a dot. */
+const nodeDownload = join(modules, '.node');
+/** In a clone, they bundle the script of report.html. A package has it ready. */
+const reportTools = ['esbuild', 'uplot'];
 
 const [first, ...rest] = process.argv.slice(2);
 if (first === '--prepare') await prepare(rest);
+else if (first === '--install') await install({ needsTestTools: true });
 else await start([first, ...rest]);
 
 async function start(command) {
-  await install();
+  await install({ needsTestTools: command[0] !== 'src/cli.ts' });
   runWithModernNode(command);
 }
 
@@ -60,63 +68,98 @@ async function start(command) {
  * `npm install git+…` makes a package of its own clone: npm was started in another folder then.
  */
 async function prepare(command) {
-  const isPacking = relative(root, process.env.INIT_CWD ?? root).startsWith('..');
-  if (isPacking) await start(command);
+  const isElsewhere = relative(root, process.env.INIT_CWD ?? root).startsWith('..');
+  // For these commands, the script `prepack` has built the package already.
+  const isPacking = isElsewhere && !['pack', 'publish'].includes(process.env.npm_command);
   // npm has just installed the dependencies. Without those for development, they are incomplete.
-  else if (isExecutable(join(bins, 'tsc'))) {
-    writeFileSync(stamp, wantedStamp());
-    if (!hasNode()) installNode();
-  }
+  if (hasTestTools()) writeFileSync(stamp, wantedStamp());
+  if (isPacking) await start(command);
+  else if (hasTestTools()) await install({ needsTestTools: true });
 }
 
 /**
  * Installs the npm dependencies and a modern Node, if they are missing. Programs that start at the same time
  * wait for each other.
  */
-async function install() {
-  if (isInstalled() && hasNode()) return;
+async function install({ needsTestTools }) {
+  const hasPackages = () => hasStamp() && (!needsTestTools || hasTestTools());
+  if (hasPackages() && hasNode()) return;
   const { unlock, descriptor } = await lock(`kafka-chaos-install-${sha256(root).slice(0, 16)}`);
   try {
-    if (!isInstalled()) {
-      console.error('kafka-chaos: installing the npm dependencies (npm ci)');
-      if (!runNpm(['ci', '--include=dev'], descriptor))
-        stop('npm ci failed; fix the problem above and try again');
-      writeFileSync(stamp, wantedStamp());
-    }
-    if (!hasNode()) installNode(descriptor);
+    if (!hasStamp()) rmSync(modules, { recursive: true, force: true });
+    // While npm adds packages, it removes the Node in node_modules. This process may even run on it.
+    const keepsNode = hasPackages() ? hasNode() : isNodeModern && !process.execPath.startsWith(modules);
+    const [arePackagesInstalled, downloadedNode] = await Promise.all([
+      hasPackages() || installPackages(needsTestTools, descriptor),
+      keepsNode || downloadNode(descriptor),
+    ]);
+    if (!arePackagesInstalled) stop('npm install failed; fix the problem above and try again');
+    if (!downloadedNode)
+      stop(`this is Node ${process.versions.node}; install Node ${oldestNode} or newer and try again`);
+    if (!keepsNode) placeNode(downloadedNode);
   } finally {
     unlock();
   }
 }
 
-/** This process may run on the Node that `npm ci` has just removed. */
 function hasNode() {
   return isExecutable(isNodeModern ? process.execPath : installedNode);
+}
+
+function hasTestTools() {
+  return isExecutable(join(bins, 'tsc'));
+}
+
+/**
+ * Installs the versions of package-lock.json. Unlike `npm ci`, it keeps the packages that a running program
+ * uses.
+ * @returns whether it has succeeded
+ */
+async function installPackages(needsTestTools, lockDescriptor) {
+  console.error(`kafka-chaos: installing the npm dependencies${needsTestTools ? ' and the test tools' : ''}`);
+  const { packages } = JSON.parse(readFileSync(lockFile, 'utf8'));
+  const locked = (name) => `${name}@${packages[`node_modules/${name}`].version}`;
+  const choice = needsTestTools
+    ? ['--include=dev']
+    : ['--omit=dev', '--save-prod', ...reportTools.map(locked)];
+  rmSync(stamp, { force: true });
+  if (!(await runNpm(choice, lockDescriptor))) return false;
+  mkdirSync(modules, { recursive: true });
+  writeFileSync(stamp, wantedStamp());
+  return true;
 }
 
 /**
  * Node is not among the dependencies, because `npm ci` would fail on each platform for which npm lacks the
  * locked version, even if the machine has a modern Node.
+ * @returns the folder with the program, or undefined if the download has failed
  */
-function installNode(lockDescriptor = 'ignore') {
+async function downloadNode(lockDescriptor) {
   const target = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`;
   const name = target === 'darwin-arm64' ? `node-bin-${target}` : `node-${target}`;
   console.error('kafka-chaos: installing Node 24 into node_modules');
+  rmSync(nodeDownload, { recursive: true, force: true });
+  const options = ['--prefix', relative(root, nodeDownload), '--no-bin-links', '--no-global'];
+  const isDownloaded = await runNpm([`${name}@24`, ...options], lockDescriptor);
+  return isDownloaded ? join(nodeDownload, 'node_modules', name, 'bin') : undefined;
+}
+
+function placeNode(downloaded) {
   rmSync(nodeFolder, { recursive: true, force: true });
-  const options = ['--prefix', relative(root, nodeFolder), '--no-save', '--no-bin-links', '--ignore-scripts'];
-  if (!runNpm(['install', `${name}@24`, '--no-global', ...options], lockDescriptor))
-    stop(`this is Node ${process.versions.node}; install Node ${oldestNode} or newer and try again`);
-  renameSync(join(nodeFolder, 'node_modules', name, 'bin'), dirname(installedNode));
+  mkdirSync(nodeFolder);
+  renameSync(downloaded, dirname(installedNode));
+  rmSync(nodeDownload, { recursive: true });
   // With the link, npx and the scripts of package.json use it, too.
   rmSync(join(bins, 'node'), { force: true });
   if (process.platform !== 'win32') symlinkSync(relative(bins, installedNode), join(bins, 'node'));
 }
 
-/** @returns whether it has succeeded */
+/** Runs `npm install`. @returns whether it has succeeded */
 function runNpm(args, lockDescriptor) {
   // npm must not run on the Node in node_modules, because it removes that one.
-  const path = process.env.PATH.split(delimiter).filter((each) => each !== bins);
-  const { status, error } = spawnSync('npm', [...args, '--no-audit', '--no-fund', '--loglevel=error'], {
+  const path = process.env.PATH.split(delimiter).filter((each) => !each.startsWith(modules));
+  const options = ['--no-save', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
+  const npm = spawn('npm', ['install', ...args, ...options], {
     cwd: root,
     env: { ...process.env, PATH: path.join(delimiter) },
     // npm inherits the lock: if this process is killed, npm keeps running, and the next program has to wait
@@ -125,11 +168,11 @@ function runNpm(args, lockDescriptor) {
     shell: process.platform === 'win32',
     timeout: 60 * 60_000,
   });
-  if (error) console.error(error.message);
-  return status === 0;
+  npm.on('error', ({ message }) => console.error(message));
+  return new Promise((resolve) => npm.on('close', (status) => resolve(status === 0)));
 }
 
-function isInstalled() {
+function hasStamp() {
   try {
     return readFileSync(stamp, 'utf8') === wantedStamp();
   } catch {
@@ -138,7 +181,7 @@ function isInstalled() {
 }
 
 function wantedStamp() {
-  return sha256(readFileSync(join(root, 'package-lock.json')));
+  return sha256(readFileSync(lockFile));
 }
 
 function sha256(content) {

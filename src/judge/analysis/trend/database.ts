@@ -1,5 +1,6 @@
 /** The DuckDB database of `trend`. docs/reference/comparisons.md describes its tables. */
 import { existsSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import type { DuckDBConnection } from '@duckdb/node-api';
 import {
   renameExperiment,
@@ -11,6 +12,7 @@ import {
 } from '../../../base/compatibility/names.ts';
 import { renameService } from '../../../base/compatibility/service.ts';
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
+import { findOptionalPackage } from '../../../base/optional-package.ts';
 import { describeInstallCommand } from '../../../base/program-name.ts';
 
 /**
@@ -25,7 +27,7 @@ const options = { autoinstall_known_extensions: 'false', autoload_known_extensio
  * @throws UsageError if the file is not a database or is damaged, EnvironmentError if it cannot be used now
  */
 export async function withDatabase<T>(file: string, work: (db: DuckDBConnection) => Promise<T>): Promise<T> {
-  const { DuckDBInstance } = await loadDuckDB();
+  const { DuckDBInstance } = loadDuckDB();
   try {
     // Closing the connection rolls back an open transaction.
     using resources = new DisposableStack();
@@ -54,15 +56,17 @@ export function removeEmptyDatabase(file: string): boolean {
 }
 
 /** DuckDB has 70 MB, so it is loaded only when a command needs it. */
-async function loadDuckDB() {
+function loadDuckDB(): typeof import('@duckdb/node-api') {
+  const name = '@duckdb/node-api';
+  const path = findOptionalPackage(name);
+  if (path === undefined) {
+    throw new EnvironmentError(
+      `this command needs DuckDB (70 MB); install it with: ${describeInstallCommand(name)}`,
+    );
+  }
   try {
-    return await import('@duckdb/node-api');
+    return createRequire(import.meta.url)(path);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ERR_MODULE_NOT_FOUND') {
-      throw new EnvironmentError(
-        `this command needs DuckDB (70 MB); install it with: ${describeInstallCommand('@duckdb/node-api')}`,
-      );
-    }
     throw new EnvironmentError(`DuckDB does not run on this machine: ${firstLine(error as Error)}`);
   }
 }
