@@ -8,7 +8,11 @@ import { basename, dirname, join, relative, sep } from 'node:path';
 import { build, buildSync, type Metafile, transformSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
+import { EnvironmentError } from './src/base/errors.ts';
+import { withProgress } from './src/base/progress.ts';
+import { compileLocally } from './src/drivers/docker/images/compile-go.ts';
 import { isForContributors } from './src/drivers/docker/images/definition.ts';
+import { findOrInstallGo } from './src/drivers/docker/images/go.ts';
 import { bundlePage } from './src/reports/html/bundle-page.ts';
 
 const root = import.meta.dirname;
@@ -53,6 +57,23 @@ writeFileSync(join(dist, 'src/reports/html/page.json'), JSON.stringify(bundlePag
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 writeFileSync(join(dist, 'package.json'), `${JSON.stringify({ type: 'module', version })}\n`);
 writeEntries();
+if (!process.argv.includes('--without-helpers')) await compileHelpers();
+
+/** Without the compiled programs, the package compiles them during its first run, as a clone does. */
+async function compileHelpers(): Promise<void> {
+  const go = await findOrInstallGo(console.error).catch((error: Error) => {
+    if (!(error instanceof EnvironmentError)) throw error;
+    console.error(`the package will compile its helper programs when it first runs (${error.message})`);
+  });
+  if (go === undefined) return;
+  for (const architecture of ['amd64', 'arm64']) {
+    const folder = join(dist, 'helpers', architecture);
+    mkdirSync(folder, { recursive: true });
+    await withProgress(console.error, `compiling the helper programs for ${architecture}`, () =>
+      compileLocally(go, architecture, folder),
+    );
+  }
+}
 
 /**
  * Writes the files that package.json names. An old Node cannot even parse the others, so they are loaded

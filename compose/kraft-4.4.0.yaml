@@ -27,7 +27,7 @@
 name: kafka-chaos-kraft-4-4-0
 services:
   toxiproxy:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     command:
       - -host=0.0.0.0
       - -config=/etc/kafka-chaos/toxiproxy.json
@@ -92,7 +92,7 @@ services:
       - 127.0.0.1:19102:9105
       - 127.0.0.1:19103:9106
   controller-1-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -109,6 +109,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -129,6 +135,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -152,7 +164,7 @@ services:
       controller-1-format:
         condition: service_completed_successfully
   controller-2-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -169,6 +181,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -189,6 +207,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -212,7 +236,7 @@ services:
       controller-2-format:
         condition: service_completed_successfully
   controller-3-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -229,6 +253,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -249,6 +279,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -272,7 +308,7 @@ services:
       controller-3-format:
         condition: service_completed_successfully
   broker-1-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -289,6 +325,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -309,6 +351,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -332,7 +380,7 @@ services:
       broker-1-format:
         condition: service_completed_successfully
   broker-2-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -349,6 +397,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -369,6 +423,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -392,7 +452,7 @@ services:
       broker-2-format:
         condition: service_completed_successfully
   broker-3-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -409,6 +469,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -429,6 +495,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m

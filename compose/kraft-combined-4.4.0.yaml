@@ -27,7 +27,7 @@
 name: kafka-chaos-kraft-combined-4-4-0
 services:
   toxiproxy:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     command:
       - -host=0.0.0.0
       - -config=/etc/kafka-chaos/toxiproxy.json
@@ -59,7 +59,7 @@ services:
       - 127.0.0.1:19102:9102
       - 127.0.0.1:19103:9103
   node-1-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -76,6 +76,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -96,6 +102,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -119,7 +131,7 @@ services:
       node-1-format:
         condition: service_completed_successfully
   node-2-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -136,6 +148,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -156,6 +174,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -179,7 +203,7 @@ services:
       node-2-format:
         condition: service_completed_successfully
   node-3-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -196,6 +220,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - kafka.tools.StorageTool
       - format
       - --ignore-formatted
@@ -216,6 +246,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m

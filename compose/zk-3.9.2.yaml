@@ -27,7 +27,7 @@
 name: kafka-chaos-zk-3-9-2
 services:
   toxiproxy:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     command:
       - -host=0.0.0.0
       - -config=/etc/kafka-chaos/toxiproxy.json
@@ -92,7 +92,7 @@ services:
       - 127.0.0.1:19102:9105
       - 127.0.0.1:19103:9106
   zookeeper-1-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command:
@@ -110,6 +110,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -133,7 +139,7 @@ services:
       zookeeper-1-host:
         condition: service_started
   zookeeper-2-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command:
@@ -151,6 +157,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -174,7 +186,7 @@ services:
       zookeeper-2-host:
         condition: service_started
   zookeeper-3-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command:
@@ -192,6 +204,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -215,7 +233,7 @@ services:
       zookeeper-3-host:
         condition: service_started
   broker-1-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -232,6 +250,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -253,7 +277,7 @@ services:
       broker-1-host:
         condition: service_started
   broker-2-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -270,6 +294,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m
@@ -291,7 +321,7 @@ services:
       broker-2-host:
         condition: service_started
   broker-3-host:
-    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2.5.0}
+    image: ${TOXIPROXY_IMAGE:-kafka-chaos/toxiproxy:2}
     entrypoint:
       - /host
     command: []
@@ -308,6 +338,12 @@ services:
     command:
       - -cp
       - /opt/kafka/libs/*
+      - -server
+      - -XX:+UseG1GC
+      - -XX:MaxGCPauseMillis=20
+      - -XX:InitiatingHeapOccupancyPercent=35
+      - -XX:+ExplicitGCInvokesConcurrent
+      - -Djava.awt.headless=true
       - -XX:TieredStopAtLevel=1
       - -XX:+PrintClassHistogram
       - -Xms256m

@@ -18,6 +18,9 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v4
         with: { node-version: 24 }
+      # The package has the helper programs compiled.
+      - uses: actions/setup-go@v5
+        with: { go-version: "1.26", check-latest: true, cache: false }
       - run: npm run test:release -- --status
       - run: npm test
       # Trusted publishing needs npm 11.5.1 or newer.

@@ -13,11 +13,10 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 24 }
-      # The Go version of Debian 12, which is the oldest that must compile the programs.
       - uses: actions/setup-go@v5
         with:
-          go-version-file: compose/fault-tools/toxiproxy/go.mod
-          cache-dependency-path: compose/fault-tools/*/go.sum
+          go-version: "1.26"
+          cache-dependency-path: compose/fault-tools/go.sum
       - uses: docker/setup-compose-action@v1
         with: { version: latest }
       - run: bash .ci/run

@@ -1,5 +1,4 @@
-# One image for every role of one Kafka version. The context is put together by build-kafka.ts:
-# libs/ are the version's jars, training/ lies beside this file.
+# One image for every role of one Kafka version. build-kafka.ts downloads the version's jars into libs/.
 ARG JAVA_IMAGE
 FROM ${JAVA_IMAGE}
 
@@ -13,11 +12,6 @@ RUN echo 'root:x:0:0:root:/root:/bin/sh' > /etc/passwd \
 
 COPY libs/ /opt/kafka/libs/
 
-# The class archive halves the CPU time of a start. It is made by running the very classes, so it comes last.
-COPY training/ /opt/kafka/training/
-RUN sh /opt/kafka/training/make-archive.sh && rm -r /opt/kafka/training
-
 USER 1000:1000
 WORKDIR /opt/kafka
 VOLUME /var/lib/kafka/data
-LABEL kafka-chaos.java-arguments=@/opt/kafka/jvm.args

@@ -4,7 +4,7 @@
 # The Java clients come from this image.
 ARG KAFKA_IMAGE=apache/kafka:4.4.0
 ARG KUBECTL_IMAGE=registry.k8s.io/kubectl:v1.34.3
-ARG GO_IMAGE=golang:1.19.13
+ARG GO_IMAGE=golang:1.26-alpine
 # Its C library must not be newer than that of JAVA_IMAGE, in which Node runs.
 ARG NODE_IMAGE=node:24-bookworm
 ARG JAVA_IMAGE=eclipse-temurin:21-jre-noble
@@ -15,10 +15,8 @@ FROM ${KUBECTL_IMAGE} AS kubectl
 
 FROM ${GO_IMAGE} AS helper
 ENV CGO_ENABLED=0 GOFLAGS=-trimpath
-COPY dist/compose/fault-tools/toxiproxy /src/toxiproxy
-RUN cd /src/toxiproxy && go build -o /out/toxiproxy
-COPY dist/compose/fault-tools/node-host /src/node-host
-RUN cd /src/node-host && go build -o /out/host
+COPY dist/compose/fault-tools /src
+RUN cd /src && go build -o /out/toxiproxy ./toxiproxy && go build -o /out/host ./node-host
 
 FROM ${NODE_IMAGE} AS node
 # Optional npm packages. This one contains librdkafka.

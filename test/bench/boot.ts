@@ -9,6 +9,7 @@ import type { BootTimes } from '../../src/drivers/docker/boot-clock.ts';
 import { startContainer } from '../../src/drivers/docker/container.ts';
 import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
 import { prepareEnvironment } from '../../src/drivers/docker/environment.ts';
+import { kafkaJvmOptions } from '../../src/drivers/docker/images/kafka-image.ts';
 import { loggingFor } from '../../src/drivers/docker/logs.ts';
 import { nodeCommand, propertiesFile, propertiesPath } from '../../src/drivers/docker/node-command.ts';
 import type { startNodeProcess } from '../../src/drivers/docker/node-process.ts';
@@ -22,15 +23,7 @@ const cases: { mode: Mode; kafkaVersion: string; atLeast: number }[] = [
   { mode: 'zk', kafkaVersion: '3.9.2', atLeast: 1.3 },
 ];
 
-/** The flags of Kafka's own start script. */
-const plainJava = [
-  ...['-cp', '/opt/kafka/libs/*', '-server', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
-  ...[
-    '-XX:InitiatingHeapOccupancyPercent=35',
-    '-XX:+ExplicitGCInvokesConcurrent',
-    '-Djava.awt.headless=true',
-  ],
-];
+const plainJava = ['-cp', '/opt/kafka/libs/*', ...kafkaJvmOptions];
 
 const launchPlainly: typeof startNodeProcess = async (
   docker,

@@ -53,7 +53,7 @@ describe.each([
     test(`serves in ${mode} mode`, async () => {
       const reference = await buildOfficialLike(docker, version);
       const image = await findKafkaImage(docker, { version, image: reference, say });
-      expect(image.javaArguments).toEqual(['-cp', '/opt/kafka/libs/*']);
+      expect(image.javaArguments.slice(0, 2)).toEqual(['-cp', '/opt/kafka/libs/*']);
       const cluster = await boot(image, mode);
       await expectToServe(cluster, 3);
       await removeCluster(docker, cluster.id);

@@ -10,7 +10,7 @@ import { connectEngine } from '../../src/drivers/docker/engine/engine.ts';
 import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
 import { ownerLabels } from '../../src/drivers/docker/engine/ownership.ts';
 import { buildImage } from '../../src/drivers/docker/images/build.ts';
-import { findKafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
+import { findKafkaImage, kafkaJvmOptions } from '../../src/drivers/docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
 import { usualKafkaVersions } from '../../src/entry/commands/setup.ts';
 import { buildOfficialLike } from './official-like.ts';
@@ -73,7 +73,10 @@ describe.each(usualKafkaVersions)('the image of Kafka %s', (version) => {
   it('works like the official image: no own files and no shell', async () => {
     const reference = await buildOfficialLike(docker, version);
     const image = await findKafkaImage(docker, { version, image: reference, say });
-    expect(image).toMatchObject({ source: 'given', javaArguments: ['-cp', '/opt/kafka/libs/*'] });
+    expect(image).toMatchObject({
+      source: 'given',
+      javaArguments: ['-cp', '/opt/kafka/libs/*', ...kafkaJvmOptions],
+    });
     const { status, output } = await run(reference, 'java', [
       ...image.javaArguments,
       'kafka.Kafka',
@@ -117,5 +120,5 @@ it('a build that fails half-way leaves no image behind', async () => {
 it('Toxiproxy says its version', async () => {
   const reference = await findToxiproxyImage(docker, { say });
   const { output } = await run(reference, '/toxiproxy', ['-version']);
-  expect(output).toMatch(/2\.5\.0|git/);
+  expect(output).toMatch(/2\.11\.0|git/);
 });

@@ -1,18 +1,39 @@
 /** The installed package. package-examples.test.ts has the tests that are too slow for every commit. */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { goPrograms } from '../../src/drivers/docker/images/compile-go.ts';
 import { root } from '../suites/suites.ts';
 import { usePackage } from './use-package.ts';
 
 const { folder, run, tarball } = usePackage();
 
-test('the tarball has at most 2 MB besides the reference runs', () => {
-  const referenceBytes = globSync(join(root, 'results/reference/**/*.gz'))
-    .map((file) => statSync(file).size)
-    .reduce((sum, size) => sum + size);
-  expect(statSync(tarball).size - referenceBytes).toBeLessThan(2_000_000);
+const helpers = join(folder, 'node_modules/kafka-chaos/dist/helpers');
+
+test('the tarball has at most 2 MB besides the reference runs, and 11 MB of helpers for each architecture', () => {
+  const sum = (sizes: number[]) => sizes.reduce((total, size) => total + size);
+  const referenceBytes = sum(
+    globSync(join(root, 'results/reference/**/*.gz')).map((file) => statSync(file).size),
+  );
+  const rest = execFileSync('sh', [
+    '-c',
+    'zcat "$0" | tar --delete package/dist/helpers | gzip -9 | wc -c',
+    tarball,
+  ]);
+  expect(Number(rest) - referenceBytes).toBeLessThan(2_000_000);
+  expect(statSync(tarball).size - Number(rest)).toBeLessThan(2 * 11_000_000);
+});
+
+test('the package has the helper programs for amd64 and arm64, and nothing of this machine in them', () => {
+  const elfMachines = { amd64: 62, arm64: 183 };
+  for (const [architecture, machine] of Object.entries(elfMachines)) {
+    for (const program of goPrograms) {
+      const bytes = readFileSync(join(helpers, architecture, program));
+      expect(bytes.readUInt16LE(18)).toBe(machine);
+      expect(bytes.includes(join(root, 'compose'))).toBe(false);
+    }
+  }
 });
 
 test('the package has the pages that its messages name, and every file that its docs link to', () => {

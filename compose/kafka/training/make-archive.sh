@@ -14,13 +14,12 @@ here=$kafka/training
 work=$(mktemp -d)
 cd "$work"
 
-# The class path in a fixed order (a wildcard's order is not), and the JVM options of Kafka's own kafka-run-class.sh.
+# The class path in a fixed order (a wildcard's order is not), and the JVM options with which the nodes will run.
 {
   echo "-cp"
   printf '%s:' $kafka/libs/*.jar | sed 's/:$//'
   echo
-  echo "-server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35"
-  echo "-XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true"
+  echo "$JVM_OPTIONS"
 } > jvm.args
 heap="-Xms256m -Xmx1g"
 # Only the classes matter here, not the speed of the code.

@@ -11,7 +11,9 @@ import { dnsOptions } from '../compose/model.ts';
 import { addressRange, type ComposeFileOptions, composeComment } from './compose-comment.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
 import { ensembleNames } from './ensemble-names.ts';
+import { kafkaJvmOptions } from './images/kafka-image.ts';
 import { jarFolders, usualJarFolder } from './images/kafka-jars.ts';
+import { toxiproxyReference } from './images/toxiproxy-image.ts';
 import {
   apiPort,
   defineProxy,
@@ -77,8 +79,8 @@ export function composeFile(options: ComposeFileOptions): string {
   const kafkaImage = variable('KAFKA_IMAGE', images?.kafka ?? `apache/kafka:${kafkaVersion}`);
   // The file is written without an engine, so it lists every folder in which a given image may have its jars.
   const folders = images?.kafka === undefined ? [usualJarFolder] : jarFolders;
-  const javaArguments = ['-cp', folders.map((folder) => `${folder}/*`).join(':')];
-  const toxiproxyImage = variable('TOXIPROXY_IMAGE', images?.toxiproxy ?? 'kafka-chaos/toxiproxy:2.5.0');
+  const javaArguments = ['-cp', folders.map((folder) => `${folder}/*`).join(':'), ...kafkaJvmOptions];
+  const toxiproxyImage = variable('TOXIPROXY_IMAGE', images?.toxiproxy ?? toxiproxyReference);
   const toxiproxy = {
     image: toxiproxyImage,
     command: [...toxiproxyCommand, `-config=${proxiesConfig.name}`],

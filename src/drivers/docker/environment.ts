@@ -12,7 +12,7 @@ import { connectEngine } from './engine/engine.ts';
 import { type ClusterResources, findLeftovers, removeClusterResources } from './engine/leftovers.ts';
 import { readAuthVariable } from './images/docker-config.ts';
 import { findKafkaImage } from './images/kafka-image.ts';
-import { findToxiproxyImage } from './images/toxiproxy-image.ts';
+import { compileInAdvance, findToxiproxyImage } from './images/toxiproxy-image.ts';
 
 interface EnvironmentRequest {
   kafkaVersion: string;
@@ -33,7 +33,10 @@ export async function prepareEnvironment(
 ): Promise<DockerDriver> {
   // Testcontainers would crash on an invalid value during the boot, and quote it.
   readAuthVariable();
-  const docker = await unlessAborted(connectEngine({ install: true, say }), signal);
+  const docker = await unlessAborted(
+    connectEngine({ install: true, say, onInstall: compileInAdvance }),
+    signal,
+  );
   signal.throwIfAborted();
   await removeLeftovers(docker, say);
   signal.throwIfAborted();

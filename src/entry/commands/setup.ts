@@ -1,7 +1,9 @@
 /** `setup`: installs what runs need: the Docker engine and the images. */
 
 import { exitStatus, UsageError } from '../../base/errors.ts';
+import { allSettledOrThrow } from '../../base/promises.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
+import { addClassArchive } from '../../drivers/docker/images/class-archive.ts';
 import { findKafkaImage } from '../../drivers/docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../../drivers/docker/images/toxiproxy-image.ts';
 import {
@@ -31,11 +33,18 @@ export const setup: Command<'setup'> = async ({ kafka, image }, { say }) => {
   const docker = await connectEngine({ install: true, say });
   const { Version: engineVersion } = await docker.version();
   say(`engine: Docker ${engineVersion}`);
-  say(`image:  ${await findToxiproxyImage(docker, { say })}`);
   const isVersionOpen = kafka === undefined;
-  for (const version of versions) {
-    const { reference, source } = await findKafkaImage(docker, { version, image, isVersionOpen, say });
-    say(`image:  ${reference} (${source})`);
-  }
+  const prepareKafka = async (): Promise<string[]> => {
+    const images: string[] = [];
+    // One after the other, because a class archive is trained on running brokers.
+    for (const version of versions) {
+      const found = await findKafkaImage(docker, { version, image, isVersionOpen, say });
+      await addClassArchive(docker, found, say);
+      images.push(`${found.reference} (${found.source})`);
+    }
+    return images;
+  };
+  const images = await allSettledOrThrow([findToxiproxyImage(docker, { say }), prepareKafka()] as const);
+  for (const each of images.flat()) say(`image:  ${each}`);
   return exitStatus.passed;
 };

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '../../../src/base/run-command.ts';
+import { goFlags } from '../../../src/drivers/docker/images/compile-go.ts';
 import { definitionFolder } from '../../../src/drivers/docker/images/definition.ts';
 import { forwardPort, openTunnel } from '../../../src/drivers/docker/relay/tunnel.ts';
 import { isMissing } from '../../missing-tools.ts';
@@ -39,7 +40,7 @@ describe.skipIf(isMissing('go'))('the tunnel', () => {
   beforeAll(async () => {
     const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-relay-'));
     program = join(folder, 'relay');
-    await runCommand('go', ['build', '-buildvcs=false', '-o', program], {
+    await runCommand('go', ['build', ...goFlags, '-o', program], {
       cwd: join(definitionFolder('fault-tools'), 'relay'),
       env: { ...process.env, CGO_ENABLED: '0' },
     });

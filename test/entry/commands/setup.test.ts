@@ -15,6 +15,7 @@ vi.mock('../../../src/drivers/docker/images/toxiproxy-image.ts', () => ({
 vi.mock('../../../src/drivers/docker/images/kafka-image.ts', () => ({
   findKafkaImage: vi.fn(async () => ({ reference: 'kafka', source: 'local' })),
 }));
+vi.mock('../../../src/drivers/docker/images/class-archive.ts');
 beforeEach(() => vi.clearAllMocks());
 
 const setUp = (kafka: string) => setup({ kafka }, terminalOf());

@@ -8,10 +8,9 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { findProgram, runCommand } from '../../../src/base/run-command.ts';
 import { officialJavaImage } from '../../../src/drivers/docker/images/java-image.ts';
 import { mavenImage } from '../../../src/drivers/docker/images/maven.ts';
-import { goImage, toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
+import { toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
 import { runOnce } from '../../../src/drivers/docker/run-once.ts';
 import type { Machine } from '../machine.ts';
-import { importGoImage, startGoProxy } from './registry/go.ts';
 import { importJavaImages, startMavenRepository } from './registry/java.ts';
 import { account, prefix, push, registry, startRegistry, storageFolder } from './registry/start-registry.ts';
 import {
@@ -37,7 +36,6 @@ const folder = join(stateFolder, name);
 const cleanUp = new AsyncDisposableStack();
 let engine: StandIn;
 let userMachine: Machine;
-let GOPROXY: string;
 let mavenSettings: string;
 beforeAll(async () => {
   // Other tests leave images in the registry that this user has to build.
@@ -51,8 +49,8 @@ beforeAll(async () => {
   const ofPod = `nameserver ${engineAddress}\nsearch ci.svc.cluster.local svc.cluster.local\noptions ndots:5\n`;
   await engine.machine.run('mount', '--bind', engine.machine.write('resolv.conf', ofPod), '/etc/resolv.conf');
   await startRegistry(engine);
-  [GOPROXY, mavenSettings] = await Promise.all([
-    publishImages().then(() => startGoProxy(engine)),
+  [, mavenSettings] = await Promise.all([
+    publishImages(),
     startMavenRepository(engine, [
       ['kafka', `-Dkafka.version=${version} dependency:copy-dependencies`],
       ['mirror-maker', `-Dkafka.version=${version} dependency:copy-dependencies`],
@@ -65,9 +63,8 @@ afterEach(async () => expect(await listResources(engine)).toEqual([]));
 afterAll(() => cleanUp.disposeAsync());
 
 async function publishImages(): Promise<void> {
-  await importGoImage(engine);
   await importJavaImages(engine);
-  for (const image of [goImage, mavenImage, officialJavaImage(17)]) {
+  for (const image of [mavenImage, officialJavaImage(17)]) {
     await push(engine, image, image);
     for (const each of [image, `${prefix}/${image}`]) await engine.docker.getImage(each).remove();
   }
@@ -81,7 +78,6 @@ function createUser() {
     XDG_CACHE_HOME: folder,
     KAFKA_CHAOS_IMAGE_PREFIX: prefix,
     DOCKER_AUTH_CONFIG: JSON.stringify({ auths }),
-    GOPROXY,
   });
   mkdirSync(join(user.home, '.m2'));
   writeFileSync(join(user.home, '.m2/settings.xml'), mavenSettings);
@@ -97,8 +93,9 @@ async function run(line: string): Promise<string> {
 
 test('Kafka 3.6 gets an image, and musl finds its nodes', async () => {
   const output = await run('kill-leader --mode kraft --keep');
-  for (const image of [goImage, mavenImage, officialJavaImage(17)])
+  for (const image of [mavenImage, officialJavaImage(17)])
     expect(output).toContain(`pulling ${prefix}/${image}`);
+  expect(output).not.toContain('golang');
 
   const [host] = await engine.docker.listContainers({ filters: { name: ['broker-1-host'] } });
   const inNode = await lookUpWithMusl('controller-1', `container:${host!.Id}`);

@@ -1,15 +1,16 @@
 /**
  * A user without Go, whose engine reaches only a registry that needs a login. The tests build on each other:
- * the first ones compile the helper image, and push it to the mirror.
+ * the first one compiles the helper image, and pushes it to the mirror.
  */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { findProgram } from '../../../src/base/run-command.ts';
 import { connectEngine } from '../../../src/drivers/docker/engine/engine.ts';
 import { buildImage, followEngine, nameImage } from '../../../src/drivers/docker/images/build.ts';
 import type { DockerConfig } from '../../../src/drivers/docker/images/docker-config.ts';
-import { goImage, toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
+import { goImage } from '../../../src/drivers/docker/images/go.ts';
+import { toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
 import { tarOf } from '../../../src/drivers/docker/tar.ts';
 import { newestKafkaVersion as version } from '../../../src/model/cluster/mode.ts';
 import type { Machine } from '../machine.ts';
@@ -28,6 +29,7 @@ import { expectExit, listResources } from './stand-ins/situation.ts';
 import { logIn } from './stand-ins/user.ts';
 
 const official = `apache/kafka:${version}`;
+const earlierName = 'kafka-chaos/toxiproxy:2.5.0';
 const setup = `setup --kafka ${version}`;
 const storeLogin = (password: string): DockerConfig => ({
   auths: { [registry]: { auth: btoa(`${account.username}:${password}`) } },
@@ -84,7 +86,15 @@ async function listImages({ docker } = engine): Promise<string[]> {
   return images.flatMap(({ Id, RepoTags }) => (RepoTags?.length ? RepoTags : [Id])).sort();
 }
 
-test('the helper programs are compiled in the Go image of the mirror, with GOPROXY', async () => {
+/** The installed package as npm builds it from a git address: without the compiled programs. */
+function hideCompiledPrograms(): Disposable {
+  const folder = join(programFolder, '../kafka-chaos/dist/helpers');
+  renameSync(folder, `${folder}-hidden`);
+  return { [Symbol.dispose]: () => renameSync(`${folder}-hidden`, folder) };
+}
+
+test('missing helper programs are compiled in the Go image of the mirror, with GOPROXY', async () => {
+  using _ = hideCompiledPrograms();
   await importGoImage(engine);
   await push(engine, goImage, `library/${goImage}`);
   await removeImages();
@@ -92,16 +102,28 @@ test('the helper programs are compiled in the Go image of the mirror, with GOPRO
   const wrongProxy = `${GOPROXY}/nothing`;
   const failure = await expectExit(createUser(loggedIn, { GOPROXY: wrongProxy }).start(setup), 2);
   expect(failure).toMatch(/404 Not Found.*set GOPROXY or HTTPS_PROXY/);
-  const go = `${prefix}/library/${goImage}`;
-  expect(await listImages()).toEqual([go]);
+  const [go, kafka] = [`${prefix}/library/${goImage}`, `${prefix}/${official}`];
+  expect(await listImages()).toEqual([kafka, go]);
 
-  await pushOutline(toxiproxyReference, '/toxiproxy');
+  await pushOutline(earlierName, '/toxiproxy');
   const output = await expectExit(createUser(loggedIn, { GOPROXY }).start(setup));
-  await push(engine, toxiproxyReference, toxiproxyReference);
+  await push(engine, earlierName, earlierName);
   expect(output).toContain('another version of kafka-chaos built it');
   expect(output).not.toMatch(/pulling \S+golang/);
-  const pulled = [official, toxiproxyReference].map((name) => `${prefix}/${name}`);
-  expect(await listImages()).toEqual([...pulled, go, toxiproxyReference]);
+  expect(await listImages()).toEqual([
+    kafka,
+    `${prefix}/${earlierName}`,
+    go,
+    toxiproxyReference,
+    earlierName,
+  ]);
+});
+
+test('missing helper programs come from the mirror, also under the earlier name of their image', async () => {
+  using _ = hideCompiledPrograms();
+  expect(await expectExit(createUser().start(setup))).not.toContain('compiling');
+  for (const name of [toxiproxyReference, earlierName]) await engine.docker.getImage(name).remove();
+  expect(await expectExit(createUser({}).start(setup))).not.toContain('pulling');
 });
 
 test.each<[string, DockerConfig, Record<string, string>]>([
@@ -111,13 +133,7 @@ test.each<[string, DockerConfig, Record<string, string>]>([
 ])('setup needs only the mirror, with the login from %s', async (_, config, variables) => {
   const output = await expectExit(createUser(config, variables).start(setup));
   expect(output).toContain(`image: ${prefix}/${official}`);
-  expect(output).not.toContain('building');
-});
-
-test('copies with the names of the mirror need no pull', async () => {
-  await expectExit(createUser().start(setup));
-  await engine.docker.getImage(toxiproxyReference).remove();
-  expect(await expectExit(createUser({}).start(setup))).not.toContain('pulling');
+  expect(output).not.toMatch(/compiling|pulling \S+(golang|toxiproxy)/);
 });
 
 test.each([
@@ -161,12 +177,12 @@ describe('Podman', () => {
 
   test('finds images that were copied as files, under localhost/ and docker.io/', async () => {
     await expectExit(createUser().start(setup));
-    for (const [name, host] of [
-      [toxiproxyReference, 'localhost'],
-      [official, 'docker.io'],
-    ]) {
-      await nameImage(engine.docker, `${prefix}/${name}`, `${host}/${name}`);
-      await copyImage(`${host}/${name}`, engine, podman);
+    for (const [name, copy] of [
+      [toxiproxyReference, `localhost/${toxiproxyReference}`],
+      [`${prefix}/${official}`, `docker.io/${official}`],
+    ] as const) {
+      await nameImage(engine.docker, name, copy);
+      await copyImage(copy, engine, podman);
     }
     expect(await listImages(podman)).toEqual([`docker.io/${official}`, `localhost/${toxiproxyReference}`]);
     await expectExit(start(setup, { KAFKA_CHAOS_IMAGES: 'local', KAFKA_CHAOS_IMAGE_PREFIX: '' }));

@@ -18,16 +18,23 @@ export interface EngineConnection {
   address: EngineAddress;
 }
 
+interface EngineRequest {
+  install: boolean;
+  say: Say;
+  /** Called before the engine is installed, to start other work meanwhile. */
+  onInstall?(): void;
+}
+
 /**
  * Connects to a Docker engine. With `install`, root on Debian or Ubuntu gets a missing engine installed and a
  * stopped engine started; `say` reports it first.
  * @throws EnvironmentError that says what to install or start
  */
-export async function connectEngine({ install, say }: { install: boolean; say: Say }): Promise<Docker> {
+export async function connectEngine({ install, say, onInstall }: EngineRequest): Promise<Docker> {
   const running = await reachEngine();
   if (running !== undefined) return use(running);
   if (!install) throw new EnvironmentError(`cannot connect to Docker; ${adviseInstall()}`);
-  return withLock('engine', async () => use((await reachEngine()) ?? (await provideEngine(say))));
+  return withLock('engine', async () => use((await reachEngine()) ?? (await provideEngine(say, onInstall))));
 }
 
 /**
@@ -76,7 +83,7 @@ export function adviseInstall(machine = thisMachine()): string {
     : `install Docker Engine and start it (${reason})`;
 }
 
-async function provideEngine(say: Say): Promise<EngineConnection> {
+async function provideEngine(say: Say, onInstall?: () => void): Promise<EngineConnection> {
   const machine = thisMachine();
   const isInstalled = findProgram('dockerd') !== undefined;
   const canProvide = isInstalled
@@ -84,6 +91,7 @@ async function provideEngine(say: Say): Promise<EngineConnection> {
     : findInstallObstacle(machine) === undefined;
   if (!canProvide) throw new EnvironmentError(`cannot connect to Docker; ${adviseInstall(machine)}`);
   if (!isInstalled) {
+    onInstall?.();
     const packages = [
       { program: 'dockerd', package: 'docker.io' },
       { program: 'iptables', package: 'iptables' },

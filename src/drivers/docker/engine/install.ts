@@ -4,6 +4,7 @@
  */
 import { EnvironmentError } from '../../../base/errors.ts';
 import { withLock } from '../../../base/lock.ts';
+import { withProgress } from '../../../base/progress.ts';
 import { readIfExists } from '../../../base/read-files.ts';
 import { findProgram, runCommand } from '../../../base/run-command.ts';
 
@@ -70,8 +71,7 @@ export async function ensurePrograms(
         `${purpose}, install ${programs} (Debian packages: ${packages.join(', ')}); ${reason}`,
       );
     }
-    say(`installing ${packages.join(', ')}`);
-    await aptInstall(packages);
+    await withProgress(say, `installing ${packages.join(', ')}`, () => aptInstall(packages));
   });
 }
 

@@ -1,11 +1,9 @@
-/**
- * Builds a Kafka image from a Java image and Kafka's jars, which Maven downloads. The image also has an
- * archive of loaded classes, which halves the start time of a node.
- */
-import { copyFileSync, cpSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
+/** Builds a Kafka image from a Java image and Kafka's jars, which Maven downloads. */
+import { copyFileSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
+import { withProgress } from '../../../base/progress.ts';
 import { allSettledOrThrow } from '../../../base/promises.ts';
 import { buildImage, buildOnce } from './build.ts';
 import { definitionFolder, definitionLabel, hashDefinition, type ImageDefinition } from './definition.ts';
@@ -36,19 +34,22 @@ export async function buildKafkaImage(
   const definition = defineKafkaImage(kafkaVersion);
   const { reference, hash } = definition;
   await buildOnce(docker, definition, async (folder) => {
-    say(`building ${reference} (first time only, takes a minute or two)`);
     const context = join(folder, 'context');
+    const downloadJars = (maven: Maven): Promise<string> =>
+      withProgress(say, `downloading the jars of Kafka ${kafkaVersion}`, () =>
+        fetchKafkaJars(maven, kafkaVersion, folder),
+      );
     const [java, libs] = await allSettledOrThrow([
       findJavaImage(docker, chooseJava(kafkaVersion), say),
-      findMaven(say).then((maven) => fetchKafkaJars(maven, kafkaVersion, folder)),
+      findMaven(say).then(downloadJars),
     ]);
     mkdirSync(context);
     renameSync(libs, join(context, 'libs'));
-    for (const part of ['Dockerfile', 'training']) {
-      cpSync(join(definitionFolder('kafka'), part), join(context, part), { recursive: true });
-    }
+    copyFileSync(join(definitionFolder('kafka'), 'Dockerfile'), join(context, 'Dockerfile'));
     const labels = { [definitionLabel]: hash, [kafkaVersionLabel]: kafkaVersion };
-    await buildImage(docker, { reference, context, arguments: { JAVA_IMAGE: java }, labels });
+    await withProgress(say, `building ${reference}`, () =>
+      buildImage(docker, { reference, context, arguments: { JAVA_IMAGE: java }, labels }),
+    );
   });
   return definition;
 }

@@ -141,9 +141,12 @@ export function packFolder(folder: string): Readable {
 }
 
 /** A message of the Docker engine about a build, an import or a pull. */
-interface EngineMessage {
+export interface EngineMessage {
   stream?: string;
   status?: string;
+  /** The layer that `status` is about. */
+  id?: string;
+  progressDetail?: { current?: number };
   errorDetail?: { message?: string };
   /** The deprecated form of `errorDetail`. */
   error?: string;

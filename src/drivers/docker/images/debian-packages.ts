@@ -1,11 +1,14 @@
 /** Gets packages of a newer Debian release, without installing them. */
 import { existsSync, globSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { EnvironmentError } from '../../../base/errors.ts';
 import { runCommand } from '../../../base/run-command.ts';
+import { thisMachine } from '../engine/install.ts';
 
 const debianKeys = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
-export const canUnpackFromDebian = (): boolean => process.getuid?.() === 0 && existsSync(debianKeys);
+export const canUnpackFromDebian = (): boolean =>
+  existsSync(debianKeys) && /^ID=debian$/m.test(thisMachine().osRelease);
 
 /**
  * Unpacks packages into the folder `target`, unless it exists. Uses its own lists and cache, and leaves those
@@ -38,9 +41,12 @@ export async function unpackFromDebian(release: string, packages: string[], targ
   }
 }
 
-/** The package source of this machine. */
+/** The package source of this machine. Its lists may be missing, as in a container. */
 async function findMirror(): Promise<string> {
-  const filters = ['Created-By: Packages', 'Label: Debian', 'Component: main'];
-  const mirrors = await runCommand('apt-get', ['indextargets', '--format', '$(REPO_URI)', ...filters]);
-  return mirrors.split('\n')[0]!;
+  const options = ['--no-release-info', '--format', '$(RELEASE) $(REPO_URI)', 'Created-By: Packages'];
+  const [, codename] = /^VERSION_CODENAME=(.*)$/m.exec(thisMachine().osRelease) ?? [];
+  const targets = await runCommand('apt-get', ['indextargets', ...options, 'Component: main']);
+  const [, mirror] = new RegExp(`^(?:${codename}|(?:old)*stable) (.+)$`, 'm').exec(targets) ?? [];
+  if (mirror !== undefined) return mirror;
+  throw new EnvironmentError(`the apt sources of this machine do not contain the release "${codename}"`);
 }

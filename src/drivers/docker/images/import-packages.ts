@@ -2,7 +2,9 @@
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { launch, runAfterThisProcess } from '../../../base/launch.ts';
+import { withProgress } from '../../../base/progress.ts';
 import { buildLimitMs, lastLines, requireSuccess } from '../../../base/run-command.ts';
+import type { Say } from '../../../base/say.ts';
 import { ensurePrograms, isDebianLike, thisMachine } from '../engine/install.ts';
 import { formatSources, readAptSources } from './apt-sources.ts';
 import { readDebianArchitecture } from './architecture.ts';
@@ -19,11 +21,7 @@ interface PackageRequest {
 }
 
 /** @throws EnvironmentError if this machine cannot build it */
-export async function importPackages(
-  docker: Docker,
-  { definition, packages, path, debianRelease }: PackageRequest,
-  say: (line: string) => void,
-): Promise<void> {
+export async function importPackages(docker: Docker, request: PackageRequest, say: Say): Promise<void> {
   const { osRelease } = thisMachine();
   if (!isDebianLike(osRelease)) {
     throw new EnvironmentError(
@@ -31,6 +29,16 @@ export async function importPackages(
     );
   }
   await ensurePrograms([{ program: 'mmdebstrap', package: 'mmdebstrap' }], 'to build images', say);
+  await withProgress(say, `building ${request.definition.reference}`, () =>
+    streamPackages(docker, request, osRelease),
+  );
+}
+
+async function streamPackages(
+  docker: Docker,
+  { definition, packages, path, debianRelease }: PackageRequest,
+  osRelease: string,
+): Promise<void> {
   const { release, sources } = findSources(debianRelease, osRelease);
   const options = [
     '--quiet',

@@ -17,12 +17,25 @@ import { type ImageSource, imageSourceVariable, readImageSources, tryInTurn } fr
 /** Apache has published no images of earlier versions. */
 const firstOfficialVersion = '3.7.0';
 
+/** Its value replaces the class path, in an image with a class archive. */
+export const javaArgumentsLabel = 'kafka-chaos.java-arguments';
+
+/** As in Kafka's own kafka-run-class.sh, which kafka-chaos does not call. */
+export const kafkaJvmOptions: readonly string[] = [
+  '-server',
+  '-XX:+UseG1GC',
+  '-XX:MaxGCPauseMillis=20',
+  '-XX:InitiatingHeapOccupancyPercent=35',
+  '-XX:+ExplicitGCInvokesConcurrent',
+  '-Djava.awt.headless=true',
+];
+
 export interface KafkaImage {
   reference: string;
   id: string;
   kafkaVersion: string;
   source: 'given' | 'local' | 'pulled' | 'built';
-  /** The arguments between `java` and the main class: the class path, or a file with arguments. */
+  /** The arguments between `java` and the main class: where the classes are, and Kafka's JVM options. */
   javaArguments: readonly string[];
 }
 
@@ -135,7 +148,8 @@ function describeImage(
   source: KafkaImage['source'],
   jarFolder = usualJarFolder,
 ): KafkaImage {
-  const label = details.Config?.Labels?.['kafka-chaos.java-arguments'];
-  const javaArguments = label === undefined ? ['-cp', `${jarFolder}/*`] : label.split(' ');
+  const label = details.Config?.Labels?.[javaArgumentsLabel];
+  const classes = label === undefined ? ['-cp', `${jarFolder}/*`] : label.split(' ');
+  const javaArguments = [...classes, ...kafkaJvmOptions];
   return { reference, id: details.Id, kafkaVersion, source, javaArguments };
 }

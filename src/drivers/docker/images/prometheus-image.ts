@@ -20,7 +20,6 @@ export async function findPrometheusImage(docker: Docker, say: (line: string) =>
   const pull = async () => (await pullImage(docker, official, say)).reference;
   const build = async () => {
     await buildOnce(docker, fromDebian, async () => {
-      say(`building ${fromDebian.reference} (first time only, takes about half a minute)`);
       const content = {
         packages: ['prometheus', 'base-files'],
         path: '/usr/bin:/bin',

@@ -1,8 +1,9 @@
 /** Gets images that others have built: the copy on the engine, or else from the mirror or the registry. */
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
+import { withProgress } from '../../../base/progress.ts';
 import type { Say } from '../../../base/say.ts';
-import { followEngine } from './build.ts';
+import { type EngineMessage, followEngine } from './build.ts';
 import { findImage } from './definition.ts';
 import { dockerHub, findRegistry, listMirrorNames } from './names.ts';
 import { findLogin } from './registry-login.ts';
@@ -33,10 +34,11 @@ export async function pullImage(docker: Docker, name: string, say: Say): Promise
   const inMirror = listMirrorNames(name);
   const reasons = new Set<string>();
   for (const reference of inMirror.length > 0 ? inMirror : [name]) {
-    say(`pulling ${reference}`);
     const login = await findLogin(findRegistry(reference) ?? dockerHub, say);
     try {
-      await download(docker, reference, login?.authconfig);
+      await withProgress(say, `pulling ${reference}`, (setAmount) =>
+        download(docker, reference, setAmount, login?.authconfig),
+      );
       return { reference, details: await docker.getImage(reference).inspect() };
     } catch (error) {
       reasons.add(describePullError(reference, (error as Error).message, login?.origin));
@@ -45,14 +47,30 @@ export async function pullImage(docker: Docker, name: string, say: Say): Promise
   throw new EnvironmentError([...reasons].join('; '));
 }
 
-async function download(docker: Docker, reference: string, authconfig?: object): Promise<void> {
+async function download(
+  docker: Docker,
+  reference: string,
+  setAmount: (amount: string) => void,
+  authconfig?: object,
+): Promise<void> {
   try {
-    await followEngine(docker, await docker.pull(reference, { authconfig }));
+    await followEngine(docker, await docker.pull(reference, { authconfig }), countDownload(setAmount));
   } catch (error) {
     if (authconfig === undefined || !refused.test((error as Error).message)) throw error;
     // Registries refuse an expired login even for a public image.
-    await download(docker, reference).catch(() => Promise.reject(error));
+    await download(docker, reference, setAmount).catch(() => Promise.reject(error));
   }
+}
+
+/** The engine tells the size of a layer only when its download begins, so there is no total. */
+export function countDownload(setAmount: (amount: string) => void): (message: EngineMessage) => void {
+  const bytesByLayer = new Map<string | undefined, number>();
+  return ({ id, status, progressDetail }) => {
+    if (status !== 'Downloading') return;
+    bytesByLayer.set(id, progressDetail?.current ?? 0);
+    const bytes = bytesByLayer.values().reduce((sum, each) => sum + each);
+    setAmount(`${Math.round(bytes / 1e6)} MB so far`);
+  };
 }
 
 /**

@@ -1,17 +1,17 @@
 /**
  * Provides the image with the Go programs of compose/fault-tools: Toxiproxy with the toxics for Kafka
- * requests, `host`, `relay` and `slow-disk`. Unless the user's mirror has it, the programs are compiled by
- * the Go of this machine, or in the official Go image.
+ * requests, `host`, `relay` and `slow-disk`. The package has them compiled. A clone takes the image from the
+ * user's mirror, or compiles them.
  */
 
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
-import { findProgram } from '../../../base/run-command.ts';
+import { isInstalled, packageFolder } from '../../../base/installation.ts';
+import { withProgress } from '../../../base/progress.ts';
 import type { Say } from '../../../base/say.ts';
-import { ensurePrograms } from '../engine/install.ts';
-import { readArchitecture } from './architecture.ts';
+import { localArchitecture, readArchitecture } from './architecture.ts';
 import { buildImage, buildOnce, nameImage } from './build.ts';
 import { compileInImage, compileLocally } from './compile-go.ts';
 import {
@@ -21,20 +21,18 @@ import {
   hashDefinition,
   type ImageDefinition,
 } from './definition.ts';
+import { findGo, findOrInstallGo, goImage } from './go.ts';
 import { listMirrorNames } from './names.ts';
 import { findLocalCopy, pullImage } from './pull.ts';
 import { readImageSources, tryInTurn } from './source.ts';
 
-/**
- * As in compose/fault-tools/toxiproxy/go.mod. Not the newest: 2.11.0 has the same toxics, but needs a newer
- * Go than Debian 12 has.
- */
-const version = '2.5.0';
+/** Users' scripts name it, so the tag has only the major version of Toxiproxy. */
+export const toxiproxyReference = 'kafka-chaos/toxiproxy:2';
 
-/** The last release of the Go version in the go.mod files. */
-export const goImage = 'golang:1.19.13';
+/** The earlier name, for the scripts and Compose files that still use it. */
+const aliasReference = 'kafka-chaos/toxiproxy:2.5.0';
 
-export const toxiproxyReference = `kafka-chaos/toxiproxy:${version}`;
+const compiling = 'compiling the helper programs';
 
 function defineToxiproxyImage(): ImageDefinition {
   return {
@@ -55,55 +53,82 @@ export async function hasToxiproxyImage(docker: Docker): Promise<boolean> {
  */
 export async function findToxiproxyImage(docker: Docker, { say }: { say: Say }): Promise<string> {
   if (await hasToxiproxyImage(docker)) return toxiproxyReference;
-  await buildOnce(docker, defineToxiproxyImage(), async (folder) => {
-    if (!(await takeFromMirror(docker, say))) await buildToxiproxyImage(docker, folder, say);
+  const { reference, hash } = defineToxiproxyImage();
+  await buildOnce(docker, { reference, hash }, async (folder) => {
+    const packed = findPackedPrograms(await readArchitecture(docker));
+    const copy = await findCopy(docker, { canPull: packed === undefined, say });
+    if (copy === undefined) {
+      if (packed === undefined) await compilePrograms(docker, folder, say);
+      else cpSync(packed, folder, { recursive: true });
+      copyFileSync(join(definitionFolder('fault-tools'), 'Dockerfile'), join(folder, 'Dockerfile'));
+      await buildImage(docker, { reference, context: folder, labels: { [definitionLabel]: hash } });
+    } else {
+      await nameImage(docker, copy, reference);
+    }
+    await nameImage(docker, (await docker.getImage(reference).inspect()).Id, aliasReference);
   });
-  return toxiproxyReference;
+  return reference;
+}
+
+/** Begins the longest step of the first run, for an engine that is being installed on this machine. */
+export async function compileInAdvance(): Promise<void> {
+  const go = findPackedPrograms(localArchitecture) === undefined ? await findGo() : undefined;
+  // If it fails, it fails again when the image is built, and is reported there.
+  if (go !== undefined) await compileLocally(go, localArchitecture).catch(() => {});
+}
+
+/** @returns the folder into which build.ts has compiled them */
+function findPackedPrograms(architecture: string): string | undefined {
+  const folder = join(packageFolder, 'dist/helpers', architecture);
+  // In a clone, the sources may have changed since the last build.
+  return isInstalled && existsSync(folder) ? folder : undefined;
 }
 
 /**
- * No public registry has the image, but a team can push it to its mirror.
- * @returns whether the engine has the image now
+ * Looks for the image under its other names. No public registry has it, but a team can push it to its mirror.
+ * @returns its id
  */
-async function takeFromMirror(docker: Docker, say: Say): Promise<boolean> {
-  const [reference] = listMirrorNames(toxiproxyReference);
-  if (reference === undefined) return false;
+async function findCopy(
+  docker: Docker,
+  { canPull, say }: { canPull: boolean; say: Say },
+): Promise<string | undefined> {
   const { hash } = defineToxiproxyImage();
-  const copy = await findBuiltImage(docker, { reference, hash });
-  if (copy === undefined && !readImageSources().includes('pull')) return false;
-  try {
-    const details = copy ?? (await pullImage(docker, reference, say)).details;
-    const architecture = await readArchitecture(docker);
-    if (details.Config?.Labels?.[definitionLabel] !== hash) {
-      say(`${reference} is not used, because another version of kafka-chaos built it`);
-    } else if (details.Architecture !== architecture) {
-      say(`${reference} is not used, because it is for ${details.Architecture}, not for ${architecture}`);
-    } else {
-      await nameImage(docker, details.Id, toxiproxyReference);
-      return true;
-    }
-  } catch (error) {
-    if (!(error instanceof EnvironmentError)) throw error;
-    say(`${error.message}; kafka-chaos builds the image instead`);
+  const architecture = await readArchitecture(docker);
+  const inMirror = [toxiproxyReference, aliasReference].flatMap(listMirrorNames);
+  for (const reference of [aliasReference, ...inMirror]) {
+    const copy = await findBuiltImage(docker, { reference, hash });
+    if (copy?.Architecture === architecture) return copy.Id;
   }
-  return false;
+  if (!canPull || !readImageSources().includes('pull')) return undefined;
+  const reasons: string[] = [];
+  for (const reference of inMirror) {
+    try {
+      const { details } = await pullImage(docker, reference, say);
+      if (details.Config?.Labels?.[definitionLabel] !== hash) {
+        reasons.unshift(`${reference} is not used, because another version of kafka-chaos built it`);
+      } else if (details.Architecture !== architecture) {
+        reasons.unshift(`${reference} is for ${details.Architecture}, not for ${architecture}`);
+      } else {
+        return details.Id;
+      }
+    } catch (error) {
+      if (!(error instanceof EnvironmentError)) throw error;
+      reasons.push(error.message);
+    }
+  }
+  if (reasons.length > 0) say(`${reasons[0]}; kafka-chaos builds the image instead`);
+  return undefined;
 }
 
-async function buildToxiproxyImage(docker: Docker, folder: string, say: Say): Promise<void> {
-  const { reference, hash } = defineToxiproxyImage();
-  const announcement = `building ${reference} (first time only, takes a minute or two)`;
-  const build = async () => {
-    await ensurePrograms([{ program: 'go', package: 'golang-go' }], 'to build images', say);
-    say(announcement);
-    await compileLocally(docker, folder);
+async function compilePrograms(docker: Docker, folder: string, say: Say): Promise<void> {
+  const build = async (): Promise<void> => {
+    const [go, architecture] = [await findOrInstallGo(say), await readArchitecture(docker)];
+    await withProgress(say, compiling, () => compileLocally(go, architecture, folder));
   };
-  const pull = async () => {
-    const go = (await findLocalCopy(docker, goImage)) ?? (await pullImage(docker, goImage, say));
-    say(announcement);
-    await compileInImage(docker, go.reference, folder);
+  const pull = async (): Promise<void> => {
+    const { reference } = (await findLocalCopy(docker, goImage)) ?? (await pullImage(docker, goImage, say));
+    await withProgress(say, compiling, () => compileInImage(docker, reference, folder));
   };
-  // Without Go on this machine, the image of Go is tried first, because `build` installs packages.
-  await tryInTurn('Toxiproxy', findProgram('go') === undefined ? { pull, build } : { build, pull });
-  copyFileSync(join(definitionFolder('fault-tools'), 'Dockerfile'), join(folder, 'Dockerfile'));
-  await buildImage(docker, { reference, context: folder, labels: { [definitionLabel]: hash } });
+  // Without a recent Go, the image of Go is tried first, because `build` may install packages.
+  await tryInTurn('Toxiproxy', (await findGo()) === undefined ? { pull, build } : { build, pull });
 }

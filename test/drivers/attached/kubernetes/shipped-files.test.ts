@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../../../../src/base/installation.ts';
-import { goImage } from '../../../../src/drivers/docker/images/toxiproxy-image.ts';
+import { goImage } from '../../../../src/drivers/docker/images/go.ts';
 import { newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
 
 const read = (name: string) => readFileSync(join(packageFolder, 'compose/kubernetes', name), 'utf8');

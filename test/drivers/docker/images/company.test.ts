@@ -3,12 +3,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type Docker from 'dockerode';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { maskText } from '../../../../src/base/secrets/mask-text.ts';
 import { compileLocally } from '../../../../src/drivers/docker/images/compile-go.ts';
 import type { DockerConfig } from '../../../../src/drivers/docker/images/docker-config.ts';
 import { readProxies } from '../../../../src/drivers/docker/images/download-proxies.ts';
+import { findGo } from '../../../../src/drivers/docker/images/go.ts';
 import { listMirrorNames } from '../../../../src/drivers/docker/images/names.ts';
 import { findLogin } from '../../../../src/drivers/docker/images/registry-login.ts';
 
@@ -100,7 +100,19 @@ test("the Go image gets the user's proxies, and the host's network only to reach
 
 test('the Go of this machine compiles for the engine', async () => {
   vi.stubEnv('GOOS', 'darwin');
-  install('go', 'echo $GOOS/$GOARCH > "$5"');
-  await compileLocally({ version: async () => ({ Arch: 's390x' }) } as Docker, folder);
+  install('go', 'echo $GOOS/$GOARCH > "$3/node-host"');
+  await compileLocally('go', 's390x', folder);
   expect(readFileSync(join(folder, 'node-host'), 'utf8')).toBe('linux/s390x\n');
+});
+
+test.each([
+  ['echo go version go1.19.8 linux/amd64', undefined],
+  ['echo go version go1.9 linux/amd64', undefined],
+  ['echo "go.mod requires go >= 1.26.0" >&2; exit 1', undefined],
+  ['echo go version go1.26.0 linux/amd64', 'go'],
+  ['echo go version go1.100rc1 darwin/arm64', 'go'],
+])('a Go that answers with %s is used only if it is recent', async (script, found) => {
+  vi.stubEnv('XDG_CACHE_HOME', folder);
+  install('go', script);
+  expect(await findGo()).toBe(found);
 });

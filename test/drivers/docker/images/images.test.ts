@@ -13,7 +13,7 @@ import {
   removeUnfinishedBuilds,
 } from '../../../../src/drivers/docker/images/build.ts';
 import { findVersion } from '../../../../src/drivers/docker/images/build-kafka.ts';
-import { goModules } from '../../../../src/drivers/docker/images/compile-go.ts';
+import { goPrograms } from '../../../../src/drivers/docker/images/compile-go.ts';
 import {
   definitionFolder,
   filesIn,
@@ -21,12 +21,14 @@ import {
   hashDefinition,
   isForContributors,
 } from '../../../../src/drivers/docker/images/definition.ts';
+import { goRelease } from '../../../../src/drivers/docker/images/go.ts';
 import { chooseJava } from '../../../../src/drivers/docker/images/java-image.ts';
 import { findKafkaImage } from '../../../../src/drivers/docker/images/kafka-image.ts';
-import { describePullError } from '../../../../src/drivers/docker/images/pull.ts';
+import { countDownload, describePullError } from '../../../../src/drivers/docker/images/pull.ts';
 import { readImageSources } from '../../../../src/drivers/docker/images/source.ts';
-import { goImage } from '../../../../src/drivers/docker/images/toxiproxy-image.ts';
-import { chooseKafkaVersion, newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
+import { nodeCommand } from '../../../../src/drivers/docker/node-command.ts';
+import { chooseKafkaVersion, defaultSizes, newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
+import { createTopology } from '../../../../src/model/cluster/topology.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -104,6 +106,19 @@ test.each([
   expect(describePullError('apache/kafka:9', message)).toBe(shortened);
 });
 
+test('a pull counts the bytes of all layers', () => {
+  const amounts: string[] = [];
+  const count = countDownload((amount) => amounts.push(amount));
+  for (const [id, status, current] of [
+    ['a', 'Downloading', 5e6],
+    ['b', 'Downloading', 20e6],
+    ['a', 'Downloading', 9e6],
+    ['a', 'Extracting', 1e6],
+  ] as const)
+    count({ id, status, progressDetail: { current } });
+  expect(amounts).toEqual(['5 MB so far', '25 MB so far', '29 MB so far']);
+});
+
 test('finds the version of a jar, and ignores jars with similar names', () => {
   const jars = ['log4j-core-test-1.0.jar', 'log4j-core-2.25.4.jar', 'zookeeper-jute-3.8.4.jar'];
   expect(findVersion(jars, 'log4j-core')).toBe('2.25.4');
@@ -136,7 +151,7 @@ describe('an image definition', () => {
     expect(hashDefinition(folder)).toBe(first);
   });
 
-  test('compiles every Go module with the Go version of its go.mod', () => {
+  test('names every Go program, and the Go release of go.mod', () => {
     const tools = definitionFolder('fault-tools');
     const read = (file: string) => readFileSync(join(tools, file), 'utf8');
     expect(
@@ -145,10 +160,8 @@ describe('an image definition', () => {
           .filter((file) => !isForContributors(file))
           .map(dirname),
       ),
-    ).toEqual(new Set(['.', ...goModules]));
-    for (const module of goModules) {
-      expect(goImage).toContain(`golang:${/^go (.+)$/m.exec(read(`${module}/go.mod`))![1]}.`);
-    }
+    ).toEqual(new Set(['.', ...goPrograms]));
+    expect(read('go.mod')).toContain(`\ngo ${goRelease}.`);
   });
 
   test('is packed with all its files', async () => {
@@ -187,6 +200,19 @@ test('an image has the version that it contains, unless another one was requeste
   );
   expect(chooseKafkaVersion(['kraft'], 'apache/kafka:3.9.2')).toBe('3.9.2');
   expect(chooseKafkaVersion(['kraft'], 'my-kafka:1.0.3')).toBe(newestKafkaVersion);
+});
+
+test.each([
+  ['a pulled image', {}],
+  ['an image with a class archive', { 'kafka-chaos.java-arguments': '@/opt/kafka/jvm.args' }],
+])("the nodes of %s run with Kafka's options for the garbage collector", async (_, labels) => {
+  const Labels = { 'kafka-chaos.kafka-version': '3.9.2', ...labels };
+  const docker = { getImage: () => ({ inspect: async () => ({ Config: { Labels } }) }) } as unknown as Docker;
+  const image = await findKafkaImage(docker, { image: 'any', version: '3.9.2', say: () => {} });
+  for (const node of createTopology('zk', defaultSizes).nodes)
+    expect(nodeCommand(node, image)).toEqual(
+      expect.arrayContaining(['-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20']),
+    );
 });
 
 test("the tag of Confluent's image gives the release of Kafka", () => {

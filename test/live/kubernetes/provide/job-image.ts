@@ -13,11 +13,11 @@ import { findProgram, runCommand } from '../../../../src/base/run-command.ts';
 import { jobImage, kafkaImage } from '../images.ts';
 
 const packageFiles = ['package.json', 'package-lock.json'];
-const toxiproxy = 'compose/fault-tools/toxiproxy';
+const faultTools = 'compose/fault-tools';
 
 /** The Kafka image of the tests must exist. */
 export async function buildJobImage(): Promise<void> {
-  await runCommand(process.execPath, ['build.ts'], { cwd: packageFolder });
+  await runCommand(process.execPath, ['build.ts', '--without-helpers'], { cwd: packageFolder });
   const tools = await provideStandIn('tools', addTools);
   const java = await provideStandIn('java', (root) => {
     for (const program of ['tar', 'gzip']) copy(locate(program), join(root, 'usr/bin', program));
@@ -37,8 +37,8 @@ async function addTools(root: string): Promise<void> {
   copy(join(locate('npm'), '../..'), join(root, 'usr/local/lib/npm'));
   symlinkSync('../lib/npm/bin/npm-cli.js', join(root, 'usr/local/bin/npm'));
   copy((await runCommand('go', ['env', 'GOROOT'])).trim(), join(root, 'usr/local/go'));
-  await runCommand('go', ['list', '-modcacherw', '-deps'], {
-    cwd: join(packageFolder, toxiproxy),
+  await runCommand('go', ['list', '-modcacherw', '-deps', './...'], {
+    cwd: join(packageFolder, faultTools),
     env: { ...process.env, GOMODCACHE: join(root, 'cache/go'), CGO_ENABLED: '0', GOFLAGS: '-buildvcs=false' },
   });
   using project = createFolder();
@@ -51,7 +51,7 @@ async function addTools(root: string): Promise<void> {
 /** Builds it again only if the dependencies have changed. @returns its name */
 async function provideStandIn(name: string, addFiles: (root: string) => unknown): Promise<string> {
   const hash = createHash('sha256');
-  for (const file of ['package-lock.json', `${toxiproxy}/go.sum`])
+  for (const file of ['package-lock.json', `${faultTools}/go.sum`])
     hash.update(readFileSync(join(packageFolder, file)));
   const reference = `kafka-chaos-test/stand-in-${name}:${hash.digest('hex').slice(0, 12)}`;
   if ((await runCommand('docker', ['images', '--quiet', reference])) !== '') return reference;

@@ -1,0 +1,54 @@
+/** Finds a Go that can compile compose/fault-tools: that of this machine, or one from Debian. */
+import { join } from 'node:path';
+import { cacheDirectory } from '../../../base/cache.ts';
+import { EnvironmentError } from '../../../base/errors.ts';
+import { withLock } from '../../../base/lock.ts';
+import { withProgress } from '../../../base/progress.ts';
+import { runCommand } from '../../../base/run-command.ts';
+import type { Say } from '../../../base/say.ts';
+import { ensurePrograms } from '../engine/install.ts';
+import { canUnpackFromDebian, unpackFromDebian } from './debian-packages.ts';
+import { definitionFolder } from './definition.ts';
+
+/** As in compose/fault-tools/go.mod. */
+export const goRelease = '1.26';
+
+export const goImage = `golang:${goRelease}-alpine`;
+
+const unpackedFolder = (): string => join(cacheDirectory(), `go-${goRelease}`);
+const unpackedGo = (): string => join(unpackedFolder(), `usr/lib/go-${goRelease}/bin/go`);
+
+/** @returns the program, or undefined if this machine has no Go, or one that is too old */
+export async function findGo(): Promise<string | undefined> {
+  for (const go of ['go', unpackedGo()]) if (await isRecentEnough(go)) return go;
+  return undefined;
+}
+
+/** In the folder of the module, an older Go switches to a newer one if its settings allow that. */
+async function isRecentEnough(go: string): Promise<boolean> {
+  const printed = await runCommand(go, ['version'], { cwd: definitionFolder('fault-tools') }).catch(() => '');
+  const [, release = '0'] = /\bgo(\d+\.\d+)/.exec(printed) ?? [];
+  return release.localeCompare(goRelease, 'en', { numeric: true }) >= 0;
+}
+
+/**
+ * On Debian, unpacks a recent Go into the cache, which leaves the machine's own Go as it is. On Ubuntu,
+ * installs the Go of the distribution, which then downloads a recent one.
+ * @returns the program
+ * @throws EnvironmentError if neither is possible
+ */
+export async function findOrInstallGo(say: Say): Promise<string> {
+  const present = await findGo();
+  if (present !== undefined) return present;
+  if (canUnpackFromDebian()) {
+    const packages = [`golang-${goRelease}-go`, `golang-${goRelease}-src`];
+    await withProgress(say, `downloading Go ${goRelease}`, () =>
+      withLock('go', () => unpackFromDebian('trixie-backports', packages, unpackedFolder())),
+    );
+  } else {
+    await ensurePrograms([{ program: 'go', package: 'golang-go' }], 'to compile the helper programs', say);
+  }
+  const installed = await findGo();
+  if (installed !== undefined) return installed;
+  throw new EnvironmentError(`the Go of this machine is too old; install Go ${goRelease} or newer`);
+}
