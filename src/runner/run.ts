@@ -30,6 +30,7 @@ import { leaseCluster } from './loop/lease.ts';
 import { moveCoordinators, moveTargetedLeaders } from './loop/move-leaders.ts';
 import { observeCluster, recordBudget } from './loop/observe.ts';
 import type { RunPlan, RunReporter } from './loop/plan.ts';
+import { recordClockSteps } from './loop/record-clock-steps.ts';
 import { recordSettings } from './loop/record-settings.ts';
 import { startRecording } from './loop/recorder.ts';
 import { recover } from './loop/recover.ts';
@@ -184,6 +185,7 @@ export async function runExperiment(
     await participants.stopWriting().catch(() => {});
   }
   recordBudget(scene);
+  recordClockSteps(scene);
   const endNs = clock.now();
   enter('end');
 

@@ -168,7 +168,11 @@ export function createAttachedCluster(
       reasons[ability] ?? 'the nodes of the cluster were not started by kafka-chaos',
     ...abilities,
     ...(engine && { findUnmetNeeds: (needs) => findUnmetNeeds(engine, featuresOfAttachedContainers, needs) }),
-    ...(pods && { watchRemarks: pods.watchRemarks, listSideEffects: pods.listSideEffects }),
+    ...(pods && {
+      watchRemarks: pods.watchRemarks,
+      listSideEffects: pods.listSideEffects,
+      listClocks: pods.listClocks,
+    }),
     ...(java && { javaClients: java }),
   };
 }

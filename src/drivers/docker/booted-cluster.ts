@@ -195,8 +195,8 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...(clientAccess.login?.mechanism.startsWith('SCRAM') && { logins: controlLogins(access) }),
     ...(monitoring !== undefined && {
       prometheus: {
-        start: (signal, aheadMs) =>
-          startPrometheus(docker, { id, topology, proxies, hostOf }, monitoring, signal, aheadMs),
+        start: (signal, clock) =>
+          startPrometheus(docker, { id, topology, proxies, hostOf }, monitoring, signal, clock),
       },
     }),
     ...(hasStandby(topology) && {

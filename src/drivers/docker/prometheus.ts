@@ -2,6 +2,7 @@
  * Metrics of a cluster: each node runs Prometheus' JMX agent, and a Prometheus scrapes them. It shares the
  * network of Toxiproxy, so it reaches every node directly, and faults of links do not disturb it.
  */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
@@ -10,6 +11,7 @@ import { stringify } from 'yaml';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import type { Prometheus, Series } from '../../model/cluster/abilities/prometheus.ts';
 import type { Node, Topology } from '../../model/cluster/topology.ts';
+import { type TimeConverter, unmeasuredClock } from '../../model/cluster/wall-clock.ts';
 import { configurationDirectory } from './configuration.ts';
 import { startContainer } from './container.ts';
 import type { Host } from './hosts.ts';
@@ -118,7 +120,7 @@ export async function startPrometheus(
   cluster: MonitoredCluster,
   { image, rules }: Monitoring,
   signal: AbortSignal,
-  aheadMs = 0,
+  clock: TimeConverter = unmeasuredClock,
 ): Promise<Prometheus> {
   const configuration = `${configurationDirectory}/prometheus.yml`;
   const create = {
@@ -148,20 +150,15 @@ export async function startPrometheus(
   async function request<Data>(resource: string, parameters: Record<string, string> = {}): Promise<Data> {
     const search = new URLSearchParams(parameters);
     for (const name of ['start', 'end'].filter((each) => search.has(each)))
-      search.set(name, (Number(parameters[name]) + aheadMs / 1_000).toFixed(3));
+      search.set(name, (Number(parameters[name]) + clock.getAheadMs() / 1_000).toFixed(3));
     const response = await fetch(`${address}/${resource}?${search}`, { signal });
     const { data, error } = (await response.json()) as { data: Data; error?: string };
     if (error !== undefined) throw new EnvironmentError(`Prometheus: ${error}`);
     return data;
   }
   /** Evaluates an expression for each second since a time (ms). */
-  const query = async (expression: string, sinceMs: number): Promise<Series[]> => {
-    const found = await queryRange(request, expression, { fromS: sinceMs / 1_000, toS: Date.now() / 1_000 });
-    return found.map(({ metric, values }) => ({
-      metric,
-      values: values.map(([atS, value]) => [atS - aheadMs / 1_000, value]),
-    }));
-  };
+  const query = (expression: string, sinceMs: number): Promise<Series[]> =>
+    queryRange(request, expression, { fromS: sinceMs / 1_000, toS: Date.now() / 1_000 });
   await pRetry(
     async () => {
       // The offset gives the rules time to see the scrape.
@@ -172,7 +169,7 @@ export async function startPrometheus(
     },
     { ...startRetries, signal },
   );
-  return { address, aheadMs, request, query };
+  return { address, clock, request, query };
 }
 
 /** Prometheus refuses a request for more than 11,000 values of a series. */

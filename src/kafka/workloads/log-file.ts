@@ -2,9 +2,11 @@
  * The log of a program that kafka-chaos has started. A program can log in a loop, so a file has at most
  * 10 MB: its beginning, the lines around each fault, and its end.
  */
+
 import { createWriteStream } from 'node:fs';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { pluralize } from '../../base/text/words.ts';
+import { getSteadyMs } from '../../model/cluster/steady-time.ts';
 
 /** A program that outlives a run has a function, which names the file of the present run. */
 export type LogPath = string | undefined | (() => string | undefined);
@@ -103,5 +105,5 @@ function openBoundedFile(path: string): BoundedFile {
 /** In the format of Kafka's logs, so that reports find the lines around a fault. */
 function addTime(line: string): string {
   if (line.startsWith('[2')) return line;
-  return `[${new Date().toISOString().replace('.', ',').replace('Z', '')}] INFO ${line}`;
+  return `[${new Date(getSteadyMs()).toISOString().replace('.', ',').replace('Z', '')}] INFO ${line}`;
 }

@@ -1,58 +1,34 @@
-/** How far another clock is ahead of this machine's. A negative offset means that it is behind. */
-import type { EngineReading, EngineSensor } from './abilities/surroundings.ts';
+/** Reads other clocks, and decides which offsets and steps a run can tolerate. */
+import type { EngineSensor } from './abilities/surroundings.ts';
+import { WallClock } from './wall-clock.ts';
 
-/** The other machine read its clock at some time between the request and the response. */
-interface OffsetBounds {
+/** How far another clock is ahead of this machine's. A negative offset means that it is behind. */
+export interface Offset {
   leastMs: number;
   mostMs: number;
-}
-
-export interface Offset extends OffsetBounds {
   /** Exactly 0 if no difference can be proved. */
   aheadMs: number;
 }
 
-/** Clocks drift by less than this during a run. */
-export const toleranceMs = 250;
 const samples = 5;
-/** Both clocks are read in whole milliseconds. */
-const resolutionMs = 2;
 /** Kafka 4 rejects records that are further in its future (log.message.timestamp.after.max.ms). */
 const largestOffsetMs = 3_600_000;
+/**
+ * The shortest timeout that Kafka measures with the wall clock is controller.quorum.fetch.timeout.ms (2 s),
+ * and a fetch waits for up to 0.5 s. So a larger step can start an election in a healthy quorum.
+ */
+const largestStepMs = 1_500;
 
-export async function compareClocks(
-  sensor: Pick<EngineSensor, 'read'>,
-  now: () => number,
-): Promise<OffsetBounds & EngineReading> {
-  const beforeMs = now();
-  const reading = await sensor.read();
-  const { systemMs } = reading;
-  return { ...reading, leastMs: systemMs - now() - resolutionMs, mostMs: systemMs - beforeMs + resolutionMs };
-}
-
+/** Reads the clock several times, because the fastest response gives the narrowest bounds. */
 export async function measureOffset(
   sensor: Pick<EngineSensor, 'read'>,
-  now: () => number = Date.now,
+  clock = new WallClock('the engine'),
 ): Promise<Offset> {
-  let [leastMs, mostMs] = [-Infinity, Infinity];
   for (let sample = 0; sample < samples; sample++) {
-    const found = await compareClocks(sensor, now);
-    leastMs = Math.max(leastMs, found.leastMs);
-    mostMs = Math.min(mostMs, found.mostMs);
+    const askedMs = performance.now();
+    clock.addReading((await sensor.read()).systemMs, askedMs);
   }
-  return { leastMs, mostMs, aheadMs: leastMs <= 0 && mostMs >= 0 ? 0 : Math.round((leastMs + mostMs) / 2) };
-}
-
-/** The system time, but monotonic like the clock of a run. So a jump shows even if both machines jump. */
-export function startSteadyClock(): () => number {
-  const originMs = Date.now() - performance.now();
-  return () => originMs + performance.now();
-}
-
-/** @returns by how much the offset has certainly changed; 0 if that is within the tolerance */
-export function measureJumpMs(before: OffsetBounds, after: OffsetBounds): number {
-  const jumpMs = Math.max(after.leastMs - before.mostMs, before.leastMs - after.mostMs);
-  return jumpMs > toleranceMs ? jumpMs : 0;
+  return { ...clock.getAheadBounds(), aheadMs: clock.getAheadMs() };
 }
 
 /** Such as "3.0 s behind this machine". */
@@ -60,7 +36,17 @@ export const describeOffset = (aheadMs: number): string =>
   `${(Math.abs(aheadMs) / 1_000).toFixed(Math.abs(aheadMs) < 100 ? 3 : 1)} s ${aheadMs > 0 ? 'ahead of' : 'behind'} this machine`;
 
 /** @returns what to do if the offset would change what Kafka does; otherwise undefined */
-export function adviseOnOffset({ leastMs, mostMs }: OffsetBounds): string | undefined {
+export function adviseOnOffset({ leastMs, mostMs }: Omit<Offset, 'aheadMs'>): string | undefined {
   if (leastMs <= largestOffsetMs && mostMs >= -largestOffsetMs) return undefined;
   return 'correct the clock or restart the virtual machine, because Kafka may reject or delete records whose timestamps are more than an hour off';
+}
+
+/** @returns why the latest step of the clock invalidates a run; undefined if it does not */
+export function explainLargeStep(clock: WallClock): string | undefined {
+  const stepMs = clock.getProvedStepMs();
+  if (Math.abs(stepMs) <= largestStepMs) return undefined;
+  // The monotonic clock stops while a machine is asleep, so waking up looks like a step forward.
+  const how = stepMs > 0 ? 'forward' : 'back';
+  const sleep = stepMs > 0 ? ' (or this machine was asleep)' : '';
+  return `the clock of ${clock.owner} jumped ${how} by ${(Math.abs(stepMs) / 1_000).toFixed(1)} s${sleep}, which changes the timeouts of Kafka and its clients`;
 }

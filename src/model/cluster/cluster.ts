@@ -2,6 +2,7 @@
  * A running cluster, as faults, workloads and upgrades use it: plain data, and abilities. A driver has the
  * code behind them.
  */
+
 import { UsageError } from '../../base/errors.ts';
 import {
   type Abilities,
@@ -14,6 +15,7 @@ import type { Access } from './access.ts';
 import type { Coordination } from './migration.ts';
 import type { Journal } from './repairs.ts';
 import type { Node, Role, Topology } from './topology.ts';
+import type { WallClock } from './wall-clock.ts';
 import type { Watched } from './watched.ts';
 
 export interface Cluster extends Partial<Abilities> {
@@ -47,6 +49,8 @@ export interface Cluster extends Partial<Abilities> {
   watched?: Watched;
   /** The first line of the engine's /proc/stat, during a run with an engine on another machine. */
   getEngineStat?(): string | undefined;
+  /** The wall clocks that are being followed. */
+  listClocks?(): readonly WallClock[];
   /** Whether the node belongs to the cluster now. Some nodes join later, and others were removed. */
   isMember(node: Node): boolean;
   coordinatedBy(node: Node): Coordination;

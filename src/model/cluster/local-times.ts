@@ -1,56 +1,73 @@
-/** Converts every timestamp that comes from the engine to the time of this machine. */
+/** Converts every timestamp that comes from the engine to steady time. */
+
 import type { JavaClients } from './abilities/java.ts';
 import type { Logs, Processes } from './abilities/processes.ts';
 import type { Cluster } from './cluster.ts';
+import { getSteadyMs } from './steady-time.ts';
+import type { TimeConverter } from './wall-clock.ts';
 
-type GetOffsetMs = (node: string) => number;
+type IsOnEngine = (node: string) => boolean;
 
-/** @param aheadMs how far the engine's clock is ahead */
-export function withLocalTimes(cluster: Cluster, aheadMs: number): Cluster {
-  if (aheadMs === 0) return cluster;
+/** The threads of a client print their events slightly out of order. */
+const disorderMs = 50;
+
+export function withLocalTimes(cluster: Cluster, clock: TimeConverter): Cluster {
   const { engine, logs, processes, javaClients, prometheus } = cluster;
-  const getOffsetMs = (node: string) => (engine?.runs(node) ? aheadMs : 0);
+  const isOnEngine = (node: string) => engine?.runs(node) ?? false;
   return {
     ...cluster,
-    ...(logs && { logs: convertLogs(logs, getOffsetMs) }),
-    ...(processes && { processes: convertProcesses(processes, getOffsetMs) }),
-    ...(javaClients && { javaClients: convertJavaClients(javaClients, aheadMs) }),
-    ...(prometheus && { prometheus: { start: (signal) => prometheus.start(signal, aheadMs) } }),
+    ...(logs && { logs: convertLogs(logs, clock, isOnEngine) }),
+    ...(processes && { processes: convertProcesses(processes, clock, isOnEngine) }),
+    ...(javaClients && { javaClients: convertJavaClients(javaClients, clock) }),
+    ...(prometheus && { prometheus: { start: (signal) => prometheus.start(signal, clock) } }),
   };
 }
 
-const convertLogs = (logs: Logs, getOffsetMs: GetOffsetMs): Logs => ({
+const convertLogs = (logs: Logs, clock: TimeConverter, isOnEngine: IsOnEngine): Logs => ({
   ...logs,
   async *follow(node, signal, sinceSeconds) {
-    const aheadMs = getOffsetMs(node.name);
-    for await (const line of logs.follow(node, signal, sinceSeconds && sinceSeconds + aheadMs / 1_000))
-      yield convertLogLine(line, aheadMs);
+    if (!isOnEngine(node.name)) return yield* logs.follow(node, signal, sinceSeconds);
+    const since = sinceSeconds && sinceSeconds + clock.getAheadMs() / 1_000;
+    for await (const line of logs.follow(node, signal, since)) yield convertLogLine(line, clock);
   },
 });
 
-const convertProcesses = (processes: Processes, getOffsetMs: GetOffsetMs): Processes => ({
+const convertProcesses = (processes: Processes, clock: TimeConverter, isOnEngine: IsOnEngine): Processes => ({
   ...processes,
   watch: (report, signal) =>
     processes.watch((change) => {
       const { node, atMs } = change;
-      report(atMs === undefined ? change : { ...change, atMs: atMs - getOffsetMs(node) });
+      report(atMs !== undefined && isOnEngine(node) ? { ...change, atMs: clock.toSteadyMs(atMs) } : change);
     }, signal),
 });
 
-const convertJavaClients = (clients: JavaClients, aheadMs: number): JavaClients => ({
+const convertJavaClients = (clients: JavaClients, clock: TimeConverter): JavaClients => ({
   ...clients,
-  start: (program) =>
-    clients.start({
+  start(program) {
+    const convertEvent = createEventConverter(clock);
+    return clients.start({
       ...program,
-      onLine: (line) => program.onLine(convertClientEvent(convertLogLine(line, aheadMs), aheadMs)),
-    }),
+      onLine: (line) => program.onLine(convertEvent(convertLogLine(line, clock))),
+    });
+  },
 });
 
-export const convertLogLine = (line: string, aheadMs: number): string =>
+export const convertLogLine = (line: string, clock: TimeConverter): string =>
   line.replace(/^\[(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d),(\d{3})\]/, (_, seconds, fraction) => {
-    const local = new Date(Date.parse(`${seconds}.${fraction}Z`) - aheadMs);
-    return `[${local.toISOString().slice(0, -1).replace('.', ',')}]`;
+    const steady = new Date(clock.toSteadyMs(Date.parse(`${seconds}.${fraction}Z`)));
+    return `[${steady.toISOString().slice(0, -1).replace('.', ',')}]`;
   });
 
-const convertClientEvent = (line: string, aheadMs: number): string =>
-  line.replace(/(?<="timestamp":)\d+/, (systemMs) => String(Number(systemMs) - aheadMs));
+/**
+ * An event that seems older than the previous one shows a step back that no reading has found yet. It gets
+ * the time of its arrival, because the step would otherwise look like an outage of the client.
+ */
+function createEventConverter(clock: TimeConverter): (line: string) => string {
+  let latestMs = -Infinity;
+  return (line) =>
+    line.replace(/(?<=^\{"timestamp":)\d+/, (timestampMs) => {
+      const steadyMs = clock.toSteadyMs(Number(timestampMs));
+      latestMs = steadyMs < latestMs - disorderMs ? Math.round(getSteadyMs()) : steadyMs;
+      return String(latestMs);
+    });
+}

@@ -1,20 +1,22 @@
+import { getSteadyMs, resetSteadyTime } from '../cluster/steady-time.ts';
 import type { Event, EventBody } from './entry.ts';
 
 /** A monotonic clock: nanoseconds since the run began, independent of corrections of the system time. */
 export interface RunClock {
   startedAt: Date;
   now(): number;
-  /** Converts a system time in milliseconds, such as the time of a log line. */
-  at(systemMs: number): number;
+  /** Converts a steady time in milliseconds, such as the time of a log line from the cluster. */
+  at(steadyMs: number): number;
 }
 
 export function startClock(): RunClock {
   const startNs = process.hrtime.bigint();
-  const startedAt = new Date();
+  const startMs = performance.now();
+  const startedAt = resetSteadyTime(startMs);
   return {
     startedAt,
     now: () => Number(process.hrtime.bigint() - startNs),
-    at: (systemMs) => (systemMs - startedAt.getTime()) * 1e6,
+    at: (steadyMs) => Math.round((steadyMs - getSteadyMs(startMs)) * 1e6),
   };
 }
 

@@ -312,6 +312,8 @@ export type EventBody =
   | FeatureEvents[keyof FeatureEvents]
   /** This program could not run, or its relay did not respond. The time does not count against Kafka. */
   | { kind: 'harness-stall'; fromNs: number; toNs: number; ofRelay?: true }
+  /** A wall clock stepped between two readings. The times in the history are already corrected. */
+  | { kind: 'clock-step'; owner: string; stepMs: number; fromNs: number; toNs: number }
   /** The load of the test machine. `idle` and `stolen` are shares of the time of all processors, 0 to 1. */
   | { kind: 'processors'; fromNs: number; toNs: number; idle: number; stolen: number };
 

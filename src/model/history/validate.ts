@@ -93,6 +93,7 @@ const eventFields: EventFields<Exclude<EventBody, FeatureEvents[keyof FeatureEve
   heap: { node: 'string', liveBytes: 'number' },
   ensemble: { epoch: 'number', writes: 'number', processorMs: 'number' },
   'harness-stall': { fromNs: 'number', toNs: 'number' },
+  'clock-step': { owner: 'string', stepMs: 'number', fromNs: 'time', toNs: 'time' },
   processors: { fromNs: 'number', toNs: 'number', idle: 'number', stolen: 'number' },
 };
 

@@ -31,8 +31,9 @@ export const monitoring: ParticipantKind = {
 /** Records alerts and metrics. If Prometheus does not respond, the run keeps its other results. */
 async function recordAlerts(
   prometheus: Prometheus,
-  { clock, emitQuietly, report, signal }: Scene,
+  { clock: ofRun, emitQuietly, report, signal }: Scene,
 ): Promise<void> {
+  const clock = { ...ofRun, at: (timestampMs: number) => ofRun.at(prometheus.clock.toSteadyMs(timestampMs)) };
   const events = await allSettledOrThrow([readAlerts(prometheus, clock), readMetrics(prometheus, clock)])
     .then((found): EventBody[] => found.flat())
     .catch(({ message }: Error): EventBody[] => {

@@ -1,47 +1,55 @@
 /** Measures the clock of each Kubernetes node that runs a Kafka pod, because it stamps the pod's log. */
-import {
-  measureJumpMs,
-  measureOffset,
-  type Offset,
-  startSteadyClock,
-} from '../../../model/cluster/clock-offset.ts';
+import type { EngineSensor } from '../../../model/cluster/abilities/surroundings.ts';
+import { explainLargeStep, measureOffset } from '../../../model/cluster/clock-offset.ts';
+import { type TimeConverter, unmeasuredClock, WallClock } from '../../../model/cluster/wall-clock.ts';
 import type { PodContainer } from '../cluster-file.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { PodContext } from './pod-context.ts';
 import { formatScript } from './scripts.ts';
 
 export interface PodClocks extends Disposable {
-  /** How far the pod's clock is ahead; 0 while no pod of its Kubernetes node can run a command. */
-  getAheadMs(place: PodContainer): Promise<number>;
+  /** The pod's clock, which is not measured while no pod of its Kubernetes node can run a command. */
+  find(place: PodContainer): Promise<TimeConverter>;
+  list(): WallClock[];
 }
 
-/** Each look for a jump starts kubectl for each Kubernetes node. */
+/** Each reading starts kubectl for each Kubernetes node. */
 const everyMs = 20_000;
 
 export function followPodClocks({ kubectl, pods, places, fail }: PodContext): PodClocks {
-  const now = startSteadyClock();
-  const offsets = new Map<string | undefined, Offset>();
+  const clocks = new Map<string | undefined, WallClock>();
   const getHost = ({ name }: PodContainer) => pods.get(name)?.spec.nodeName;
   const measure = async (place: PodContainer) => {
     const host = getHost(place);
-    // The pod may be restarting.
-    const offset = await measurePodClock(kubectl, place, now).catch(() => undefined);
-    if (offset === undefined || host !== getHost(place)) return;
-    if (!offsets.has(host)) offsets.set(host, offset);
-    if (measureJumpMs(offsets.get(host)!, offset) > 0)
-      fail(`the clock of the Kubernetes node ${host} jumped`);
+    const clock = clocks.get(host) ?? new WallClock(`the Kubernetes node ${host}`);
+    try {
+      await using sensor = startPodSensor(kubectl, place);
+      const read = async () => {
+        const reading = await sensor.read();
+        if (host !== getHost(place)) throw new Error(`pod ${place.name} has moved`);
+        return reading;
+      };
+      await measureOffset({ read }, clock);
+    } catch {
+      // The pod may be restarting.
+      return;
+    }
+    if (!clocks.has(host)) clocks.set(host, clock);
+    const problem = explainLargeStep(clock);
+    if (problem !== undefined) fail(problem);
   };
   let isDisposed = false;
   const timer = setTimeout(async () => {
     for (const [host, [place]] of Map.groupBy(places.values(), getHost))
-      if (offsets.has(host) && !isDisposed) await measure(place!);
+      if (clocks.has(host) && !isDisposed) await measure(place!);
     if (!isDisposed) timer.refresh();
   }, everyMs).unref();
   return {
-    async getAheadMs(place) {
-      if (!offsets.has(getHost(place))) await measure(place);
-      return offsets.get(getHost(place))?.aheadMs ?? 0;
+    async find(place) {
+      if (!clocks.has(getHost(place))) await measure(place);
+      return clocks.get(getHost(place)) ?? unmeasuredClock;
     },
+    list: () => [...clocks.values()],
     [Symbol.dispose]() {
       isDisposed = true;
       clearTimeout(timer);
@@ -49,7 +57,7 @@ export function followPodClocks({ kubectl, pods, places, fail }: PodContext): Po
   };
 }
 
-async function measurePodClock(kubectl: Kubectl, place: PodContainer, now: () => number): Promise<Offset> {
+function startPodSensor(kubectl: Kubectl, place: PodContainer): Pick<EngineSensor, 'read'> & AsyncDisposable {
   const program = kubectl.execute(place.name, place.container, formatScript('clock'));
   let answer = Promise.withResolvers<string>();
   program.onLine((line) => answer.resolve(line));
@@ -60,5 +68,5 @@ async function measurePodClock(kubectl: Kubectl, place: PodContainer, now: () =>
     if (!/^\d+\.\d+$/.test(line)) throw new Error(`cannot read the clock of pod ${place.name}: ${line}`);
     return { systemMs: Number(line) * 1_000 };
   };
-  return await measureOffset({ read }, now).finally(program.end);
+  return { read, [Symbol.asyncDispose]: async () => void (await program.end()) };
 }

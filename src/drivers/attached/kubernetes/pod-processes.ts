@@ -12,6 +12,7 @@ import {
   type ProcessState,
 } from '../../../model/cluster/abilities/processes.ts';
 import { waitForExitBy } from '../../../model/cluster/process-life.ts';
+import { getSteadyMs } from '../../../model/cluster/steady-time.ts';
 import type { Node, Topology } from '../../../model/cluster/topology.ts';
 import type { HeldRules } from '../../docker/packets.ts';
 import { getProxyPort } from '../link-rules.ts';
@@ -59,7 +60,7 @@ export function controlPodProcesses(
     const absence = absences.get(node);
     const { running, startedAt } = readProcessState(status);
     if (absence !== undefined) absence.end ??= findEnd(status, absence.startedAt);
-    if (absence?.end !== undefined && running) absence.restartedAtMs ??= Date.now();
+    if (absence?.end !== undefined && running) absence.restartedAtMs ??= getSteadyMs();
     const before = known.get(node);
     const end = before && findEnd(status, before.startedAt);
     if (before && end) {
@@ -68,11 +69,11 @@ export function controlPodProcesses(
       const exitCode = chooseExitCode(end, { isRemoved, isSignalled: absence !== undefined });
       if (absence === undefined && !isRemoved && (exitCode ?? 0) >= firstSignalCode)
         fail(describeKill(node, end));
-      report({ node, atMs: absence?.endedAtMs ?? Date.now(), running: false, exitCode });
+      report({ node, atMs: absence?.endedAtMs ?? getSteadyMs(), running: false, exitCode });
     }
     if (running && !known.has(node) && !(absence && canKeepDown)) {
       known.set(node, { startedAt, uid: findPod(node)!.metadata.uid });
-      report({ node, atMs: Date.now(), running: true, exitCode: null });
+      report({ node, atMs: getSteadyMs(), running: true, exitCode: null });
     }
     if (absence === undefined && status?.state.waiting?.reason === 'CrashLoopBackOff')
       remark(
@@ -115,7 +116,7 @@ export function controlPodProcesses(
       const ended = signal === 'SIGKILL' ? Promise.resolve() : sender.ended;
       void ended.then(() => {
         if (absences.get(name) !== absence) return;
-        absence.endedAtMs ??= Date.now();
+        absence.endedAtMs ??= getSteadyMs();
         if (canKeepDown) absence.rules ??= keepDown(name);
       });
     },
@@ -123,8 +124,8 @@ export function controlPodProcesses(
       const absence = absences.get(name);
       if (absence === undefined) return;
       absences.delete(name);
-      const { endedAtMs = Date.now(), restartedAtMs = Date.now() } = absence;
-      if (Date.now() - restartedAtMs > intendedRestartMs)
+      const { endedAtMs = getSteadyMs(), restartedAtMs = getSteadyMs() } = absence;
+      if (getSteadyMs() - restartedAtMs > intendedRestartMs)
         remark(describeRestart(name, restartedAtMs - endedAtMs, canKeepDown));
       await (await absence.rules)?.release();
       update(name);

@@ -29,7 +29,7 @@ import { controlPodRemoval } from './pod-removal.ts';
 
 export interface ReachedPods
   extends AsyncDisposable,
-    Required<Pick<Cluster, 'watchRemarks' | 'listSideEffects'>> {
+    Required<Pick<Cluster, 'watchRemarks' | 'listSideEffects' | 'listClocks'>> {
   processes: Processes;
   pausing: Pausing;
   networks: NodeNetworks;
@@ -80,11 +80,10 @@ export async function reachPods(
     networks,
     async *followLog({ name }, signal, sinceSeconds) {
       const place = context.places.get(name)!;
-      const aheadMs = await clocks.getAheadMs(place);
+      const clock = await clocks.find(place);
       // A pod may have logged for months.
-      const since = new Date((sinceSeconds ? sinceSeconds * 1_000 : beganMs) + aheadMs);
-      for await (const line of followPodLog(kubectl, place, since, signal))
-        yield convertLogLine(line, aheadMs);
+      const since = new Date((sinceSeconds ? sinceSeconds * 1_000 : beganMs) + clock.getAheadMs());
+      for await (const line of followPodLog(kubectl, place, since, signal)) yield convertLogLine(line, clock);
     },
     abilities: {
       ...controlPodRemoval(context, journal),
@@ -108,6 +107,7 @@ export async function reachPods(
     watchRemarks(listener) {
       onRemark = listener;
     },
+    listClocks: clocks.list,
     listSideEffects: (needs) => listSideEffects(context, needs),
     async [Symbol.asyncDispose]() {
       clocks[Symbol.dispose]();

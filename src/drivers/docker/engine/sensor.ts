@@ -22,8 +22,9 @@ export async function startSensor(server: {
       if (input.writable) input.write('\n');
       const { value, done } = await lines.next();
       if (done) throw new EnvironmentError("the program that reads the engine's clock has exited");
-      const { systemMs, stat, bootId } = JSON.parse(value);
-      return bootId === ownBootId && server.relay === undefined ? { systemMs } : { systemMs, stat };
+      const { systemMs, monotonicMs, stat, bootId } = JSON.parse(value);
+      const isThisMachine = bootId === ownBootId && server.relay === undefined;
+      return { systemMs, monotonicMs, ...(!isThisMachine && { stat }) };
     },
     [Symbol.dispose]: () => void input.destroy(),
   };

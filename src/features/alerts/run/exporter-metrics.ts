@@ -21,7 +21,7 @@ export interface Consumption {
 
 /** Sends the metrics to Prometheus every 5 s, until `signal` aborts. */
 export async function pushExporterMetrics(
-  { address, aheadMs }: Pick<Prometheus, 'address' | 'aheadMs'>,
+  { address, clock }: Pick<Prometheus, 'address' | 'clock'>,
   consumption: Consumption,
   signal: AbortSignal,
 ): Promise<void> {
@@ -31,7 +31,7 @@ export async function pushExporterMetrics(
   while (!signal.aborted) {
     // During an outage, an exporter has no numbers either.
     await readMetrics()
-      .then((metrics) => addTimestamp(metrics, Date.now() + aheadMs))
+      .then((metrics) => addTimestamp(metrics, Date.now() + clock.getAheadMs()))
       .then((metrics) => pushTimeseries(metrics, { url: `${address}/write`, fetch: send }))
       .catch(() => {});
     await pause(everyMs, signal);

@@ -41,7 +41,7 @@ export function openStage(first: ServiceRun, patienceMs: number): Stage {
         return run.clock.startedAt;
       },
       now: () => run.clock.now(),
-      at: (systemMs) => run.clock.at(systemMs),
+      at: (steadyMs) => run.clock.at(steadyMs),
     },
     logFileOf: first.logFileOf && ((name) => run.logFileOf!(name)),
     signal: failure.signal,

@@ -50,7 +50,7 @@ export interface Processes {
 
 export interface ProcessChange {
   node: string;
-  /** Missing for a process that ran already. */
+  /** A run gets it in steady time. Missing for a process that ran already. */
   atMs?: number;
   running: boolean;
   /** null for a process that runs, or if nobody knows it. */

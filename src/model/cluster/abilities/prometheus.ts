@@ -1,3 +1,5 @@
+import type { TimeConverter } from '../wall-clock.ts';
+
 /** The values of a series, one for each second in which it had data. */
 export interface Series {
   metric: Record<string, string>;
@@ -7,8 +9,8 @@ export interface Series {
 export interface Prometheus {
   /** Of its HTTP API. */
   address: string;
-  /** How far its clock is ahead. Only pushed samples need it, because requests are converted. */
-  aheadMs: number;
+  /** Pushed samples and the times of a series are on this clock. The times in requests are converted. */
+  clock: TimeConverter;
   /**
    * Requests a resource of the API.
    * @throws EnvironmentError with Prometheus' own message
@@ -23,5 +25,5 @@ export interface PrometheusServer {
    * Starts a Prometheus that reads every node and evaluates the rules of the request.
    * @param signal also aborts all later requests
    */
-  start(signal: AbortSignal, aheadMs?: number): Promise<Prometheus>;
+  start(signal: AbortSignal, clock?: TimeConverter): Promise<Prometheus>;
 }

@@ -34,6 +34,8 @@ export interface EngineSensor extends Disposable {
 
 export interface EngineReading {
   systemMs: number;
+  /** Of a clock that never steps, and stops while the machine is paused. Missing if it is unknown. */
+  monotonicMs?: number;
   /** The first line of /proc/stat. Missing if it is unknown, or the same as on this machine. */
   stat?: string;
 }

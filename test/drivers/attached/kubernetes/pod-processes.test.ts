@@ -1,9 +1,11 @@
 /** Kubernetes restarts what a fault has killed. These tests play its part by changing the status of a pod. */
+
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { topologyOf } from '../../../../src/drivers/attached/cluster-file.ts';
 import type { ContainerStatus } from '../../../../src/drivers/attached/kubernetes/pod.ts';
 import { controlPodProcesses } from '../../../../src/drivers/attached/kubernetes/pod-processes.ts';
 import { NotRunningError, type ProcessChange } from '../../../../src/model/cluster/abilities/processes.ts';
+import { getSteadyMs } from '../../../../src/model/cluster/steady-time.ts';
 import { combinedFile } from '../../../entry/commands/combined-file.ts';
 import { createPod } from './pods.ts';
 
@@ -64,7 +66,7 @@ function setUp(helpers: string[]) {
 
 test('with a helper, a killed node stays down until it is started, although its container has restarted', async () => {
   const { processes, report, held, remarks, changes, listChanges } = setUp(['network']);
-  const killedAtMs = Date.now();
+  const killedAtMs = getSteadyMs();
   await processes.signal(node, 'SIGKILL');
   await report(restarted);
   expect(await processes.state(node)).toMatchObject({ running: false, exitCode: 137, startedAt: 'first' });
