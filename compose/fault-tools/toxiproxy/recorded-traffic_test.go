@@ -61,8 +61,7 @@ var (
 		{"kind": "wire-requests", "api": 26, "outcome": 0}, // EndTxn
 	}
 	// sarama and kafka-go look up the valid offsets before they fetch.
-	outOfRange = []event{{"kind": "wire-requests", "api": 1, "outcome": 1}}
-	// platformatic asks for its first producer id with the id 0, as if it already had one.
+	outOfRange      = []event{{"kind": "wire-requests", "api": 1, "outcome": 1}}
 	newProducer     = []event{{"kind": "wire-producers", "created": 1}}
 	ofMostLibraries = [][]event{ofEveryService, ofClassicGroup, ofTransactions, outOfRange, newProducer}
 )
@@ -72,7 +71,7 @@ var recordings = map[string][][]event{
 	"spring":        ofMostLibraries,
 	"librdkafka":    ofMostLibraries,
 	"kafkajs":       ofMostLibraries,
-	"platformatic":  {ofEveryService, ofClassicGroup, ofTransactions, outOfRange},
+	"platformatic":  ofMostLibraries,
 	"kafka-python":  ofMostLibraries,
 	"aiokafka":      ofMostLibraries,
 	"sarama":        {ofEveryService, ofClassicGroup, ofTransactions, newProducer},
@@ -96,8 +95,7 @@ func TestTapReadsRecordedTraffic(t *testing.T) {
 					}
 				}
 			}
-			// platformatic sends version 5 of AddPartitionsToTxn, which is meant for brokers, and which the tap does not read.
-			if line := findLine(lines, event{"kind": "wire-gap"}); line != "" && name != "platformatic" {
+			if line := findLine(lines, event{"kind": "wire-gap"}); line != "" {
 				t.Errorf("the tap could not read a message: %s", line)
 			}
 			path := "testdata/" + name + ".events.gz"

@@ -230,11 +230,18 @@ func readEpochOffsets(m *message, r *kmsg.OffsetForLeaderEpochResponse) {
 }
 
 func readAddedPartitions(m *message, r *kmsg.AddPartitionsToTxnResponse) {
-	// Newer versions are for brokers, and have other fields.
-	m.hasFailed = m.version > 3
 	for _, t := range r.Topics {
 		for _, p := range t.Partitions {
 			m.noteError(p.ErrorCode)
+		}
+	}
+	// From version 4 on. Those versions are meant for brokers, but a client may use them.
+	m.noteError(r.ErrorCode)
+	for _, transaction := range r.Transactions {
+		for _, t := range transaction.Topics {
+			for _, p := range t.Partitions {
+				m.noteError(p.ErrorCode)
+			}
 		}
 	}
 }
@@ -387,7 +394,8 @@ func (m *message) describeMember(protocol, group string, epoch int32, instance *
 }
 
 func readInitProducerID(m *message, q *kmsg.InitProducerIDRequest) {
-	m.hasProducerID = q.ProducerID >= 0
+	// Not every library sends -1 if it has no id yet.
+	_, m.hasProducerID = m.talk.producers.get(q.ProducerID)
 	if isSet(q.TransactionalID) {
 		m.describeClient(event{"transactionMs": q.TransactionTimeoutMillis})
 	}
