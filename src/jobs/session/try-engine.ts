@@ -1,4 +1,7 @@
 /** Tries whether the engine can cause the faults of a plan, before any cluster boots. */
+import type Docker from 'dockerode';
+import { EnvironmentError } from '../../base/errors.ts';
+import { connectEngine, reachEngine } from '../../drivers/docker/engine/engine.ts';
 import {
   featuresOfAttachedContainers,
   featuresOfBootedClusters,
@@ -15,7 +18,7 @@ import type { MissingAbilities } from '../../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { type EquippedExperiment, type Planned, type PlanOptions, plan } from '../../runner/suite/plan.ts';
 import { listClusterNeeds } from '../../runner/suite/service-requests.ts';
-import { findEngine, type Surroundings } from './ask-engine.ts';
+import type { Surroundings } from './ask-engine.ts';
 
 /**
  * Plans as `plan` does, and also skips or refuses the experiments whose faults the engine cannot cause.
@@ -52,16 +55,21 @@ export async function tryFaults(
   const features = running ? featuresOfAttachedContainers : featuresOfBootedClusters;
   const needs = planned.flatMap(({ experiment }) => listClusterNeeds(experiment));
   if (!needs.some((need) => need in features)) return {};
-  let docker = await findEngine();
+  let docker: Docker | undefined;
+  try {
+    docker = (await reachEngine())?.docker;
+  } catch (error) {
+    if (!(error instanceof EnvironmentError)) throw error;
+    // The session reports an engine that does not answer, after the mistakes in the request.
+    return dryRun ? undefined : {};
+  }
   if (docker === undefined || !(await hasToxiproxyImage(docker))) {
     if (dryRun) return undefined;
     // A boot needs all images, and they arrive sooner together.
     if (running === undefined) await prepareEnvironment(cluster, say, signal);
-    else if (docker !== undefined) await findToxiproxyImage(docker, { say });
-    docker = await findEngine();
+    docker = await connectEngine({ install: false, say });
+    await findToxiproxyImage(docker, { say });
   }
-  // The session reports an engine that does not answer.
-  if (docker === undefined) return {};
   return {
     ...(running === undefined && (await findMissingAbilities(docker))),
     ...(await findUnmetNeeds({ docker, image: toxiproxyReference }, features, needs)),
