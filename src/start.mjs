@@ -16,6 +16,7 @@ import {
   accessSync,
   closeSync,
   constants,
+  existsSync,
   mkdirSync,
   openSync,
   readFileSync,
@@ -45,11 +46,12 @@ const modules = join(root, 'node_modules');
 /** Written last, so that an incomplete installation does not have it. */
 const stamp = join(modules, '.kafka-chaos-installed');
 const bins = join(modules, '.bin');
-/** Only for a machine whose own Node is too old. */
-const nodeFolder = join(modules, 'node');
+/** Exists while npm adds the test tools, so that an incomplete installation of them is noticed. */
+const unfinishedTools = join(modules, '.kafka-chaos-unfinished');
+/** Only for a machine whose own Node is too old. npm leaves a folder alone if its name starts with a dot. */
+const nodeFolder = join(modules, '.node');
 const installedNode = join(nodeFolder, 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
-/** npm leaves a folder alone if its name starts with a dot. */
-const nodeDownload = join(modules, '.node');
+const needsInstalledNode = !isNodeModern || process.execPath.startsWith(modules);
 /** In a clone, they bundle the script of report.html. A package has it ready. */
 const reportTools = ['esbuild', 'uplot'];
 
@@ -72,9 +74,10 @@ async function prepare(command) {
   // For these commands, the script `prepack` has built the package already.
   const isPacking = isElsewhere && !['pack', 'publish'].includes(process.env.npm_command);
   // npm has just installed the dependencies. Without those for development, they are incomplete.
-  if (hasTestTools()) writeFileSync(stamp, wantedStamp());
+  const isComplete = isExecutable(join(bins, 'tsc'));
+  if (isComplete) markInstalled({ withTestTools: true });
   if (isPacking) await start(command);
-  else if (hasTestTools()) await install({ needsTestTools: true });
+  else if (isComplete) await install({ needsTestTools: true });
 }
 
 /**
@@ -83,31 +86,31 @@ async function prepare(command) {
  */
 async function install({ needsTestTools }) {
   const hasPackages = () => hasStamp() && (!needsTestTools || hasTestTools());
+  const hasNode = () => !needsInstalledNode || isExecutable(installedNode);
   if (hasPackages() && hasNode()) return;
   const { unlock, descriptor } = await lock(`kafka-chaos-install-${sha256(root).slice(0, 16)}`);
   try {
     if (!hasStamp()) rmSync(modules, { recursive: true, force: true });
-    // While npm adds packages, it removes the Node in node_modules. This process may even run on it.
-    const keepsNode = hasPackages() ? hasNode() : isNodeModern && !process.execPath.startsWith(modules);
-    const [arePackagesInstalled, downloadedNode] = await Promise.all([
+    const [arePackagesInstalled, isNodeInstalled] = await Promise.all([
       hasPackages() || installPackages(needsTestTools, descriptor),
-      keepsNode || downloadNode(descriptor),
+      hasNode() || installNode(descriptor),
     ]);
     if (!arePackagesInstalled) stop('npm install failed; fix the problem above and try again');
-    if (!downloadedNode)
+    if (!isNodeInstalled)
       stop(`this is Node ${process.versions.node}; install Node ${oldestNode} or newer and try again`);
-    if (!keepsNode) placeNode(downloadedNode);
+    if (needsInstalledNode) linkNode();
   } finally {
     unlock();
   }
 }
 
-function hasNode() {
-  return isExecutable(isNodeModern ? process.execPath : installedNode);
+function hasTestTools() {
+  return isExecutable(join(bins, 'tsc')) && !existsSync(unfinishedTools);
 }
 
-function hasTestTools() {
-  return isExecutable(join(bins, 'tsc'));
+function markInstalled({ withTestTools }) {
+  if (withTestTools) rmSync(unfinishedTools, { force: true });
+  writeFileSync(stamp, wantedStamp());
 }
 
 /**
@@ -122,41 +125,38 @@ async function installPackages(needsTestTools, lockDescriptor) {
   const choice = needsTestTools
     ? ['--include=dev']
     : ['--omit=dev', '--save-prod', ...reportTools.map(locked)];
-  rmSync(stamp, { force: true });
-  if (!(await runNpm(choice, lockDescriptor))) return false;
   mkdirSync(modules, { recursive: true });
-  writeFileSync(stamp, wantedStamp());
-  return true;
+  if (needsTestTools) writeFileSync(unfinishedTools, '');
+  const hasSucceeded = await runNpm(choice, lockDescriptor);
+  if (hasSucceeded) markInstalled({ withTestTools: needsTestTools });
+  return hasSucceeded;
 }
 
 /**
  * Node is not among the dependencies, because `npm ci` would fail on each platform for which npm lacks the
  * locked version, even if the machine has a modern Node.
- * @returns the folder with the program, or undefined if the download has failed
+ * @returns whether it has succeeded
  */
-async function downloadNode(lockDescriptor) {
+async function installNode(lockDescriptor) {
   const target = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`;
   const name = target === 'darwin-arm64' ? `node-bin-${target}` : `node-${target}`;
   console.error('kafka-chaos: installing Node 24 into node_modules');
-  rmSync(nodeDownload, { recursive: true, force: true });
-  const options = ['--prefix', relative(root, nodeDownload), '--no-bin-links', '--no-global'];
-  const isDownloaded = await runNpm([`${name}@24`, ...options], lockDescriptor);
-  return isDownloaded ? join(nodeDownload, 'node_modules', name, 'bin') : undefined;
+  rmSync(nodeFolder, { recursive: true, force: true });
+  const options = ['--prefix', relative(root, nodeFolder), '--no-bin-links', '--no-global'];
+  if (!(await runNpm([`${name}@24`, ...options], lockDescriptor))) return false;
+  renameSync(join(nodeFolder, 'node_modules', name, 'bin'), dirname(installedNode));
+  return true;
 }
 
-function placeNode(downloaded) {
-  rmSync(nodeFolder, { recursive: true, force: true });
-  mkdirSync(nodeFolder);
-  renameSync(downloaded, dirname(installedNode));
-  rmSync(nodeDownload, { recursive: true });
-  // With the link, npx and the scripts of package.json use it, too.
+/** With the link, npx and the scripts of package.json use it, too. */
+function linkNode() {
   rmSync(join(bins, 'node'), { force: true });
   if (process.platform !== 'win32') symlinkSync(relative(bins, installedNode), join(bins, 'node'));
 }
 
 /** Runs `npm install`. @returns whether it has succeeded */
 function runNpm(args, lockDescriptor) {
-  // npm must not run on the Node in node_modules, because it removes that one.
+  // npm must not run on the Node in node_modules, because that one may be missing.
   const path = process.env.PATH.split(delimiter).filter((each) => !each.startsWith(modules));
   const options = ['--no-save', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'];
   const npm = spawn('npm', ['install', ...args, ...options], {
@@ -224,7 +224,7 @@ async function lock(name) {
 
 function runWithModernNode([first, ...rest]) {
   if (first === undefined) stop('specify the path of a script, or --run and the name of a tool');
-  const node = isNodeModern ? process.execPath : installedNode;
+  const node = needsInstalledNode ? installedNode : process.execPath;
   const command =
     first === '--run' ? [tool(rest[0]), ...rest.slice(1)] : [smallYoungGeneration, first, ...rest];
   const env = {

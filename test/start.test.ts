@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createFolder } from './jobs/init/folder.ts';
@@ -20,27 +20,56 @@ test('a modern Node runs the script itself, and installs no other Node', () => {
   });
   const printed = execFileSync(process.execPath, ['src/start.mjs', 'script.ts'], { cwd, stdio: 'pipe' });
   expect(String(printed)).toBe(process.execPath);
-  expect(existsSync(join(cwd, 'node_modules/node'))).toBe(false);
+  expect(existsSync(join(cwd, 'node_modules/.node'))).toBe(false);
 });
 
-test('the program does not wait for the test tools, and a test script gets them', () => {
-  const names = ['esbuild', 'uplot'];
-  const packages = Object.fromEntries(names.map((name) => [`node_modules/${name}`, { version: '1.2.3' }]));
+/** A clone with an npm that records its calls, and fails while the file `offline` exists. */
+function createClone() {
+  const locked = ['esbuild', 'uplot'].map((name) => [`node_modules/${name}`, { version: '1.2.3' }]);
+  const copied = ['src/start.mjs', 'src/base/optional-package.ts', 'src/base/installation.ts'];
   const cwd = createFolder({
-    'src/start.mjs': read('src/start.mjs'),
-    'src/cli.ts': '',
+    ...Object.fromEntries(copied.map((file) => [file, read(file)])),
+    'src/cli.ts': `import { findOptionalPackage } from './base/optional-package.ts';
+      if (process.argv[2]) console.log(findOptionalPackage(process.argv[2]));`,
     'test/all.ts': '',
-    'package-lock.json': JSON.stringify({ packages }),
+    'package.json': JSON.stringify({ type: 'module', devDependencies: { database: '1' } }),
+    'package-lock.json': JSON.stringify({ packages: Object.fromEntries(locked) }),
     'bin/npm': `#!/bin/sh
-echo "$@" >> calls
-case "$*" in *--include=dev*) mkdir -p node_modules/.bin && install /dev/null node_modules/.bin/tsc; esac`,
+      echo "$@" >> calls
+      case "$*" in *--include=dev*)
+        mkdir -p node_modules/.bin node_modules/database && install /dev/null node_modules/.bin/tsc
+        echo '{"main":"main.js"}' > node_modules/database/package.json && touch node_modules/database/main.js
+      esac
+      test ! -e offline`,
   });
   chmodSync(join(cwd, 'bin/npm'), 0o755);
   const env = { ...process.env, PATH: `${cwd}/bin:${process.env.PATH}` };
+  return {
+    cwd,
+    run: (...args: string[]) => spawnSync(process.execPath, ['src/start.mjs', ...args], { cwd, env }),
+    listCalls: () => readFileSync(join(cwd, 'calls'), 'utf8').trim().split('\n'),
+  };
+}
+
+test('the program does not wait for the test tools, and a test script gets them', () => {
+  const { run, listCalls } = createClone();
   for (const script of ['src/cli.ts', 'src/cli.ts', 'test/all.ts', 'test/all.ts', 'src/cli.ts'])
-    execFileSync(process.execPath, ['src/start.mjs', script], { cwd, env, stdio: 'pipe' });
-  expect(readFileSync(join(cwd, 'calls'), 'utf8').trim().split('\n')).toEqual([
+    expect(run(script).status).toBe(0);
+  expect(listCalls()).toEqual([
     expect.stringContaining('install --omit=dev --save-prod esbuild@1.2.3 uplot@1.2.3 --no-save'),
     expect.stringContaining('install --include=dev --no-save'),
   ]);
+});
+
+test('a command gets an optional package that comes with the test tools', () => {
+  expect(String(createClone().run('src/cli.ts', 'database').stdout)).toContain('database/main.js');
+});
+
+test('if the test tools cannot be installed, the program still works, and the next test tries again', () => {
+  const { cwd, run, listCalls } = createClone();
+  run('src/cli.ts');
+  writeFileSync(join(cwd, 'offline'), '');
+  const statuses = ['test/all.ts', 'src/cli.ts', 'test/all.ts'].map((script) => run(script).status);
+  expect(statuses).toEqual([2, 0, 2]);
+  expect(listCalls()).toHaveLength(3);
 });

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { isInstalled, packageFolder } from './installation.ts';
@@ -10,15 +10,11 @@ import { isInstalled, packageFolder } from './installation.ts';
  * @returns the path of its main file
  */
 export function findOptionalPackage(name: string): string | undefined {
-  const path = resolvePackage(name);
-  if (path !== undefined || isInstalled || !isTestTool(name)) return path;
-  spawnSync(process.execPath, [join(packageFolder, 'src/start.mjs'), '--install'], {
-    stdio: ['ignore', 2, 2],
-  });
-  return resolvePackage(name);
-}
-
-function resolvePackage(name: string): string | undefined {
+  // Not after a failed lookup, because Node remembers that the package was missing.
+  if (!isInstalled && isMissingTestTool(name)) {
+    const start = join(packageFolder, 'src/start.mjs');
+    spawnSync(process.execPath, [start, '--install'], { stdio: ['ignore', 2, 2] });
+  }
   for (const place of [import.meta.url, join(process.cwd(), 'package.json')]) {
     try {
       return createRequire(place).resolve(name);
@@ -27,6 +23,7 @@ function resolvePackage(name: string): string | undefined {
   return undefined;
 }
 
-function isTestTool(name: string): boolean {
-  return name in JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8')).devDependencies;
+function isMissingTestTool(name: string): boolean {
+  const { devDependencies } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
+  return name in devDependencies && !existsSync(join(packageFolder, 'node_modules', name));
 }
