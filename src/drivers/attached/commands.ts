@@ -9,6 +9,7 @@ import { maskText } from '../../base/secrets/mask-text.ts';
 import type { Pings } from '../../model/cluster/abilities/network.ts';
 import { type Pausing, type Processes, RefusedError } from '../../model/cluster/abilities/processes.ts';
 import { waitForExitBy } from '../../model/cluster/process-life.ts';
+import { getSteadyMs } from '../../model/cluster/steady-time.ts';
 import type { Node } from '../../model/cluster/topology.ts';
 import type { AttachedNode, CommandName } from './cluster-file.ts';
 import { timestamp } from './log-times.ts';
@@ -110,7 +111,7 @@ export async function* followCommand({ logs }: AttachedNode, signal?: AbortSigna
   if (signal?.aborted) stop();
   try {
     for await (const line of createInterface({ input: shell.child.stdout! }))
-      yield `[${timestamp()}] ${line}`;
+      yield `[${timestamp(new Date(getSteadyMs()))}] ${line}`;
     await shell.closed;
     // A command that ends at once must not be repeated in a busy loop.
     await sleep(pollMs);
