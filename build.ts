@@ -61,17 +61,20 @@ if (!process.argv.includes('--without-helpers')) await compileHelpers();
 
 /** Without the compiled programs, the package compiles them during its first run, as a clone does. */
 async function compileHelpers(): Promise<void> {
-  const go = await findOrInstallGo(console.error).catch((error: Error) => {
+  const helpers = join(dist, 'helpers');
+  try {
+    const go = await findOrInstallGo(console.error);
+    for (const architecture of ['amd64', 'arm64']) {
+      const folder = join(helpers, architecture);
+      mkdirSync(folder, { recursive: true });
+      await withProgress(console.error, `compiling the helper programs for ${architecture}`, () =>
+        compileLocally(go, architecture, folder),
+      );
+    }
+  } catch (error) {
     if (!(error instanceof EnvironmentError)) throw error;
-    console.error(`the package will compile its helper programs when it first runs (${error.message})`);
-  });
-  if (go === undefined) return;
-  for (const architecture of ['amd64', 'arm64']) {
-    const folder = join(dist, 'helpers', architecture);
-    mkdirSync(folder, { recursive: true });
-    await withProgress(console.error, `compiling the helper programs for ${architecture}`, () =>
-      compileLocally(go, architecture, folder),
-    );
+    rmSync(helpers, { recursive: true, force: true });
+    console.error(`The package will compile its helper programs during its first run: ${error.message}`);
   }
 }
 

@@ -10,8 +10,9 @@ import { explainUnsupported, type Mode } from '../../model/cluster/mode.ts';
 import type { DockerDriver } from './driver.ts';
 import { connectEngine } from './engine/engine.ts';
 import { type ClusterResources, findLeftovers, removeClusterResources } from './engine/leftovers.ts';
+import { addClassArchive, fewestRunsForArchive } from './images/class-archive.ts';
 import { readAuthVariable } from './images/docker-config.ts';
-import { findKafkaImage } from './images/kafka-image.ts';
+import { findKafkaImage, type KafkaImage } from './images/kafka-image.ts';
 import { compileInAdvance, findToxiproxyImage } from './images/toxiproxy-image.ts';
 
 interface EnvironmentRequest {
@@ -23,11 +24,20 @@ interface EnvironmentRequest {
   /** The image that the user names. */
   image: string | undefined;
   modes?: readonly Mode[];
+  /** How many runs the command has planned. */
+  runCount?: number | undefined;
 }
 
 /** @throws EnvironmentError that says what is missing */
 export async function prepareEnvironment(
-  { kafkaVersion: version, image: given, isVersionOpen, versionOption, modes = [] }: EnvironmentRequest,
+  {
+    kafkaVersion: version,
+    image: given,
+    isVersionOpen,
+    versionOption,
+    modes = [],
+    runCount = 1,
+  }: EnvironmentRequest,
   say: Say,
   signal: AbortSignal,
 ): Promise<DockerDriver> {
@@ -40,10 +50,11 @@ export async function prepareEnvironment(
   signal.throwIfAborted();
   await removeLeftovers(docker, say);
   signal.throwIfAborted();
-  const images = allSettledOrThrow([
-    findKafkaImage(docker, { version, image: given, isVersionOpen, versionOption, say }),
-    findToxiproxyImage(docker, { say }),
-  ] as const);
+  const prepareKafka = async (): Promise<KafkaImage> => {
+    const found = await findKafkaImage(docker, { version, image: given, isVersionOpen, versionOption, say });
+    return runCount < fewestRunsForArchive ? found : await addClassArchive(docker, found, say);
+  };
+  const images = allSettledOrThrow([prepareKafka(), findToxiproxyImage(docker, { say })] as const);
   const [image, toxiproxyImage] = await unlessAborted(images, signal);
   for (const mode of modes) {
     const reason = explainUnsupported(mode, image.kafkaVersion);

@@ -9,6 +9,8 @@ import { type Sharing, shareClusters } from '../../runner/suite/share-clusters.t
 
 export interface DriverRequest {
   cluster: WantedCluster;
+  /** How many runs will use the driver. */
+  runCount?: number;
   /** Alert rules, for a Prometheus in each cluster. */
   rules?: readonly RuleFile[] | undefined;
   /** Without it, each run gets a new cluster. */
@@ -17,12 +19,12 @@ export interface DriverRequest {
 
 /** @param cleanUp removes the last shared clusters */
 export async function prepareDriver(
-  { cluster, rules, sharing }: DriverRequest,
+  { cluster, rules, sharing, runCount }: DriverRequest,
   cleanUp: AsyncDisposableStack,
   say: Say,
   signal: AbortSignal,
 ): Promise<Driver> {
-  const driver = await prepareEnvironment(cluster, say, signal);
+  const driver = await prepareEnvironment({ ...cluster, runCount }, say, signal);
   if (rules !== undefined)
     await unlessAborted(driver.addMonitoring(rules, rules.map(adaptToRun), say), signal);
   return sharing === undefined ? driver : cleanUp.use(shareClusters(driver, say, sharing));

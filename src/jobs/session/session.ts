@@ -125,7 +125,9 @@ export async function openSession(
         ...(rest.gate && { isGated: true, accepted: rest.gate.accepted }),
       };
       const isRequest = 'cluster' in source;
-      const driver = isRequest ? await prepareDriver(source, cleanUp, say, signal) : source;
+      const driver = isRequest
+        ? await prepareDriver({ ...source, runCount: planned.length }, cleanUp, say, signal)
+        : source;
       const openExecutor = isRequest && parallel > 1 ? prepareWorkers(source, say) : undefined;
       const suite = { ...rest, planned, driver, about, folder, retry, openExecutor };
       // A dry run imports this file too, and needs neither the runner nor the reports.

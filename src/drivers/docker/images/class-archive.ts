@@ -10,15 +10,19 @@ import type { Say } from '../../../base/say.ts';
 import { buildImage } from './build.ts';
 import { defineKafkaImage } from './build-kafka.ts';
 import { definitionFolder, findBuiltImage } from './definition.ts';
-import { javaArgumentsLabel, type KafkaImage, kafkaJvmOptions } from './kafka-image.ts';
+import { describeImage, javaArgumentsLabel, type KafkaImage, kafkaJvmOptions } from './kafka-image.ts';
+
+/** From this number of runs on, a command gains more than the archive costs. */
+export const fewestRunsForArchive = 8;
 
 /**
- * Does nothing if the image has the archive, or somebody else has built the image.
+ * Does nothing if the image has the archive, or if it was pulled or named by the user.
+ * @returns the image with the archive
  * @throws EnvironmentError if the build fails
  */
-export async function addClassArchive(docker: Docker, image: KafkaImage, say: Say): Promise<void> {
+export async function addClassArchive(docker: Docker, image: KafkaImage, say: Say): Promise<KafkaImage> {
   const { reference, hash } = defineKafkaImage(image.kafkaVersion);
-  if (image.reference !== reference) return;
+  if (image.reference !== reference || image.source === 'given') return image;
   await withLock(`class-archive-${image.kafkaVersion}`, async () => {
     const built = await findBuiltImage(docker, { reference, hash });
     if (built === undefined || javaArgumentsLabel in built.Config.Labels) return;
@@ -31,4 +35,6 @@ export async function addClassArchive(docker: Docker, image: KafkaImage, say: Sa
       }),
     );
   });
+  const details = await docker.getImage(reference).inspect();
+  return describeImage({ reference, details }, image.kafkaVersion, image.source);
 }

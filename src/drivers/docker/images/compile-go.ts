@@ -14,6 +14,7 @@ import { readArchive } from '../tar.ts';
 import { readArchitecture } from './architecture.ts';
 import { definitionFolder, filesIn, isForContributors } from './definition.ts';
 import { readProxies } from './download-proxies.ts';
+import { readGoProxy } from './go.ts';
 
 /** The folders of compose/fault-tools, with one program each. */
 export const goPrograms = ['toxiproxy', 'node-host', 'relay', 'slow-disk'] as const;
@@ -63,7 +64,7 @@ export async function compileInImage(docker: Docker, image: string, folder: stri
   const files = filesIn(source)
     .filter((file) => !isForContributors(file))
     .map((file) => ({ name: `/src/${file}`, content: readFileSync(join(source, file)) }));
-  const { variables, network } = readProxies();
+  const { variables, network } = readProxies(await readGoProxy());
   const env = { ...variables, ...listGoVariables(await readArchitecture(docker)) };
   const command = ['go', 'build', '-C', '/src', '-o', '/tmp/out/', ...goFlags, './...'];
   const program = { image, command, files, env, network };

@@ -1,6 +1,6 @@
 /** Gets packages of a newer Debian release, without installing them. */
-import { existsSync, globSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, globSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { runCommand } from '../../../base/run-command.ts';
 import { thisMachine } from '../engine/install.ts';
@@ -16,8 +16,10 @@ export const canUnpackFromDebian = (): boolean =>
  */
 export async function unpackFromDebian(release: string, packages: string[], target: string): Promise<void> {
   if (existsSync(target)) return;
-  mkdirSync(dirname(target), { recursive: true });
-  const cwd = mkdtempSync(join(dirname(target), 'unpacking-'));
+  const cwd = `${target}-unpacking`;
+  // A killed process may have left it.
+  rmSync(cwd, { recursive: true, force: true });
+  mkdirSync(cwd, { recursive: true });
   try {
     const sources = join(cwd, 'sources.list');
     writeFileSync(sources, `deb [signed-by=${debianKeys}] ${await findMirror()} ${release} main\n`);

@@ -9,12 +9,15 @@ export const chooseNetwork = (addresses: readonly (string | undefined)[]): 'host
   addresses.some((each = '') => loopback.test(each)) ? 'host' : 'default';
 
 /** Returns the variables that name the user's proxies, and the network from which they can be reached. */
-export function readProxies(): { variables: Record<string, string>; network: 'host' | 'default' } {
+export function readProxies(goProxy = process.env.GOPROXY): {
+  variables: Record<string, string>;
+  network: 'host' | 'default';
+} {
   const { env } = process;
   // These come first, because the user has chosen them for containers.
   const { httpProxy, httpsProxy, noProxy } = readDockerConfig().proxies?.default ?? {};
   const addresses = {
-    GOPROXY: env.GOPROXY,
+    GOPROXY: goProxy,
     HTTP_PROXY: httpProxy || env.HTTP_PROXY || env.http_proxy,
     HTTPS_PROXY: httpsProxy || env.HTTPS_PROXY || env.https_proxy,
   };

@@ -31,6 +31,14 @@ async function isRecentEnough(go: string): Promise<boolean> {
   return release.localeCompare(goRelease, 'en', { numeric: true }) >= 0;
 }
 
+/** @returns the proxy that the user has chosen for the Go of this machine, also with `go env -w` */
+export async function readGoProxy(): Promise<string | undefined> {
+  const read = (env: NodeJS.ProcessEnv): Promise<string> =>
+    runCommand('go', ['env', 'GOPROXY'], { env: { ...env, GOTOOLCHAIN: 'local' } }).catch(() => '');
+  const [chosen, byDefault] = await Promise.all([read(process.env), read({ ...process.env, GOENV: 'off' })]);
+  return chosen === byDefault ? process.env.GOPROXY : chosen.trim();
+}
+
 /**
  * On Debian, unpacks a recent Go into the cache, which leaves the machine's own Go as it is. On Ubuntu,
  * installs the Go of the distribution, which then downloads a recent one.

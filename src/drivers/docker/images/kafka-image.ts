@@ -142,7 +142,7 @@ async function findGivenImage(
 }
 
 /** Images without the label are started like the official image. */
-function describeImage(
+export function describeImage(
   { reference, details }: NamedImage,
   kafkaVersion: string,
   source: KafkaImage['source'],

@@ -4,7 +4,7 @@
  * user's mirror, or compiles them.
  */
 
-import { copyFileSync, cpSync, existsSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
@@ -13,7 +13,7 @@ import { withProgress } from '../../../base/progress.ts';
 import type { Say } from '../../../base/say.ts';
 import { localArchitecture, readArchitecture } from './architecture.ts';
 import { buildImage, buildOnce, nameImage } from './build.ts';
-import { compileInImage, compileLocally } from './compile-go.ts';
+import { compileInImage, compileLocally, goPrograms } from './compile-go.ts';
 import {
   definitionFolder,
   definitionLabel,
@@ -59,7 +59,7 @@ export async function findToxiproxyImage(docker: Docker, { say }: { say: Say }):
     const copy = await findCopy(docker, { canPull: packed === undefined, say });
     if (copy === undefined) {
       if (packed === undefined) await compilePrograms(docker, folder, say);
-      else cpSync(packed, folder, { recursive: true });
+      else copyPrograms(packed, folder);
       copyFileSync(join(definitionFolder('fault-tools'), 'Dockerfile'), join(folder, 'Dockerfile'));
       await buildImage(docker, { reference, context: folder, labels: { [definitionLabel]: hash } });
     } else {
@@ -82,6 +82,14 @@ function findPackedPrograms(architecture: string): string | undefined {
   const folder = join(packageFolder, 'dist/helpers', architecture);
   // In a clone, the sources may have changed since the last build.
   return isInstalled && existsSync(folder) ? folder : undefined;
+}
+
+function copyPrograms(from: string, to: string): void {
+  for (const program of goPrograms) {
+    copyFileSync(join(from, program), join(to, program));
+    // Some package managers do not keep this permission.
+    chmodSync(join(to, program), 0o755);
+  }
 }
 
 /**
@@ -130,5 +138,6 @@ async function compilePrograms(docker: Docker, folder: string, say: Say): Promis
     await withProgress(say, compiling, () => compileInImage(docker, reference, folder));
   };
   // Without a recent Go, the image of Go is tried first, because `build` may install packages.
-  await tryInTurn('Toxiproxy', (await findGo()) === undefined ? { pull, build } : { build, pull });
+  const hasGo = readImageSources().includes('build') && (await findGo()) !== undefined;
+  await tryInTurn('Toxiproxy', hasGo ? { build, pull } : { pull, build });
 }

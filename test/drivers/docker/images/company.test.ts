@@ -8,7 +8,7 @@ import { maskText } from '../../../../src/base/secrets/mask-text.ts';
 import { compileLocally } from '../../../../src/drivers/docker/images/compile-go.ts';
 import type { DockerConfig } from '../../../../src/drivers/docker/images/docker-config.ts';
 import { readProxies } from '../../../../src/drivers/docker/images/download-proxies.ts';
-import { findGo } from '../../../../src/drivers/docker/images/go.ts';
+import { findGo, readGoProxy } from '../../../../src/drivers/docker/images/go.ts';
 import { listMirrorNames } from '../../../../src/drivers/docker/images/names.ts';
 import { findLogin } from '../../../../src/drivers/docker/images/registry-login.ts';
 
@@ -115,4 +115,12 @@ test.each([
   vi.stubEnv('XDG_CACHE_HOME', folder);
   install('go', script);
   expect(await findGo()).toBe(found);
+});
+
+test("the Go image gets the proxy of an old Go's own settings, but not its default", async () => {
+  vi.stubEnv('GOPROXY', undefined);
+  install('go', '[ "$GOENV" = off ] && echo https://default.example || echo https://company.example');
+  expect(await readGoProxy()).toBe('https://company.example');
+  install('go', 'echo https://default.example');
+  expect(await readGoProxy()).toBeUndefined();
 });
