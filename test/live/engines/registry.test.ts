@@ -78,7 +78,9 @@ async function pushOutline(name: string, file: string): Promise<void> {
 }
 
 async function removeImages({ docker } = engine): Promise<void> {
-  for (const { Id } of await docker.listImages()) await docker.getImage(Id).remove({ force: true });
+  // The steps of a build can appear as images once the image itself is gone.
+  for (let images = await docker.listImages(); images.length > 0; images = await docker.listImages())
+    for (const { Id } of images) await docker.getImage(Id).remove({ force: true });
 }
 
 async function listImages({ docker } = engine): Promise<string[]> {
