@@ -43,12 +43,10 @@ async function streamPackages(
   const options = [
     '--quiet',
     // Unpacks the packages without configuring them: that would take three times as long, and nothing here
-    // needs it.
+    // needs it. Leaving out their documentation would take twice as long, and save only 18 MB.
     '--variant=extract',
     `--architectures=${await readDebianArchitecture(docker)}`,
     `--include=${packages.join(',')}`,
-    '--dpkgopt=path-exclude=/usr/share/doc/*',
-    '--dpkgopt=path-exclude=/usr/share/locale/*',
   ];
   // mmdebstrap streams the file system to the engine.
   const { child, closed } = launch(['mmdebstrap', ...options, release, '-', '-'], { timeout: buildLimitMs });
