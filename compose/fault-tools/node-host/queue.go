@@ -53,12 +53,28 @@ func delayPackets(delay time.Duration) (enqueue expr.Any, err error) {
 
 // queueExpression uses the target of iptables, because some kernels lack the queue expression of nftables.
 func queueExpression(queue uint16) expr.Any {
-	const revision, queueCount = 3, 1
+	const name, revision, queueCount = "NFQUEUE", 3, 1
+	loadTarget(name, revision)
 	var options xt.Unknown
 	for _, value := range []uint16{queue, queueCount, bypassIfUnbound, 0} {
 		options = binary.NativeEndian.AppendUint16(options, value)
 	}
-	return &expr.Target{Name: "NFQUEUE", Rev: revision, Info: &options}
+	return &expr.Target{Name: name, Rev: revision, Info: &options}
+}
+
+// loadTarget makes the kernel load the module of an iptables target, by asking about it for IPv4. The kernel cannot find that module
+// for a table that covers both IPv4 and IPv6. Errors are ignored here, because the kernel then rejects the rule with its own reason.
+func loadTarget(name string, revision uint32) {
+	const getRevision, isTarget = 0, 1
+	socket, err := netlink.Dial(unix.NETLINK_NETFILTER, nil)
+	if err != nil {
+		return
+	}
+	defer socket.Close()
+	socket.Send(netfilterMessage(unix.NFNL_SUBSYS_NFT_COMPAT<<8|getRevision, unix.AF_INET, 0,
+		netlink.Attribute{Type: unix.NFTA_COMPAT_NAME, Data: []byte(name + "\x00")},
+		netlink.Attribute{Type: unix.NFTA_COMPAT_REV, Data: binary.BigEndian.AppendUint32(nil, revision)},
+		netlink.Attribute{Type: unix.NFTA_COMPAT_TYPE, Data: binary.BigEndian.AppendUint32(nil, isTarget)}))
 }
 
 func releaseLater(socket *netlink.Conn, queue uint16, delay time.Duration) {
