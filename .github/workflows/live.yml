@@ -29,6 +29,7 @@ jobs:
         suite: ${{ fromJSON(needs.list.outputs.suites) }}
         exclude:
           - suite: engines
+          - suite: guest
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -79,3 +80,14 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: npm run test:engines
+
+  # These tests build a virtual machine from Debian's packages. QEMU emulates it, so the runner needs no KVM.
+  guest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: node:24-bookworm
+      options: --privileged --init --cgroupns host --volume /tmp --volume /var/lib/docker
+    steps:
+      - uses: actions/checkout@v4
+      - run: npm run test:guest

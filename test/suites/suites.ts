@@ -87,6 +87,9 @@ export const slowSuites: readonly LiveSuite[] = [
   suite('engines', 'remote and rootless Docker, Podman, clocks and a registry (needs root on Debian 12)', {
     globalSetup: [removeLeftovers, 'test/live/engines/stand-ins/install-package.ts'],
   }),
+  suite('guest', 'cgroup v2, AppArmor and arm64, emulated by QEMU (needs root on Debian 12)', {
+    globalSetup: ['test/live/guest/before.ts'],
+  }),
   suite('mutants', 'clusters that are broken on purpose: the right experiments must fail'),
   // A test may have to build its image first.
   suite('versions', 'kill-leader on every Kafka version', {

@@ -8,11 +8,19 @@ import {
 import { newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
 import type { StandIn } from './engines.ts';
 
+const connectSource = () => connectEngine({ install: false, say: () => {} });
+
 /** Gives an engine the images that `setup` has put on the ordinary engine, unless it has them. */
-export async function copyImages({ docker }: StandIn): Promise<void> {
-  const source = await connectEngine({ install: false, say: () => {} });
-  const copy = async (name: string) => await text(await docker.loadImage(await source.getImage(name).get()));
-  if (!(await hasToxiproxyImage(docker))) await copy(toxiproxyReference);
-  if ((await findLocalKafkaImage(docker, newestKafkaVersion)) === undefined)
-    await copy((await findLocalKafkaImage(source, newestKafkaVersion))!.reference);
+export async function copyImages(engine: StandIn): Promise<void> {
+  if (!(await hasToxiproxyImage(engine.docker))) await copyImage(engine, toxiproxyReference);
+  await copyKafkaImage(engine, newestKafkaVersion);
+}
+
+export async function copyKafkaImage(engine: StandIn, version: string): Promise<void> {
+  if ((await findLocalKafkaImage(engine.docker, version)) !== undefined) return;
+  await copyImage(engine, (await findLocalKafkaImage(await connectSource(), version))!.reference);
+}
+
+async function copyImage({ docker }: StandIn, name: string): Promise<void> {
+  await text(await docker.loadImage(await (await connectSource()).getImage(name).get()));
 }
