@@ -148,10 +148,17 @@ async function installNode(lockDescriptor) {
   return true;
 }
 
-/** With the link, npx and the scripts of package.json use it, too. */
+/**
+ * For npx and the scripts of package.json, and for scripts that expect npm's package "node". Only the file is
+ * linked: when npm removes a link to a folder, it also removes that folder.
+ */
 function linkNode() {
-  rmSync(join(bins, 'node'), { force: true });
-  if (process.platform !== 'win32') symlinkSync(relative(bins, installedNode), join(bins, 'node'));
+  if (process.platform === 'win32') return;
+  for (const folder of [bins, join(modules, 'node', 'bin')]) {
+    mkdirSync(folder, { recursive: true });
+    rmSync(join(folder, 'node'), { force: true });
+    symlinkSync(relative(folder, installedNode), join(folder, 'node'));
+  }
 }
 
 /** Runs `npm install`. @returns whether it has succeeded */
