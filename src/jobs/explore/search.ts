@@ -109,7 +109,6 @@ export async function continueSearch(
     const result = { faults, judgement, situations, tookMs, ...(what !== undefined && { what }) };
     search.runs.push(result);
     remember(result);
-    say(`${number}: ${listKinds(faults)}: ${what ?? judgement}`);
     if (
       guarantee !== undefined &&
       !search.findings.some((each) => isSameGuarantee(each, { guarantee, id }) && explains(each, faults))
@@ -122,6 +121,8 @@ export async function continueSearch(
       renameSync(getRunFolder(name), kept);
     }
     save();
+    // Only now, so that a schedule that was reported is not repeated after a kill.
+    say(`${number}: ${listKinds(faults)}: ${what ?? judgement}`);
   };
 
   const takeApart = async (finding: Counterexample) => {
@@ -141,8 +142,8 @@ export async function continueSearch(
         finding.tried[key] = isSame ? (healInOrder ? 'broken in order' : 'broken') : 'intact';
         if (isSame) break;
       }
-      say(`${listKinds(some)}: ${finding.tried[key]}`);
       save();
+      say(`${listKinds(some)}: ${finding.tried[key]}`);
       return finding.tried[key] !== 'intact';
     };
     if (finding.shortest === undefined) {

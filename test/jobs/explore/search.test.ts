@@ -145,6 +145,14 @@ describe('a search', () => {
     expect((await explore({ search, forMs: 240_000 })).runs).toBe(0);
   });
 
+  test('stores a schedule before it reports it', async () => {
+    const stored: number[] = [];
+    await explore({
+      until: () => stored.push(readSearch(folder, about.request).runs.length) === 2,
+    });
+    expect(stored).toEqual([1, 2]);
+  });
+
   test('ends if no repetition of a finding can run', async () => {
     expect((await explore({ repetitions: 0 })).error).toBeInstanceOf(EnvironmentError);
   });
