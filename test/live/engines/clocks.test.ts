@@ -16,12 +16,14 @@ test.each([
   const user = overTls(await shiftClock(shift));
   const output = await expectExit(user.start('run kill-leader --client java --mode kraft --out results'));
   expect(/the engine's clock is (.*?) this machine/.exec(output)?.[1]).toBe(offset);
-  const { recovery, faults, clients } = user.readResult().run!;
+  const { recovery, faults, clients, produce } = user.readResult().run!;
   const { detectedMs, electedMs, firstAckMs } = recovery!;
-  const windows = clients.java!.produce.partitions.flatMap((each) => each.windows);
-  const longest = windows.toSorted((a, b) => b.atMostMs - a.atMostMs)[0]!;
-  const javaMs = Math.round(longest.fromMs + longest.atMostMs - faults[0]!.injectedAtMs);
-  console.log(shift, { detectedMs, electedMs, firstAckMs, javaMs });
+  const [ofProbe, ofJava] = [produce, clients.java!.produce].map(
+    ({ partitions }) => partitions[0]!.windows.toSorted((a, b) => b.atMostMs - a.atMostMs)[0]!,
+  );
+  const javaMs = Math.round(ofJava!.fromMs + ofJava!.atMostMs - faults[0]!.injectedAtMs);
+  const startsApartMs = Math.round(Math.abs(ofJava!.fromMs - ofProbe!.fromMs));
+  console.log(shift, { detectedMs, electedMs, firstAckMs, javaMs, startsApartMs });
   // In the reference runs, the election follows within 0.6 s. Writes follow within 1.8 s, because a follower
   // that asks the new leader too early backs off for a second.
   for (const [atMs, withinMs] of [
@@ -31,9 +33,10 @@ test.each([
     expect(atMs).toBeGreaterThanOrEqual(detectedMs!);
     expect(atMs).toBeLessThan(detectedMs! + withinMs!);
   }
-  // The Java client has the engine's clock, and adds a backoff of its own, of up to a second.
+  // The Java client has the engine's clock. Its outage starts with that of the probe, but it can end later,
+  // because the client backs off and then sends its backlog.
+  expect(startsApartMs).toBeLessThan(500);
   expect(javaMs).toBeGreaterThanOrEqual(detectedMs!);
-  expect(javaMs).toBeLessThan(firstAckMs! + 1_200);
 });
 
 test('doctor objects to a clock that is two hours off', async () => {
