@@ -9,7 +9,7 @@ import { build, buildSync, type Metafile, transformSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { EnvironmentError } from './src/base/errors.ts';
-import { withProgress } from './src/base/progress.ts';
+import { withProgress } from './src/base/text/progress.ts';
 import { compileLocally } from './src/drivers/docker/images/compile-go.ts';
 import { isForContributors } from './src/drivers/docker/images/definition.ts';
 import { findOrInstallGo } from './src/drivers/docker/images/go.ts';

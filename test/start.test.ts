@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createFolder } from './jobs/init/folder.ts';
@@ -26,7 +26,7 @@ test('a modern Node runs the script itself, and installs no other Node', () => {
 /** A clone with an npm that records its calls, and fails while the file `offline` exists. */
 function createClone() {
   const locked = ['esbuild', 'uplot'].map((name) => [`node_modules/${name}`, { version: '1.2.3' }]);
-  const copied = ['src/start.mjs', 'src/base/optional-package.ts', 'src/base/installation.ts'];
+  const copied = ['src/start.mjs', ...globSync('src/base/*.ts', { cwd: join(import.meta.dirname, '..') })];
   const cwd = createFolder({
     ...Object.fromEntries(copied.map((file) => [file, read(file)])),
     'src/cli.ts': `import { findOptionalPackage } from './base/optional-package.ts';

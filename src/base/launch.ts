@@ -64,6 +64,11 @@ export function runSync([program, ...args]: string[], env = process.env): SpawnS
   return spawnSync(program!, args, { encoding: 'utf8', env, timeout: blockAtMostMs, killSignal: 'SIGKILL' });
 }
 
+/** Blocks without a time limit, and shows all output on stderr. Use it only before anything has started. */
+export function runSyncAndShow([program, ...args]: string[]): void {
+  spawnSync(program!, args, { stdio: ['ignore', 2, 2] });
+}
+
 /**
  * Runs a command when this process has ended, unless it is disposed before. The system closes the input of
  * the shell then, even after Ctrl-C or a kill -9.

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { isInstalled, packageFolder } from './installation.ts';
+import { runSyncAndShow } from './launch.ts';
 
 /**
  * Finds a package that only some users install. Looks beside this program, and in the folder that it was
@@ -13,7 +13,7 @@ export function findOptionalPackage(name: string): string | undefined {
   // Not after a failed lookup, because Node remembers that the package was missing.
   if (!isInstalled && isMissingTestTool(name)) {
     const start = join(packageFolder, 'src/start.mjs');
-    spawnSync(process.execPath, [start, '--install'], { stdio: ['ignore', 2, 2] });
+    runSyncAndShow([process.execPath, start, '--install']);
   }
   for (const place of [import.meta.url, join(process.cwd(), 'package.json')]) {
     try {

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { withProgress } from '../../src/base/progress.ts';
+import { withProgress } from '../../src/base/text/progress.ts';
 
 afterEach(() => void vi.useRealTimers());
 

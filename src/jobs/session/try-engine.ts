@@ -1,7 +1,6 @@
 /** Tries whether the engine can cause the faults of a plan, before any cluster boots. */
-import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
-import { connectEngine, reachEngine } from '../../drivers/docker/engine/engine.ts';
+import { connectEngine, type EngineConnection, reachEngine } from '../../drivers/docker/engine/engine.ts';
 import {
   featuresOfAttachedContainers,
   featuresOfBootedClusters,
@@ -55,7 +54,7 @@ export async function tryFaults(
   const features = running ? featuresOfAttachedContainers : featuresOfBootedClusters;
   const needs = planned.flatMap(({ experiment }) => listClusterNeeds(experiment));
   if (!needs.some((need) => need in features)) return {};
-  let docker: Docker | undefined;
+  let docker: EngineConnection['docker'] | undefined;
   try {
     docker = (await reachEngine())?.docker;
   } catch (error) {

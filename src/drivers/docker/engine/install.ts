@@ -4,9 +4,9 @@
  */
 import { EnvironmentError } from '../../../base/errors.ts';
 import { withLock } from '../../../base/lock.ts';
-import { withProgress } from '../../../base/progress.ts';
 import { readIfExists } from '../../../base/read-files.ts';
 import { findProgram, runCommand } from '../../../base/run-command.ts';
+import { withProgress } from '../../../base/text/progress.ts';
 
 /** The environment variable that forbids kafka-chaos to install packages, if it is 1. */
 const noInstallVariable = 'KAFKA_CHAOS_NO_INSTALL';

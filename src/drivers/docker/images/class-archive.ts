@@ -5,8 +5,8 @@
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { withLock } from '../../../base/lock.ts';
-import { withProgress } from '../../../base/progress.ts';
 import type { Say } from '../../../base/say.ts';
+import { withProgress } from '../../../base/text/progress.ts';
 import { buildImage } from './build.ts';
 import { defineKafkaImage } from './build-kafka.ts';
 import { definitionFolder, findBuiltImage } from './definition.ts';

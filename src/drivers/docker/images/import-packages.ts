@@ -2,9 +2,9 @@
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { launch, runAfterThisProcess } from '../../../base/launch.ts';
-import { withProgress } from '../../../base/progress.ts';
 import { buildLimitMs, lastLines, requireSuccess } from '../../../base/run-command.ts';
 import type { Say } from '../../../base/say.ts';
+import { withProgress } from '../../../base/text/progress.ts';
 import { ensurePrograms, isDebianLike, thisMachine } from '../engine/install.ts';
 import { formatSources, readAptSources } from './apt-sources.ts';
 import { readDebianArchitecture } from './architecture.ts';

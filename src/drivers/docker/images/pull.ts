@@ -1,8 +1,8 @@
 /** Gets images that others have built: the copy on the engine, or else from the mirror or the registry. */
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
-import { withProgress } from '../../../base/progress.ts';
 import type { Say } from '../../../base/say.ts';
+import { withProgress } from '../../../base/text/progress.ts';
 import { type EngineMessage, followEngine } from './build.ts';
 import { findImage } from './definition.ts';
 import { dockerHub, findRegistry, listMirrorNames } from './names.ts';

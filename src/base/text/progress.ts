@@ -1,6 +1,6 @@
 /** Shows the progress of slow steps that run at the same time, such as downloads and builds. */
-import type { Say } from './say.ts';
-import { joinWithAnd } from './text/words.ts';
+import type { Say } from '../say.ts';
+import { joinWithAnd } from './words.ts';
 
 const reminderIntervalMs = 15_000;
 
