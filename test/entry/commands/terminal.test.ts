@@ -59,7 +59,10 @@ vi.mock('node:os', async (original) => ({ ...(await original<object>()), availab
 vi.mock('../../../src/drivers/docker/environment.ts', () => ({
   prepareEnvironment: async () => ({ readSettings() {} }),
 }));
-vi.mock('../../../src/drivers/docker/images/kafka-image.ts', () => ({ findKafkaImage: async () => ({}) }));
+vi.mock('../../../src/drivers/docker/images/kafka-image.ts', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
+  findKafkaImage: async () => ({}),
+}));
 vi.mock('../../../src/drivers/docker/image-facts.ts', () => ({
   readDocumentedSettings: async () => new Map(),
 }));

@@ -10,14 +10,15 @@ const folder = mkdtempSync(join(tmpdir(), 'librdkafka-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** The program beside a package that only prints its configuration. */
-const program = join(folder, 'kafka/clients/librdkafka-program.ts');
+const program = join(folder, 'src/kafka/clients/librdkafka-program.ts');
 for (const name of [
   'kafka/clients/librdkafka-program.ts',
   'kafka/clients/librdkafka-access.ts',
   'kafka/clients/librdkafka-package.ts',
-  'base/optional-package.ts',
+  'base',
 ])
-  cpSync(join('src', name), join(folder, name));
+  cpSync(join('src', name), join(folder, 'src', name), { recursive: true });
+cpSync('package.json', join(folder, 'package.json'));
 const fake = join(folder, 'node_modules/@confluentinc/kafka-javascript');
 mkdirSync(fake, { recursive: true });
 symlinkSync(join(process.cwd(), 'node_modules/@platformatic'), join(folder, 'node_modules/@platformatic'));
