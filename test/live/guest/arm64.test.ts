@@ -1,6 +1,7 @@
 /**
- * The arm64 helpers of the installed package, in QEMU's user-mode emulation. It translates their instructions,
- * and passes their system calls to this kernel. It has no sockets for nftables, so packet loss is not tested.
+ * The arm64 helpers of the installed package, in QEMU's user-mode emulation. It translates their
+ * instructions, and passes their system calls to this kernel. It has no sockets for nftables, so packet loss
+ * is not tested.
  */
 import { once } from 'node:events';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
