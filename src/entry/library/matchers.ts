@@ -1,7 +1,7 @@
 /** The verdicts of the matchers for test runners, with the messages of their failures. */
 
 import { formatDuration } from '../../base/text/words.ts';
-import { explainCause } from '../../features/service/explain-cause.ts';
+import { explainCause } from '../../features/service/causes/explain-cause.ts';
 import type { TopicRecord } from './cluster.ts';
 import type { ServiceResult } from './service.ts';
 import type { WatchResult } from './watch.ts';

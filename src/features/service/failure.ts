@@ -4,8 +4,8 @@ import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
 import { errorBehindProxy, refusalGap, suspectProxy } from '../proxy-gap.ts';
-import { explainCause, spellRemedies, type UsedLibraries } from './explain-cause.ts';
-import { type Cause, isAboutWaiting, isTimeoutWait } from './measure/cause.ts';
+import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/cause.ts';
+import { explainCause, spellRemedies, type UsedLibraries } from './causes/explain-cause.ts';
 import { type Blame, findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { quoteErrors } from './quote-errors.ts';

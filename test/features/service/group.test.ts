@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { describeGuarantee } from '../../../src/entry/library/matchers.ts';
-import { explainCause } from '../../../src/features/service/explain-cause.ts';
+import { explainCause } from '../../../src/features/service/causes/explain-cause.ts';
 import { explainDamage, findDamage, findWaits } from '../../../src/features/service/failure.ts';
 import { commit, fault, group, measure, type Outputs, signal, stalled, type Timed } from './timed-history.ts';
 

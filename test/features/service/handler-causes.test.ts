@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CauseEvidence } from '../../../src/features/service/measure/cause.ts';
-import { findCauses } from '../../../src/features/service/measure/find-causes.ts';
+import type { CauseEvidence } from '../../../src/features/service/causes/cause.ts';
+import { findCauses } from '../../../src/features/service/causes/index.ts';
 import { describeWaiting } from '../../../src/features/service/statements.ts';
 
 const span = (from: number, to: number) => ({ fromNs: from * 1e9, toNs: to * 1e9 });

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { javaProgram } from '../../../src/drivers/java/java-program.ts';
-import { explainCause } from '../../../src/features/service/explain-cause.ts';
+import { explainCause } from '../../../src/features/service/causes/explain-cause.ts';
 import { startCluster } from '../../../src/index.ts';
 
 const fixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));

@@ -8,7 +8,7 @@ import type { Entry, EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, ms } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
-import { type Cause, type CauseEvidence, isAboutWaiting } from './cause.ts';
+import { type Cause, type CauseEvidence, isAboutWaiting } from '../causes/cause.ts';
 import { serviceClient, trackClients } from './clients.ts';
 import type { Interruption } from './group-history.ts';
 import { isMissing, listGaps, type TrackedInput } from './ledger.ts';

@@ -1,8 +1,8 @@
 /** What a service did with partitions that were added to its input. */
 import { z } from 'zod';
 import { count } from '../../../model/history/measures/schema.ts';
+import type { Cause, CauseEvidence } from '../causes/cause.ts';
 import { growthObstacles } from '../events.ts';
-import type { Cause, CauseEvidence } from './cause.ts';
 
 export const newPartitions = z.object({
   sources: z.array(z.string()).describe('The new input partitions'),

@@ -2,7 +2,7 @@
  * A service that ignores its committed offsets repeats a few seconds of records in a test, but days of
  * records in production. So this fails a run even if duplicates are allowed.
  */
-import type { Cause, CauseEvidence, WireEvidence } from './cause.ts';
+import type { Cause, CauseEvidence, WireEvidence } from '../causes/cause.ts';
 import { sliceNs } from './wire-history.ts';
 
 interface Rewind {

@@ -1,8 +1,8 @@
 /** What a service that never resumed was doing at the end of the run, long after the healing. */
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
+import { isMissing, type JudgedInput } from '../measure/ledger.ts';
+import { getTopic, isUnanswered, type Requests } from '../measure/wire-history.ts';
 import type { Cause, WireEvidence } from './cause.ts';
-import { isMissing, type JudgedInput } from './ledger.ts';
-import { getTopic, isUnanswered, type Requests } from './wire-history.ts';
 
 /** Longer than the longest poll and the longest backoff of any library's defaults. */
 const endingNs = 15_000 * nsPerMs;

@@ -8,21 +8,21 @@ import type { Entry } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { commandSource } from '../endpoint.ts';
+import { findUnreadPartitions } from '../measure/new-partitions.ts';
+import { findRewinds } from '../measure/rewinds.ts';
 import { type Cause, type CauseEvidence, causeKinds } from './cause.ts';
-import { findInvalidRecords, findRepeatedWrites, findStoreLosses } from './handler-causes.ts';
-import { findLossCauses, findRetriesOutOfOrder } from './loss-causes.ts';
+import { findEarlyCommits, findMissingCommits } from './duplicates.ts';
 import {
   findCrashes,
   findDelayedTasks,
   findLateLeaves,
   findRemovedMembers,
   findStoppedConsumer,
-} from './member-causes.ts';
-import { findUnreadPartitions } from './new-partitions.ts';
-import { findEarlyCommits, findMissingCommits } from './offset-causes.ts';
-import { findRewinds } from './rewinds.ts';
-import { findStuckCauses } from './stuck-causes.ts';
-import { findWaitCauses } from './wait-causes.ts';
+} from './ended-instance.ts';
+import { findInvalidRecords, findRepeatedWrites, findStoreLosses } from './handler.ts';
+import { findLossCauses, findRetriesOutOfOrder } from './losses.ts';
+import { findStuckCauses } from './standstills.ts';
+import { findWaitCauses } from './trace-stall.ts';
 
 /** The faults of a run, by what they can explain besides a mistake of the service. */
 export interface OtherFaults {

@@ -1,8 +1,8 @@
 /** Why inputs were lost or reordered, from the service's own requests. This works under any fault. */
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
+import type { JudgedInput } from '../measure/ledger.ts';
+import { getTopic, listRefusals, type Requests, sliceNs } from '../measure/wire-history.ts';
 import type { Cause, WireEvidence } from './cause.ts';
-import type { JudgedInput } from './ledger.ts';
-import { getTopic, listRefusals, type Requests, sliceNs } from './wire-history.ts';
 
 /** The service had the input at some time in this span, before a later input of its partition came out. */
 interface LostInput extends Span {

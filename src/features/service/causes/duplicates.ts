@@ -3,9 +3,9 @@
  * changed hands.
  */
 
+import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from '../measure/group-history.ts';
+import type { JudgedInput } from '../measure/ledger.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
-import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from './group-history.ts';
-import type { JudgedInput } from './ledger.ts';
 
 const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedInput[]][] => [
   ...Map.groupBy(

@@ -3,8 +3,6 @@
  * that hang or fail in the background, so one counts only if the output resumed when it ended.
  */
 import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
-import type { Cause, WireEvidence } from './cause.ts';
-import { longSessionNs } from './member-causes.ts';
 import {
   findSessionMs,
   getTopic,
@@ -12,7 +10,9 @@ import {
   listRefusals,
   type Requests,
   sliceNs,
-} from './wire-history.ts';
+} from '../measure/wire-history.ts';
+import type { Cause, WireEvidence } from './cause.ts';
+import { longSessionNs } from './ended-instance.ts';
 
 /** A healthy client needs up to this long for its backoff, new metadata, a connection and a rebalance. */
 const reactionNs = 5_000 * nsPerMs;

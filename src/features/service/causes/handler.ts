@@ -2,8 +2,8 @@
  * Causes in the code that handles a record: what it does with an error of its store, and with an odd record.
  */
 import { overlap, type Span } from '../../../model/history/measures/time.ts';
+import type { JudgedInput } from '../measure/ledger.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
-import type { JudgedInput } from './ledger.ts';
 
 /**
  * Inputs were lost while the store was away. If the service passed them without ever ending, it has ignored

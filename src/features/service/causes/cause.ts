@@ -1,11 +1,11 @@
 /** A cause of what went wrong with a service, and the evidence in which causes are looked for. */
 
 import { z } from 'zod';
-import type { GroupHistory } from './group-history.ts';
-import type { HandlerHistory } from './handler-history.ts';
-import type { KafkaHistory } from './kafka-history.ts';
-import type { JudgedInput, OutputGap } from './ledger.ts';
-import type { WireHistory } from './wire-history.ts';
+import type { GroupHistory } from '../measure/group-history.ts';
+import type { HandlerHistory } from '../measure/handler-history.ts';
+import type { KafkaHistory } from '../measure/kafka-history.ts';
+import type { JudgedInput, OutputGap } from '../measure/ledger.ts';
+import type { WireHistory } from '../measure/wire-history.ts';
 
 /** The causes of a service that never resumes. */
 const standstills = [

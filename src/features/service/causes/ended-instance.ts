@@ -3,9 +3,9 @@
  * happened to its instance.
  */
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
+import { type GroupState, observationLagNs } from '../measure/group-history.ts';
+import { findSessionMs } from '../measure/wire-history.ts';
 import type { Cause, CauseEvidence } from './cause.ts';
-import { type GroupState, observationLagNs } from './group-history.ts';
-import { findSessionMs } from './wire-history.ts';
 
 /** A session timeout of 10 s, which is a common choice, stays well below this. */
 export const longSessionNs = 20_000 * nsPerMs;

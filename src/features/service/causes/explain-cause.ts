@@ -3,15 +3,15 @@
  * tables in model/cluster/libraries add how the service's own library spells that.
  */
 
-import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
+import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import {
   type CodeRemedy,
   getLibrary,
   type identifyLibraries,
   spellInLibrary,
-} from '../../model/cluster/libraries/index.ts';
-import type { Guarantee } from './events.ts';
-import type { Cause } from './measure/cause.ts';
+} from '../../../model/cluster/libraries/index.ts';
+import type { Guarantee } from '../events.ts';
+import type { Cause } from './cause.ts';
 
 export type UsedLibraries = ReturnType<typeof identifyLibraries>;
 
