@@ -4,8 +4,8 @@ import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
 import { errorBehindProxy, refusalGap, suspectProxy } from '../proxy-gap.ts';
-import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/cause.ts';
 import { explainCause, spellRemedies, type UsedLibraries } from './causes/explain-cause.ts';
+import { type Cause, declarations, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { type Blame, findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { quoteErrors } from './quote-errors.ts';
@@ -135,13 +135,10 @@ export interface ServiceExplanation {
   advice: string[];
 }
 
-/** These causes name only the part of a service that is stuck. A repeated error is closer to the reason. */
-const symptoms: readonly Cause['kind'][] = ['stopped-fetching', 'stopped-writing'];
-
 export const isStuckAtError = ({ worst, causes, errors }: ServiceDamage): boolean =>
   worst.includes('stuck') &&
   errors?.[0]?.isOngoing === true &&
-  causes.every(({ kind }) => symptoms.includes(kind));
+  causes.every(({ kind }) => declarations[kind].isSymptom);
 
 export function explainDamage(damage: ServiceDamage): ServiceExplanation {
   if (isStuckAtError(damage))

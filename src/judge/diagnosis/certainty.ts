@@ -2,7 +2,7 @@
  * What one run proves. Two doubts can justify another run: the miss may be due to chance, or it may depend on
  * the earlier failures that the same service had been through.
  */
-import { isTimeoutWait } from '../../features/service/causes/cause.ts';
+import { isTimeoutWait } from '../../features/service/causes/index.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Result, Results } from '../formats/suite-json.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CauseEvidence } from '../../../src/features/service/causes/cause.ts';
+import type { CauseEvidence } from '../../../src/features/service/causes/evidence.ts';
 import { findCauses } from '../../../src/features/service/causes/index.ts';
 import { describeWaiting } from '../../../src/features/service/statements.ts';
 
@@ -22,9 +22,10 @@ function listCauses(copies: Record<number, number>, more: Partial<CauseEvidence>
     lost: inputs.filter((input) => input.copies === 0),
     ...{ outages: [], absences: [], outputTopics: [], reordered: [], faultNs: 0, wire: undefined },
     ...{ oldAddressDialsNs: [], healedNs: 40e9, endNs: 60e9 },
+    ...{ hasClusterFault: false, hasGroupRequestFault: false, isExactlyOnce: true },
     ...more,
   };
-  return findCauses(evidence, { ofCluster: false, ofGroupRequests: false }, true).map(({ kind }) => kind);
+  return findCauses(evidence).map(({ kind }) => kind);
 }
 
 test.each([

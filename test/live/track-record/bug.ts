@@ -1,4 +1,4 @@
-import type { Cause } from '../../../src/features/service/causes/cause.ts';
+import type { Cause } from '../../../src/features/service/causes/index.ts';
 import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
 import type { Project } from '../libraries/project.ts';
 

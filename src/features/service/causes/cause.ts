@@ -1,57 +1,11 @@
-/** A cause of what went wrong with a service, and the evidence in which causes are looked for. */
+/** How a cause is declared: what it explains, how it is found, and how it is worded. */
 
 import { z } from 'zod';
-import type { GroupHistory } from '../measure/group-history.ts';
-import type { HandlerHistory } from '../measure/handler-history.ts';
-import type { KafkaHistory } from '../measure/kafka-history.ts';
-import type { JudgedInput, OutputGap } from '../measure/ledger.ts';
-import type { WireHistory } from '../measure/wire-history.ts';
+import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';
+import type { CauseEvidence } from './evidence.ts';
 
-/** The causes of a service that never resumes. */
-const standstills = [
-  'delayed-tasks',
-  'unread-partitions',
-  'fixed-partitions',
-  'old-address',
-  'repeated-error',
-  'consumer-stopped',
-  'stopped-fetching',
-  'stopped-writing',
-] as const;
-
-export const causeKinds = [
-  'results-deleted',
-  'early-answer',
-  'invalid-record',
-  'swallowed-error',
-  'commit-before-store',
-  'early-commit',
-  'weak-acks',
-  'dropped-send',
-  'skipped-after-commit-error',
-  'skipped-offsets',
-  'skipped-record',
-  'rewind',
-  'not-idempotent',
-  'no-commit-on-shutdown',
-  'no-commit-on-rebalance',
-  'crash-before-commit',
-  'retried-out-of-order',
-  'crashed',
-  'slow-handler',
-  ...standstills,
-  'needs-broker',
-  'stale-broker',
-  'open-transaction',
-  'long-session',
-  'no-leave',
-  'silent-broker',
-  'slow-rebalance',
-  'backoff',
-] as const;
-
-export const cause = z.object({
-  kind: z.enum(causeKinds).describe('What the evidence shows; docs/reference/services.md explains each kind'),
+/** What the search for a cause has found. run.json stores it, and the wording reads nothing else. */
+export const finding = z.object({
   source: z.string().optional().describe('The input partition or topic that shows it most clearly'),
   inputs: z.int().optional().describe('How many inputs it explains'),
   offset: z.int().optional().describe('The offset of the record, or the one at which the consumer resumed'),
@@ -83,40 +37,49 @@ export const cause = z.object({
   isOfCommand: z.boolean().optional().describe('Whether the input command sent the inputs'),
   acks: z.int().optional().describe('The acks with which the service wrote'),
 });
-export type Cause = z.output<typeof cause>;
+export type Finding = z.output<typeof finding>;
 
-export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistory {
-  /** In the order in which they were sent. */
-  inputs: readonly JudgedInput[];
-  lost: readonly JudgedInput[];
-  stalls: readonly OutputGap[];
-  isStuck: boolean;
-  /** The topic behind the HTTP API, if it is known. */
-  relay?: string | undefined;
-  /** Whether the inputs went to an API. */
-  isHttp?: boolean;
-  reordered: readonly JudgedInput[];
-  outputTopics: readonly string[];
-  /** When the first fault began. */
-  faultNs: number;
-  /** When the last fault was healed. */
-  healedNs: number;
-  /** When the last input was sent. */
-  endNs: number;
-  wire: WireHistory | undefined;
+/** A finding of a search that several causes share. */
+export type FindingOf<Kind extends string> = Finding & { kind: Kind };
+
+export interface Wording {
+  /** A short imperative. */
+  action: string;
+  evidence: string;
+  /** It holds for every library. */
+  advice: string;
+  /** The tables in model/cluster/libraries say how the service's own library spells them. */
+  remedies?: CodeRemedy[];
 }
 
-export type WireEvidence = CauseEvidence & { wire: WireHistory };
+export interface CauseDeclaration<Kind extends string = string> {
+  /**
+   * `damage`: lost, repeated or reordered records. `standstill`: a wait that no timeout would have ended.
+   * `timeout`: a wait that another value of a timeout shortens. `wait`: any other wait.
+   */
+  explains: 'damage' | 'standstill' | 'timeout' | 'wait';
+  /** The cause is left out if one of these is found, because they explain the same evidence better. */
+  yieldsTo?: readonly Kind[];
+  /** Once it is found, the causes after it in the list get no lost inputs, or are not searched at all. */
+  accountsFor?: 'all-losses' | 'everything';
+  /** Its advice achieves only at-least-once processing, because the next crash still duplicates records. */
+  isAboutCommits?: true;
+  /** It names only the part of a service that is stuck. A repeated error is closer to the reason. */
+  isSymptom?: true;
+  /** @returns undefined unless the evidence shows the cause */
+  find(evidence: CauseEvidence): Finding | undefined;
+  /** @param library the name of the service's client library */
+  word(found: Finding, library: string): Wording;
+}
 
-/** Other values of timeouts shorten these waits. */
-export const isTimeoutWait = ({ kind }: Cause): boolean =>
-  ['open-transaction', 'long-session', 'no-leave', 'silent-broker', 'slow-rebalance'].includes(kind);
+/** The keys are the ids that run.json stores as `kind`. The most harmful cause comes first. */
+export type CauseDeclarations = Record<string, CauseDeclaration>;
 
-/** No timeout would have ended the wait. */
-export const isStandstill = ({ kind }: Cause): boolean =>
-  kind === 'needs-broker' || standstills.some((each) => each === kind);
-
-export const isAboutWaiting = (cause: Cause): boolean =>
-  isTimeoutWait(cause) ||
-  isStandstill(cause) ||
-  ['crashed', 'slow-handler', 'stale-broker', 'backoff'].includes(cause.kind);
+/** Takes the first finding of one cause from a search that several causes share. */
+export const select =
+  <Kind extends string>(
+    kind: NoInfer<Kind>,
+    search: (evidence: CauseEvidence) => FindingOf<Kind>[] | undefined,
+  ): CauseDeclaration['find'] =>
+  (evidence) =>
+    search(evidence)?.find((each) => each.kind === kind);

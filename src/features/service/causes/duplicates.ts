@@ -1,71 +1,97 @@
-/**
- * Causes that the committed offsets show: they were ahead of the output, or behind it when a partition
- * changed hands.
- */
+/** Why inputs came out twice, or in another order. */
 
+import { overlap } from '../../../model/history/measures/time.ts';
 import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from '../measure/group-history.ts';
-import type { JudgedInput } from '../measure/ledger.ts';
-import type { Cause, CauseEvidence } from './cause.ts';
+import { groupBySource, type JudgedInput } from '../measure/ledger.ts';
+import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
+import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
+import { countInputs, describeOffsets, useTransactions } from './phrases.ts';
+import { listWrites } from './trace-losses.ts';
 
-const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedInput[]][] => [
-  ...Map.groupBy(
-    inputs.filter(({ offset }) => offset !== undefined).sort((a, b) => a.offset! - b.offset!),
-    ({ source }) => source,
-  ),
-];
-
-const sortByDistance = (causes: Cause[]): Cause[] => {
-  const getDistance = (cause: Cause) => Math.abs(cause.committedOffset! - cause.outputOffset!);
-  return causes.sort((a, b) => getDistance(b) - getDistance(a));
-};
-
-/**
- * An instance ended while the committed offset was ahead of the output, and the inputs in between were lost.
- * They must be most of the lost inputs, because a service that drops single records also commits their
- * offsets.
- */
-export function findEarlyCommits({ inputs, lost, commits, interruptions }: CauseEvidence): Cause[] {
-  const isLost = new Set(lost);
-  let explained = 0;
-  const causes = groupBySource(inputs).flatMap(([source, own]) =>
-    own.flatMap((next, index): Cause[] => {
-      if (isLost.has(next) || !isLost.has(own[index - 1]!)) return [];
-      const skipped = own.slice(
-        own.findLastIndex((input, at) => at < index && !isLost.has(input)) + 1,
-        index,
-      );
-      const last = skipped.at(-1)!;
-      const committed = commits.find((each) => each.source === source && each.offset > last.offset!);
-      // A consumer can even commit an input that has not been written yet.
-      const heldNs = Math.min(last.sentNs, (committed?.timeNs ?? Infinity) - observationLagNs);
-      const hasEnded = interruptions.some(
-        ({ fromNs, toNs }) => heldNs < toNs && fromNs < (next.first?.timeNs ?? Infinity),
-      );
-      // The next consumer has resumed at the committed offset.
-      if (!hasEnded || committed === undefined || committed.offset > next.offset!) return [];
-      explained += skipped.length;
-      return [
-        {
-          kind: 'early-commit',
-          source,
-          committedOffset: committed.offset,
-          outputOffset: skipped[0]!.offset!,
-        },
-      ];
+export const duplicateCauses = {
+  'not-idempotent': {
+    explains: 'damage',
+    find({ oddInputs, hasStore, inputs, isExactlyOnce }) {
+      const { length } = inputs.filter(({ copies }) => copies > 1);
+      // Kafka's transactions cover neither a store nor a record that is in the topic twice.
+      const needsIdempotence = hasStore || oddInputs.some(({ oddity }) => oddity === 'repeated');
+      return isExactlyOnce && needsIdempotence && length > 0 ? { inputs: length } : undefined;
+    },
+    word: (cause) => ({
+      action: 'Make the write idempotent',
+      evidence: `the write is not idempotent: ${countInputs(cause)} had more than one result`,
+      advice:
+        'Recognize the id of a record that was already handled, for example with a unique key and INSERT … ON CONFLICT DO NOTHING. If duplicates are acceptable, use --expect at-least-once.',
     }),
-  );
-  return explained > lost.length / 2 ? sortByDistance(causes) : [];
+  },
+  'no-commit-on-shutdown': {
+    explains: 'damage',
+    yieldsTo: ['rewind'],
+    isAboutCommits: true,
+    find: select('no-commit-on-shutdown', findMissingCommits),
+    word: (cause) => ({
+      action: 'Commit on shutdown',
+      evidence: `offsets are not committed on shutdown: after an instance had received SIGTERM, ${describeOffsets(cause)}`,
+      advice: 'On SIGTERM, finish the current records, flush the producer, commit, and close the consumer.',
+      remedies: ['close-on-shutdown'],
+    }),
+  },
+  'no-commit-on-rebalance': {
+    explains: 'damage',
+    // A consumer that has dropped out of its group cannot commit, and may crash because of that.
+    yieldsTo: ['rewind', 'slow-handler'],
+    isAboutCommits: true,
+    find: select('no-commit-on-rebalance', findMissingCommits),
+    word: (cause) => ({
+      action: 'Commit when a partition is revoked',
+      evidence: `offsets are not committed when a rebalance revokes a partition: ${describeOffsets(cause)}`,
+      advice:
+        'Flush the producer and commit in the callback for revoked partitions. Without such a callback, commit more often.',
+      remedies: ['commit-on-revoke'],
+    }),
+  },
+  'crash-before-commit': {
+    explains: 'damage',
+    yieldsTo: ['rewind', 'slow-handler', 'not-idempotent'],
+    find: select('crash-before-commit', findMissingCommits),
+    word: (cause) => ({
+      action: 'Use transactions',
+      evidence: `an instance crashed between its output and its commit: ${describeOffsets(cause)}`,
+      advice: `${useTransactions}.`,
+    }),
+  },
+  'retried-out-of-order': {
+    explains: 'damage',
+    find: searchRequests(findRetriesOutOfOrder),
+    word: () => ({
+      action: 'Keep retried writes in order',
+      evidence:
+        'writes of the output failed, and the producer is not idempotent, so later writes could overtake them',
+      advice:
+        'Send a record only after the previous one with its key was acknowledged, or send in order with an idempotent producer. If the order does not matter, use --any-order.',
+      remedies: ['keep-order'],
+    }),
+  },
+} as const satisfies CauseDeclarations;
+
+type MissingCommit = FindingOf<'no-commit-on-shutdown' | 'no-commit-on-rebalance' | 'crash-before-commit'>;
+
+/** The partition whose committed offset is furthest from its output comes first. */
+export function sortByDistance<Found extends Finding>(found: Found[]): Found[] {
+  const getDistance = (each: Found): number => Math.abs(each.committedOffset! - each.outputOffset!);
+  return found.sort((a, b) => getDistance(b) - getDistance(a));
 }
 
 /**
  * After a change of the group, a consumer resumed at the committed offset, and repeated everything that had
  * been output since.
  */
-export function findMissingCommits(evidence: CauseEvidence): Cause[] {
-  const { inputs, changes, commits } = evidence;
-  const causes = groupBySource(inputs).flatMap(([source, own]) => {
+function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
+  const { inputs, changes, commits, hasClusterFault, hasGroupRequestFault, isExactlyOnce } = evidence;
+  if (hasClusterFault) return [];
+  const found = groupBySource(inputs).flatMap(([source, own]) => {
     const repeatedAfter = own.map((input) => findRepeatingChange(input, changes));
-    return changes.flatMap((change): Cause[] => {
+    return changes.flatMap((change): MissingCommit[] => {
       const [from, to] = [repeatedAfter.indexOf(change), repeatedAfter.lastIndexOf(change)];
       if (from === -1 || !own.slice(from, to).every(({ copies }) => copies > 1)) return [];
       // A producer that retries also writes duplicates, but they do not begin at a committed offset.
@@ -78,7 +104,11 @@ export function findMissingCommits(evidence: CauseEvidence): Cause[] {
       return kind === undefined ? [] : [{ kind, source, ...offsets }];
     });
   });
-  return sortByDistance(causes);
+  // With at-least-once delivery, duplicates after a crash are no mistake. Neither is a commit that a fault has
+  // blocked, but transactions would have prevented the duplicates even so.
+  return sortByDistance(found).filter(({ kind }) =>
+    kind === 'crash-before-commit' ? isExactlyOnce : !hasGroupRequestFault,
+  );
 }
 
 /**
@@ -101,7 +131,7 @@ function explainChange(
   { interruptions }: CauseEvidence,
   change: GroupChange,
   source: string,
-): Cause['kind'] | undefined {
+): MissingCommit['kind'] | undefined {
   const earlier = interruptions.filter(({ fromNs }) => fromNs < change.toNs);
   // A frozen instance repeats the records that it held when it resumes, whatever it has committed.
   if (earlier.some(({ by }) => by === 'SIGSTOP')) return undefined;
@@ -110,4 +140,15 @@ function explainChange(
   if (reasons.size === 0) return undefined;
   if (!reasons.has('SIGTERM')) return 'crash-before-commit';
   return reasons.size === 1 ? 'no-commit-on-shutdown' : undefined;
+}
+
+/** Without idempotence, a later write can overtake one that is retried. */
+function findRetriesOutOfOrder(evidence: WireEvidence): Finding | undefined {
+  const { reordered, wire } = evidence;
+  if (wire.clients.some(({ isIdempotent }) => isIdempotent)) return undefined;
+  const { failed } = listWrites(evidence);
+  // A handler that works in parallel also changes the order while nothing fails.
+  const wasRetried = ({ sentNs, first }: JudgedInput): boolean =>
+    failed.some((each) => overlap(each, { fromNs: sentNs, toNs: first!.timeNs }));
+  return reordered.length > 0 && reordered.every(wasRetried) ? { inputs: reordered.length } : undefined;
 }

@@ -1,98 +1,111 @@
-/**
- * Causes that the members of the group show: one stayed for too long, or one left although nothing had
- * happened to its instance.
- */
+/** An instance that had ended or frozen left a transaction or a group member behind, for which others waited. */
+import { formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
-import { type GroupState, observationLagNs } from '../measure/group-history.ts';
+import { listDepartures, observationLagNs } from '../measure/group-history.ts';
 import { findSessionMs } from '../measure/wire-history.ts';
-import type { Cause, CauseEvidence } from './cause.ts';
+import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
+import type { CauseEvidence } from './evidence.ts';
+import { askForValues, describeSession } from './phrases.ts';
+import { reactionNs, sumLengthsNs, traceStall } from './trace-stall.ts';
 
 /** A session timeout of 10 s, which is a common choice, stays well below this. */
-export const longSessionNs = 20_000 * nsPerMs;
+const longSessionNs = 20_000 * nsPerMs;
 /** A consumer that closes leaves its group at once. */
 const lateLeaveNs = 5_000 * nsPerMs;
-/**
- * A consumer that restarts after an error has kept up until then. A slow one is behind by at least this much.
- */
-const slowFromNs = 4_000 * nsPerMs;
-/** A service that fails closes its consumer shortly before its process exits. */
-const exitWithinNs = 1_000 * nsPerMs;
+/** Brokers look for expired transactions every 10 s, so a timeout of 10 s takes up to 20 s. */
+const longTransactionNs = 25_000 * nsPerMs;
+/** The reader of the output notices an open transaction only when its fetch returns. */
+const noticedWithinNs = 2_000 * nsPerMs;
 
-/**
- * The states in which a member of the previous state is missing. A static member that was replaced has not
- * left.
- */
-const listDepartures = (states: readonly GroupState[]): GroupState[] =>
-  states.filter(({ members }, index) =>
-    states[index - 1]?.members.some(({ name }) => members.every((member) => member.name !== name)),
-  );
+export const endedInstanceCauses = {
+  'open-transaction': {
+    explains: 'timeout',
+    find: findOpenTransaction,
+    word: ({ instance, waitedMs = 0 }) => ({
+      action: 'Shorten the transaction timeout',
+      evidence: `the transaction timeout is long: after instance ${instance} had stopped, a transaction stayed open for ${formatDuration(waitedMs)}, and read_committed consumers could not read the output behind it, even that of other instances`,
+      advice: `Shorten transaction.timeout.ms only if your transactions are much shorter, because an expired transaction is aborted. ${askForValues}`,
+    }),
+  },
+  'long-session': {
+    explains: 'timeout',
+    yieldsTo: ['needs-broker'],
+    find: (evidence) => findAwaitedSession(evidence) ?? select('long-session', findLateLeaves)(evidence),
+    word: (cause) => ({
+      action: "Shorten the consumer's session timeout",
+      evidence: `${describeSession(cause)}: after instance ${cause.instance} had failed, its consumer ${describeStay(cause)}`,
+      advice: `Shorten the session timeout, but keep it longer than the failover of the group coordinator. ${askForValues}`,
+    }),
+  },
+  'no-leave': {
+    explains: 'timeout',
+    find: select('no-leave', findLateLeaves),
+    word: (cause) => ({
+      action: 'Leave the group on shutdown',
+      evidence: `the consumer does not leave its group on shutdown: after instance ${cause.instance} had exited, its consumer ${describeStay(cause)}`,
+      advice:
+        'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so give each instance its own group.instance.id, and restart it with the same id before its session expires.',
+      remedies: ['close-on-shutdown'],
+    }),
+  },
+} as const satisfies CauseDeclarations;
+
+const describeStay = ({ waitedMs = 0 }: Finding): string =>
+  `stayed in the group for ${formatDuration(waitedMs)}, and its partitions waited for that long`;
+
+/** A transaction was open when an instance ended or froze, and hid the output until it was aborted. */
+function findOpenTransaction(evidence: CauseEvidence): Finding | undefined {
+  if (evidence.hasClusterFault) return undefined;
+  const found = evidence.blockedOutputs.flatMap(({ fromNs, toNs }) => {
+    const ended = evidence.interruptions.find((each) => each.toNs > fromNs - noticedWithinNs);
+    if (ended === undefined || toNs - ended.toNs < longTransactionNs) return [];
+    return { instance: ended.instance, waitedMs: ceilMs(toNs - ended.toNs) };
+  });
+  return found.sort((a, b) => b.waitedMs - a.waitedMs)[0];
+}
+
+/** The coordinator held back a rebalance until the session of an instance that had failed was over. */
+function findAwaitedSession(evidence: CauseEvidence): Finding | undefined {
+  const { held = [] } = traceStall(evidence) ?? {};
+  const sessionMs = findSessionMs(evidence.wire);
+  if (sumLengthsNs(held) < reactionNs || sessionMs === undefined) return undefined;
+  const { toNs } = held[0]!;
+  const ended = evidence.interruptions.find((each) => each.toNs < toNs);
+  if (ended === undefined || ended.by === 'SIGTERM') return undefined;
+  const [stayedNs, sessionNs] = [toNs - ended.toNs, sessionMs * nsPerMs];
+  const isSession = Math.abs(stayedNs - sessionNs) < 2 * reactionNs;
+  const isLong = Math.min(stayedNs, sessionNs) > longSessionNs;
+  return isSession && isLong
+    ? { instance: ended.instance, waitedMs: ceilMs(stayedNs), sessionMs }
+    : undefined;
+}
 
 /**
  * The member of an instance that had ended stayed in the group, and a partition had no output until it was
  * removed.
  */
-export function findLateLeaves({ states, interruptions, stalls, wire, isHttp }: CauseEvidence): Cause[] {
+function findLateLeaves(evidence: CauseEvidence): FindingOf<'long-session' | 'no-leave'>[] {
+  const { states, interruptions, stalls, wire, hasApiOrCommandInput, hasClusterFault, hasGroupRequestFault } =
+    evidence;
   const departures = listDepartures(states);
-  const causes = interruptions.flatMap(({ instance, by, fromNs, toNs }): Cause[] => {
+  const found = interruptions.flatMap(({ instance, by, fromNs, toNs }) => {
+    // A fault can have lost the heartbeats of others, or the request with which the consumer left.
+    if (hasClusterFault || (by === 'SIGTERM' && hasGroupRequestFault)) return [];
     const leftNs = departures.find(({ timeNs }) => timeNs > fromNs)?.timeNs;
     if (leftNs === undefined || leftNs - toNs < (by === 'SIGTERM' ? lateLeaveNs : longSessionNs)) return [];
     // If the instance is also the API, inputs begin to wait only when its successor accepts them.
-    const latestNs = isHttp ? (toNs + leftNs) / 2 : toNs + observationLagNs;
+    const latestNs = hasApiOrCommandInput ? (toNs + leftNs) / 2 : toNs + observationLagNs;
     const hasWaited = stalls.some(
       (stall) => stall.fromNs < latestNs && stall.toNs > leftNs - observationLagNs,
     );
-    const kind = by === 'SIGTERM' ? 'no-leave' : 'long-session';
-    return hasWaited
-      ? [{ kind, instance, waitedMs: ceilMs(leftNs - toNs), ...(wire && { sessionMs: findSessionMs(wire) }) }]
-      : [];
+    if (!hasWaited) return [];
+    const kind = by === 'SIGTERM' ? ('no-leave' as const) : ('long-session' as const);
+    return {
+      kind,
+      instance,
+      waitedMs: ceilMs(leftNs - toNs),
+      ...(wire && { sessionMs: findSessionMs(wire) }),
+    };
   });
-  return causes.sort((a, b) => b.waitedMs! - a.waitedMs!);
-}
-
-/**
- * A member left while all instances were running and its inputs had been waiting for seconds, and the group
- * got a member back.
- */
-export function findRemovedMembers({ states, interruptions, inputs }: CauseEvidence): Cause[] {
-  const [departure] = listDepartures(states);
-  if (departure === undefined) return [];
-  const leftNs = departure.timeNs;
-  if (interruptions.some(({ fromNs }) => fromNs < leftNs + exitWithinNs)) return [];
-  const isBack = states.some(
-    ({ timeNs, members }) => timeNs > leftNs && members.length > departure.members.length,
-  );
-  const wasBehind = inputs.some(
-    ({ sentNs, first }) =>
-      sentNs < leftNs - slowFromNs && first !== undefined && first.timeNs > leftNs - observationLagNs,
-  );
-  return isBack && wasBehind ? [{ kind: 'slow-handler' }] : [];
-}
-
-/** The service is stuck, and its group has no members, although its instances are running. */
-export function findStoppedConsumer({ states, interruptions, isStuck }: CauseEvidence): Cause[] {
-  const hasStopped = isStuck && interruptions.length === 0 && states.at(-1)?.members.length === 0;
-  return hasStopped ? [{ kind: 'consumer-stopped' }] : [];
-}
-
-/** Instances exited by themselves after the fault. While the store is away, that is a correct reaction. */
-export function findCrashes({ interruptions, storeOutages, faultNs, wire }: CauseEvidence): Cause[] {
-  const exits = interruptions.filter(({ by, toNs }) => by === 'exit' && toNs > faultNs);
-  if (exits.length === 0 || storeOutages.length > 0) return [];
-  const exitNs = exits[0]!.toNs;
-  // The requests that the service gave up are those that its exit cut short.
-  const failed = wire?.requests.filter(
-    ({ outcome, toNs }) =>
-      !['ok', 'gave-up'].includes(outcome) && toNs < exitNs && toNs > exitNs - exitWithinNs,
-  );
-  const [api, other] = new Set(failed?.map(({ api }) => api));
-  return [{ kind: 'crashed', exits: exits.length, ...(api && !other && { api }) }];
-}
-
-/** Kafka Connect has announced a delay, and no output came until it was over, or until the run ended. */
-export function findDelayedTasks({ taskDelays = [], stalls, endNs }: CauseEvidence): Cause[] {
-  const delay = taskDelays.find(({ timeNs, delayMs }) => {
-    const untilNs = Math.min(endNs, timeNs + delayMs * nsPerMs) - observationLagNs;
-    return stalls.some(({ fromNs, toNs }) => fromNs < timeNs && toNs > untilNs);
-  });
-  return delay ? [{ kind: 'delayed-tasks', waitedMs: delay.delayMs }] : [];
+  return found.sort((a, b) => b.waitedMs - a.waitedMs);
 }

@@ -1,19 +1,113 @@
-/**
- * Causes in the code that handles a record: what it does with an error of its store, and with an odd record.
- */
+/** Causes of losses in the code that handles a record: in its API, its parser and its store. */
+import { pluralize } from '../../../base/text/words.ts';
 import { overlap, type Span } from '../../../model/history/measures/time.ts';
+import { commandSource } from '../endpoint.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
-import type { Cause, CauseEvidence } from './cause.ts';
+import { type CauseDeclarations, type Finding, type FindingOf, select, type Wording } from './cause.ts';
+import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
+import { findEarlyCommitInGroup, findEarlyCommitInRequests } from './losses.ts';
+import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
+
+export const handlerCauses = {
+  'results-deleted': {
+    explains: 'damage',
+    // Further results can have come and gone between two queries.
+    accountsFor: 'all-losses',
+    find({ lost }) {
+      const { length } = lost.filter(({ isDeleted }) => isDeleted);
+      return length > 0 ? { inputs: length } : undefined;
+    },
+    word: (cause) => ({
+      action: 'Keep stored results across a restart',
+      evidence: `the results of ${countInputs(cause)} were in the store, disappeared at once, and did not return`,
+      advice:
+        'Check whether the service recreates its tables when it starts (in Hibernate, drop-and-create or create-drop), and whether the store keeps its data only in memory.',
+    }),
+  },
+  'early-answer': {
+    explains: 'damage',
+    find({ lost, relay }) {
+      const { length } = lost.filter(({ isRelayed }) => !isRelayed);
+      const origin = lost.some(({ source }) => source === commandSource) && { isOfCommand: true };
+      return relay !== undefined && length > 0 ? { source: relay, inputs: length, ...origin } : undefined;
+    },
+    word: (cause) =>
+      cause.isOfCommand
+        ? wordCommandLoss(cause)
+        : {
+            action: 'Answer a request only after Kafka has acknowledged its record',
+            evidence: `the API answers before Kafka has safely stored the record: ${cause.source} lacks ${countInputs(cause)} that got a 2xx status`,
+            advice:
+              'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox. If you have one, its publisher must not skip a row that it could not send. If your API already waits, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
+          },
+  },
+  'invalid-record': {
+    explains: 'damage',
+    // The crashes at an invalid record explain whatever else happens to the group.
+    accountsFor: 'everything',
+    find: findInvalidRecord,
+    word: (cause) => ({
+      action: 'Skip a record that cannot be parsed',
+      evidence: cause.exits
+        ? `the service crashed ${pluralize(cause.exits, 'time')} on the invalid record at ${describeRecord(cause)}`
+        : `valid records are blocked or dropped together with the invalid record at ${describeRecord(cause)}`,
+      advice:
+        'Catch errors of parsing for each record, send the record to a dead-letter topic (--dead-letters) or skip it, and continue.',
+      remedies: ['skip-invalid'],
+    }),
+  },
+  'swallowed-error': {
+    explains: 'damage',
+    find: select('swallowed-error', findStoreLosses),
+    word: (cause) =>
+      cause.dependencies
+        ? {
+            action: `Do not skip a record while ${cause.dependencies} is away`,
+            evidence: `the service kept running while ${cause.dependencies} refused connections, and lost ${countInputs(cause)} of that time`,
+            advice:
+              'A connection error does not make a record invalid, even if a deserializer reports it. Retry, or exit without committing the offset.',
+          }
+        : {
+            action: 'Do not ignore a failed write to the store',
+            evidence: `the service skips a record when the write to its store fails: it kept running while the store was away, and lost ${countInputs(cause)} of that time`,
+            advice: 'Retry the write until it succeeds, or exit without committing the offset.',
+          },
+  },
+  'commit-before-store': {
+    explains: 'damage',
+    yieldsTo: ['swallowed-error'],
+    find(evidence) {
+      const inOutage = select('commit-before-store', findStoreLosses)(evidence);
+      if (!evidence.hasStore) return inOutage;
+      // The advice for an early commit, which is to use transactions, does not help with a store.
+      const found = [findEarlyCommitInRequests(evidence), inOutage, findEarlyCommitInGroup(evidence)];
+      return found.find((each) => each !== undefined && !each.hasOpenWrite);
+    },
+    word: (cause) => ({
+      action: 'Store the result first, and then commit its offset',
+      evidence: `offsets are committed before the result is in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
+      advice: 'Commit an offset only after the store has confirmed the write.',
+      remedies: ['commit-after-handling'],
+    }),
+  },
+} as const satisfies CauseDeclarations;
+
+const wordCommandLoss = (cause: Finding): Wording => ({
+  action: 'Retry each input until Kafka has acknowledged its record',
+  evidence: `${cause.source} lacks ${countInputs(cause)} for which the input command succeeded`,
+  advice:
+    'First check that the command exits with an error if its input is refused. The program that writes this topic must use acks=all, and must not skip a record that it could not send. If it already works this way, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
+});
 
 /**
  * Inputs were lost while the store was away. If the service passed them without ever ending, it has ignored
  * an error. If it lost inputs only when it ended, it had committed them too early.
  */
-export function findStoreLosses(evidence: CauseEvidence): Cause[] {
-  const { storeOutages, interruptions, inputs, isHttp } = evidence;
+function findStoreLosses(evidence: CauseEvidence): FindingOf<'swallowed-error' | 'commit-before-store'>[] {
+  const { storeOutages, interruptions, inputs, hasApiOrCommandInput } = evidence;
   // The service is blamed only for inputs that are known to have reached it.
-  const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || !isHttp);
-  if (storeOutages.length === 0) return [];
+  const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || !hasApiOrCommandInput);
+  if (storeOutages.length === 0 || !isGroupUndisturbed(evidence)) return [];
   // The service held a lost input at some time before the next input of its partition came out.
   const held = lost.map(({ source, sentNs, offset }): Span => {
     const isLater = (input: JudgedInput): boolean =>
@@ -32,27 +126,18 @@ export function findStoreLosses(evidence: CauseEvidence): Cause[] {
 }
 
 /** Nothing came out behind an invalid record, or its neighbours were lost with it. */
-export function findInvalidRecords({
-  oddInputs,
-  inputs,
-  lost,
-  isStuck,
-  interruptions,
-}: CauseEvidence): Cause[] {
-  return oddInputs.flatMap(({ oddity, source, offset, timeNs }): Cause[] => {
-    const own = inputs.filter((input) => input.source === source);
-    const isPassed = own.some((input) => input.offset! > offset && input.copies > 0);
-    const isNeighbour = (input: JudgedInput): boolean =>
-      input.source === source && Math.abs(input.offset! - offset) === 1;
-    if (oddity !== 'invalid' || !((isStuck && !isPassed) || lost.some(isNeighbour))) return [];
+function findInvalidRecord(evidence: CauseEvidence): Finding | undefined {
+  const { oddInputs, inputs, lost, isStuck, interruptions } = evidence;
+  for (const { oddity, source, offset, timeNs } of oddInputs) {
+    const isPassed = inputs.some(
+      (each) => each.source === source && each.offset! > offset && each.copies > 0,
+    );
+    const hasLostNeighbour = lost.some(
+      (each) => each.source === source && Math.abs(each.offset! - offset) === 1,
+    );
     const exits = interruptions.filter(({ by, toNs }) => by === 'exit' && toNs > timeNs).length;
-    return [{ kind: 'invalid-record', source, offset, exits }];
-  });
-}
-
-/** Kafka's transactions cover neither a store nor a record that is in the topic twice. */
-export function findRepeatedWrites({ oddInputs, hasStore, inputs }: CauseEvidence): Cause[] {
-  const { length } = inputs.filter(({ copies }) => copies > 1);
-  const needsIdempotence = hasStore || oddInputs.some(({ oddity }) => oddity === 'repeated');
-  return needsIdempotence && length > 0 ? [{ kind: 'not-idempotent', inputs: length }] : [];
+    if (oddity === 'invalid' && ((isStuck && !isPassed) || hasLostNeighbour))
+      return { source, offset, exits };
+  }
+  return undefined;
 }

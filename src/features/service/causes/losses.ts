@@ -1,158 +1,120 @@
-/** Why inputs were lost or reordered, from the service's own requests. This works under any fault. */
-import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
-import type { JudgedInput } from '../measure/ledger.ts';
-import { getTopic, listRefusals, type Requests, sliceNs } from '../measure/wire-history.ts';
-import type { Cause, WireEvidence } from './cause.ts';
+/** Why the service skipped inputs, or failed to write their outputs. */
+import { formatCount } from '../../../base/text/words.ts';
+import { observationLagNs } from '../measure/group-history.ts';
+import { groupBySource } from '../measure/ledger.ts';
+import { type CauseDeclarations, type Finding, select } from './cause.ts';
+import { sortByDistance } from './duplicates.ts';
+import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
+import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
+import { traceLosses } from './trace-losses.ts';
 
-/** The service had the input at some time in this span, before a later input of its partition came out. */
-interface LostInput extends Span {
-  source: string;
-  offset: number;
-}
+export const lossCauses = {
+  'early-commit': {
+    explains: 'damage',
+    yieldsTo: ['swallowed-error', 'commit-before-store', 'skipped-offsets'],
+    isAboutCommits: true,
+    find: (evidence) => findEarlyCommitInRequests(evidence) ?? findEarlyCommitInGroup(evidence),
+    word: (cause) => ({
+      action: 'Wait for each send before its offset is committed',
+      evidence: cause.hasOpenWrite
+        ? `the service committed offset ${formatCount(cause.committedOffset!)} of ${cause.source} before Kafka had acknowledged the output for offset ${formatCount(cause.outputOffset!)}, and then an instance ended`
+        : `offsets are committed before the output is written: when an instance ended, ${describeOffsets(cause)}`,
+      advice: 'Commit only after Kafka has acknowledged the output, and check every send for errors.',
+      remedies: ['await-send', 'commit-after-handling'],
+    }),
+  },
+  'weak-acks': {
+    explains: 'damage',
+    find: select('weak-acks', traceLosses),
+    word: ({ acks }) => ({
+      action: 'Write the output with acks=all',
+      evidence: `the service writes with acks=${acks}, and a leader of its output was replaced after it had taken writes at the time of the loss`,
+      advice: 'Only acks=all waits until the next leader has the record too.',
+      remedies: ['acks-all'],
+    }),
+  },
+  'dropped-send': {
+    explains: 'damage',
+    find: select('dropped-send', traceLosses),
+    word: ({ broker, source, committedOffset = 0, outputOffset = 0, isReread }) => ({
+      action: isReread ? 'Do not skip a record after a failed send' : 'Do not continue after a failed send',
+      evidence: `while writes to ${broker} failed, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again' : 'kept running'} and committed offset ${formatCount(committedOffset)}`,
+      advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send. Retry a failed one, or exit without committing its offset.`,
+      remedies: ['await-send', 'retry-send'],
+    }),
+  },
+  'skipped-after-commit-error': {
+    explains: 'damage',
+    find: select('skipped-after-commit-error', traceLosses),
+    word: (cause) => ({
+      action: 'Handle a record even if its commit fails',
+      evidence: `the commit of the record at ${describeRecord(cause)} failed, and the service continued with the next record`,
+      advice: 'Handle each record first, and commit it afterwards.',
+      remedies: ['survive-failed-commit'],
+    }),
+  },
+  'skipped-offsets': {
+    explains: 'damage',
+    find: select('skipped-offsets', traceLosses),
+    word: (cause, library) =>
+      cause.committedOffset! < 0 || cause.error
+        ? {
+            action: `Start at the earliest offset if the group has ${cause.error ? 'no valid one' : 'none'}`,
+            evidence: `${cause.error ? 'the committed offset was out of range' : 'the group had no committed offset'}, and the consumer began at ${describeRecord(cause)}, after ${countInputs(cause)} that nobody had handled`,
+            advice: cause.error
+              ? 'Otherwise the service also skips the records that Kafka still has.'
+              : 'A new partition never has a committed offset. If this one is not new, also check that the service commits.',
+            remedies: ['start-at-earliest'],
+          }
+        : {
+            action: 'Resume at the committed offset',
+            evidence: `the group had committed offset ${formatCount(cause.committedOffset!)}, but the consumer resumed at ${describeRecord(cause)}`,
+            advice: `Look for code or a setting that seeks when a partition is assigned. If there is none, try a newer version of ${library}.`,
+          },
+  },
+  'skipped-record': {
+    explains: 'damage',
+    yieldsTo: ['swallowed-error', 'commit-before-store', 'early-commit'],
+    find: select('skipped-record', traceLosses),
+    word: (cause) => ({
+      action: 'Find where the service drops a record',
+      evidence: `the service kept running, and committed past ${describeRecord(cause)}, which has no result`,
+      advice: 'Search its log for the lost ids, and its code for an error that is only logged.',
+    }),
+  },
+} as const satisfies CauseDeclarations;
 
-interface Writes {
-  acknowledged: Requests[];
-  /** Also connections that failed, because a write that is never sent leaves no other trace. */
-  failed: (Span & { broker: string })[];
-}
+export const findEarlyCommitInRequests = select('early-commit', traceLosses);
 
-/** A service that keeps up writes the output of an input within this time. */
-const handlingNs = 1_000 * nsPerMs;
-
-export function findLossCauses(evidence: WireEvidence): Cause[] {
-  const writes = listWrites(evidence);
-  const explained = listLost(evidence).flatMap((input) => explainLoss(input, writes, evidence) ?? []);
-  // Inputs at the edge of a fault can fit a wrong explanation, so only that of most inputs counts.
-  const most = Map.groupBy(explained, ({ kind }) => kind)
-    .values()
-    .find(({ length }) => length > evidence.lost.length / 2);
-  return most ? [{ ...most[0]!, inputs: most.length }] : [];
-}
-
-/** Without idempotence, a later write can overtake one that is retried. */
-export function findRetriesOutOfOrder(evidence: WireEvidence): Cause[] {
-  const { reordered, wire } = evidence;
-  if (wire.clients.some(({ isIdempotent }) => isIdempotent)) return [];
-  const { failed } = listWrites(evidence);
-  // A handler that works in parallel also changes the order while nothing fails.
-  const wasRetried = ({ sentNs, first }: JudgedInput): boolean =>
-    failed.some((each) => overlap(each, { fromNs: sentNs, toNs: first!.timeNs }));
-  return reordered.length > 0 && reordered.every(wasRetried)
-    ? [{ kind: 'retried-out-of-order', inputs: reordered.length }]
-    : [];
-}
-
-function listLost({ inputs, lost }: WireEvidence): LostInput[] {
-  const isLost = new Set<JudgedInput>(lost);
-  const nextOutputsNs = new Map<string, number>();
-  const found: LostInput[] = [];
-  for (const input of inputs.toReversed()) {
-    const { source, offset, sentNs, first } = input;
-    if (first) nextOutputsNs.set(source, first.timeNs);
-    if (isLost.has(input) && offset !== undefined)
-      found.push({ source, offset, fromNs: sentNs, toNs: nextOutputsNs.get(source) ?? Infinity });
-  }
-  return found.reverse();
-}
-
-function listWrites({ wire, outputTopics, faultNs }: WireEvidence): Writes {
-  const all = wire.requests.filter(({ topics }) => topics?.some((topic) => outputTopics.includes(topic)));
-  const brokers = new Set(all.map(({ broker }) => broker));
-  const dials = wire.connections
-    .filter(({ broker, failed }) => failed > 0 && brokers.has(broker))
-    .map(({ broker, timeNs }) => ({ broker, fromNs: timeNs - sliceNs, toNs: timeNs }));
-  // A producer that has learned of the new leader no longer needs the dead one.
-  const refusals = listRefusals(wire)
-    .filter(({ broker }) => brokers.has(broker))
-    .map((refusal) => {
-      const told = wire.told.findLast(
-        ({ about, atNs }) =>
-          outputTopics.includes(getTopic(about)) && atNs > refusal.fromNs && atNs < refusal.toNs,
+/**
+ * An instance ended while the committed offset was ahead of the output, and the inputs in between were lost.
+ * They must be most of the lost inputs, because a service that drops single records also commits their
+ * offsets.
+ */
+export function findEarlyCommitInGroup(evidence: CauseEvidence): Finding | undefined {
+  if (!isGroupUndisturbed(evidence)) return undefined;
+  const { inputs, lost, commits, interruptions } = evidence;
+  const isLost = new Set(lost);
+  let explained = 0;
+  const found = groupBySource(inputs).flatMap(([source, own]) =>
+    own.flatMap((next, index): Finding[] => {
+      if (isLost.has(next) || !isLost.has(own[index - 1]!)) return [];
+      const skipped = own.slice(
+        own.findLastIndex((input, at) => at < index && !isLost.has(input)) + 1,
+        index,
       );
-      return { ...refusal, toNs: told?.atNs ?? refusal.toNs };
-    });
-  return {
-    acknowledged: all.filter(({ outcome }) => outcome === 'ok'),
-    failed: [
-      ...all.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'open'),
-      ...dials,
-      ...refusals,
-    ].filter(({ toNs }) => toNs > faultNs),
-  };
-}
-
-function explainLoss(input: LostInput, writes: Writes, evidence: WireEvidence): Cause | undefined {
-  const { wire, interruptions, outages, outputTopics } = evidence;
-  const { source, offset } = input;
-  const skip = findSkippedOffsets(input, evidence);
-  if (skip) return skip;
-  const acks = wire.clients.find((each) => each.acks === 0 || each.acks === 1)?.acks;
-  // With several producers, the weak one may write something else.
-  if (acks !== undefined && wasWrittenToFormerLeader(input, writes, evidence))
-    return wire.clients.some((each) => each.acks === -1) ? undefined : { kind: 'weak-acks', acks };
-
-  const later = wire.commits.filter((each) => each.source === source && each.offset > offset);
-  const commit = later.find(({ outcome }) => outcome === 'ok');
-  if (commit === undefined) return undefined;
-  const around = { fromNs: input.fromNs - sliceNs, toNs: input.toNs + sliceNs };
-  const failedWrite = writes.failed.find((each) => overlap(each, around) && each.fromNs <= commit.fromNs);
-  const offsets = { source, committedOffset: commit.offset, outputOffset: offset };
-  const ending = interruptions.find(
-    (each) =>
-      overlap(each, input) ||
-      (failedWrite && each.toNs > input.fromNs && each.fromNs < failedWrite.toNs + handlingNs),
+      const last = skipped.at(-1)!;
+      const committed = commits.find((each) => each.source === source && each.offset > last.offset!);
+      // A consumer can even commit an input that has not been written yet.
+      const heldNs = Math.min(last.sentNs, (committed?.timeNs ?? Infinity) - observationLagNs);
+      const hasEnded = interruptions.some(
+        ({ fromNs, toNs }) => heldNs < toNs && fromNs < (next.first?.timeNs ?? Infinity),
+      );
+      // The next consumer has resumed at the committed offset.
+      if (!hasEnded || committed === undefined || committed.offset > next.offset!) return [];
+      explained += skipped.length;
+      return [{ source, committedOffset: committed.offset, outputOffset: skipped[0]!.offset! }];
+    }),
   );
-  if (ending)
-    return commit.fromNs < ending.toNs && (failedWrite || writes.acknowledged.length === 0)
-      ? { kind: 'early-commit', ...offsets, hasOpenWrite: failedWrite !== undefined }
-      : undefined;
-
-  const failedCommit = later.find((each) => each.outcome !== 'ok' && each.offset === offset + 1);
-  if (failedCommit) return failedWrite ? undefined : { kind: 'skipped-after-commit-error', source, offset };
-  if (failedWrite) {
-    const isReread = wasFetchedAgain(input, commit.fromNs, evidence);
-    return { kind: 'dropped-send', ...offsets, broker: failedWrite.broker, ...(isReread && { isReread }) };
-  }
-  // Either the producer gave up while it waited for a leader, or Kafka has lost the output.
-  const hadOutage = outages.some(
-    (each) => (!each.topic || outputTopics.includes(each.topic)) && overlap(each, input),
-  );
-  if (hadOutage && writes.acknowledged.length > 0) return undefined;
-  return acks === undefined ? { kind: 'skipped-record', source, offset } : undefined;
-}
-
-/** The consumer had been past the input, and went back to it before that time. */
-function wasFetchedAgain({ source, offset }: LostInput, untilNs: number, { wire }: WireEvidence): boolean {
-  const fetches = wire.fetches.filter((each) => each.source === source && each.atNs < untilNs);
-  const pastNs = fetches.find(({ highest }) => highest > offset)?.atNs ?? Infinity;
-  return fetches.some((each) => each.offset <= offset && each.atNs > pastNs);
-}
-
-/** The consumer began behind the input, although its group had not committed it. */
-function findSkippedOffsets(input: LostInput, { wire }: WireEvidence): Cause | undefined {
-  const { source, offset, toNs } = input;
-  const start = wire.offsets.findLast((each) => each.source === source && each.atNs < toNs);
-  if (start === undefined || start.offset > offset || start.atNs < input.fromNs - handlingNs)
-    return undefined;
-  const fetches = wire.fetches.filter((each) => each.source === source && each.atNs > start.atNs - sliceNs);
-  const error = 'OFFSET_OUT_OF_RANGE';
-  if (start.offset >= 0 && wire.requests.some(({ outcome }) => outcome === error)) {
-    const later = fetches
-      .flatMap((each) => [each.offset, each.highest])
-      .filter((each) => each > start.offset);
-    // The fetch from the committed offset has failed, so only the later ones count.
-    if (later.length > 0 && later.every((each) => each > offset))
-      return { kind: 'skipped-offsets', source, committedOffset: start.offset, offset: later[0], error };
-  }
-  if (fetches.length === 0 || fetches.some((each) => each.offset <= offset)) return undefined;
-  return { kind: 'skipped-offsets', source, committedOffset: start.offset, offset: fetches[0]!.offset };
-}
-
-function wasWrittenToFormerLeader({ fromNs }: LostInput, writes: Writes, evidence: WireEvidence): boolean {
-  const { wire, outputTopics } = evidence;
-  if (!wire.told.some(({ about, atNs }) => atNs > fromNs && outputTopics.includes(getTopic(about))))
-    return false;
-  const former = [...evidence.absences, ...writes.failed].map(({ broker }) => broker);
-  const handling = { fromNs: fromNs - sliceNs, toNs: fromNs + handlingNs };
-  return writes.acknowledged.some((each) => former.includes(each.broker) && overlap(each, handling));
+  return explained > lost.length / 2 ? sortByDistance(found)[0] : undefined;
 }

@@ -1,14 +1,147 @@
-/** What a service that never resumed was doing at the end of the run, long after the healing. */
-import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
+/** Why a service never resumed. Most of these read what it was doing at the end, long after the healing. */
+import { formatCount, formatDuration } from '../../../base/text/words.ts';
+import { ceilMs, getLengthNs, nsPerMs } from '../../../model/history/measures/time.ts';
+import { observationLagNs } from '../measure/group-history.ts';
 import { isMissing, type JudgedInput } from '../measure/ledger.ts';
+import { measureNewPartitions } from '../measure/new-partitions.ts';
 import { getTopic, isUnanswered, type Requests } from '../measure/wire-history.ts';
-import type { Cause, WireEvidence } from './cause.ts';
+import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
+import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
+import { describeRecord } from './phrases.ts';
+import { findPause } from './trace-stall.ts';
+
+type Ending = FindingOf<
+  'old-address' | 'repeated-error' | 'consumer-stopped' | 'stopped-fetching' | 'stopped-writing'
+>;
 
 /** Longer than the longest poll and the longest backoff of any library's defaults. */
 const endingNs = 15_000 * nsPerMs;
 const manyErrors = 3;
 
-export function findStuckCauses(evidence: WireEvidence): Cause[] {
+const readLastRequests = searchRequests(findEnding);
+
+export const standstillCauses = {
+  'delayed-tasks': {
+    explains: 'standstill',
+    find: findDelayedTasks,
+    word: ({ waitedMs = 0 }) => ({
+      action: 'Lower scheduled.rebalance.max.delay.ms in Kafka Connect',
+      evidence: `Connect logged that it leaves tasks unassigned for ${formatDuration(waitedMs)}, to wait for a worker that has left its group`,
+      advice:
+        'A worker that loses its coordinator can count as such a worker itself. Use a few seconds: with 0, Connect 3.5.1 does not assign the tasks again. With a lower value, tasks also move during short restarts.',
+    }),
+  },
+  'unread-partitions': {
+    explains: 'standstill',
+    find: select('unread-partitions', findUnreadPartitions),
+    word: ({ source }, library) => ({
+      action: 'Let the consumer look for new partitions',
+      evidence: `the service kept reading its old partitions, but never began to read the new partition ${source}`,
+      advice: `If it looks for them less often than --patience, raise that. Otherwise, check the settings and the version of ${library}.`,
+      remedies: ['watch-partitions'],
+    }),
+  },
+  'fixed-partitions': {
+    explains: 'standstill',
+    find: select('fixed-partitions', findUnreadPartitions),
+    word: ({ source }) => ({
+      action: 'Read all partitions of the topic',
+      evidence: `even after a restart, the service read only its old partitions, and not ${source}`,
+      advice: 'Subscribe to the topic, or look up its partitions instead of assigning a fixed list.',
+    }),
+  },
+  'old-address': {
+    explains: 'standstill',
+    find: select('old-address', readLastRequests),
+    word: (_, library) => ({
+      action: 'Look up the names of the brokers for each new connection',
+      evidence:
+        'the brokers returned with another IP address, but the service still tried the old one at the end of the run',
+      advice: `Check for a DNS cache that never expires, such as networkaddress.cache.ttl=-1 in a JVM. If there is none, try a newer version of ${library}.`,
+    }),
+  },
+  'repeated-error': {
+    explains: 'standstill',
+    find: select('repeated-error', readLastRequests),
+    word: ({ api, broker, error }, library) => ({
+      action: `Recover from ${error}`,
+      evidence: `until the end of the run, the service kept sending ${api} requests that ${broker} rejected with ${error}`,
+      advice: `Repeating the request does not help. Create a new client or exit if this error persists, and try a newer version of ${library}.`,
+    }),
+  },
+  'consumer-stopped': {
+    explains: 'standstill',
+    yieldsTo: ['delayed-tasks', 'old-address', 'repeated-error'],
+    find: findStoppedConsumer,
+    word: ({ waitedMs }, library) => ({
+      action: 'Restart the consumer when it stops, or exit',
+      evidence:
+        waitedMs === undefined
+          ? 'the consumer has left its group and has not returned, although the service is still running'
+          : `the service is still running, but sent no request for ${formatDuration(waitedMs)} although Kafka was available`,
+      advice: `Find the error that stopped the consumer in the service's log. If there is none, the handler may be blocked. If it is an error of Kafka, also try a newer version of ${library}.`,
+      remedies: ['restart-consumer'],
+    }),
+  },
+  'stopped-fetching': {
+    explains: 'standstill',
+    yieldsTo: ['delayed-tasks', 'unread-partitions', 'fixed-partitions', 'consumer-stopped'],
+    isSymptom: true,
+    find: select('stopped-fetching', readLastRequests),
+    word: (cause, library) => ({
+      action: 'Find out why the consumer no longer fetches',
+      evidence: `the service still sends requests, but no longer fetches ${cause.source}, where offset ${formatCount(cause.offset!)} waits`,
+      advice: `If a thread dump shows no blocked handler, and your code does not pause partitions, try a newer version of ${library}.`,
+    }),
+  },
+  'stopped-writing': {
+    explains: 'standstill',
+    yieldsTo: ['consumer-stopped'],
+    isSymptom: true,
+    find: select('stopped-writing', readLastRequests),
+    word: (cause, library) => ({
+      action: 'Find out why the service no longer writes',
+      evidence: `the consumer has fetched ${describeRecord(cause)}, but the service no longer sends any Produce request`,
+      advice: `Its log or a thread dump shows where the record waits. If that is inside the producer or the consumer, try a newer version of ${library}.`,
+    }),
+  },
+} as const satisfies CauseDeclarations;
+
+/** Kafka Connect has announced a delay, and no output came until it was over, or until the run ended. */
+function findDelayedTasks({ taskDelays = [], stalls, endNs }: CauseEvidence): Finding | undefined {
+  const delay = taskDelays.find(({ timeNs, delayMs }) => {
+    const untilNs = Math.min(endNs, timeNs + delayMs * nsPerMs) - observationLagNs;
+    return stalls.some(({ fromNs, toNs }) => fromNs < timeNs && toNs > untilNs);
+  });
+  return delay && { waitedMs: delay.delayMs };
+}
+
+/** Only the new partitions are stuck, and the service has neither been assigned them nor fetched them. */
+function findUnreadPartitions(
+  evidence: CauseEvidence,
+): FindingOf<'unread-partitions' | 'fixed-partitions'>[] {
+  const { isStuck, inputs, states, wire, addedPartitions } = evidence;
+  const assigned = states.at(-1)?.members.flatMap(({ partitions }) => partitions) ?? [];
+  const known = new Set([...assigned, ...(wire?.fetches.map(({ source }) => source) ?? [])]);
+  const waiting = inputs.filter(({ copies }) => copies === 0).map(({ source }) => source);
+  const isUnread = (source: string): boolean =>
+    Boolean(addedPartitions?.sources.includes(source)) && !known.has(source);
+  if (!isStuck || waiting.length === 0 || !waiting.every(isUnread)) return [];
+  const { wasRestarted } = measureNewPartitions(evidence)!;
+  return [{ kind: wasRestarted ? 'fixed-partitions' : 'unread-partitions', source: waiting.toSorted()[0] }];
+}
+
+/** The service sends no requests, or its group has no members, although its instances are running. */
+function findStoppedConsumer(evidence: CauseEvidence): Finding | undefined {
+  const { states, interruptions, isStuck } = evidence;
+  if (!isStuck) return undefined;
+  const pause = findPause(evidence);
+  if (pause !== undefined) return { waitedMs: ceilMs(getLengthNs(pause)) };
+  const hasLeft = interruptions.length === 0 && states.at(-1)?.members.length === 0;
+  return select('consumer-stopped', readLastRequests)(evidence) ?? (hasLeft ? {} : undefined);
+}
+
+function findEnding(evidence: WireEvidence): Ending[] {
   const { isStuck, endNs, oldAddressDialsNs, interruptions, wire } = evidence;
   const fromNs = endNs - endingNs;
   if (!isStuck) return [];
@@ -26,7 +159,7 @@ export function findStuckCauses(evidence: WireEvidence): Cause[] {
 }
 
 /** A broker has answered all requests of one kind with the same error. */
-function findRepeatedError(last: readonly Requests[]): Cause | undefined {
+function findRepeatedError(last: readonly Requests[]): Ending | undefined {
   const answered = last.filter((each) => !isUnanswered(each));
   for (const same of Map.groupBy(answered, ({ api, broker }) => `${api} ${broker}`).values()) {
     const { api, broker, outcome } = same[0]!;
@@ -40,7 +173,7 @@ function findRepeatedError(last: readonly Requests[]): Cause | undefined {
 }
 
 /** The service still sends requests. Its fetch offsets show whether the consumer has stopped. */
-function findStoppedPart(last: readonly Requests[], evidence: WireEvidence): Cause[] {
+function findStoppedPart(last: readonly Requests[], evidence: WireEvidence): Ending[] {
   const { wire, inputs, endNs, hasStore } = evidence;
   // In a chain, another service may be the reader of the inputs.
   const read = new Set(wire.fetches.map(({ source }) => getTopic(source)));

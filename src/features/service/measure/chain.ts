@@ -8,7 +8,8 @@ import type { Entry, EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, ms } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
-import { type Cause, type CauseEvidence, isAboutWaiting } from '../causes/cause.ts';
+import type { CauseEvidence } from '../causes/evidence.ts';
+import { type Cause, findCauses, isAboutWaiting } from '../causes/index.ts';
 import { serviceClient, trackClients } from './clients.ts';
 import type { Interruption } from './group-history.ts';
 import { isMissing, listGaps, type TrackedInput } from './ledger.ts';
@@ -75,12 +76,10 @@ export function trackChain(): Fold<ChainHistory | undefined> {
 export function measureChain(
   history: ChainHistory,
   whole: WholeEvidence,
-  isExactlyOnce: boolean,
-  explain: (evidence: CauseEvidence) => Cause[],
 ): { chain: MeasuredChain; causes: Cause[]; observed: CauseEvidence } {
   const views = history.hops.map((hop) => viewHop(hop, history, whole));
   const hops = history.hops.map((hop, index) => measureHop(hop, views[index]!, history));
-  const duplicating = isExactlyOnce ? findLargest(hops.map(({ duplicated }) => duplicated)) : undefined;
+  const duplicating = whole.isExactlyOnce ? findLargest(hops.map(({ duplicated }) => duplicated)) : undefined;
   const losing = findLargest(hops.map(({ missing }) => missing));
   // Whichever service has repeated a record, the write to the store has to recognize it.
   const needsIdempotence = losing === undefined && duplicating !== undefined && whole.hasStore;
@@ -91,12 +90,12 @@ export function measureChain(
     (whole.isStuck ? losing : undefined) ?? findLargest(hops.map(({ slowestMs }) => slowestMs)) ?? 0;
 
   const observed = history.hops.indexOf(findObservedHop(history));
-  const ofDamage = explain(views[damagedBy ?? observed]!).filter((each) => !isAboutWaiting(each));
+  const ofDamage = findCauses(views[damagedBy ?? observed]!).filter((each) => !isAboutWaiting(each));
   if (needsIdempotence && ofDamage.every(({ kind }) => kind !== 'not-idempotent'))
     ofDamage.push({ kind: 'not-idempotent', inputs: whole.inputs.filter(({ copies }) => copies > 1).length });
   return {
     chain: { hops, damagedBy: damagedBy ?? (ofDamage.length > 0 ? observed : undefined), delayedBy },
-    causes: [...ofDamage, ...explain(views[delayedBy]!).filter(isAboutWaiting)],
+    causes: [...ofDamage, ...findCauses(views[delayedBy]!).filter(isAboutWaiting)],
     observed: views[observed]!,
   };
 }

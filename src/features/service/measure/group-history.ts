@@ -72,6 +72,15 @@ export const hasMoved = (change: GroupChange, source: string): boolean =>
   !hasOwnerStayed(change, source) ||
   findOwner(change.before, source) !== findOwner(change.later.at(-1)!, source);
 
+/**
+ * The states in which a member of the previous state is missing. A static member that was replaced has not
+ * left.
+ */
+export const listDepartures = (states: readonly GroupState[]): GroupState[] =>
+  states.filter(({ members }, index) =>
+    states[index - 1]?.members.some(({ name }) => members.every((member) => member.name !== name)),
+  );
+
 const listAssigned = ({ members }: GroupState): string[] => members.flatMap(({ partitions }) => partitions);
 
 const getAssignment = ({ members }: GroupState): object =>

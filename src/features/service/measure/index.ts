@@ -7,8 +7,7 @@ import { trackInjection } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, countOrNull, findings, ms, msOrNull } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
-import { type Cause, type CauseEvidence, cause } from '../causes/cause.ts';
-import { findCauses, trackOtherFaults } from '../causes/index.ts';
+import { cause, findCauses } from '../causes/index.ts';
 import { guarantees, outputDefects, serviceStates } from '../events.ts';
 import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
 import { measureChain, measuredChain, trackChain } from './chain.ts';
@@ -200,7 +199,6 @@ export function checkService(): Fold<MeasuredService | null> {
   const clients = trackClients();
   const chain = trackChain();
   const printed: EventOf<'pipeline-error' | 'pipeline-restarted'>[] = [];
-  const otherFaults = trackOtherFaults();
   const [answers, polls] = [measureRequests(), measureQueries()];
   const resources = trackResources();
   const odd: EventOf<'odd-input'>[] = [];
@@ -213,7 +211,6 @@ export function checkService(): Fold<MeasuredService | null> {
   return {
     add(entry) {
       injection.add(entry);
-      otherFaults.add(entry);
       kafka.add(entry);
       if (ended === undefined) wire.add(entry);
       handler.add(entry);
@@ -280,7 +277,8 @@ export function checkService(): Fold<MeasuredService | null> {
         stalls: gaps.filter(isStall),
         isStuck: state === 'stuck',
         relay: http?.relay,
-        isHttp: http !== undefined,
+        hasApiOrCommandInput: http !== undefined,
+        isExactlyOnce: expect === 'exactly-once',
         ...kafka.result(),
         reordered: anyOrder ? [] : (reordered ?? []),
         outputTopics: output.split(', '),
@@ -289,13 +287,11 @@ export function checkService(): Fold<MeasuredService | null> {
         endNs: lastNs,
         wire: wire.result(),
       };
-      const isExactlyOnce = expect === 'exactly-once';
-      const explain = (each: CauseEvidence): Cause[] => findCauses(each, otherFaults.result(), isExactlyOnce);
       const passed = chain.result();
       // Without its inner topics, any service of a chain could be to blame.
       const { observed, ...explained } = passed
-        ? measureChain(passed, evidence, isExactlyOnce, explain)
-        : { observed: evidence, causes: began.chain ? [] : explain(evidence) };
+        ? measureChain(passed, evidence)
+        : { observed: evidence, causes: began.chain ? [] : findCauses(evidence) };
       const rewinds = measureRewinds(observed);
       const violations = [
         found.lost,

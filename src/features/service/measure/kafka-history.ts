@@ -12,10 +12,17 @@ export interface KafkaHistory {
   absences: (Span & { broker: string; healingNs: number })[];
   /** When the service tried an IP address that the brokers no longer had. */
   oldAddressDialsNs: number[];
+  /** Brokers or networks were damaged or changed, so Kafka may have lost an output, a commit or a heartbeat. */
+  hasClusterFault: boolean;
+  /** Requests of the service other than Produce were disturbed, so it may have been unable to commit. */
+  hasGroupRequestFault: boolean;
 }
 
 const isFailedProbe = (entry: Entry): boolean =>
   entry.type === 'operation' && entry.outcome !== 'ok' && /^(probe|reader)-/.test(entry.process);
+
+/** What a fault can target without touching the cluster. */
+const otherTargets = ['service', 'store', 'input', 'dependencies', 'nothing'];
 
 export function trackKafkaHistory(): Fold<KafkaHistory> {
   const outages: KafkaHistory['outages'] = [];
@@ -24,9 +31,16 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
   const healingsNs: number[] = [];
   /** A restart is recorded when its nodes serve again, but counts as healed only at the end of the run. */
   const restarts: { nodes: readonly string[]; timeNs: number }[] = [];
+  let hasClusterFault = false;
+  let hasGroupRequestFault = false;
   return {
     add(entry) {
       faults.add(entry);
+      if (entry.kind === 'action' || entry.kind === 'change-began') hasClusterFault = true;
+      if (entry.kind === 'fault-injected' && !('instance' in entry.evidence)) {
+        hasClusterFault ||= !otherTargets.includes(`${entry.evidence.of}`);
+        hasGroupRequestFault ||= entry.evidence.of === 'service' && entry.evidence.api !== 'Produce';
+      }
       if (entry.type === 'operation' && isFailedProbe(entry))
         outages.push({ fromNs: entry.invokedNs, toNs: entry.completedNs });
       if (entry.kind === 'phase' && entry.name === 'healing') healingsNs.push(entry.timeNs);
@@ -61,6 +75,8 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       });
       return {
         oldAddressDialsNs,
+        hasClusterFault,
+        hasGroupRequestFault,
         outages: [...outages, ...all.filter(({ isOfClients }) => isOfClients)],
         absences: all
           .filter(({ isOfClients }) => !isOfClients)

@@ -43,6 +43,14 @@ export type TrackedInput = JudgedInput &
 export const isMissing = ({ copies, defect, isDeadLetter }: JudgedInput): boolean =>
   copies === 0 && defect === undefined && !isDeadLetter;
 
+/** The inputs of each partition, in the order of their offsets. */
+export const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedInput[]][] => [
+  ...Map.groupBy(
+    inputs.filter(({ offset }) => offset !== undefined).sort((a, b) => a.offset! - b.offset!),
+    ({ source }) => source,
+  ),
+];
+
 export function createServiceLedger() {
   const rows = new Map<number, TrackedInput>();
   const rowOf = (number: number) => {

@@ -1,7 +1,7 @@
 /** What a service did with partitions that were added to its input. */
 import { z } from 'zod';
 import { count } from '../../../model/history/measures/schema.ts';
-import type { Cause, CauseEvidence } from '../causes/cause.ts';
+import type { CauseEvidence } from '../causes/evidence.ts';
 import { growthObstacles } from '../events.ts';
 
 export const newPartitions = z.object({
@@ -25,17 +25,4 @@ export function measureNewPartitions(evidence: CauseEvidence): z.output<typeof n
     wasRestarted: evidence.interruptions.some(({ by, fromNs }) => by === 'SIGTERM' && fromNs > timeNs),
     ...(obstacle && { obstacle }),
   };
-}
-
-/** Only the new partitions are stuck, and the service has neither been assigned them nor fetched them. */
-export function findUnreadPartitions(evidence: CauseEvidence): Cause[] {
-  const { isStuck, inputs, states, wire, addedPartitions } = evidence;
-  const assigned = states.at(-1)?.members.flatMap(({ partitions }) => partitions) ?? [];
-  const known = new Set([...assigned, ...(wire?.fetches.map(({ source }) => source) ?? [])]);
-  const waiting = inputs.filter(({ copies }) => copies === 0).map(({ source }) => source);
-  const isUnread = (source: string): boolean =>
-    Boolean(addedPartitions?.sources.includes(source)) && !known.has(source);
-  if (!isStuck || waiting.length === 0 || !waiting.every(isUnread)) return [];
-  const { wasRestarted } = measureNewPartitions(evidence)!;
-  return [{ kind: wasRestarted ? 'fixed-partitions' : 'unread-partitions', source: waiting.toSorted()[0] }];
 }

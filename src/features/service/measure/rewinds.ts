@@ -2,7 +2,8 @@
  * A service that ignores its committed offsets repeats a few seconds of records in a test, but days of
  * records in production. So this fails a run even if duplicates are allowed.
  */
-import type { Cause, CauseEvidence, WireEvidence } from '../causes/cause.ts';
+import type { Finding } from '../causes/cause.ts';
+import type { CauseEvidence, WireEvidence } from '../causes/evidence.ts';
 import { sliceNs } from './wire-history.ts';
 
 interface Rewind {
@@ -28,11 +29,9 @@ export function measureRewinds({ wire, ...others }: CauseEvidence): {
 }
 
 /** The cause names one partition, and counts the records of all. */
-export function findRewinds(evidence: WireEvidence): Cause[] {
+export function findFirstRewind(evidence: WireEvidence): Finding | undefined {
   const proved = listRewinds(evidence).filter(({ isProved }) => isProved);
-  return proved
-    .slice(0, 1)
-    .map(({ isProved: _, ...first }) => ({ kind: 'rewind', ...first, inputs: countRecords(proved) }));
+  return proved.map(({ isProved: _, ...first }) => ({ ...first, inputs: countRecords(proved) }))[0];
 }
 
 function listRewinds(evidence: WireEvidence): Rewind[] {

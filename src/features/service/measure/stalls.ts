@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { count, ms } from '../../../model/history/measures/schema.ts';
 import { ceilMs, getLengthNs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
-import type { CauseEvidence } from '../causes/cause.ts';
+import type { CauseEvidence } from '../causes/evidence.ts';
 import { findOwner, type GroupHistory, hasMoved, observationLagNs } from './group-history.ts';
 import type { OutputGap } from './ledger.ts';
 

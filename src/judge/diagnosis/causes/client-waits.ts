@@ -1,6 +1,6 @@
 /** A client or the service was unavailable for longer than Kafka, because of its library. */
 
-import { isAboutWaiting } from '../../../features/service/causes/cause.ts';
+import { isAboutWaiting } from '../../../features/service/causes/index.ts';
 import { findLongestPart, getOwnMs } from '../../../model/history/measures/delays/own-time.ts';
 import type { Delay, DelayPart } from '../../../model/history/measures/delays/schema.ts';
 import { brokerHang } from '../../analysis/timeouts/failures.ts';

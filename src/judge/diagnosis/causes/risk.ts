@@ -1,5 +1,5 @@
 /** Which misses follow from a computed risk of the team's cluster. */
-import { isAboutWaiting } from '../../../features/service/causes/cause.ts';
+import { isAboutWaiting } from '../../../features/service/causes/index.ts';
 import type { Risk } from '../../formats/risks.ts';
 import type { Miss } from '../misses.ts';
 import { findBlockingTopic } from './blocking-topic.ts';

@@ -1,6 +1,6 @@
 /** The service had no output, and its requests, its group or its transactions show why. */
 
-import { isStandstill } from '../../../features/service/causes/cause.ts';
+import { isStandstill } from '../../../features/service/causes/index.ts';
 import { findWaits, type ServiceWaits } from '../../../features/service/failure.ts';
 import type { Explanation, Miss } from '../misses.ts';
 import { isKafkaOutage } from './kafka-outage.ts';

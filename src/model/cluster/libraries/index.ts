@@ -141,8 +141,10 @@ export function spellInLibrary(wanted: readonly CodeRemedy[], library: ServiceLi
   const clauses = wanted.flatMap((remedy) =>
     findOwners(remedy).flatMap(({ title, remedies: { [remedy]: text } }) => (text ? { title, text } : [])),
   );
-  return Array.from(
+  const sentences = Array.from(
     Map.groupBy(clauses, ({ title }) => title),
     ([title, own]) => `In ${title}, ${[...new Set(own.map(({ text }) => text))].join('. Also, ')}.`,
   );
+  const workaround = wanted.includes('avoid-first-broker') && libraries[library].recovery?.avoidFirstBroker;
+  return workaround ? [...sentences, workaround] : sentences;
 }

@@ -15,6 +15,7 @@ export type CodeRemedy =
   | 'restart-consumer'
   | 'skip-invalid'
   | 'watch-partitions'
+  | 'avoid-first-broker'
   | 'refresh-metadata';
 
 export type ClientRole = 'producer' | 'consumer';

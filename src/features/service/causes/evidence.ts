@@ -1,0 +1,52 @@
+/**
+ * The evidence in which causes are looked for. The service's own requests are evidence under any fault. Its
+ * consumer group and its output are evidence only while Kafka is healthy, but they are also known on a
+ * cluster whose traffic kafka-chaos cannot see.
+ */
+
+import type { GroupHistory } from '../measure/group-history.ts';
+import type { HandlerHistory } from '../measure/handler-history.ts';
+import type { KafkaHistory } from '../measure/kafka-history.ts';
+import type { JudgedInput, OutputGap } from '../measure/ledger.ts';
+import type { WireHistory } from '../measure/wire-history.ts';
+
+export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistory {
+  /** In the order in which they were sent. */
+  inputs: readonly JudgedInput[];
+  lost: readonly JudgedInput[];
+  stalls: readonly OutputGap[];
+  isStuck: boolean;
+  /** The topic behind the HTTP API, if it is known. */
+  relay?: string | undefined;
+  /** Whether an API or a command took the inputs, so that kafka-chaos did not write them to a topic. */
+  hasApiOrCommandInput?: boolean;
+  isExactlyOnce: boolean;
+  reordered: readonly JudgedInput[];
+  outputTopics: readonly string[];
+  /** When the first fault began. */
+  faultNs: number;
+  /** When the last fault was healed. */
+  healedNs: number;
+  /** When the last input was sent. */
+  endNs: number;
+  wire: WireHistory | undefined;
+}
+
+export type WireEvidence = CauseEvidence & { wire: WireHistory };
+
+const hasRequests = (evidence: CauseEvidence): evidence is WireEvidence => evidence.wire !== undefined;
+
+/** Makes a search that needs the service's requests. It runs once, however many causes share it. */
+export function searchRequests<Result>(
+  search: (evidence: WireEvidence) => Result,
+): (evidence: CauseEvidence) => Result | undefined {
+  const results = new WeakMap<CauseEvidence, Result>();
+  return (evidence) => {
+    if (hasRequests(evidence) && !results.has(evidence)) results.set(evidence, search(evidence));
+    return results.get(evidence);
+  };
+}
+
+/** Whether only the service decided what it committed, and when it left its group. */
+export const isGroupUndisturbed = ({ hasClusterFault, hasGroupRequestFault }: CauseEvidence): boolean =>
+  !hasClusterFault && !hasGroupRequestFault;

@@ -1,0 +1,82 @@
+/** The service waited for a response, or paused between two requests. */
+import { formatDuration, pluralize } from '../../../base/text/words.ts';
+import { ceilMs, getLengthNs, nsPerMs, overlap } from '../../../model/history/measures/time.ts';
+import { findSessionMs, listRefusals } from '../measure/wire-history.ts';
+import type { CauseDeclarations, Finding } from './cause.ts';
+import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
+import { askForValues, describeSession } from './phrases.ts';
+import {
+  findLongest,
+  findPause,
+  listWork,
+  reactionNs,
+  slowRequestNs,
+  sumLengthsNs,
+  traceStall,
+} from './trace-stall.ts';
+
+export const slowRequestCauses = {
+  'silent-broker': {
+    explains: 'timeout',
+    yieldsTo: ['needs-broker'],
+    find: findSilentBroker,
+    word: ({ broker, api, waitedMs = 0, attempts = 1, hasGivenUp }) => ({
+      action: 'Give up on a silent broker sooner',
+      evidence: `the service waited ${formatDuration(waitedMs)} for ${broker} to answer its ${api} request${hasGivenUp ? '' : ' without closing the connection'}${attempts > 1 ? `, and also waited for ${pluralize(attempts - 1, 'other request')}` : ''}`,
+      advice: `Shorten the timeouts for requests and connections. ${askForValues}`,
+    }),
+  },
+  'slow-rebalance': {
+    explains: 'timeout',
+    yieldsTo: ['slow-handler', 'needs-broker'],
+    find: findSlowRebalance,
+    word: (cause) => ({
+      action: "Fit the consumer's session timeout to Kafka's failover",
+      evidence: `the consumer joined its group again, and the coordinator waited ${formatDuration(cause.waitedMs!)} for the previous members${cause.sessionMs ? `; ${describeSession(cause)}` : ''}`,
+      advice: `A consumer that joins as a new member has to wait until its own earlier session has expired. ${askForValues}`,
+    }),
+  },
+  backoff: {
+    explains: 'wait',
+    yieldsTo: ['slow-handler', 'needs-broker', 'stale-broker'],
+    find: searchRequests(findBackoff),
+    word: ({ waitedMs = 0 }) => ({
+      action: 'Retry sooner after an error',
+      evidence: `the service neither fetched nor wrote for ${formatDuration(waitedMs)}, although Kafka was available`,
+      advice: 'Limit the pause between retries, in the library and in your own code.',
+    }),
+  },
+} as const satisfies CauseDeclarations;
+
+function findSilentBroker(evidence: CauseEvidence): Finding | undefined {
+  const { silent = [] } = traceStall(evidence) ?? {};
+  const longest = findLongest(silent);
+  if (longest === undefined) return undefined;
+  const { broker, api, outcome } = longest;
+  const waitedMs = ceilMs(getLengthNs(longest));
+  return { broker, api, waitedMs, hasGivenUp: outcome === 'gave-up', attempts: silent.length };
+}
+
+/** The coordinator held back a rebalance, although no instance had ended. */
+function findSlowRebalance(evidence: CauseEvidence): Finding | undefined {
+  const { held = [] } = traceStall(evidence) ?? {};
+  const [waitedNs, sessionMs] = [sumLengthsNs(held), findSessionMs(evidence.wire)];
+  if (waitedNs < reactionNs || evidence.interruptions.some(({ toNs }) => toNs < held[0]!.toNs))
+    return undefined;
+  // A member that outlasts its session is alive, and only busy.
+  const isBusy = getLengthNs(findLongest(held)!) > (sessionMs ?? 0) * nsPerMs + reactionNs;
+  return isBusy ? undefined : { waitedMs: ceilMs(waitedNs), sessionMs };
+}
+
+function findBackoff(evidence: WireEvidence): Finding | undefined {
+  const pause = findPause(evidence);
+  if (pause === undefined || evidence.isStuck) return undefined;
+  // Without an error, the service is rather busy with the records that it has.
+  const work = listWork(evidence);
+  const lastNs = work.findLast(({ toNs }) => toNs <= pause.fromNs)?.toNs ?? 0;
+  const isAfterError = work.some(
+    ({ outcome, toNs }) => outcome !== 'ok' && toNs <= lastNs && toNs > lastNs - slowRequestNs,
+  );
+  const hasUnseenDials = listRefusals(evidence.wire).some((each) => overlap(each, pause));
+  return isAfterError && !hasUnseenDials ? { waitedMs: ceilMs(getLengthNs(pause)) } : undefined;
+}
