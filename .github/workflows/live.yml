@@ -22,7 +22,7 @@ jobs:
   test:
     needs: list
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:

@@ -70,7 +70,10 @@ export const slowSuites: readonly LiveSuite[] = [
       timeoutMs: 2 * liveTimeoutMs,
     },
   ),
-  suite('track-record', 'public bugs of client libraries (needs Go 1.26, Python 3.11, a JDK and Maven)'),
+  suite(
+    'track-record',
+    'public bugs, and the rest of the corpus (needs Go 1.26, Python 3.11, a JDK and Maven)',
+  ),
   suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)'),
   suite('upgrades', 'upgrades, and a migration to KRaft and back'),
   suite('attached', 'existing clusters: Compose projects, and processes on this machine'),

@@ -6,10 +6,10 @@ import { exitStatus } from '../../../src/base/errors.ts';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { nameFault } from '../../../src/jobs/explore/coverage.ts';
 import { type Counterexample, hasSearch, readSearch } from '../../../src/jobs/explore/search-file.ts';
-import { root } from '../../suites/suites.ts';
+import { toProject } from '../../corpus/case.ts';
+import { cases } from '../../corpus/cases/index.ts';
 import { start } from '../program.ts';
-import { cases } from './cases.ts';
-import { type Project, writeProject } from './project.ts';
+import { getProjectFolder, type Project, writeProject } from './project.ts';
 import { runProject } from './run-project.ts';
 
 const limitMs = 20 * 60_000;
@@ -28,7 +28,7 @@ async function findViolation(
   project: Project,
   id: string,
 ): Promise<Counterexample & { file: string }> {
-  const folder = join(root, 'results/live-tests/libraries', `explore-${name}`);
+  const folder = getProjectFolder(`explore-${name}`);
   rmSync(folder, { recursive: true, force: true });
   const [config, out] = [await writeProject(folder, project), join(folder, 'search')];
   const running = start(['explore', '--for', '20m', '--seed', seed, '--config', config, '--out', out]);
@@ -48,7 +48,7 @@ async function findViolation(
 }
 
 test.for<[name: string, project: Project, metric: 'rewound' | 'lost', faults: RegExp[]]>([
-  ['rewind', cases.rewind!, 'rewound', [/OffsetFetch|SyncGroup/, /./]],
+  ['rewind', toProject(cases.rewind!), 'rewound', [/OffsetFetch|SyncGroup/, /./]],
   ['planted', planted, 'lost', [/./, /stop-service/]],
 ])(
   'finds and reduces the bug: %s',

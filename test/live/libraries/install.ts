@@ -33,18 +33,20 @@ export const packages: Record<ServiceLibrary, [language: Language, name: string,
 /**
  * Builds a service, once for each version and each state of its source.
  * @param program another file of services/, without its extension
+ * @param others further packages, as in `Project`
  * @returns the shell command that starts it, from any folder
  */
 export async function installService(
   library: ServiceLibrary,
   version: string = packages[library][2],
   program: string = library,
+  others: readonly string[] = [],
 ): Promise<string> {
   const [{ extension, needs, build, getCommand }, name] = packages[library];
   const readSource = (file: string): string =>
     readFileSync(join(import.meta.dirname, 'services', `${file}.${extension}`), 'utf8');
   const sources = { billing: readSource(program), settings: readSource('settings') };
-  const id = `${program}-${version}-${hash('sha256', JSON.stringify(sources)).slice(0, 8)}`;
+  const id = `${program}-${version}-${hash('sha256', JSON.stringify([sources, others])).slice(0, 8)}`;
   const folder = join(cacheDirectory(), 'test-libraries', id);
 
   await ensurePrograms(needs, `to run the service for ${library}`, console.log);
@@ -54,7 +56,7 @@ export async function installService(
     mkdirSync(folder, { recursive: true });
     for (const [file, text] of Object.entries(sources))
       writeFileSync(join(folder, `${file}.${extension}`), text);
-    await build(folder, name, version);
+    await build(folder, name, version, others);
     writeFileSync(join(folder, 'installed'), '');
   });
   return formatCommand(getCommand(folder));

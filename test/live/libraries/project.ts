@@ -1,11 +1,12 @@
 /** The project of a team that has one of the services. */
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { formatCommand } from '../../../src/base/format-command.ts';
 import { isOfCluster, type SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
+import { root } from '../../suites/suites.ts';
 import { writeComposeFile } from './compose.ts';
 import { installService } from './install.ts';
 
@@ -13,29 +14,52 @@ export interface Project {
   library: ServiceLibrary;
   version?: string;
   program?: string;
+  /**
+   * Further packages, such as a framework: "group:name:version" for Maven, "name==version" for pip, and
+   * "name@version" for npm and Go.
+   */
+  packages?: readonly string[];
+  /** The arguments of the program. */
+  args?: readonly string[];
   isInCompose?: boolean;
   /** Names or files. */
   experiments: readonly string[];
-  /** Further keys of the project file. */
+  /** Further keys of the project file, such as `instances`, `record` or `kafka`. */
   keys?: Record<string, unknown>;
   changes?: readonly SettingChange[];
 }
 
+export const getProjectFolder = (name: string): string => join(root, 'results/live-tests/libraries', name);
+
+/**
+ * Replaces the folder with a new project.
+ * @returns the arguments of kafka-chaos that run its experiments, and the folder of their results
+ */
+export async function prepareRun(folder: string, project: Project): Promise<{ args: string[]; out: string }> {
+  rmSync(folder, { recursive: true, force: true });
+  const [config, out] = [await writeProject(folder, project), join(folder, 'results')];
+  // Each repetition with a fresh service would boot another cluster.
+  return { args: ['run', ...project.experiments, '--no-retry', '--config', config, '--out', out], out };
+}
+
 /** @returns the path of the project file */
 export async function writeProject(folder: string, project: Project): Promise<string> {
-  const { library, version, program, keys, changes = [] } = project;
+  const { library, version, program, packages, args = [], keys, changes = [] } = project;
   // Like settings in a team's own code, these are hidden from kafka-chaos.
   const variables = ['producer', 'consumer'].map((role) => {
     const pairs = changes.filter(({ target }) => target === role).map(formatPair);
     return `${role.toUpperCase()}_SETTINGS=${pairs.join(';')}`;
   });
   const set = changes.filter(isOfCluster).map((change) => `${change.target}:${formatPair(change)}`);
-  const command = `exec env ${formatCommand(variables)} ${await installService(library, version, program)}`;
+  const installed = await installService(library, version, program, packages);
+  const command = `exec env ${formatCommand(variables)} ${installed} ${formatCommand(args)}`.trimEnd();
   mkdirSync(folder, { recursive: true });
   const content = {
     kafka: '3.9.2',
     mode: 'kraft-combined',
-    ...(project.isInCompose ? await writeComposeFile(folder, command) : { 'service-command': command }),
+    ...(project.isInCompose
+      ? await writeComposeFile(folder, command, keys?.store !== undefined)
+      : { 'service-command': command }),
     // Its requests are those of the Java client. All other libraries have to be recognized.
     ...(library === 'spring' && { 'service-client': library }),
     input: 'orders',

@@ -6,11 +6,14 @@ import type { Language } from './language.ts';
 export const go: Language = {
   extension: 'go',
   needs: [{ program: 'go', package: 'golang-go' }],
-  async build(cwd, name, version) {
+  async build(cwd, name, version, others) {
     const path = getModulePath(name, version);
     const source = join(cwd, 'billing.go');
     writeFileSync(source, readFileSync(source, 'utf8').replaceAll(name, path));
-    writeFileSync(join(cwd, 'go.mod'), `module billing\n\ngo 1.26.0\n\nrequire ${path} v${version}\n`);
+    const requires = [`${path}@${version}`, ...others].map(
+      (each) => `require ${each.replace(/@v?/, ' v')}\n`,
+    );
+    writeFileSync(join(cwd, 'go.mod'), `module billing\n\ngo 1.26.0\n\n${requires.join('')}`);
     const env = { ...process.env, CGO_ENABLED: '0' };
     await runCommand('go', ['build', '-mod=mod', '-buildvcs=false'], { cwd, env });
   },

@@ -10,10 +10,10 @@ export const java: Language = {
     { program: 'javac', package: 'default-jdk-headless' },
     { program: 'mvn', package: 'maven' },
   ],
-  async build(cwd, name, version) {
+  async build(cwd, name, version, others) {
     // Spring Boot brings its own logger.
     const logger = name.includes('spring') ? [] : ['org.slf4j:slf4j-simple:1.7.36'];
-    writeFileSync(join(cwd, 'pom.xml'), formatPom([`${name}:${version}`, ...logger]));
+    writeFileSync(join(cwd, 'pom.xml'), formatPom([`${name}:${version}`, ...logger, ...others]));
     await runMaven(['dependency:copy-dependencies', '-DoutputDirectory=lib'], cwd);
     await runCommand('javac', ['-cp', 'lib/*', '-d', 'classes', 'billing.java', 'settings.java'], { cwd });
   },

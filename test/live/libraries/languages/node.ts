@@ -11,10 +11,10 @@ const undeclared: Record<string, Record<string, string>> = {
 export const node: Language = {
   extension: 'mjs',
   needs: [],
-  async build(cwd, name, version) {
+  async build(cwd, name, version, others) {
     const dependencies = { [name]: version, ...undeclared[`${name}@${version}`] };
     writeFileSync(join(cwd, 'package.json'), JSON.stringify({ dependencies }));
-    await runCommand('npm', ['install', '--ignore-scripts', '--no-audit'], { cwd });
+    await runCommand('npm', ['install', '--ignore-scripts', '--no-audit', ...others], { cwd });
   },
   // vitest sets NODE_ENV=test, with which kafkajs has other retries.
   getCommand: (folder) => ['env', 'NODE_ENV=production', process.execPath, join(folder, 'billing.mjs')],

@@ -57,6 +57,7 @@ export const further: Bug[] = [
     source: 'rdkafka_queue.c: rd_kafka_q_serve_rkmessages stores the offsets before it returns',
     consumer: { 'enable.auto.offset.store': 'true' },
     experiment: 'service-dies-before-output',
+    broken: ['no-loss'],
     causes: ['early-commit'],
     fix: { program: 'librdkafka-committing' },
   },
@@ -124,6 +125,7 @@ export const further: Bug[] = [
     program: 'sarama-once',
     // A second instance would already end the session of the first at the start.
     experiment: 'coordinator-crashes',
+    broken: ['no-stuck-partition'],
     causes: ['consumer-stopped'],
     fix: { program: 'sarama' },
   },
@@ -139,7 +141,9 @@ export const further: Bug[] = [
     keys: { instances: 2, 'any-order': true },
     race: 'Old and new acknowledgments must interleave after the last rebalance.',
     experiment: 'service-is-deployed',
+    broken: ['no-stuck-partition'],
     causes: ['stopped-fetching'],
+    otherCauses: ['no-commit-on-rebalance', 'no-commit-on-shutdown'],
     fix: { version: '4.2.1' },
   },
 ];

@@ -12,8 +12,9 @@ export const node: Bug[] = [
     program: 'kafkajs-unwatched',
     consumer: { sessionTimeout: '10000' },
     experiment: 'all-brokers-crash',
+    broken: ['no-stuck-partition'],
     causes: ['consumer-stopped'],
-    fix: { version: '2.2.4' },
+    fix: { version: '2.2.4', otherCauses: ['slow-rebalance'] },
   },
   {
     id: 'kafkajs-133',
@@ -26,6 +27,7 @@ export const node: Bug[] = [
     consumer: { allowExperimentalV011: 'false', metadataMaxAge: '5000', maxWaitTimeInMs: '500' },
     keys: { set: ['consumer:metadata.max.age.ms=5000'] },
     experiment: 'partitions-are-added',
+    broken: ['no-stuck-partition'],
     causes: ['unread-partitions'],
     fix: { version: '1.4.0' },
   },
@@ -40,7 +42,10 @@ export const node: Bug[] = [
     program: 'kafkajs-unwatched',
     consumer: { allowExperimentalV011: 'false', sessionTimeout: '10000', maxWaitTimeInMs: '500' },
     experiment: 'coordinator-is-slow',
+    broken: ['no-stuck-partition'],
     causes: ['consumer-stopped'],
+    // The program does not handle SIGTERM.
+    otherCauses: ['no-leave', 'no-commit-on-shutdown'],
     fix: { version: '1.5.1' },
   },
   {
@@ -51,6 +56,7 @@ export const node: Bug[] = [
     symptom: 'After a restart, the consumer skips one record of each partition.',
     source: 'consumer/messages-stream.js: #assignOffsets resumes at the committed offset + 1',
     experiment: 'service-is-deployed',
+    broken: ['no-loss'],
     causes: ['skipped-offsets'],
     fix: { version: '1.27.0' },
   },

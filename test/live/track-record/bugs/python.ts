@@ -11,6 +11,7 @@ export const python: Bug[] = [
     source:
       'consumer/group.py: _update_fetch_positions resets positions although the fetch of committed offsets timed out (PR 2629)',
     experiment: 'coordinator-is-slow',
+    broken: ['restart-resumes'],
     causes: ['rewind'],
     fix: { version: '2.2.9' },
   },
@@ -38,6 +39,7 @@ export const python: Bug[] = [
     source:
       'consumer/subscription_state.py: maybe_validate_position compares the epoch of the last record, which validation never raises (PR 3107)',
     experiment: 'leaders-move-during-backlog',
+    broken: ['no-stuck-partition'],
     causes: ['stopped-fetching'],
     fix: { version: '3.0.6' },
   },
@@ -53,6 +55,7 @@ export const python: Bug[] = [
     consumer: { metadata_max_age_ms: '10000' },
     keys: { set: ['consumer:metadata.max.age.ms=10000'] },
     experiment: 'partitions-are-added',
+    broken: ['no-stuck-partition'],
     causes: ['stopped-fetching'],
     fix: { version: '3.0.9' },
   },
@@ -82,6 +85,7 @@ export const python: Bug[] = [
       'fetch.wait.max.ms': '10',
     },
     experiment: 'service-is-deployed',
+    broken: ['no-loss'],
     causes: ['early-commit', 'skipped-record'],
     fix: { version: '2.13.2' },
   },

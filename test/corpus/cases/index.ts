@@ -1,0 +1,16 @@
+/** Each answer was written down before the first run of its case. */
+import { toCases } from '../../live/track-record/bug.ts';
+import { bugs } from '../../live/track-record/bugs/index.ts';
+import type { Cases } from '../case.ts';
+import { frameworks } from './frameworks.ts';
+import { handlers } from './handlers.ts';
+import { libraries } from './libraries.ts';
+import { offsets } from './offsets.ts';
+
+export const cases: Cases = {
+  ...offsets,
+  ...handlers,
+  ...frameworks,
+  ...libraries,
+  ...Object.fromEntries(bugs.flatMap(toCases)),
+};
