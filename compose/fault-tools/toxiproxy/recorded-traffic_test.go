@@ -45,6 +45,7 @@ var (
 		{"kind": "wire-offset", "source": "orders-0", "offset": 1},
 		{"kind": "wire-fetch", "source": "orders-0", "offset": 2},
 		{"kind": "wire-commit", "source": "orders-0", "outcome": 0},
+		{"kind": "wire-generation", "generation": 2},
 		{"kind": "wire-requests", "api": 0, "outcome": 0, "topics": []string{"invoices"}},
 		{"kind": "wire-requests", "api": 0, "outcome": 10}, // Produce: MESSAGE_TOO_LARGE
 		{"kind": "wire-requests", "api": 2, "outcome": 0},  // ListOffsets
@@ -80,6 +81,7 @@ var recordings = map[string][][]event{
 	"java-consumer": {ofEveryService, ofTransactions, outOfRange, {{"groupProtocol": "consumer", "isStaticMember": true}}},
 	"java-streams-share": {ofTransactions, {
 		{"kind": "wire-client", "groupProtocol": "streams"},
+		{"kind": "wire-client", "groupProtocol": "share"},
 		{"kind": "wire-requests", "api": 78, "outcome": 0}, // ShareFetch
 	}},
 }

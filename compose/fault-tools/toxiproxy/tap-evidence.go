@@ -16,6 +16,8 @@ const (
 	maxClients   = 100
 	otherClients = "(further clients)"
 	maxTopics    = 100
+	// Further groups replace the last one, because some services invent a group at each start.
+	maxGroupsOfClient = 10
 )
 
 type event map[string]any
@@ -76,8 +78,10 @@ type party struct {
 	service    string
 	open       map[string]int
 	openWrites int
-	clients    map[string]event
-	told       recent[source, int32]
+	// By client id: an entry for each of its groups. The first also has the settings that belong to no group.
+	clients     map[string][]event
+	generations recent[string, int32]
+	told        recent[source, int32]
 	// Name and version, by client id. Some libraries send them on only one of their connections.
 	software recent[string, [2]string]
 	// The sources that it reads or writes. Many clients ask for the leaders of all topics.
@@ -93,7 +97,7 @@ func newEvidence() *evidence {
 
 func (e *evidence) getParty(service string) *party {
 	if e.parties[service] == nil {
-		e.parties[service] = &party{evidence: e, service: service, open: map[string]int{}, clients: map[string]event{}}
+		e.parties[service] = &party{evidence: e, service: service, open: map[string]int{}, clients: map[string][]event{}}
 	}
 	return e.parties[service]
 }
@@ -137,11 +141,13 @@ func (e *evidence) take(step string) batch {
 
 func (p *party) beginRun(isNewService bool) {
 	if isNewService {
-		p.software = recent[string, [2]string]{}
-		p.clients, p.told, p.used = map[string]event{}, recent[source, int32]{}, recent[source, bool]{}
+		p.software, p.generations = recent[string, [2]string]{}, recent[string, int32]{}
+		p.clients, p.told, p.used = map[string][]event{}, recent[source, int32]{}, recent[source, bool]{}
 	}
-	for id, client := range p.clients {
-		p.note("wire-client", client, id)
+	for id, entries := range p.clients {
+		for index, client := range entries {
+			p.note("wire-client", client, id, index)
+		}
 	}
 	for broker := range p.isRefusing {
 		if p.service == "" || p.open[broker] > 0 {
@@ -207,7 +213,7 @@ func (p *party) noteCall(broker string, q *call, how outcome) {
 		topics, _ := e["topics"].([]string)
 		e["topics"] = addTopic(topics, topic)
 	}
-	if q.api != offsetCommit && q.api != txnOffsetCommit {
+	if isCommit := q.errors != nil; !isCommit {
 		return
 	}
 	for s, offset := range q.offsets {
@@ -231,8 +237,27 @@ func addTopic(topics []string, topic string) []string {
 	return append(topics, topic)
 }
 
-func (p *party) noteFetch(s source, offset, atNs int64) {
-	e := p.note("wire-fetch", nil, s)
+func (p *party) noteGeneration(group string, generation int32) {
+	// With the newer protocols, the members reach an epoch one after the other.
+	if known, _ := p.generations.get(group); generation > known {
+		p.generations.set(group, generation)
+		p.note("wire-generation", event{"group": group, "generation": generation, "atNs": p.now()}, group, generation)
+	}
+}
+
+// A Fetch request names no group. findGroup returns "" unless its client id has joined exactly one.
+func (p *party) findGroup(clientID string) (group string) {
+	if entries := p.clients[clientID]; len(entries) == 1 {
+		group, _ = entries[0]["group"].(string)
+	}
+	return group
+}
+
+func (p *party) noteFetch(s source, group string, offset, atNs int64) {
+	e := p.note("wire-fetch", nil, s, group)
+	if group != "" {
+		e["group"] = group
+	}
 	if e["offset"] == nil || offset < e["offset"].(int64) {
 		e["source"], e["offset"], e["atNs"] = s.String(), offset, atNs
 	}
@@ -257,14 +282,20 @@ func (p *party) noteClient(id string, facts event) {
 	if p.clients[id] == nil && len(p.clients) >= maxClients {
 		id = otherClients
 	}
-	if p.clients[id] == nil {
-		p.clients[id] = event{"clientId": id}
+	index := slices.IndexFunc(p.clients[id], func(each event) bool {
+		return facts["group"] == nil || each["group"] == nil || each["group"] == facts["group"]
+	})
+	if index < 0 && len(p.clients[id]) < maxGroupsOfClient {
+		p.clients[id] = append(p.clients[id], event{"clientId": id})
 	}
-	client := p.clients[id]
+	if index < 0 {
+		index = len(p.clients[id]) - 1
+	}
+	client := p.clients[id][index]
 	for name, value := range facts {
 		if known := client[name]; known == nil || replaces(name, known, value) {
 			client[name] = value
-			p.note("wire-client", client, id)
+			p.note("wire-client", client, id, index)
 		}
 	}
 }

@@ -17,7 +17,7 @@ var readers = map[kmsg.Key]struct{ request, response func(*message) }{
 	kmsg.OffsetCommit:           {decoded(readCommit), decoded(readCommitted)},
 	kmsg.OffsetFetch:            {decoded(readOffsetFetch), decoded(readFetchedOffsets)},
 	kmsg.FindCoordinator:        {decoded(readFindCoordinator), decoded(readCoordinators)},
-	kmsg.JoinGroup:              {decoded(readJoinGroup), leadingError(2)},
+	kmsg.JoinGroup:              {decoded(readJoinGroup), readJoined},
 	kmsg.Heartbeat:              {nil, leadingError(1)},
 	kmsg.LeaveGroup:             {nil, leadingError(1)},
 	kmsg.SyncGroup:              {nil, leadingError(1)},
@@ -30,11 +30,11 @@ var readers = map[kmsg.Key]struct{ request, response func(*message) }{
 	kmsg.EndTxn:                 {nil, leadingError(0)},
 	kmsg.TxnOffsetCommit:        {decoded(readTxnCommit), decoded(readTxnCommitted)},
 	kmsg.SASLAuthenticate:       {nil, leadingError(never)},
-	kmsg.ConsumerGroupHeartbeat: {decoded(readGroupHeartbeat), leadingError(0)},
-	kmsg.ShareGroupHeartbeat:    {nil, leadingError(0)},
-	kmsg.ShareFetch:             {nil, leadingError(0)},
-	kmsg.ShareAcknowledge:       {nil, leadingError(0)},
-	kmsg.StreamsGroupHeartbeat:  {decoded(readStreamsHeartbeat), leadingError(0)},
+	kmsg.ConsumerGroupHeartbeat: {decoded(readGroupHeartbeat), readMemberEpoch},
+	kmsg.ShareGroupHeartbeat:    {decoded(readShareHeartbeat), readMemberEpoch},
+	kmsg.ShareFetch:             {decoded(readShareFetch), decoded(readShareFetched)},
+	kmsg.ShareAcknowledge:       {decoded(readShareAcknowledge), decoded(readShareAcknowledged)},
+	kmsg.StreamsGroupHeartbeat:  {decoded(readStreamsHeartbeat), readMemberEpoch},
 }
 
 type message struct {
@@ -192,7 +192,7 @@ func readFetch(m *message, q *kmsg.FetchRequest) {
 	isOfTeam := false
 	for s, offset := range m.offsets {
 		m.talk.used.set(s, true)
-		m.talk.noteFetch(s, offset, m.fromNs)
+		m.talk.noteFetch(s, m.talk.findGroup(m.clientID), offset, m.fromNs)
 		isOfTeam = isOfTeam || !s.isInternal()
 	}
 	if isOfTeam {
@@ -363,33 +363,6 @@ func readCoordinators(m *message, r *kmsg.FindCoordinatorResponse) {
 	}
 	for _, c := range r.Coordinators {
 		tell(shorten(c.Key), c.NodeID, c.ErrorCode)
-	}
-}
-
-func readJoinGroup(m *message, q *kmsg.JoinGroupRequest) {
-	// Kafka Connect and schema registries have groups of other types.
-	if q.ProtocolType != "consumer" {
-		return
-	}
-	facts := event{"group": shorten(q.Group), "groupProtocol": "classic", "sessionMs": q.SessionTimeoutMillis, "isStaticMember": isSet(q.InstanceID)}
-	if m.version >= 1 {
-		facts["rebalanceMs"] = q.RebalanceTimeoutMillis
-	}
-	m.describeClient(facts)
-}
-
-func readGroupHeartbeat(m *message, q *kmsg.ConsumerGroupHeartbeatRequest) {
-	m.describeMember("consumer", q.Group, q.MemberEpoch, q.InstanceID, q.RebalanceTimeoutMillis)
-}
-
-func readStreamsHeartbeat(m *message, q *kmsg.StreamsGroupHeartbeatRequest) {
-	m.describeMember("streams", q.Group, q.MemberEpoch, q.InstanceID, q.RebalanceTimeoutMillis)
-}
-
-func (m *message) describeMember(protocol, group string, epoch int32, instance *string, rebalanceMs int32) {
-	// Only the heartbeat with which a member joins has all fields.
-	if epoch == 0 {
-		m.describeClient(event{"group": shorten(group), "groupProtocol": protocol, "isStaticMember": isSet(instance), "rebalanceMs": rebalanceMs})
 	}
 }
 

@@ -124,7 +124,7 @@ var exchanges = []struct {
 			since(4, array{fields{"g", int32(3), "host", i32, int16(0), nullText{}}})},
 		event{"about": "group", "broker": 3}},
 	{11, 6, 9, fields{"g", int32(45000), since(1, i32), "", since(5, nullText{}), "consumer", array{fields{"range", blob(secret)}}, since(8, secret)},
-		fields{since(2, i32), int16(0)},
+		fields{since(2, i32), int16(0), int32(7)},
 		event{"clientId": "billing", "sessionMs": 45000, "isStaticMember": false}},
 	{22, 2, 5, fields{"id", i32, since(3, int64(-1)), since(3, int16(-1))}, fields{i32, int16(0), int64(5), int16(0)}, event{"created": 1}},
 	{23, 4, 4, nil, fields{since(2, i32), array{fields{"orders", array{fields{int16(74), i32, since(1, i32), i64}}}}}, event{"outcome": 74}},
@@ -132,10 +132,29 @@ var exchanges = []struct {
 	{28, 3, 6, fields{"id", "g", i64, int16(0), since(3, i32), since(3, "member"), since(3, nullText{}), orders(6, int64(40), since(2, i32), secret)},
 		fields{i32, orders(6, int16(0))}, event{"source": "orders-2", "offset": 40, "outcome": 0, "isTransactional": true}},
 	{36, 2, 2, fields{blob(secret)}, fields{int16(58), secret}, event{"outcome": 58}},
-	{68, 0, 1, fields{"g", "member", i32, "pod", nullText{}, int32(9), array{"orders"}, since(1, nullText{}), nullText{}, array{}}, fields{i32, int16(0)},
+	{68, 0, 1, fields{"g", "member", i32, "pod", nullText{}, int32(9), array{"orders"}, since(1, nullText{}), nullText{}, array{}}, epochOf7,
 		event{"groupProtocol": "consumer", "isStaticMember": true, "rebalanceMs": 9}},
-	{88, 0, 1, streamsHeartbeat, fields{i32, int16(0)},
+	{88, 0, 1, streamsHeartbeat, epochOf7,
 		event{"group": "g", "groupProtocol": "streams", "isStaticMember": false, "rebalanceMs": 9}},
+	{88, 0, 1, streamsHeartbeat, epochOf7, event{"kind": "wire-generation", "group": "g", "generation": 7}},
+}
+
+var epochOf7 = fields{i32, int16(0), nullText{}, "member", int32(7)}
+
+func TestTapKeepsTheGroupsOfOneClientApart(t *testing.T) {
+	d := newDialogue()
+	join := func(group string, sessionMs int32) {
+		d.ask(11, 0, 6, fields{group, sessionMs, "", "consumer", array{}}).answer(fields{int16(0), int32(3)})
+	}
+	join("orders", 30_000)
+	d.ask(fetch, 17, 12, fetchOf(0, 0, fetchedFrom40, nil)).answer(fetched)
+	expectEvents(t, d.take("poll"), event{"kind": "wire-fetch", "group": "orders"}, event{"group": "orders", "generation": 3})
+	join("refunds", 10_000)
+	expectEvents(t, d.take("continue"), event{"group": "orders", "sessionMs": 30_000}, event{"group": "refunds", "sessionMs": 10_000})
+	d.ask(fetch, 17, 12, fetchOf(0, 0, fetchedFrom40, nil))
+	if hasEvent(d.take("poll").Events, event{"kind": "wire-fetch", "group": "orders"}) {
+		t.Fatal("a fetch was given to one of two groups")
+	}
 }
 
 func TestTapReadsAllVersionsAndNoSecrets(t *testing.T) {
