@@ -11,7 +11,7 @@ export default defineEssential({
     { do: 'inject', fault: 'stop-store' },
     { do: 'wait', durationMs: 10_000 },
     { do: 'heal' },
-    { do: 'await-output', atMostMs: 60_000 },
+    { do: 'await-output', atMostMs: 60_000, isRequired: true },
     { do: 'inject', fault: 'stop-store' },
     // Longer than the interval of automatic commits.
     { do: 'wait', durationMs: 6_000 },

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { UsageError } from '../../base/errors.ts';
+import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 
@@ -9,18 +9,21 @@ export const awaitOutput = defineStep({
   schema: z.strictObject({
     do: z.literal('await-output'),
     atMostMs: milliseconds.describe('after this time, the next step begins anyway'),
+    isRequired: z
+      .boolean()
+      .optional()
+      .describe('without output, the method ends, so that no later step revives a service that is stuck'),
   }),
   describe: ({ atMostMs }) =>
     `wait until the service produces output for new records, at most ${atMostMs / 1000} s`,
-  async execute({ atMostMs }, { service, emit }) {
+  async execute({ atMostMs, isRequired }, { service, emit }) {
     if (service === undefined)
       throw new UsageError(
         'await-output needs a service with input and output; add --built-in-service or --input',
       );
-    if (!(await service.untilFlowing(atMostMs)))
-      emit({
-        kind: 'note',
-        what: `the service did not produce output for new records within ${atMostMs / 1000} s`,
-      });
+    if (await service.untilFlowing(atMostMs)) return;
+    const what = `the service did not produce output for new records within ${atMostMs / 1000} s`;
+    if (isRequired) throw new EnvironmentError(`${what}, so the remaining steps were left out`);
+    emit({ kind: 'note', what });
   },
 });
