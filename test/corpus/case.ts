@@ -1,22 +1,7 @@
 import { join } from 'node:path';
-import type { Cause } from '../../src/features/service/causes/index.ts';
+import type { CauseKind } from '../../src/features/service/causes/index.ts';
+import type { GuaranteeId } from '../../src/features/service/guarantees/index.ts';
 import type { Project } from '../live/libraries/project.ts';
-
-export type GuaranteeId =
-  | 'no-loss'
-  | 'no-duplicates'
-  | 'in-order'
-  | 'correct-output'
-  | 'no-stuck-partition'
-  | 'commits-follow-work'
-  | 'restart-resumes'
-  | 'group-settles';
-export type CauseId =
-  | Cause['kind']
-  | 'never-commits'
-  | 'changing-group'
-  | 'commit-too-low'
-  | 'leaves-at-rebalance';
 
 /** A service of ../live/libraries/services, one experiment, and the true answer. */
 export interface Case extends Omit<Project, 'experiments' | 'changes'> {
@@ -33,9 +18,9 @@ export interface Case extends Omit<Project, 'experiments' | 'changes'> {
   /** These may be "not checked". `mayBeUnchecked` adds those that follow from the rest of the case. */
   unchecked?: GuaranteeId[];
   /** One of them must be named. */
-  causes?: CauseId[];
+  causes?: CauseKind[];
   /** They are true too, but need not be named. Any other cause is false. */
-  otherCauses?: CauseId[];
+  otherCauses?: CauseKind[];
   /** The service has a harmless oddity, which must be mentioned. */
   hasWarning?: true;
   /** The run fails because an outage is too long, even if no guarantee is broken. */

@@ -1,18 +1,10 @@
 /** Compares what kafka-chaos says with the true answer of a case. Each difference is one phrase. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { GuaranteeId } from '../../src/features/service/guarantees/index.ts';
 import type { MeasuredService } from '../../src/features/service/measure/index.ts';
 import type { Result } from '../../src/judge/formats/suite-json.ts';
-import type { Case, GuaranteeId } from './case.ts';
-
-interface JudgedService extends MeasuredService {
-  guarantees?: {
-    id: GuaranteeId;
-    state: 'held' | 'broken' | 'not-checked';
-    finding: string;
-    warning?: string | undefined;
-  }[];
-}
+import type { Case } from './case.ts';
 
 const experimentsWithRestart = /^(service-|offsets-|coordinator-is-slow|store-is-away)/;
 
@@ -24,12 +16,12 @@ function mayBeUnchecked(id: GuaranteeId, { experiment, keys, broken = [], unchec
   return id === 'in-order' && keys?.['output-command'] !== undefined;
 }
 
-export function compareService(truth: Case, service: JudgedService | null | undefined): string[] {
+export function compareService(truth: Case, service: MeasuredService | null | undefined): string[] {
   if (!service) return ['no service was judged'];
   return [...compareGuarantees(truth, service), ...compareCauses(truth, service)];
 }
 
-function compareGuarantees(truth: Case, { guarantees = [] }: JudgedService): string[] {
+function compareGuarantees(truth: Case, { guarantees = [] }: MeasuredService): string[] {
   const { broken = [], hasWarning } = truth;
   const differences = guarantees.flatMap(({ id, state, finding }) => {
     const expected = broken.includes(id) ? 'broken' : 'held';
@@ -42,7 +34,7 @@ function compareGuarantees(truth: Case, { guarantees = [] }: JudgedService): str
   return differences;
 }
 
-function compareCauses({ causes = [], otherCauses = [] }: Case, service: JudgedService): string[] {
+function compareCauses({ causes = [], otherCauses = [] }: Case, service: MeasuredService): string[] {
   const named = service.causes.map(({ kind }) => kind);
   const differences = named
     .filter((kind) => !causes.includes(kind) && !otherCauses.includes(kind))

@@ -111,7 +111,7 @@ function compareWithStored(stored: Run, run: Run): string[] {
 
 /** The sentences that are computed from a history. Another version may say the same in other words. */
 const sentencePaths =
-  /^decision\.(?!verdict$)|\.finding$|^expectations\.\d+\.name$|^predicted\.because$|^harness\.troubles\.\d+\.what$/;
+  /^decision\.(?!verdict$)|\.(finding|warning)$|^expectations\.\d+\.name$|^predicted\.because$|^harness\.troubles\.\d+\.what$/;
 
 function* findDifferences(stored: unknown, now: unknown, path: string): Generator<string> {
   // Earlier versions did not write every field.

@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Answer } from '../view.ts';
-import { describeLostInputs, describeRewind } from './failure.ts';
+import { listOtherFindings } from './guarantees/index.ts';
+import { describeLostInputs } from './guarantees/no-loss.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 export function answerService(service: MeasuredService): Omit<Answer, 'subject'> {
@@ -16,7 +17,7 @@ export function answerService(service: MeasuredService): Omit<Answer, 'subject'>
   const findings = [
     ...(state === 'caught-up' ? [] : [state === 'stuck' ? 'stuck' : 'not caught up']),
     ...(lost ? [describeLostInputs(service)] : []),
-    ...(service.rewound ? [describeRewind(service)] : []),
+    ...listOtherFindings(service),
     ...counts
       .filter(([count]) => count)
       .map(

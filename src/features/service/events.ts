@@ -31,6 +31,16 @@ export type OutputDefect = (typeof outputDefects)[number];
 export const growthObstacles = ['state', 'other-reader'] as const;
 export type GrowthObstacle = (typeof growthObstacles)[number];
 
+/** By partition, such as "orders-0". */
+export type Offsets = Record<string, number>;
+
+/** An input without output, at a place that the group of the service has not passed. */
+export interface WaitingInput {
+  number: number;
+  source: string;
+  offset: number;
+}
+
 export type ServiceEventBody =
   | WireEventBody
   /**
@@ -136,14 +146,20 @@ export type ServiceEventBody =
       state: (typeof serviceStates)[number];
       absent: number[];
       problems: string[] | null;
+      /** If present, the service is stuck only because of these. */
+      waiting?: WaitingInput[];
     }
+  /** The service had processed the inputs below these offsets at least `ageMs` ago. */
+  | { kind: 'old-work'; offsets: Offsets; ageMs: number }
+  /** All judged inputs are below these offsets. From now on, the service has `limitMs` to commit them. */
+  | { kind: 'service-caught-up'; offsets: Offsets; limitMs: number }
   /**
    * The members of the service's group or their input partitions have changed, as its coordinator reports
    * them.
    */
   | { kind: 'pipeline-group'; group: string; isStable: boolean; members: GroupMember[] }
   /** The committed offset of that group has changed for the input partition `source`. */
-  | { kind: 'pipeline-committed'; source: string; offset: number }
+  | { kind: 'pipeline-committed'; group?: string; source: string; offset: number }
   /** An instance got a signal at `signalledNs`, and has now exited or is frozen. */
   | { kind: 'pipeline-interrupted'; instance: number; signal: InstanceSignal; signalledNs: number };
 
@@ -158,6 +174,7 @@ export const events: EventFields<ServiceEventBody> = {
   'wire-client': { clientId: 'string' },
   'wire-requests': { broker: 'string', api: 'string', outcome: 'string', count: 'number', toNs: 'number' },
   'wire-told': { about: 'string', broker: 'string', atNs: 'number' },
+  'wire-generation': { group: 'string', generation: 'number', atNs: 'number' },
   'wire-commit': { source: 'string', offset: 'number', outcome: 'string', toNs: 'number' },
   'wire-offset': { source: 'string', offset: 'number', atNs: 'number' },
   'wire-fetch': { source: 'string', offset: 'number', atNs: 'number', highest: 'number' },
@@ -189,6 +206,8 @@ export const events: EventFields<ServiceEventBody> = {
   'tasks-delayed': { service: 'string', delayMs: 'number' },
   'pipeline-usage': {},
   'pipeline-ended': { state: serviceStates, absent: 'array' },
+  'old-work': { offsets: 'object', ageMs: 'number' },
+  'service-caught-up': { offsets: 'object', limitMs: 'number' },
   'pipeline-group': { group: 'string', isStable: 'boolean', members: 'array' },
   'pipeline-committed': { source: 'string', offset: 'number' },
   'pipeline-interrupted': { instance: 'number', signal: instanceSignals, signalledNs: 'time' },

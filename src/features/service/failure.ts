@@ -1,11 +1,13 @@
 import type { Gap } from '../../base/gap.ts';
 import { findRemoteControl } from '../../base/remote-control.ts';
-import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
+import { formatDuration } from '../../base/text/words.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { RunContext } from '../context.ts';
 import { errorBehindProxy, refusalGap, suspectProxy } from '../proxy-gap.ts';
 import { explainCause, spellRemedies, type UsedLibraries } from './causes/explain-cause.ts';
 import { type Cause, declarations, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
+import type { Remedy } from './guarantees/guarantee.ts';
+import { type GuaranteeId, getGuarantee, type JudgedGuarantee, listGuarantees } from './guarantees/index.ts';
 import { type Blame, findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { quoteErrors } from './quote-errors.ts';
@@ -13,7 +15,10 @@ import { quoteErrors } from './quote-errors.ts';
 /** What shows how the service broke its guarantee, and why. */
 export interface ServiceDamage
   extends Pick<MeasuredService, 'expect' | 'inputs' | 'lost' | 'duplicated' | 'causes' | 'errors'> {
-  worst: Violation[];
+  /** The most serious first. */
+  broken: GuaranteeId[];
+  /** The names of the violations in the headline. */
+  worst: string[];
   lostIn: string[];
   duplicatedIn: string[];
   isReordered: boolean;
@@ -29,68 +34,24 @@ export interface ServiceWaits extends Pick<ServiceDamage, 'causes' | 'errors' | 
   hasWaitedForMember: boolean;
 }
 
-/** The worst first. A violation hides those of the later groups. */
-const violationGroups = [
-  ['lost', 'duplicated'],
-  ['rewound'],
-  ['stuck'],
-  ['rejected'],
-  ['malformed', 'aborted', 'reordered'],
-] as const;
-type Violation = (typeof violationGroups)[number][number];
+/** The less serious ones are mostly consequences of these. */
+const listWorst = (service: MeasuredService): JudgedGuarantee[] =>
+  listGuarantees(service, 'broken').slice(0, 2);
 
-function listWorstViolations(service: MeasuredService): Violation[] {
-  const { lost, duplicated, expect, state, problems, malformed, aborted, reordered, anyOrder } = service;
-  const found: Record<Violation, unknown> = {
-    lost,
-    duplicated: expect === 'exactly-once' && duplicated,
-    rewound: service.rewound,
-    stuck: state === 'stuck',
-    rejected: problems?.length,
-    malformed,
-    aborted,
-    reordered: !anyOrder && reordered,
-  };
-  return (
-    violationGroups.map((group) => group.filter((each) => found[each])).find(({ length }) => length > 0) ?? []
-  );
-}
-
-/** "lost 232 of 4,310 inputs", for all reports. */
-export const describeLostInputs = ({ lost, inputs }: MeasuredService): string =>
-  `lost ${formatCount(lost ?? 0)} of ${pluralize(inputs, 'input')}`;
-
-export const describeRewind = ({ rewound = 0 }: MeasuredService): string =>
-  `went back ${pluralize(rewound, 'record')} behind its committed offsets`;
-
-export const describeStandstill = ({ causes }: MeasuredService): string =>
-  causes.some(({ kind }) => kind === 'unread-partitions' || kind === 'fixed-partitions')
-    ? 'did not read the new partitions'
-    : 'stopped producing output';
-
-/** @returns undefined if the service kept its guarantee */
+/** @returns undefined if the service kept its guarantees */
 export function describeServiceFailure(service: MeasuredService): string | undefined {
-  const { inputs, lost, duplicated, expect, problems, malformed, aborted, reordered } = service;
-  const worst = listWorstViolations(service);
+  const worst = listWorst(service);
   if (worst.length === 0) return undefined;
-  if (worst[0] === 'rejected') return `your check function rejects the output: ${problems![0]}`;
-  const phrases: Partial<Record<Violation, string>> = {
-    lost: describeLostInputs(service),
-    duplicated: `duplicated ${formatCount(duplicated)}${lost ? '' : ` of ${pluralize(inputs, 'input')}`}`,
-    rewound: describeRewind(service),
-    stuck: describeStandstill(service),
-    malformed: `wrote malformed output for ${pluralize(malformed, 'input')}`,
-    aborted: `processed ${pluralize(aborted ?? 0, 'input')} of an aborted transaction`,
-    reordered: `changed the order of ${pluralize(reordered ?? 0, 'input')}`,
-  };
-  const promise =
-    lost || worst[0] === 'duplicated' ? `, but must process each input ${expect.replaceAll('-', ' ')}` : '';
-  return `the service ${worst.map((each) => phrases[each]).join(' and ')}${promise}`;
+  const isOfDelivery = worst.every(({ id }) => id === 'no-loss' || id === 'no-duplicates');
+  const promise = isOfDelivery ? `, but must process each input ${service.expect.replaceAll('-', ' ')}` : '';
+  return `the service ${worst.map(({ finding }) => finding).join(' and ')}${promise}`;
 }
 
-/** A wait damages records only if it never ends. */
-const isOfDamage = (cause: Cause, { state }: MeasuredService): boolean =>
-  !isAboutWaiting(cause) || (state === 'stuck' && !isTimeoutWait(cause));
+/** Without a broken guarantee, they are those of a number that the user has limited. */
+function selectCauses(service: MeasuredService, broken: readonly GuaranteeId[]): Cause[] {
+  const wanted = broken.length === 0 ? ['damage'] : broken.flatMap((id) => getGuarantee(id).explainedBy);
+  return service.causes.filter(({ kind }) => wanted.includes(declarations[kind].explains));
+}
 
 /** Empty if the results appear in only one place. */
 export const locateDamage = ({
@@ -108,17 +69,21 @@ export function selectError(service: MeasuredService, blame: Blame): MeasuredSer
 }
 
 export function findDamage(service: MeasuredService, declaredLibrary?: string): ServiceDamage {
-  const { expect, inputs, lost, duplicated, causes, lostIn = [], duplicatedIn = [] } = service;
+  const { expect, inputs, lost, duplicated, lostIn = [], duplicatedIn = [] } = service;
   const clients = listOwnClients(service, 'damagedBy');
   // The isolation level explains this, whatever else the service has printed.
   const isOnlyAborted = Boolean(service.aborted) && service.aborted === service.violations;
+  const broken = listGuarantees(service, 'broken').map(({ id }) => id);
   return {
-    worst: listWorstViolations(service),
+    broken,
+    worst: listWorst(service)
+      .map(({ id }) => getGuarantee(id))
+      .flatMap(({ field, nameViolations }) => nameViolations?.(service) ?? field),
     expect,
     inputs,
     lost,
     duplicated,
-    causes: isOnlyAborted ? [] : causes.filter((each) => isOfDamage(each, service)),
+    causes: isOnlyAborted ? [] : selectCauses(service, broken),
     isIdempotent: clients.some(({ isIdempotent }) => isIdempotent),
     libraries: identifyLibraries(clients, declaredLibrary),
     lostIn,
@@ -135,8 +100,8 @@ export interface ServiceExplanation {
   advice: string[];
 }
 
-export const isStuckAtError = ({ worst, causes, errors }: ServiceDamage): boolean =>
-  worst.includes('stuck') &&
+export const isStuckAtError = ({ broken, causes, errors }: ServiceDamage): boolean =>
+  broken.includes('no-stuck-partition') &&
   errors?.[0]?.isOngoing === true &&
   causes.every(({ kind }) => declarations[kind].isSymptom);
 
@@ -153,11 +118,20 @@ export function explainDamage(damage: ServiceDamage): ServiceExplanation {
       ],
     };
   const explained = damage.causes.map((each) => explainCause(each, damage.expect, damage.libraries));
+  const remedies = [...listGeneralRemedies(damage), ...explained];
   return {
-    action: explained[0]?.action,
+    action: remedies[0]?.action,
     evidence: [...explained.map(({ evidence }) => evidence), ...locateDamage(damage), ...quoteErrors(damage)],
-    advice: [...explained.map(({ advice }) => advice), ...adviseOnOrder(damage)],
+    advice: [...remedies.map(({ advice }) => advice), ...adviseOnOrder(damage)],
   };
+}
+
+/** What must become true for the worst broken guarantee, if no cause explains it. */
+export function listGeneralRemedies({ broken: [worst], causes }: ServiceDamage): Remedy[] {
+  if (worst === undefined) return [];
+  const { explainedBy, remedy } = getGuarantee(worst);
+  const isExplained = causes.some(({ kind }) => explainedBy.includes(declarations[kind].explains));
+  return isExplained || remedy === undefined ? [] : [remedy];
 }
 
 function adviseOnOrder({ isReordered, isIdempotent, causes, libraries }: ServiceDamage): string[] {

@@ -5,13 +5,8 @@ import type { RunContext } from '../context.ts';
 import { hasInputCommand } from './endpoint.ts';
 import type { GrowthObstacle } from './events.ts';
 import { listProxyGaps } from './failure.ts';
+import { getGuarantee, listGuarantees } from './guarantees/index.ts';
 import type { MeasuredService } from './measure/index.ts';
-
-const rewindGap: Gap = {
-  subject: 'whether your service ignores its committed offsets',
-  reason:
-    'it fetched committed records again, and its output cannot show whether it handled them or only filled a cache',
-};
 
 const chainGap: Gap = {
   subject: 'which of your services loses or delays a record',
@@ -31,11 +26,17 @@ const obstacles: Record<GrowthObstacle, string> = {
 export const listServiceGaps = (service: MeasuredService, run: RunContext): Gap[] => [
   ...listProxyGaps(service, run),
   ...listChainGaps(service, run),
-  ...listStoreGaps(service, run),
-  ...(service.mayHaveRewound ? [rewindGap] : []),
+  ...listGuaranteeGaps(service),
   ...listPartitionGaps(service, service.chain && run.workload.service?.composeService),
   ...(service.state === 'caught-up' ? run.faults.flatMap((fault) => findMissedFault(fault) ?? []) : []),
 ];
+
+/** A service that has not caught up has no ✓, and one reason for all of them. */
+const listGuaranteeGaps = (service: MeasuredService): Gap[] =>
+  (service.state === 'caught-up' ? listGuarantees(service, 'not-checked') : []).map(({ id, finding }) => ({
+    subject: getGuarantee(id).subject,
+    reason: finding,
+  }));
 
 function listChainGaps({ chain }: MeasuredService, { workload }: RunContext): Gap[] {
   const { composeService, composeServices } = workload.service ?? {};
@@ -45,23 +46,6 @@ function listChainGaps({ chain }: MeasuredService, { workload }: RunContext): Ga
     {
       subject: `whether ${composeService} loses records`,
       reason: 'it is not on the path from the input to the results',
-    },
-  ];
-}
-
-/** `store-is-away` waits so long between its outages only if no output comes. */
-const storeWaitMs = 60_000;
-
-/** The kill that follows the first outage revives a consumer that the outage has stopped for good. */
-function listStoreGaps({ silenceMs }: MeasuredService, { faults }: RunContext): Gap[] {
-  const [first, second] = faults.filter(({ evidence }) => evidence?.of === 'store');
-  const backMs = (second?.injectedAtMs ?? 0) - (first?.healedAtMs ?? Infinity);
-  if (backMs < storeWaitMs || silenceMs < backMs) return [];
-  return [
-    {
-      subject:
-        'whether your service ever resumes by itself after an outage of its store (it did not within a minute)',
-      reason: 'the next fault came first (run store-stays-away)',
     },
   ];
 }

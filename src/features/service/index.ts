@@ -1,7 +1,8 @@
 /**
  * The team's service, or a built-in one in its place. `run/` starts it, sends it inputs with unique ids, and
  * records its outputs and its consumer group in the history (events.ts). `measure/` matches each input with
- * its outputs, and finds the causes of losses, duplicates and stalls: these are the metrics `service.*`.
+ * its outputs: these are the metrics `service.*`. `progress/` models the offsets of each partition over time,
+ * `guarantees/` decides the verdict, and `causes/` explains what went wrong.
  *
  * `health/` measures a service by its health check, with or without its records: `serviceHealth.*`.
  */
@@ -14,6 +15,7 @@ import { answerWithinMs, hasInputCommand } from './endpoint.ts';
 import { events } from './events.ts';
 import { describeServiceFailure } from './failure.ts';
 import { listServiceGaps } from './gaps.ts';
+import { ownNumbers } from './guarantees/index.ts';
 import { checkService, type MeasuredService, service as schema } from './measure/index.ts';
 import { listServiceStatements } from './statements.ts';
 import { summarizeService } from './summary.ts';
@@ -52,7 +54,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   schema: schema.default(null),
   measure: checkService,
   metrics: (
-    { input, state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered, rewound },
+    { input, state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered, ...numbers },
     { workload },
   ) => [
     {
@@ -72,7 +74,9 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
     guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
     violation('malformed', 'inputs with malformed output'),
     violation('aborted', 'aborted inputs in the output'),
-    ...(rewound === undefined ? [] : [violation('rewound', 'committed records that the service read again')]),
+    ...ownNumbers.flatMap(({ field, label }) =>
+      numbers[field] === undefined ? [] : violation(field, label),
+    ),
     ...(state === 'behind' ? [] : [violation('late', 'inputs stuck in the service')]),
     ...(expect === 'exactly-once' ? [violation('duplicated', 'inputs duplicated by the service')] : []),
     ...(problems === null ? [] : [guarantee('violations', 'problems found by your check')]),

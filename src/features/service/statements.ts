@@ -4,7 +4,8 @@ import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts
 import type { RunContext } from '../context.ts';
 import type { Statement } from '../statement.ts';
 import type { OutputDefect } from './events.ts';
-import { describeLostInputs, describeRewind, describeStandstill } from './failure.ts';
+import { listGuarantees, listOtherFindings } from './guarantees/index.ts';
+import { describeLostInputs } from './guarantees/no-loss.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 /** How each finding begins. A summary has a heading that names the service, and a verdict has none. */
@@ -60,10 +61,12 @@ function describeOutputs(
 ): string {
   const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
     service;
-  const { malformed, defect, deadLettered, rewound } = service;
+  const { malformed, defect, deadLettered } = service;
+  const stuck = listGuarantees(service, 'broken').find(({ id }) => id === 'no-stuck-partition');
+  const others = listOtherFindings(service);
   const ofAll = (some: number) => `${formatCount(some)} of ${pluralize(inputs, 'input')}`;
   if (inputs === 0) return `${words.unchecked} no input record was written`;
-  if (state === 'caught-up' && problems !== null) {
+  if (state === 'caught-up' && problems !== null && problems.length >= others.length) {
     if (problems.length === 0)
       return `${words.correct} your check function accepts the output of ${pluralize(inputs, 'input')}`;
     const more = problems.length > shownProblems ? [`${problems.length - shownProblems} more`] : [];
@@ -79,7 +82,7 @@ function describeOutputs(
       : `${waiting}, but may still arrive`;
   const copies = `${ofAll(duplicated)} appeared in the output ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
   const findings = [
-    ...(state === 'stuck' ? [`${words.stuck} ${describeStandstill(service)}, and ${waiting}`] : []),
+    ...(stuck ? [`${words.stuck} ${stuck.finding}, and ${waiting}`] : []),
     ...(state === 'behind' ? [`${words.behind} ${pending}`] : []),
     ...(defect ? [`${words.wrong} ${ofAll(malformed)} appeared ${defectPhrases[defect]}`] : []),
     ...(lost
@@ -88,9 +91,9 @@ function describeOutputs(
     ...(deadLettered
       ? [`${ofAll(deadLettered)} went to the dead-letter topic${lost === 0 ? ', none lost' : ''}`]
       : []),
-    ...(rewound ? [`${words.subject}${describeRewind(service)}`] : []),
+    ...others.map((finding) => `${words.subject}${finding}`),
     ...(duplicated > 0
-      ? [lost === 0 && !defect && !rewound ? `${words.atLeastOnce} ${copies}` : copies]
+      ? [lost === 0 && !defect && others.length === 0 ? `${words.atLeastOnce} ${copies}` : copies]
       : []),
     ...(reordered && !service.anyOrder
       ? [
@@ -103,12 +106,7 @@ function describeOutputs(
         ]
       : []),
   ];
-  const order =
-    reordered === 0
-      ? ', in order for each key'
-      : reordered === null
-        ? ', order not checked'
-        : ', in any order';
+  const order = reordered === null ? '' : reordered === 0 ? ', in order for each key' : ', in any order';
   return findings.join('; ') || `${words.exactlyOnce(pluralize(inputs, 'input'))}${order}`;
 }
 

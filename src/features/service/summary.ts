@@ -8,7 +8,7 @@ import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './causes/explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { hasInputCommand } from './endpoint.ts';
-import { explainDamage, findDamage, isStuckAtError, locateDamage } from './failure.ts';
+import { explainDamage, findDamage, isStuckAtError, listGeneralRemedies, locateDamage } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
 import { locateDamagedInputs, locateDelay } from './locate-in-chain.ts';
 import { findBlamedHop, listOwnClients } from './measure/clients.ts';
@@ -79,7 +79,19 @@ export function summarizeService(
     ...describeInputs(service),
     ...describeOutlets(service),
     row('service-errors', 'Errors', quoteErrors(service)),
-    row('service-advice', 'What to do', isStuckAtError(damage) ? explainDamage(damage).advice : []),
+    row(
+      'service-advice',
+      'What to do',
+      isStuckAtError(damage)
+        ? explainDamage(damage).advice
+        : listGeneralRemedies(damage).map(({ advice }) => advice),
+    ),
+    row(
+      'service-warning',
+      'Warning',
+      service.guarantees?.flatMap(({ warning }) => warning ?? []),
+      { isEssential: true },
+    ),
     ...describeStalls(service),
     ...ofStall.flatMap(describeCause),
     row(

@@ -11,14 +11,17 @@
  */
 export type WireOutcome = 'ok' | 'gave-up' | 'closed' | 'open' | Uppercase<string>;
 
-/** What the requests of a client show of its library and its settings. */
+/** With all but `classic`, the brokers choose the session timeout. */
+export const groupProtocols = ['classic', 'consumer', 'streams', 'share'] as const;
+export type GroupProtocol = (typeof groupProtocols)[number];
+
+/** What the requests of a client show of its library and its settings. Each of its groups has its own. */
 export interface WireClient {
   clientId: string;
   software?: string;
   version?: string;
   group?: string;
-  /** With `consumer` (KIP-848) and `streams` (KIP-1071), the brokers choose the session timeout. */
-  groupProtocol?: 'classic' | 'consumer' | 'streams';
+  groupProtocol?: GroupProtocol;
   isStaticMember?: boolean;
   sessionMs?: number;
   rebalanceMs?: number;
@@ -29,6 +32,15 @@ export interface WireClient {
   produceTimeoutMs?: number;
   isIdempotent?: boolean;
   transactionMs?: number;
+}
+
+/** Replaces the earlier states of the client, in which it may have had no group yet. */
+export function rememberClient<Client extends Pick<WireClient, 'clientId'> & { group?: string | undefined }>(
+  clients: Map<string, Client>,
+  client: Client,
+): void {
+  clients.delete(JSON.stringify([client.clientId, undefined]));
+  clients.set(JSON.stringify([client.clientId, client.group]), client);
 }
 
 /** `isOther`: it is about another `service` of a Compose project, and not about the tested one. */
@@ -54,7 +66,12 @@ type WireObservation =
     }
   /** A response named another broker than before for a source, or for the `group` or the `transaction`. */
   | { kind: 'wire-told'; about: string; broker: string; atNs: number }
-  /** The last commit with this outcome. It was sent at `fromNs`, while `openWrites` had no response. */
+  /** A member has learned of a new generation of its group, which the newer protocols call an epoch. */
+  | { kind: 'wire-generation'; group: string; generation: number; atNs: number }
+  /**
+   * The last commit with this outcome. It was sent at `fromNs`, while `openWrites` had no response. For a
+   * share group, it is the offset after the last record that a request has accepted.
+   */
   | {
       kind: 'wire-commit';
       group: string;
@@ -68,8 +85,11 @@ type WireObservation =
     }
   /** The response to OffsetFetch. The offset is -1 if the group has none. */
   | { kind: 'wire-offset'; group: string; source: string; offset: number; atNs: number }
-  /** The lowest offset from which the service fetched, when it did so, and the highest. */
-  | { kind: 'wire-fetch'; source: string; offset: number; atNs: number; highest: number }
+  /**
+   * The lowest offset from which the service fetched, when it did so, and the highest. The `group` is known
+   * if the client id has joined exactly one.
+   */
+  | { kind: 'wire-fetch'; source: string; group?: string; offset: number; atNs: number; highest: number }
   /**
    * `opened` new connections, and `failed` that ended before they reached the broker. `open` exist now.
    * Recorded when they change, and at the start of each run. While a link `isRefusing` connections, attempts

@@ -128,7 +128,7 @@ async function startResident(scene: Scene, wanted: ServiceOptions): Promise<Resi
   const running = cleanUp.use(
     await startService(
       { ...toServiceRun(scene), cluster, admin, shape, clientSettings },
-      { ...wanted, isLight: workload.isLight },
+      { ...wanted, isLight: workload.isLight, isPatient: isOfTeam },
     ),
   );
   const resources = cleanUp.move();

@@ -21,7 +21,7 @@ function listCauses(copies: Record<number, number>, more: Partial<CauseEvidence>
     ...{ storeOutages: [], oddInputs: [], hasStore: true, isStuck: false, inputs },
     lost: inputs.filter((input) => input.copies === 0),
     ...{ outages: [], absences: [], outputTopics: [], reordered: [], faultNs: 0, wire: undefined },
-    ...{ oldAddressDialsNs: [], healedNs: 40e9, endNs: 60e9 },
+    ...{ oldAddressDialsNs: [], healedNs: 40e9, endNs: 60e9, untilNs: 60e9 },
     ...{ hasClusterFault: false, hasGroupRequestFault: false, isExactlyOnce: true },
     ...more,
   };

@@ -140,7 +140,7 @@ test.each([
       [3],
     ),
     true,
-    'exactly once in this run: 1 input, order not checked',
+    'exactly once in this run: 1 input',
   ],
   [
     'an aborted input comes out',
@@ -173,7 +173,7 @@ test.each([
       { numbers: [0], key: 8 },
     ]),
     true,
-    'exactly once in this run: 2 inputs, order not checked',
+    'exactly once in this run: 2 inputs',
   ],
   [
     'a function accepts',

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { GrowthObstacle } from '../../../src/features/service/events.ts';
 import { listServiceGaps } from '../../../src/features/service/gaps.ts';
+import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
 import { openTopicEntrance } from '../../../src/features/service/run/entrance.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import { literalRun } from '../../judge/literal-results.ts';
@@ -38,6 +39,8 @@ const measureStuck = (events: Timed[], ofOldPartition = atOnce) =>
   measure([ofOldPartition], [group(0, { a: [0, 1] }), fault(), added, input(11), ...events], {
     state: 'stuck',
   });
+
+const listGaps = (service: MeasuredService) => listServiceGaps({ ...service, guarantees: [] }, literalRun());
 
 test.each<[string, string, Timed[]]>([
   ['without a restart', 'unread-partitions', []],
@@ -80,12 +83,10 @@ test.each<[string, Timed[]]>([
   ['keeps state for each key', [notAdded('state')]],
   ['did not see the tested service read', [notAdded('other-reader')]],
 ])('a pass says what was not checked: %s', (reason, events) => {
-  expect(listServiceGaps(measure([atOnce], events), literalRun())).toMatchObject([
-    { reason: expect.stringContaining(reason) },
-  ]);
+  expect(listGaps(measure([atOnce], events))).toMatchObject([{ reason: expect.stringContaining(reason) }]);
 });
 
 test('nothing is unchecked if the service found the partition by itself, or never', () => {
   for (const service of [measure([atOnce], [added, input(11), output(15, 11)]), measureStuck([restart])])
-    expect(listServiceGaps(service, literalRun())).toEqual([]);
+    expect(listGaps(service)).toEqual([]);
 });

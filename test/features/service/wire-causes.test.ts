@@ -227,9 +227,18 @@ describe('a fetch behind the committed offset', () => {
     expect([service.rewound, service.mayHaveRewound]).toEqual([undefined, true]);
   });
 
+  test('is left open if the log was truncated', () => {
+    const service = explain(
+      again,
+      ...committed,
+      request(11.8, 11.9, 'Fetch', 'OFFSET_OUT_OF_RANGE'),
+      fetch(12, 0),
+    );
+    expect([service.rewound, service.mayHaveRewound, service.violations]).toEqual([undefined, true, 0]);
+  });
+
   test.each<[string, Outputs, Timed[]]>([
     ['Kafka has lost the commit', again, [toldOffset(11.9, -1), fetch(12, 0)]],
-    ['the log was truncated', again, [request(11.8, 11.9, 'Fetch', 'OFFSET_OUT_OF_RANGE'), fetch(12, 0)]],
     ['another consumer only fills a cache', atOnce, [fetch(12, 0)]],
     ['a member has not noticed that it lost the partition', again, [fetch(12, 100)]],
   ])('is no violation if %s', (_, outputs, events) => {

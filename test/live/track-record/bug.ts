@@ -1,4 +1,5 @@
-import type { Case, CauseId } from '../../corpus/case.ts';
+import type { CauseKind } from '../../../src/features/service/causes/index.ts';
+import type { Case } from '../../corpus/case.ts';
 
 /** A row of the track record. */
 export interface Bug extends Omit<Case, 'truth'> {
@@ -9,7 +10,7 @@ export interface Bug extends Omit<Case, 'truth'> {
   symptom: string;
   /** Where the source of the affected version has the bug. */
   source: string;
-  causes: CauseId[];
+  causes: CauseKind[];
   /** The fixed version, or the remedy from the report. */
   fix: Pick<Case, 'version' | 'program' | 'packages' | 'args' | 'producer' | 'consumer' | 'otherCauses'>;
 }

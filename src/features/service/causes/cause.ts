@@ -23,7 +23,7 @@ export const finding = z.object({
   api: z.string().optional().describe('The request that had no response or failed, such as "Produce"'),
   error: z.string().optional().describe('The error with which the broker answered'),
   dependencies: z.string().optional().describe('The services that were away, if not the store'),
-  attempts: z.int().optional().describe('How often the service tried that broker in vain'),
+  attempts: z.int().optional().describe('How often the service tried that broker in vain, or left its group'),
   hasGivenUp: z
     .boolean()
     .optional()
@@ -55,9 +55,10 @@ export interface Wording {
 export interface CauseDeclaration<Kind extends string = string> {
   /**
    * `damage`: lost, repeated or reordered records. `standstill`: a wait that no timeout would have ended.
-   * `timeout`: a wait that another value of a timeout shortens. `wait`: any other wait.
+   * `timeout`: a wait that another value of a timeout shortens. `wait`: any other wait. `rewind`: finished
+   * work that was repeated. `rebalances`: a group that never settles.
    */
-  explains: 'damage' | 'standstill' | 'timeout' | 'wait';
+  explains: 'damage' | 'rewind' | 'rebalances' | 'standstill' | 'timeout' | 'wait';
   /** The cause is left out if one of these is found, because they explain the same evidence better. */
   yieldsTo?: readonly Kind[];
   /** Once it is found, the causes after it in the list get no lost inputs, or are not searched at all. */

@@ -25,6 +25,7 @@ export const dropoutCauses = {
   },
   'slow-handler': {
     explains: 'wait',
+    yieldsTo: ['leaves-at-rebalance'],
     find: findRemovedMember,
     word: () => ({
       action: 'Keep the consumer in its group while it handles records',

@@ -8,6 +8,8 @@ import { type CauseEvidence, searchRequests, type WireEvidence } from './evidenc
 import { countInputs, describeOffsets, useTransactions } from './phrases.ts';
 import { listWrites } from './trace-losses.ts';
 
+const rewinds = ['rewind', 'changing-group', 'never-commits'] as const;
+
 export const duplicateCauses = {
   'not-idempotent': {
     explains: 'damage',
@@ -24,9 +26,20 @@ export const duplicateCauses = {
         'Recognize the id of a record that was already handled, for example with a unique key and INSERT … ON CONFLICT DO NOTHING. If duplicates are acceptable, use --expect at-least-once.',
     }),
   },
+  'commit-too-low': {
+    explains: 'damage',
+    yieldsTo: rewinds,
+    isAboutCommits: true,
+    find: select('commit-too-low', findMissingCommits),
+    word: (cause) => ({
+      action: 'Commit the offset of the next record',
+      evidence: `the last commit on shutdown was one too low: ${describeOffsets(cause)}`,
+      advice: 'A consumer resumes at the committed offset, so commit the offset of the last record plus 1.',
+    }),
+  },
   'no-commit-on-shutdown': {
     explains: 'damage',
-    yieldsTo: ['rewind'],
+    yieldsTo: rewinds,
     isAboutCommits: true,
     find: select('no-commit-on-shutdown', findMissingCommits),
     word: (cause) => ({
@@ -39,7 +52,7 @@ export const duplicateCauses = {
   'no-commit-on-rebalance': {
     explains: 'damage',
     // A consumer that has dropped out of its group cannot commit, and may crash because of that.
-    yieldsTo: ['rewind', 'slow-handler'],
+    yieldsTo: [...rewinds, 'slow-handler'],
     isAboutCommits: true,
     find: select('no-commit-on-rebalance', findMissingCommits),
     word: (cause) => ({
@@ -52,7 +65,7 @@ export const duplicateCauses = {
   },
   'crash-before-commit': {
     explains: 'damage',
-    yieldsTo: ['rewind', 'slow-handler', 'not-idempotent'],
+    yieldsTo: [...rewinds, 'slow-handler', 'not-idempotent'],
     find: select('crash-before-commit', findMissingCommits),
     word: (cause) => ({
       action: 'Use transactions',
@@ -74,7 +87,9 @@ export const duplicateCauses = {
   },
 } as const satisfies CauseDeclarations;
 
-type MissingCommit = FindingOf<'no-commit-on-shutdown' | 'no-commit-on-rebalance' | 'crash-before-commit'>;
+type MissingCommit = FindingOf<
+  'commit-too-low' | 'no-commit-on-shutdown' | 'no-commit-on-rebalance' | 'crash-before-commit'
+>;
 
 /** The partition whose committed offset is furthest from its output comes first. */
 export function sortByDistance<Found extends Finding>(found: Found[]): Found[] {
@@ -89,26 +104,55 @@ export function sortByDistance<Found extends Finding>(found: Found[]): Found[] {
 function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
   const { inputs, changes, commits, hasClusterFault, hasGroupRequestFault, isExactlyOnce } = evidence;
   if (hasClusterFault) return [];
-  const found = groupBySource(inputs).flatMap(([source, own]) => {
-    const repeatedAfter = own.map((input) => findRepeatingChange(input, changes));
-    return changes.flatMap((change): MissingCommit[] => {
-      const [from, to] = [repeatedAfter.indexOf(change), repeatedAfter.lastIndexOf(change)];
-      if (from === -1 || !own.slice(from, to).every(({ copies }) => copies > 1)) return [];
-      // A producer that retries also writes duplicates, but they do not begin at a committed offset.
-      const committed = commits.findLast(
-        (each) => each.source === source && each.offset <= own[from]!.offset!,
-      );
-      if (committed === undefined || committed.offset <= (own[from - 1]?.offset ?? -1)) return [];
-      const kind = explainChange(evidence, change, source);
-      const offsets = { committedOffset: committed.offset, outputOffset: own[to]!.offset! + 1 };
-      return kind === undefined ? [] : [{ kind, source, ...offsets }];
-    });
-  });
+  const found = groupBySource(inputs)
+    .flatMap(([source, own]) => {
+      const repeatedAfter = own.map((input) => findRepeatingChange(input, changes));
+      return changes.flatMap((change): MissingCommit[] => {
+        const [from, to] = [repeatedAfter.indexOf(change), repeatedAfter.lastIndexOf(change)];
+        if (from === -1 || !own.slice(from, to).every(({ copies }) => copies > 1)) return [];
+        // A producer that retries also writes duplicates, but they do not begin at a committed offset.
+        const committed = commits.findLast(
+          (each) => each.source === source && each.offset <= own[from]!.offset!,
+        );
+        if (committed === undefined || committed.offset <= (own[from - 1]?.offset ?? -1)) return [];
+        const kind = explainChange(evidence, change, source);
+        const offsets = { committedOffset: committed.offset, outputOffset: own[to]!.offset! + 1 };
+        return kind === undefined ? [] : [{ kind, source, ...offsets }];
+      });
+    })
+    .flatMap((each, _, all) =>
+      each.kind === 'no-commit-on-shutdown' ? checkShutdown(each, all, evidence) : each,
+    );
   // With at-least-once delivery, duplicates after a crash are no mistake. Neither is a commit that a fault has
   // blocked, but transactions would have prevented the duplicates even so.
   return sortByDistance(found).filter(({ kind }) =>
     kind === 'crash-before-commit' ? isExactlyOnce : !hasGroupRequestFault,
   );
+}
+
+/**
+ * A service that has committed its last record, or has committed after SIGTERM, does commit on shutdown.
+ * @param all what was repeated in all partitions
+ */
+function checkShutdown(
+  found: MissingCommit,
+  all: readonly MissingCommit[],
+  { wire, interruptions }: CauseEvidence,
+): MissingCommit[] {
+  const isOneBelow = (each: MissingCommit): boolean => each.outputOffset! - each.committedOffset! === 1;
+  // By chance, a periodic commit can be one record behind, but hardly in several partitions.
+  if (all.length > 2 && all.every(isOneBelow)) return [{ ...found, kind: 'commit-too-low' }];
+  const hasCommitted = interruptions.some(
+    ({ by, fromNs, toNs }) =>
+      by === 'SIGTERM' &&
+      wire?.commits.some(
+        (each) =>
+          each.source === found.source &&
+          each.offset === found.committedOffset &&
+          overlap(each, { fromNs, toNs }),
+      ),
+  );
+  return hasCommitted ? [] : [found];
 }
 
 /**

@@ -4,6 +4,7 @@
  * cluster whose traffic kafka-chaos cannot see.
  */
 
+import type { WaitingInput } from '../events.ts';
 import type { GroupHistory } from '../measure/group-history.ts';
 import type { HandlerHistory } from '../measure/handler-history.ts';
 import type { KafkaHistory } from '../measure/kafka-history.ts';
@@ -15,7 +16,10 @@ export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistor
   inputs: readonly JudgedInput[];
   lost: readonly JudgedInput[];
   stalls: readonly OutputGap[];
+  /** Whether an input partition has stopped. */
   isStuck: boolean;
+  /** Inputs that wait although their partitions have gone on, such as those in a retry topic. */
+  waiting?: readonly WaitingInput[] | undefined;
   /** The topic behind the HTTP API, if it is known. */
   relay?: string | undefined;
   /** Whether an API or a command took the inputs, so that kafka-chaos did not write them to a topic. */

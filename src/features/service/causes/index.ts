@@ -12,6 +12,7 @@ import type { CauseEvidence } from './evidence.ts';
 import { failoverCauses } from './failover.ts';
 import { handlerCauses } from './handler.ts';
 import { lossCauses } from './losses.ts';
+import { rebalanceCauses } from './rebalances.ts';
 import { rewindCauses } from './rewind.ts';
 import { slowRequestCauses } from './slow-requests.ts';
 import { standstillCauses } from './standstills.ts';
@@ -21,6 +22,7 @@ const list = {
   ...handlerCauses,
   ...lossCauses,
   ...rewindCauses,
+  ...rebalanceCauses,
   ...duplicateCauses,
   ...dropoutCauses,
   ...standstillCauses,
@@ -56,6 +58,7 @@ export function findCauses(evidence: CauseEvidence): Cause[] {
   return causes.filter(({ kind }) => !declarations[kind].yieldsTo?.some(isFound));
 }
 
-export const isAboutWaiting = ({ kind }: Cause): boolean => declarations[kind].explains !== 'damage';
+export const isAboutWaiting = ({ kind }: Cause): boolean =>
+  ['standstill', 'timeout', 'wait'].includes(declarations[kind].explains);
 export const isTimeoutWait = ({ kind }: Cause): boolean => declarations[kind].explains === 'timeout';
 export const isStandstill = ({ kind }: Cause): boolean => declarations[kind].explains === 'standstill';

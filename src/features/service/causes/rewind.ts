@@ -1,17 +1,63 @@
+/** Why a service went back behind its finished work. */
 import { formatCount } from '../../../base/text/words.ts';
-import { findFirstRewind } from '../measure/rewinds.ts';
-import type { CauseDeclarations } from './cause.ts';
+import { buildProgress } from '../progress/progress.ts';
+import { listRewinds } from '../progress/rewinds.ts';
+import { type CauseDeclarations, type FindingOf, select } from './cause.ts';
 import { searchRequests } from './evidence.ts';
 import { describeRecord } from './phrases.ts';
 
+const explainRewind = searchRequests(
+  (evidence): FindingOf<'rewind' | 'changing-group' | 'never-commits'>[] => {
+    const progress = buildProgress(evidence);
+    const rewinds = listRewinds(progress, evidence).filter((each) => typeof each !== 'string');
+    if (rewinds.length === 0) return [];
+    const { source, offset, fromOffset, groups } = rewinds[0]!;
+    const found = {
+      source,
+      offset,
+      inputs: rewinds.reduce((sum, each) => sum + each.fromOffset - each.offset, 0),
+    };
+    if (groups.some(({ isAlive }) => isAlive))
+      return [{ kind: 'rewind', ...found, committedOffset: fromOffset }];
+    const { readers } = progress.partitions.find((each) => each.source === source)!;
+    if (groups.length > 0)
+      return readers.some(({ isAlive }) => isAlive)
+        ? [{ kind: 'changing-group', ...found }]
+        : [{ kind: 'rewind', ...found, committedOffset: fromOffset }];
+    return readers.every(({ committed }) => committed.length === 0)
+      ? [{ kind: 'never-commits', ...found }]
+      : [];
+  },
+);
+
 export const rewindCauses = {
   rewind: {
-    explains: 'damage',
-    find: searchRequests(findFirstRewind),
+    explains: 'rewind',
+    find: select('rewind', explainRewind),
     word: (cause, library) => ({
       action: 'Resume at the committed offset',
       evidence: `the group had committed offset ${formatCount(cause.committedOffset!)}, but the service went back to ${describeRecord(cause)}`,
       advice: `In production, that can repeat the whole topic. If your code does not seek, try a newer version of ${library}. If it is intended, give service.rewound a limit.`,
+    }),
+  },
+  'changing-group': {
+    explains: 'rewind',
+    find: select('changing-group', explainRewind),
+    word: (cause) => ({
+      action: 'Use the same group id at each start',
+      evidence: `after the restart, the service joined another group, which had no offsets and began at ${describeRecord(cause)}`,
+      advice: 'Committed offsets belong to a group id, so it must not contain a random value or a host name.',
+    }),
+  },
+  'never-commits': {
+    explains: 'rewind',
+    find: select('never-commits', explainRewind),
+    word: ({ source }) => ({
+      action: 'Commit offsets, or store them with the results',
+      evidence: `the service never committed an offset for ${source}`,
+      advice:
+        'In production, each restart repeats the whole topic. Commit each record after it was processed. If the service is meant to begin again, give service.rewound a limit.',
+      remedies: ['commit-after-handling'],
     }),
   },
 } as const satisfies CauseDeclarations;

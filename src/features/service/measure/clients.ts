@@ -1,5 +1,6 @@
 /** The libraries and settings that the requests of a service show. */
 import { z } from 'zod';
+import { groupProtocols, rememberClient } from '../../../model/cluster/wire.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 
 export const serviceClient = z.object({
@@ -11,7 +12,7 @@ export const serviceClient = z.object({
   software: z.string().optional().describe('The name that its library told the brokers'),
   version: z.string().optional().describe('The version that its library told the brokers'),
   group: z.string().optional().describe('Its consumer group'),
-  groupProtocol: z.enum(['classic', 'consumer', 'streams']).optional().describe('The protocol of that group'),
+  groupProtocol: z.enum(groupProtocols).optional().describe('The protocol of that group'),
   isStaticMember: z.boolean().optional().describe('Whether it has a group.instance.id'),
   sessionMs: z.int().optional().describe('Its session timeout, in ms'),
   rebalanceMs: z.int().optional().describe('Its rebalance timeout, in ms'),
@@ -59,7 +60,7 @@ export function trackClients(): Fold<ServiceClient[]> {
   return {
     add(entry) {
       if (entry.kind !== 'wire-client') return;
-      if (!entry.isOther) byId.set(entry.clientId, serviceClient.parse(entry));
+      if (!entry.isOther) rememberClient(byId, serviceClient.parse(entry));
       // An API in front of the service can stall its inputs, but the consumers of neighbours cannot.
       else if (entry.acks !== undefined) byId.set(`other ${entry.clientId}`, otherProducer.parse(entry));
     },

@@ -31,6 +31,10 @@ export interface GroupHistory {
   interruptions: Interruption[];
   /** When an output partition was hidden behind a transaction that was then aborted. */
   blockedOutputs: Span[];
+  oldWork?: EventOf<'old-work'> | undefined;
+  caughtUp?: EventOf<'service-caught-up'> | undefined;
+  /** When the observation ended. */
+  untilNs: number;
 }
 
 /** The coordinator is polled, so a change can be recorded this much later than its effect on the output. */
@@ -41,10 +45,14 @@ export function trackGroupHistory(): Fold<GroupHistory> {
   const commits: GroupHistory['commits'] = [];
   const interruptions: Interruption[] = [];
   const blockedOutputs: Span[] = [];
+  const marks: Pick<GroupHistory, 'oldWork' | 'caughtUp' | 'untilNs'> = { untilNs: 0 };
   return {
     add(entry) {
       if (entry.type !== 'event') return;
       const toNs = entry.timeNs;
+      marks.untilNs = Math.max(marks.untilNs, toNs);
+      if (entry.kind === 'old-work') marks.oldWork = entry;
+      if (entry.kind === 'service-caught-up') marks.caughtUp = entry;
       if (entry.kind === 'pipeline-group') states.push(entry);
       if (entry.kind === 'pipeline-committed') commits.push(entry);
       if (entry.kind === 'pipeline-interrupted')
@@ -54,7 +62,14 @@ export function trackGroupHistory(): Fold<GroupHistory> {
       if (entry.kind === 'output-blocked')
         blockedOutputs.push({ fromNs: toNs - entry.waitedMs * nsPerMs, toNs });
     },
-    result: () => ({ states, changes: listChanges(states), commits, interruptions, blockedOutputs }),
+    result: () => ({
+      states,
+      changes: listChanges(states),
+      commits,
+      interruptions,
+      blockedOutputs,
+      ...marks,
+    }),
   };
 }
 

@@ -9,6 +9,13 @@ import { count, countOrNull, findings, ms, msOrNull } from '../../../model/histo
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { cause, findCauses } from '../causes/index.ts';
 import { guarantees, outputDefects, serviceStates } from '../events.ts';
+import {
+  countOwnViolations,
+  judgedGuarantee,
+  judgeGuarantees,
+  ownNumberSchemas,
+} from '../guarantees/index.ts';
+import { buildProgress } from '../progress/progress.ts';
 import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
 import { measureChain, measuredChain, trackChain } from './chain.ts';
 import { serviceClient, trackClients } from './clients.ts';
@@ -23,7 +30,6 @@ import { listReordered } from './order.ts';
 import { measureQueries, queries } from './queries.ts';
 import { measureRequests, requests } from './requests.ts';
 import { resourceGrowth, resourceLevels, trackResources } from './resources.ts';
-import { measureRewinds } from './rewinds.ts';
 import {
   getLongestMs,
   isStall,
@@ -107,7 +113,11 @@ export const service = z
         'State at the end: the service had processed all inputs, had stopped producing output, or was still behind when kafka-chaos stopped waiting',
       ),
     inputs: count('Input records that are in the log and were expected in the output'),
-    violations: findings('Violations of the expected delivery guarantee'),
+    guarantees: z
+      .array(judgedGuarantee)
+      .optional()
+      .describe('Each guarantee that applies to the service, with its verdict; missing in earlier results'),
+    violations: findings('Violations of all guarantees'),
     lost: countOrNull(
       'Number of input records that never appeared in the output; null if the service had not caught up with its input by the end of the run',
     ),
@@ -129,13 +139,11 @@ export const service = z
         'What was missing from the first malformed output record; null if no output record was malformed',
       ),
     duplicated: count('Inputs that appeared in the output more than once'),
-    rewound: count(
-      'Records that the service handled again although its group had committed them; missing unless kafka-chaos saw all of its requests, and a commit before the fault',
-    ).optional(),
+    ...ownNumberSchemas,
     mayHaveRewound: z
       .literal(true)
       .optional()
-      .describe('It fetched committed records again, and its output cannot show whether it handled them'),
+      .describe('Whether it is unknown if the service repeated finished work'),
     maxCopies: count('The largest number of times that one input appeared in the output'),
     reordered: countOrNull(
       'Inputs that appeared in the output after a later input with the same key; null if no key appeared twice',
@@ -234,9 +242,12 @@ export function checkService(): Fold<MeasuredService | null> {
     },
     result() {
       if (began === undefined) return null;
-      const { input, output, expect, anyOrder, http, together, deadLetters, timeNs: warmNs } = began;
+      const { input, output, expect, http, together, deadLetters, timeNs: warmNs } = began;
       const { earlierFailures, capacity } = began;
-      const { state = 'behind', absent = [], problems = null } = ended ?? {};
+      const { state = 'behind', absent = [], problems = null, waiting } = ended ?? {};
+      // A share group hands the records of one partition to several consumers.
+      const anyOrder =
+        began.anyOrder || clients.result().some(({ groupProtocol }) => groupProtocol === 'share');
       // Without an ending, nobody has looked for the inputs that have no acknowledgement.
       const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
       const named = problems === null ? inputs : [];
@@ -275,7 +286,8 @@ export function checkService(): Fold<MeasuredService | null> {
         inputs: named,
         lost: isCaughtUp ? missing : [],
         stalls: gaps.filter(isStall),
-        isStuck: state === 'stuck',
+        isStuck: state === 'stuck' && waiting === undefined,
+        waiting,
         relay: http?.relay,
         hasApiOrCommandInput: http !== undefined,
         isExactlyOnce: expect === 'exactly-once',
@@ -292,17 +304,10 @@ export function checkService(): Fold<MeasuredService | null> {
       const { observed, ...explained } = passed
         ? measureChain(passed, evidence)
         : { observed: evidence, causes: began.chain ? [] : findCauses(evidence) };
-      const rewinds = measureRewinds(observed);
-      const violations = [
-        found.lost,
-        found.malformed,
-        state === 'stuck' ? Math.max(1, found.late) : 0,
-        expect === 'exactly-once' ? found.duplicated : 0,
-        anyOrder ? 0 : found.reordered,
-        found.aborted,
-        rewinds.rewound,
-        isCaughtUp ? problems?.length : 0,
-      ].reduce((sum: number, each) => sum + (each ?? 0), 0);
+      const records = { expect, anyOrder, state, problems, inputs: inputs.length, ...found };
+      const progress = buildProgress(passed ? observed : { ...observed, inputs: ledger.listAll() });
+      const judged = judgeGuarantees({ ...records, ...explained }, { ...observed, progress });
+      const violations = judged.reduce((sum, { violations = 0 }) => sum + violations, 0);
       const deadLettered = inputs.filter(({ copies, isDeadLetter }) => copies === 0 && isDeadLetter).length;
       const oddInputs = odd.map(({ oddity, number, source, offset }) => {
         const { copies, isDeadLetter = false } = ledger.find(number);
@@ -311,7 +316,7 @@ export function checkService(): Fold<MeasuredService | null> {
       const firstAffected = selectFirst(listAffected(named, state, began.firstId));
       const queried = polls.result();
       return {
-        ...{ input, output, expect, anyOrder, state, problems, restarts, ...found },
+        ...{ input, output, restarts, ...records },
         ...(together && {
           together,
           lostIn: findLosingOutlets(evidence.lost, together),
@@ -328,7 +333,7 @@ export function checkService(): Fold<MeasuredService | null> {
         ...(isCaughtUp && measureResumption(evidence)),
         ...(odd.length > 0 && { oddInputs }),
         ...(firstAffected.length > 0 && { firstAffected }),
-        inputs: inputs.length,
+        guarantees: judged,
         lostByKafka: ledger.countAcknowledged(absent),
         violations: violations > 0 || (isCaughtUp && inputs.length > 0) ? violations : null,
         lostSent: found.lost
@@ -345,7 +350,10 @@ export function checkService(): Fold<MeasuredService | null> {
             ? measureGroup(passed ? observed.stalls.filter(isSinceFault) : sinceFault, history)
             : null,
         ...explained,
-        ...rewinds,
+        ...countOwnViolations(judged),
+        ...(judged.some(({ id, state }) => id === 'restart-resumes' && state === 'not-checked') && {
+          mayHaveRewound: true,
+        }),
         ...(errors.length > 0 && { errors }),
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),

@@ -122,11 +122,15 @@ export function createServiceLedger() {
       const isLowered = wasSlowed || began?.capacity !== undefined;
       return [...rows]
         .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
-        .map((row) => (row.isRelayed || isLowered ? { ...row, isSparse: true } : row))
+        .map((row) =>
+          row.isRelayed || isLowered || row.role === 'trailing' ? { ...row, isSparse: true } : row,
+        )
         .map((row) => (deleted.has(row.number) ? { ...row, copies: 0, isDeleted: true } : row))
         .map(skipPause)
         .sort((a, b) => a.sentNs - b.sentNs);
     },
+    /** Also those of the warm-up, and those that follow the judged ones. */
+    listAll: (): TrackedInput[] => [...rows.values()].filter(({ role }) => role !== undefined),
     countAcknowledged: (numbers: readonly number[]): number =>
       numbers.filter((number) => rows.get(number)?.outcome === 'ok').length,
     /** How many aborted inputs came out; null if none were written. */

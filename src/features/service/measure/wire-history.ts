@@ -9,6 +9,7 @@ export interface WireHistory {
   clients: EventOf<'wire-client'>[];
   requests: Requests[];
   told: EventOf<'wire-told'>[];
+  generations: EventOf<'wire-generation'>[];
   commits: EventOf<'wire-commit'>[];
   offsets: EventOf<'wire-offset'>[];
   fetches: EventOf<'wire-fetch'>[];
@@ -24,6 +25,7 @@ export function trackWireHistory(): Fold<WireHistory | undefined> {
     clients: [],
     requests: [],
     told: [],
+    generations: [],
     commits: [],
     offsets: [],
     fetches: [],
@@ -37,6 +39,7 @@ export function trackWireHistory(): Fold<WireHistory | undefined> {
       if (entry.kind === 'wire-client') wire.clients.push(entry);
       if (entry.kind === 'wire-requests') wire.requests.push(entry);
       if (entry.kind === 'wire-told') wire.told.push(entry);
+      if (entry.kind === 'wire-generation') wire.generations.push(entry);
       if (entry.kind === 'wire-commit') wire.commits.push(entry);
       if (entry.kind === 'wire-offset') wire.offsets.push(entry);
       if (entry.kind === 'wire-fetch') wire.fetches.push(entry);

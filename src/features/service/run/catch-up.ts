@@ -10,7 +10,9 @@ import type { ServiceParts } from './parts.ts';
 import type { ServiceRecord } from './records.ts';
 import { toServiceRecord } from './topics.ts';
 
-type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
+export type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
+/** How long to wait for late duplicates; `later` leaves that to the next run. */
+export type DuplicateWait = 'full' | 'brief' | 'later';
 
 /** A service that still works after this many times the patience is behind. */
 const maxPatiences = 15;
@@ -21,12 +23,11 @@ const briefWaitMs = 3_000;
 
 /**
  * Writes on, until a new input of each partition has come out: then the service has passed all earlier ones.
- * @param duplicates how long to wait for late ones; `later` leaves that to the next run
  * @param isInCrashLoop ends the wait, because more patience would not help
  */
 export async function catchUp(
   parts: ServiceParts & { isChain?: boolean },
-  duplicates: 'full' | 'brief' | 'later',
+  duplicates: DuplicateWait,
   isInCrashLoop: () => boolean,
 ): Promise<Ending> {
   const { inputs, outputs, progress, isHttp, patienceMs, signal } = parts;

@@ -7,6 +7,7 @@ import { fetchOffsets, findCoordinator } from '../../../kafka/requests/group-off
 import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Emit } from '../../../model/history/clock.ts';
+import type { ServiceProgress } from '../progress/progress.ts';
 
 const pollMs = 250;
 
@@ -45,6 +46,22 @@ export async function expectGroups(admin: Admin): Promise<NewGroups> {
   };
 }
 
+/**
+ * Requests also show streams groups, share groups, and a group that is rebalancing.
+ * @returns the only group that reads these topics, or else the only one that commits there
+ */
+export function findJoinedReader(
+  { partitions }: ServiceProgress,
+  topics: readonly string[],
+): string | undefined {
+  const readers = partitions
+    .flatMap(({ source, readers }) => (topics.includes(getTopic(source)) ? readers : []))
+    .filter(({ protocol }) => protocol !== undefined);
+  return [readers, readers.filter(({ ownCommits }) => ownCommits.length > 0)]
+    .map((some) => [...new Set(some.map(({ group }) => group))])
+    .find(({ length }) => length === 1)?.[0];
+}
+
 export interface GroupObserver extends AsyncDisposable {
   /** Their ids at the last poll. */
   listMembers(): string[];
@@ -79,7 +96,7 @@ export async function observeGroup(
         const source = namePartition(topic, partition);
         if (!input.includes(topic) || committed.get(source) === offset) continue;
         committed.set(source, offset);
-        emit({ kind: 'pipeline-committed', source, offset });
+        emit({ kind: 'pipeline-committed', group, source, offset });
       }
     });
   };

@@ -2,6 +2,7 @@
  * Which inputs a service has not put out yet. It decides only how long to wait: the verdict comes from the
  * history.
  */
+import type { WaitingInput } from '../events.ts';
 import type { Input } from './inputs.ts';
 
 export type Progress = ReturnType<typeof trackProgress>;
@@ -131,6 +132,11 @@ export function trackProgress() {
       }
       return inRow === length;
     },
+    /** Where Kafka has stored these missing inputs. */
+    locate: (numbers: ReadonlySet<number>): WaitingInput[] =>
+      [...waiting].flatMap(([number, { source, offset }]) =>
+        numbers.has(number) && offset !== undefined ? { number, source, offset } : [],
+      ),
     listMissing: () =>
       [...waiting].flatMap(([number, { role }]) =>
         role === 'judged' && !deadLetters.has(number) ? number : [],

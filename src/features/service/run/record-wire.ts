@@ -2,12 +2,11 @@
 import { getTopic } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Wire, WireStep } from '../../../model/cluster/abilities/network.ts';
-import type { WireClient, WireEventBody } from '../../../model/cluster/wire.ts';
+import { rememberClient, type WireClient, type WireEventBody } from '../../../model/cluster/wire.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
 
 /** What the tested service has done since its start. */
 interface SeenOnWire {
-  /** By client id. */
   clients: Map<string, WireClient>;
   /** The partitions that it has fetched. */
   sources: Set<string>;
@@ -97,7 +96,7 @@ export async function recordWire(
 
 function remember(event: WireEventBody, seen: SeenOnWire): void {
   if (event.kind === 'wire-requests') seen.firstAtMs ??= performance.now();
-  if (event.kind === 'wire-client') seen.clients.set(event.clientId, event);
+  if (event.kind === 'wire-client') rememberClient(seen.clients, event);
   if (event.kind === 'wire-fetch') seen.sources.add(event.source);
   if (event.kind === 'wire-requests' && event.api === 'Metadata') seen.lookups += event.count;
 }

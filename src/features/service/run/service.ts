@@ -60,6 +60,8 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   patienceMs: number;
   /** Whether to wait only briefly for late duplicates, if they are allowed. */
   isLight?: boolean | undefined;
+  /** Whether to wait for minutes if only that shows a guarantee, as with rare commits. */
+  isPatient?: boolean | undefined;
 }
 
 interface ServiceScene extends ServiceRun {
@@ -179,6 +181,7 @@ export async function startService(scene: ServiceScene, options: ServiceOptions)
     dependencies: runtime?.dependencies,
     consumerSettings: scene.clientSettings?.consumer,
     isBrief: options.isLight === true && expect === 'at-least-once',
+    isPatient: options.isPatient === true,
     began: {
       kind: 'pipeline-began',
       ...{ input: [...input], output: outputs.name, expect, anyOrder, firstId: format.getFirstId() },

@@ -2,6 +2,10 @@
 import type { Say } from '../../../base/say.ts';
 import { createEmit, type Emit, type RunClock } from '../../../model/history/clock.ts';
 import type { Entry } from '../../../model/history/entry.ts';
+import { combineFolds } from '../../../model/history/measures/fold.ts';
+import { trackGroupHistory } from '../measure/group-history.ts';
+import { trackWireHistory } from '../measure/wire-history.ts';
+import { buildProgress, type ServiceProgress } from '../progress/progress.ts';
 import { type LateOutputs, trackLateOutputs } from './late-outputs.ts';
 import type { RuntimeScene } from './runtime.ts';
 
@@ -16,21 +20,30 @@ export interface Stage extends RuntimeScene {
   /** Aborts the signal, as any run does that ends early. */
   fail(error: unknown): void;
   enter(run: ServiceRun): void;
+  /** Of the present run until now, without the lines of the inputs. */
+  getProgress(): ServiceProgress;
 }
+
+const trackGroups = () => combineFolds({ group: trackGroupHistory(), wire: trackWireHistory() });
 
 export function openStage(first: ServiceRun, patienceMs: number): Stage {
   const failure = new AbortController();
   const late = trackLateOutputs(patienceMs);
   let run: ServiceRun;
+  let groups = trackGroups();
   const enter = (next: ServiceRun): void => {
-    run = next;
+    [run, groups] = [next, trackGroups()];
     const { signal } = next;
     if (signal.aborted) failure.abort(signal.reason);
     signal.addEventListener('abort', () => failure.abort(signal.reason));
   };
+  const record = (entry: Entry): void => {
+    groups.add(entry);
+    run.record(entry);
+  };
   const emit: Emit = (body) => {
     const own = body.kind === 'output' ? late.divert(body) : body;
-    if (own !== undefined) createEmit(run.clock, run.record)(own);
+    if (own !== undefined) createEmit(run.clock, record)(own);
   };
   const say: Say = (line) => run.say(line);
   enter(first);
@@ -42,6 +55,10 @@ export function openStage(first: ServiceRun, patienceMs: number): Stage {
       },
       now: () => run.clock.now(),
       at: (steadyMs) => run.clock.at(steadyMs),
+    },
+    getProgress() {
+      const { group, wire } = groups.result();
+      return buildProgress({ ...group, wire, inputs: [], untilNs: run.clock.now() });
     },
     logFileOf: first.logFileOf && ((name) => run.logFileOf!(name)),
     signal: failure.signal,

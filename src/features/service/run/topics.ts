@@ -64,7 +64,11 @@ export async function requireTopic(
   }
 }
 
-export async function openTopic(admin: Admin, name: string): Promise<ServiceTopic> {
+export async function openTopic(
+  admin: Admin,
+  name: string,
+  at: 'beginning' | 'end' = 'end',
+): Promise<ServiceTopic> {
   /**
    * A broker does not know a topic for a moment after its creation, or after its own start. That is no empty
    * topic.
@@ -80,7 +84,7 @@ export async function openTopic(admin: Admin, name: string): Promise<ServiceTopi
     return partitions;
   };
   const findEnds = async () => new Map(await askUntilKnown(async () => [...(await endOffsets(admin, name))]));
-  const firstOffsets = await findEnds();
+  const firstOffsets = at === 'end' ? await findEnds() : new Map<number, number>();
   return {
     name,
     firstOffsets,

@@ -4,7 +4,7 @@ import { findObservedHop, findTestedHop } from '../../../model/cluster/chain.ts'
 import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
 import { findEndpoint } from '../endpoint.ts';
 import { type ChainScene, followChain, openSharedTopics } from './follow-chain.ts';
-import type { NewGroups } from './group.ts';
+import { findJoinedReader, type NewGroups } from './group.ts';
 import type { OutputOptions } from './outputs.ts';
 import type { WireRecorder } from './record-wire.ts';
 import { findRelay } from './relay.ts';
@@ -66,10 +66,9 @@ export async function traceInputs(
     const inner = followed?.topics.find(({ name }) => name === observed!.from) ?? relay;
     const read = inner ? [inner] : inputTopics;
     const ownGroups = traffic.get(observed?.service ?? tested)?.groups;
-    const group = await groups?.findReader(
-      read.map(({ name }) => name),
-      ownGroups,
-    );
+    const topics = read.map(({ name }) => name);
+    const group =
+      findJoinedReader(scene.stage.getProgress(), topics) ?? (await groups?.findReader(topics, ownGroups));
     onError.move();
     return {
       ...{ relay, read, followed, group },

@@ -9,7 +9,7 @@ import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { ServiceControl } from '../../../model/cluster/service-control.ts';
 import { commandOutlet } from '../outlets.ts';
-import { catchUp, catchUpWithCheck } from './catch-up.ts';
+import { catchUp, catchUpWithCheck, type DuplicateWait, type Ending } from './catch-up.ts';
 import { type GroupObserver, observeGroup } from './group.ts';
 import { maxRate } from './inputs.ts';
 import { type Revise, shareOfStragglers } from './late-outputs.ts';
@@ -18,8 +18,10 @@ import { recordRelay } from './relay.ts';
 import type { ServiceRun } from './stage.ts';
 import { followTopicChanges } from './topic-changes.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
+import { findWaitingInputs } from './waiting-inputs.ts';
 import type { WarmService } from './warm-service.ts';
 import { defaultStartMs, hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
+import { findEnds, watchGuarantees } from './watch-guarantees.ts';
 
 export interface RunningService extends ServiceControl, AsyncDisposable {
   /** @param endsInstance whether a fault of this run will end a process of the service */
@@ -102,6 +104,23 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
   };
   const listAssigned = (): string[] => groupObserver?.listAssigned() ?? [];
   const topics = followTopicChanges(warm, { listRead, reopenTopics, listAssigned });
+  const guarantees = await watchGuarantees(warm);
+  /** Waits until the service has caught up, and then until each guarantee has a verdict. */
+  const findEnding = async (duplicates: DuplicateWait): Promise<Ending & { isSound: boolean }> => {
+    const [offsets, ending] = await Promise.all([
+      findEnds(listRead()),
+      format.check === undefined
+        ? catchUp({ ...service, isChain: chain !== undefined }, duplicates, isInCrashLoop)
+        : catchUpWithCheck(service),
+    ]);
+    if (ending.state !== 'caught-up') return { ...ending, isSound: false };
+    const untilMs = performance.now() + guarantees.limitMs;
+    const isSound = await guarantees.watchAtRest(offsets);
+    const waiting = format.check === undefined ? await findWaitingInputs(service, untilMs) : [];
+    return waiting.length === 0
+      ? { ...ending, isSound }
+      : { ...ending, state: 'stuck', waiting, isSound: false };
+  };
 
   await begin();
   const listMembers = (): string[] => groupObserver?.listMembers() ?? [];
@@ -149,6 +168,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       // Otherwise the fault could hit a batch that has only inputs of the warm-up.
       const hasJudged = async (): Promise<boolean> => progress.listBehind(firstJudged).length === 0;
       if (firstJudged > 0) await waitUntil(hasJudged, { atMostMs: patienceMs, signal });
+      await guarantees.prepareForFault(endsInstance);
       await started?.recordUsage();
       signal.throwIfAborted();
       membersBeforeFault = listMembers();
@@ -159,9 +179,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       const hasRoom = !outputs.shapes.has(commandOutlet) || progress.next() < maxQueriedInputs;
       const isReusable = hasRoom && !topics.hasChanged();
       const duplicates = warm.isBrief ? 'brief' : revise && isReusable ? 'later' : 'full';
-      const ending = await (format.check === undefined
-        ? catchUp({ ...service, isChain: chain !== undefined }, duplicates, isInCrashLoop)
-        : catchUpWithCheck(service));
+      const { isSound, ...ending } = await findEnding(duplicates);
       const untilMs = performance.now() + shareOfStragglers * patienceMs;
       await started?.recordUsage();
       if (service.relay !== undefined) await recordRelay(service.relay, format, emit);
@@ -173,7 +191,7 @@ export async function takeTurns(warm: WarmService): Promise<RunningService> {
       const what = `the service also repeated ${pluralize(repeated, 'input')} of earlier runs`;
       if (repeated > 0) emit({ kind: 'note', what, qualifiesFault: true });
       // The function of the user judges all records at once, so it cannot tell the runs apart.
-      isIntact = ending.state === 'caught-up' && outputs.isFollowing() && isReusable && !format.check;
+      isIntact = isSound && outputs.isFollowing() && isReusable && !format.check;
       previous = { revise, untilMs: isIntact && duplicates === 'later' ? untilMs : 0 };
       const allowsDuplicates = warm.began.expect === 'at-least-once';
       if (isIntact) late.endRun({ nextNumber: inputs.takeNumber(), firstTrailing, allowsDuplicates, revise });

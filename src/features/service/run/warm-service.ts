@@ -27,6 +27,8 @@ export interface WarmService
   abortedInputs: number;
   /** Whether duplicates are allowed, and worth only a brief wait. */
   isBrief: boolean;
+  /** Whether its commits and its group are worth a wait of minutes. */
+  isPatient: boolean;
   /** As the team has stated them. */
   consumerSettings?: ClientSettings | undefined;
   resources: AsyncDisposable;

@@ -1,0 +1,31 @@
+/** Why a group never settles. */
+import { nsPerMs } from '../../../model/history/measures/time.ts';
+import { buildProgress } from '../progress/progress.ts';
+import { listUnrest } from '../progress/unrest.ts';
+import type { CauseDeclarations } from './cause.ts';
+import { searchRequests } from './evidence.ts';
+
+/** A consumer begins to rebalance with its next poll. */
+const reactionNs = 1_500 * nsPerMs;
+
+export const rebalanceCauses = {
+  'leaves-at-rebalance': {
+    explains: 'rebalances',
+    find: searchRequests((evidence) => {
+      const [unrest] = listUnrest(buildProgress(evidence), evidence.healedNs);
+      if (!unrest?.isEndless) return undefined;
+      const requests = evidence.wire.requests.filter(({ toNs }) => toNs > unrest.sinceNs);
+      const notices = requests.filter(({ outcome }) => outcome === 'REBALANCE_IN_PROGRESS');
+      const leaves = requests.filter(({ api }) => api === 'LeaveGroup');
+      const { length } = leaves.filter(({ toNs }) =>
+        notices.some((notice) => notice.toNs <= toNs && toNs < notice.toNs + reactionNs),
+      );
+      return length > Math.max(leaves.length, unrest.rebalances) / 2 ? { attempts: length } : undefined;
+    }),
+    word: ({ attempts = 0 }, library) => ({
+      action: 'Keep the consumer in its group during a rebalance',
+      evidence: `${attempts} times, a consumer left the group just after a rebalance had begun, and its return began the next one`,
+      advice: `A revoked partition is no error, so it must not close or restart the consumer. If your code does not do that, try a newer version of ${library}.`,
+    }),
+  },
+} as const satisfies CauseDeclarations;

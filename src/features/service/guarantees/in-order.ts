@@ -1,0 +1,15 @@
+import { pluralize } from '../../../base/text/words.ts';
+import { broken, held, notChecked, type ServiceGuarantee } from './guarantee.ts';
+
+export const inOrder = {
+  id: 'in-order',
+  subject: 'whether your service keeps the order of each key',
+  field: 'reordered',
+  explainedBy: ['damage'],
+  judge({ anyOrder, problems, reordered }) {
+    if (anyOrder || problems !== null) return undefined;
+    if (reordered === null) return notChecked('no two inputs with the same key could be compared');
+    if (reordered === 0) return held('the inputs of each key came out in order');
+    return broken(reordered, `changed the order of ${pluralize(reordered, 'input')}`);
+  },
+} as const satisfies ServiceGuarantee;

@@ -1,0 +1,51 @@
+/**
+ * An input without output is not lost while a group of the service has yet to pass it. It can wait in a retry
+ * topic, or behind a commit that stands still, although all later inputs come out.
+ */
+import { waitUntil } from '../../../base/promises.ts';
+import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
+import type { WaitingInput } from '../events.ts';
+import { isAhead } from '../progress/progress.ts';
+import { openTopic, toServiceRecord } from './topics.ts';
+import type { WarmService } from './warm-service.ts';
+
+const pollMs = 2_000;
+
+/** @returns those that still wait at this time, by `performance.now()` */
+export async function findWaitingInputs(service: WarmService, untilMs: number): Promise<WaitingInput[]> {
+  const { inputs, outputs, rate, patienceMs, signal } = service;
+  let waiting = await listWaiting(service);
+  if (waiting.length === 0) return [];
+  inputs.write('trailing', rate);
+  const haveMoved = async (): Promise<boolean> => {
+    waiting = await listWaiting(service);
+    return waiting.length === 0;
+  };
+  await waitUntil(haveMoved, { atMostMs: untilMs - performance.now(), pollMs, signal });
+  await inputs.pause();
+  // The commit of an input can be seen before its output.
+  await outputs.reachEnd(patienceMs, signal);
+  return waiting;
+}
+
+async function listWaiting(service: WarmService): Promise<WaitingInput[]> {
+  const { stage, progress, format, admin, read, wire } = service;
+  const missing = new Set(progress.listMissing());
+  if (missing.size === 0) return [];
+  const places = progress.locate(missing);
+  const consumed = new Set([...wire.seen.sources].map(getTopic));
+  const written = new Set([...wire.traffic.values()].flatMap(({ writes }) => [...writes]));
+  for (const name of consumed.intersection(written).difference(new Set(read.map((each) => each.name)))) {
+    const topic = await openTopic(admin, name, 'beginning');
+    await topic.read('read_uncommitted', (record, partition) => {
+      for (const number of format.findInCopy(toServiceRecord(record)))
+        if (missing.has(number))
+          places.push({ number, source: namePartition(name, partition), offset: record.offset });
+    });
+  }
+  const now = stage.getProgress();
+  const waiting = places.filter((place) => isAhead(now, place));
+  return [...new Map(waiting.map((place) => [place.number, place])).values()].sort(
+    (a, b) => a.number - b.number,
+  );
+}

@@ -1,0 +1,98 @@
+/**
+ * Gives each guarantee the time that it needs to be checked. A service that commits every few seconds and
+ * has a calm group needs next to none.
+ */
+import { waitUntil } from '../../../base/promises.ts';
+import { formatDuration } from '../../../base/text/words.ts';
+import { namePartition } from '../../../kafka/requests/partitions.ts';
+import type { Offsets } from '../events.ts';
+import type { ServiceGuarantee } from '../guarantees/guarantee.ts';
+import { serviceGuarantees } from '../guarantees/index.ts';
+import { hasCommittedFloor } from '../progress/rewinds.ts';
+import type { ServiceTopic } from './topics.ts';
+import type { WarmService } from './warm-service.ts';
+import { untilDrained } from './warm-up.ts';
+
+export interface GuaranteeWatch {
+  /** How long a service may take to save its position. */
+  limitMs: number;
+  /** Waits until the service has finished work that a restart must not repeat. */
+  prepareForFault(endsInstance: boolean): Promise<void>;
+  /**
+   * Call it when the service has caught up.
+   * @param offsets where its partitions ended after the last judged input
+   * @returns false if a guarantee has used up all of its time
+   */
+  watchAtRest(offsets: Offsets): Promise<boolean>;
+}
+
+/** Kafka Connect, like many services, commits once a minute. */
+const minLimitMs = 75_000;
+/** Two intervals of automatic commits. A longer wait is announced. */
+const briefMs = 11_000;
+const pollMs = 250;
+const drainMs = 2_000;
+
+export async function findEnds(topics: readonly ServiceTopic[]): Promise<Offsets> {
+  const ends = await Promise.all(
+    topics.map(async ({ name, findEnds }) =>
+      Array.from(await findEnds(), ([partition, end]) => [namePartition(name, partition), end]),
+    ),
+  );
+  return Object.fromEntries(ends.flat());
+}
+
+/** Call it when the warm-up is over. */
+export async function watchGuarantees(service: WarmService): Promise<GuaranteeWatch> {
+  const { stage, inputs, progress, rate, isPatient, signal } = service;
+  const limitMs = Math.max(service.patienceMs, minLimitMs);
+  const firstWork = { offsets: await findEnds(service.read), atMs: performance.now() };
+  /** They have taken long once. Waiting for them in each run would make a night much longer. */
+  const slow = new Set<ServiceGuarantee>();
+
+  const isOld = (): boolean => performance.now() - firstWork.atMs > limitMs;
+  const canShowRewind = async (): Promise<boolean> => {
+    const { partitions, hasRequests } = stage.getProgress();
+    const hasFloor = ([source, end]: [string, number]): boolean =>
+      end === 0 || hasCommittedFloor(partitions.find((each) => each.source === source));
+    return isOld() || !hasRequests || Object.entries(firstWork.offsets).every(hasFloor);
+  };
+  const listPending = (): ServiceGuarantee[] => {
+    const now = stage.getProgress();
+    return serviceGuarantees.filter((each) => !slow.has(each) && each.needsTime?.(now));
+  };
+  const isDecided = async (): Promise<boolean> => listPending().length === 0;
+  const waitForVerdicts = async (): Promise<boolean> => {
+    if ((await waitUntil(isDecided, { atMostMs: briefMs, pollMs, signal })) || !isPatient) return true;
+    const pending = listPending();
+    const subjects = pending.map(({ subject }) => subject).join(', and ');
+    stage.say(`waiting up to ${formatDuration(limitMs)} to see ${subjects}`);
+    const isInTime = await waitUntil(isDecided, { atMostMs: limitMs - briefMs, pollMs, signal });
+    for (const each of pending) slow.add(each);
+    return isInTime;
+  };
+  return {
+    limitMs,
+    async prepareForFault(endsInstance) {
+      const mustWait = endsInstance && isPatient;
+      if (mustWait && !(await waitUntil(canShowRewind, { atMostMs: briefMs, pollMs, signal }))) {
+        stage.say(
+          `the service has not committed yet; waiting up to ${formatDuration(limitMs)}, so that a restart shows whether it repeats old work`,
+        );
+        await waitUntil(canShowRewind, { atMostMs: limitMs, pollMs, signal });
+      }
+      if (isOld()) stage.emit({ kind: 'old-work', offsets: firstWork.offsets, ageMs: limitMs });
+    },
+    async watchAtRest(offsets) {
+      stage.emit({ kind: 'service-caught-up', offsets, limitMs });
+      if (await isDecided()) return true;
+      // Some services commit only when they get a record.
+      const first = progress.next();
+      inputs.write('trailing', rate);
+      const isInTime = await waitForVerdicts();
+      await inputs.pause();
+      await untilDrained(service, first, drainMs);
+      return isInTime;
+    },
+  };
+}
