@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { killService } from '../../../src/faults/kill-service.ts';
 import { pauseService } from '../../../src/faults/pause-service.ts';
-import { trackProgress } from '../../../src/features/service/run/progress.ts';
+import { trackProgress } from '../../../src/features/service/run/pending-inputs.ts';
 import { createRecordFormat } from '../../../src/features/service/run/records.ts';
 import { partitionOfKey } from '../../../src/kafka/requests/keyed-producer.ts';
 import { supervise } from '../../../src/kafka/workloads/supervise.ts';

@@ -19,7 +19,7 @@ import { buildProgress } from '../progress/progress.ts';
 import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
 import { measureChain, measuredChain, trackChain } from './chain.ts';
 import { serviceClient, trackClients } from './clients.ts';
-import { findDuplicatingOutlets, findLosingOutlets } from './damaged-outlets.ts';
+import { findDuplicatingOutlets, findLosingOutlets } from './damaged-sinks.ts';
 import { selectErrors, serviceError } from './errors.ts';
 import { trackGroupHistory } from './group-history.ts';
 import { trackHandlerHistory } from './handler-history.ts';

@@ -4,7 +4,7 @@
  */
 import type { Entry, EventOf } from '../../../model/history/entry.ts';
 import type { Span } from '../../../model/history/measures/time.ts';
-import { isPartial } from '../outlets.ts';
+import { isPartial } from '../sinks.ts';
 
 type Input = EventOf<'input'>;
 type Output = EventOf<'output'>;

@@ -4,13 +4,13 @@ import type { Admin } from '../../../kafka/requests/admin.ts';
 import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { type Chain, describeChain, listInnerTopics } from '../../../model/cluster/chain.ts';
+import type { Stage } from './current-run.ts';
 import { type ChainClues, findHops } from './find-chain.ts';
-import type { OnResult, Outlet } from './outlet.ts';
 import type { ServiceParts } from './parts.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { readInputs } from './relay.ts';
-import type { Stage } from './stage.ts';
-import { openTopicOutlet } from './topic-outlet.ts';
+import type { OnResult, Outlet } from './sink.ts';
+import { openTopicOutlet } from './topic-sink.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
 
 export interface FollowedChain extends AsyncDisposable {

@@ -9,7 +9,7 @@ import type { Access } from '../../../model/cluster/access.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import type { InputRole } from '../events.ts';
-import type { Entrance } from './entrance.ts';
+import type { Entrance } from './input-sender.ts';
 import type { RecordFormat } from './records.ts';
 
 export type Input = BodyOf<'input'>;

@@ -1,6 +1,6 @@
 /** Ends the start early if the service says that it reads numbers, and processes nothing. */
 import { UsageError } from '../../../base/errors.ts';
-import type { Progress } from './progress.ts';
+import type { Progress } from './pending-inputs.ts';
 import type { RecordFormat } from './records.ts';
 
 const complaint = /Size of data received by (?:Long|Integer)Deserializer is not ([48])/;

@@ -4,7 +4,7 @@ import { namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { OddInput, Oddity } from '../../../model/cluster/service-control.ts';
 import type { Emit } from '../../../model/history/clock.ts';
-import { openTopicEntrance } from './entrance.ts';
+import { openTopicEntrance } from './input-sender.ts';
 import type { ServiceParts } from './parts.ts';
 import { readInputs } from './relay.ts';
 import type { ServiceTopic } from './topics.ts';

@@ -4,13 +4,13 @@ import { crc32 } from 'node:zlib';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { parseCommand } from '../command.ts';
-import { commandOutlet, isPartial } from '../outlets.ts';
-import { type CommandScene, openCommandOutlet } from './command-outlet.ts';
-import type { OnResult, Outlet } from './outlet.ts';
-import type { Progress } from './progress.ts';
+import { commandOutlet, isPartial } from '../sinks.ts';
+import { type CommandScene, openCommandOutlet } from './command-sink.ts';
+import type { Progress } from './pending-inputs.ts';
 import type { ServiceRecord } from './records.ts';
 import { trackShape } from './shape.ts';
-import { openTopicOutlet } from './topic-outlet.ts';
+import type { OnResult, Outlet } from './sink.ts';
+import { openTopicOutlet } from './topic-sink.ts';
 import { openTopic } from './topics.ts';
 
 export interface OutputOptions {

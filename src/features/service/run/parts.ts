@@ -1,7 +1,7 @@
 import type { Inputs } from './inputs.ts';
 import type { Instances } from './instances.ts';
 import type { Outputs } from './outputs.ts';
-import type { Progress } from './progress.ts';
+import type { Progress } from './pending-inputs.ts';
 import type { RecordFormat } from './records.ts';
 import type { ServiceTopic } from './topics.ts';
 

@@ -3,10 +3,10 @@ import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { ProjectControl, ServiceControl } from '../../../model/cluster/service-control.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
+import type { Stage } from './current-run.ts';
 import type { FollowedChain } from './follow-chain.ts';
 import type { ServiceParts } from './parts.ts';
 import type { WireRecorder } from './record-wire.ts';
-import type { Stage } from './stage.ts';
 import type { ServiceTopic } from './topics.ts';
 
 /** What the warm-up has started and learned. */

@@ -10,8 +10,8 @@ import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Command } from '../command.ts';
 import type { LateOutputs } from './late-outputs.ts';
 import { type CommandContext, launchCommand } from './launch-command.ts';
-import type { OnResult, Outlet } from './outlet.ts';
 import { type RecordFormat, toLineRecord } from './records.ts';
+import type { OnResult, Outlet } from './sink.ts';
 
 export interface CommandScene extends CommandContext {
   format: RecordFormat;

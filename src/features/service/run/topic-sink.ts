@@ -4,7 +4,7 @@ import { followTopic } from '../../../kafka/requests/follow-topic.ts';
 import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { Emit } from '../../../model/history/clock.ts';
-import type { OnResult, Outlet } from './outlet.ts';
+import type { OnResult, Outlet } from './sink.ts';
 import { type ServiceTopic, toServiceRecord } from './topics.ts';
 
 const passTo =

@@ -5,7 +5,7 @@ import { maskText } from '../../../base/secrets/mask-text.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { parseCommand } from '../command.ts';
 import { answerWithinMs, commandInlet, commandSource } from '../endpoint.ts';
-import type { Entrance } from './entrance.ts';
+import type { Entrance } from './input-sender.ts';
 import { type CommandContext, launchCommand } from './launch-command.ts';
 import type { RecordFormat } from './records.ts';
 
