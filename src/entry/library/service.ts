@@ -9,7 +9,7 @@ import { formatDuration } from '../../base/text/words.ts';
 import type { FaultKind, ParametersOf } from '../../faults/index.ts';
 import type { Guarantee } from '../../features/service/events.ts';
 import { checkService, type MeasuredService } from '../../features/service/measure/index.ts';
-import { listOutlets } from '../../features/service/run/outputs.ts';
+import { listSinks } from '../../features/service/run/outputs.ts';
 import type { RecordFunctions } from '../../features/service/run/records.ts';
 import { startService } from '../../features/service/run/service.ts';
 import { usualTemplate, validateTemplate } from '../../features/service/run/template.ts';
@@ -101,7 +101,7 @@ export async function startServiceTest(
     validateRecordOptions({ input, ...options }) ??
     validateCommands(options);
   if (problem !== undefined) throw new UsageError(problem);
-  const outlets = listOutlets(options).join(', ');
+  const sinks = listSinks(options).join(', ');
   const clock = startClock();
   const entries: Entry[] = [];
   const emit = (body: EventBody) => entries.push({ type: 'event', timeNs: clock.now(), ...body });
@@ -111,7 +111,7 @@ export async function startServiceTest(
       ...{ ...scene, clock },
       signal: AbortSignal.any([scene.signal, end.signal]),
       record: (entry) => entries.push(entry),
-      say: (sentence) => process.emitWarning(`service with output in ${outlets}: ${sentence}`),
+      say: (sentence) => process.emitWarning(`service with output in ${sinks}: ${sentence}`),
       logFileOf:
         logFile === undefined ? undefined : (number) => (number === 1 ? logFile : `${logFile}.${number}`),
     },
@@ -132,7 +132,7 @@ export async function startServiceTest(
     },
     async untilFlowing() {
       if (await service.untilFlowing(options.patienceMs)) return;
-      throw new Error(`no new input arrived in ${outlets} within ${formatDuration(options.patienceMs)}`);
+      throw new Error(`no new input arrived in ${sinks} within ${formatDuration(options.patienceMs)}`);
     },
     async result(expect = 'exactly-once') {
       finishing ??= service.finish();

@@ -70,7 +70,7 @@ export type ServiceEventBody =
       offset: number;
       key: number;
       defect?: OutputDefect;
-      /** Where it appeared, if the service has several outlets. */
+      /** Where it appeared, if the service has several sinks. */
       outlet?: string;
       /** For a result of the output command: it appeared after this time, and its position means nothing. */
       sinceNs?: number;
@@ -108,7 +108,7 @@ export type ServiceEventBody =
       /** Present if the inputs are HTTP requests. `relay` is the topic to which the API writes them. */
       http?: { relay?: string };
       chain?: Chain;
-      /** With several outlets, those that each input must reach together. */
+      /** With several sinks, those that each input must reach together. */
       together?: string[];
       deadLetters?: string[];
       /** The experiments that the service has been through since it was started. */

@@ -77,7 +77,7 @@ export function summarizeService(
     ...ofOutput.flatMap(describeCause),
     ...nameFirstInputs(service.firstAffected).map(([label, text]) => row('service-affected', label, text)),
     ...describeInputs(service),
-    ...describeOutlets(service),
+    ...describeSinks(service),
     row('service-errors', 'Errors', quoteErrors(service)),
     row(
       'service-advice',
@@ -135,7 +135,7 @@ function describeInputs({ input, requests, oddInputs = [], deadLettered }: Measu
   return [...rows, row('service-requests', 'HTTP requests', answers)];
 }
 
-function describeOutlets(service: MeasuredService): SummaryRow[] {
+function describeSinks(service: MeasuredService): SummaryRow[] {
   const { output, together, queries } = service;
   const rule = together?.length ? `each of ${together.join(', ')}` : `any of ${output}`;
   const rows =

@@ -38,9 +38,9 @@ export interface Cluster extends Partial<Abilities> {
    */
   before?: { experiments: readonly string[]; endedAt: Date } | undefined;
   /** What the previous run has left running in a shared cluster, which is its service. */
-  takeResident?(): AsyncDisposable | undefined;
-  /** Present if another run is to follow. If none does, the resident is disposed before the cluster is. */
-  leaveResident?(resident: AsyncDisposable): void;
+  takeKeptService?(): AsyncDisposable | undefined;
+  /** Present if another run is to follow. If none does, the service is disposed before the cluster is. */
+  keepService?(service: AsyncDisposable): void;
   /**
    * Remembers damage that would stay if this process was killed. Missing for a cluster that is removed then.
    */

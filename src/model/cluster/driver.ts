@@ -34,7 +34,7 @@ export interface ClusterRequest {
   /** Whether the run leaves topics and groups with unknown names, which the next run must not find. */
   leavesUserData?: true;
   /** Describes what the run can leave running, with its topics and groups, for a run with the same one. */
-  resident?: string;
+  serviceKey?: string;
   /** Whether the run ignores pauses as short as that of a preferred leader election. */
   toleratesElections?: true;
 }

@@ -8,9 +8,9 @@ import { guarantees } from '../../features/service/events.ts';
 import { builtInServiceNames, findBuiltInService } from '../../features/service/run/built-in/index.ts';
 import { maxRate } from '../../features/service/run/inputs.ts';
 import { findNumericKey } from '../../features/service/run/keys.ts';
-import { listOutlets } from '../../features/service/run/outputs.ts';
+import { listSinks } from '../../features/service/run/outputs.ts';
 import { returnedIdPattern } from '../../features/service/run/returned-ids.ts';
-import type { ServiceOptions } from '../../features/service/run/service.ts';
+import type { ServiceOptions } from '../../features/service/run/service-options.ts';
 import {
   headerPattern,
   usualTemplate,
@@ -80,7 +80,7 @@ type CommonFields = z.output<ReturnType<z.ZodObject<typeof serviceFields>['parti
 /** @returns what is wrong with the inputs and outputs, as a sentence; undefined if nothing */
 export function validateEnds(fields: CommonFields): string | undefined {
   const { input, output = [] } = fields;
-  if ((input ?? fields.inputCommand) === undefined || listOutlets(fields).length === 0)
+  if ((input ?? fields.inputCommand) === undefined || listSinks(fields).length === 0)
     return 'to check the records of a service, specify an input, and an output topic or an output command';
   const twice = listTopics(fields).find((name, index, all) => all.indexOf(name) < index);
   if (twice === undefined) return undefined;
@@ -248,12 +248,12 @@ export function describeServiceLoad(service: Service): string {
     : endpoint === undefined
       ? `write ${rate} records per second to ${[input].flat().join(', ')}`
       : `send ${rate} ${endpoint.method} requests per second to ${endpoint.url}`;
-  const outlets = listOutlets(service).join(' or ') || 'its output topic';
+  const sinks = listSinks(service).join(' or ') || 'its output topic';
   const query = outputCommand === undefined ? '' : ` (${outputCommand})`;
   const orDead =
     deadLetters === undefined ? '' : `, or as a dead letter in ${[deadLetters].flat().join(', ')}`;
   const registry =
     service.schemaRegistry === undefined ? '' : ` with a schema id from ${service.schemaRegistry}`;
   const returned = service.returnedId ? `, take each id from the answer (${service.returnedId})` : '';
-  return `${start}${send}${registry}${returned}, and expect each record ${guarantee} in ${outlets}${query}${orDead}${example}`;
+  return `${start}${send}${registry}${returned}, and expect each record ${guarantee} in ${sinks}${query}${orDead}${example}`;
 }

@@ -35,7 +35,7 @@ export function requestCluster(
     allSteps(method).some((step) => findStepKind(step).leavesTraces);
   const leftovers = listDeclarations(experiment).flatMap(({ leaves }) => leaves ?? []);
   const canShare = !leavesTraces && !leftovers.includes('anything');
-  const residents = listDeclarations(experiment).flatMap(({ resident }) => resident ?? []);
+  const serviceKeys = listDeclarations(experiment).flatMap(({ serviceKey }) => serviceKey ?? []);
   return {
     topology,
     settings,
@@ -49,8 +49,8 @@ export function requestCluster(
     ...(canShare && { sharedAs: name }),
     ...(canShare && leftovers.length > 0 && { leavesUserData: true }),
     ...(canShare &&
-      residents.length > 0 && {
-        resident: JSON.stringify([residents, mergeClientSettings(workload, settings)]),
+      serviceKeys.length > 0 && {
+        serviceKey: JSON.stringify([serviceKeys, mergeClientSettings(workload, settings)]),
       }),
     ...(canShare && workload.isLight && { toleratesElections: true }),
   };

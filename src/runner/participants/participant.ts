@@ -48,7 +48,7 @@ export interface Declaration {
   /** What it leaves in the cluster. Topics and groups can be deleted, so that the next run reuses it. */
   leaves?: 'topics and groups' | 'anything';
   /** If it can keep running for the next run: a text that is equal for the runs that can share it. */
-  resident?: string;
+  serviceKey?: string;
   /** It is an application, which can create topics, and which the faults have to reach. */
   isService?: boolean;
   /** The team's topics that it uses by name. */

@@ -7,7 +7,8 @@ import { findFault } from '../../faults/index.ts';
 import { findBuiltInService } from '../../features/service/run/built-in/index.ts';
 import type { ServiceRun } from '../../features/service/run/current-run.ts';
 import type { RunningService } from '../../features/service/run/running-service.ts';
-import { type ServiceOptions, startService } from '../../features/service/run/service.ts';
+import { startService } from '../../features/service/run/service.ts';
+import type { ServiceOptions } from '../../features/service/run/service-options.ts';
 import { listTopics } from '../../features/service/run/topics.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
@@ -30,7 +31,7 @@ import type { Scene } from '../loop/scene.ts';
 import { listFaults } from '../method.ts';
 import type { ParticipantKind } from './participant.ts';
 
-interface Resident extends AsyncDisposable {
+interface KeptService extends AsyncDisposable {
   running: RunningService;
   /** The experiments that it has been through. */
   failures: string[];
@@ -46,7 +47,7 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       expectations: [expectGuarantee(service)],
       extraMs: 25_000,
       leaves: isLight ? 'topics and groups' : 'anything',
-      ...(canOutliveRun(service) && { resident: JSON.stringify([service, topic]) }),
+      ...(canOutliveRun(service) && { serviceKey: JSON.stringify([service, topic]) }),
       isService: true,
       topics: listTopics(service),
       libraries: listOwnLibrary(service),
@@ -73,9 +74,9 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
   async start(scene, join, wanted) {
     if (wanted === undefined) return;
     const { cluster, experiment, report, emit, signal } = scene;
-    const found = cluster.takeResident?.() as Resident | undefined;
-    const resident = found ?? (await startResident(scene, wanted));
-    const { running, failures } = resident;
+    const found = cluster.takeKeptService?.() as KeptService | undefined;
+    const kept = found ?? (await startFreshService(scene, wanted));
+    const { running, failures } = kept;
     const endsInstance = listFaults(experiment.method).some(
       ({ fault }) => findFault(fault).needsService === 'instance',
     );
@@ -84,15 +85,15 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       prepareForFault: () => running.prepareForFault(endsInstance),
       async catchUp() {
         report.progress('waiting for the remaining output, and for late duplicates (see --patience)');
-        await running.finish(cluster.leaveResident && scene.revise).catch(({ message }: Error) => {
+        await running.finish(cluster.keepService && scene.revise).catch(({ message }: Error) => {
           signal.throwIfAborted();
           emit({ kind: 'trouble', what: `the service could not be checked: ${message}` });
         });
       },
       async [Symbol.asyncDispose]() {
-        if (cluster.leaveResident && running.canContinue())
-          cluster.leaveResident({ ...resident, failures: [...failures, experiment.name] } as Resident);
-        else await resident[Symbol.asyncDispose]();
+        if (cluster.keepService && running.canContinue())
+          cluster.keepService({ ...kept, failures: [...failures, experiment.name] } as KeptService);
+        else await kept[Symbol.asyncDispose]();
       },
     });
     if (found === undefined) return;
@@ -107,7 +108,7 @@ const toServiceRun = ({ clock, record, signal, report, logFolder }: Scene): Serv
   logFileOf: (name) => joinPath(logFolder, `service-${name}.log`),
 });
 
-async function startResident(scene: Scene, wanted: ServiceOptions): Promise<Resident> {
+async function startFreshService(scene: Scene, wanted: ServiceOptions): Promise<KeptService> {
   const { cluster, shape, settings, report } = scene;
   const { workload } = scene.experiment;
   report.progress('starting the service');
@@ -124,7 +125,7 @@ async function startResident(scene: Scene, wanted: ServiceOptions): Promise<Resi
     );
   await using cleanUp = new AsyncDisposableStack();
   // The connections of a run end with it.
-  const admin = cluster.leaveResident ? cleanUp.use(openAdmin(cluster.access, 'kafka-chaos')) : scene.admin;
+  const admin = cluster.keepService ? cleanUp.use(openAdmin(cluster.access, 'kafka-chaos')) : scene.admin;
   const running = cleanUp.use(
     await startService(
       { ...toServiceRun(scene), cluster, admin, shape, clientSettings },

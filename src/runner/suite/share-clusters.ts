@@ -1,7 +1,7 @@
 /**
  * Lets the runs of a suite use the same cluster, one after the other: booting and warming up a cluster takes
  * as long as many an outage. Each run finds the cluster healthy, without the topics and groups of the run
- * before, and with its preferred leaders. Only a resident, which is the team's service, keeps running and
+ * before, and with its preferred leaders. Only the team's service keeps running, and
  * keeps its topics and groups.
  */
 
@@ -38,7 +38,7 @@ interface Shared {
   bootedMs: number;
   /** Repetitions and retries get other clusters: otherwise they would be no evidence of their own. */
   experiments: readonly string[];
-  resident?: AsyncDisposable | undefined;
+  keptService?: AsyncDisposable | undefined;
 }
 
 /** A run that can use the cluster of another one. */
@@ -70,13 +70,13 @@ export function shareClusters(
   const isWanted = ({ key, experiments }: Shared) =>
     ahead?.some((each) => each.key === key && !experiments.includes(each.experiment)) ?? true;
   const sayError = (error: Error): void => say(error.message);
-  const takeResident = (shared: Shared): AsyncDisposable | undefined => {
-    const { resident } = shared;
-    shared.resident = undefined;
-    return resident;
+  const takeKeptService = (shared: Shared): AsyncDisposable | undefined => {
+    const { keptService } = shared;
+    shared.keptService = undefined;
+    return keptService;
   };
   const release = async (shared: Shared, keep = false): Promise<void> => {
-    await takeResident(shared)?.[Symbol.asyncDispose]().then(undefined, sayError);
+    await takeKeptService(shared)?.[Symbol.asyncDispose]().then(undefined, sayError);
     await shared.cluster.release({ keep });
   };
   const remove = (shared: Shared): Promise<void> => release(shared).catch(sayError);
@@ -84,11 +84,11 @@ export function shareClusters(
 
   const lend = (shared: Shared, request: ClusterRequest): Cluster => ({
     ...shared.cluster,
-    takeResident: () => takeResident(shared),
-    ...(request.resident !== undefined &&
+    takeKeptService: () => takeKeptService(shared),
+    ...(request.serviceKey !== undefined &&
       isWanted(shared) && {
-        leaveResident(resident) {
-          shared.resident = resident;
+        keepService(keptService) {
+          shared.keptService = keptService;
         },
       }),
     async release({ keep = false, isHealthy = false } = {}) {
@@ -162,7 +162,7 @@ function requestFor({ experiment, mode, sizes, settings, disks }: Planned): Clus
 function combineDisks(planned: readonly Planned[]): Planned[] {
   const needs = planned.map((each) => {
     const { diskBytes, slowDisks, ...request } = requestFor(each);
-    const canCombine = request.resident !== undefined && (diskBytes ?? slowDisks) !== undefined;
+    const canCombine = request.serviceKey !== undefined && (diskBytes ?? slowDisks) !== undefined;
     return { each, diskBytes, slowDisks, key: canCombine ? clusterKey(request) : undefined };
   });
   return needs.map(({ each, key }) => {
@@ -185,14 +185,17 @@ function clusterKey({ topology, settings, sharedAs: _, ...needs }: ClusterReques
 }
 
 /** @returns whether the cluster can serve another run */
-async function tidyUp({ cluster, resident }: Shared, { leavesUserData }: ClusterRequest): Promise<boolean> {
+async function tidyUp(
+  { cluster, keptService }: Shared,
+  { leavesUserData }: ClusterRequest,
+): Promise<boolean> {
   if (leavesUserData && isExisting(cluster)) return false;
   await using admin = openAdmin(cluster.access, 'kafka-chaos');
   try {
-    if (!leavesUserData || resident !== undefined) await deleteOwnResources(admin);
+    if (!leavesUserData || keptService !== undefined) await deleteOwnResources(admin);
     else if (!(await emptyCluster(admin))) return false;
     // Only a replica that is in sync can become the leader.
-    if (resident !== undefined) await waitUntilInSync(admin, cluster);
+    if (keptService !== undefined) await waitUntilInSync(admin, cluster);
     await restoreLeaders(admin);
     return true;
   } catch {

@@ -8,11 +8,11 @@ import { maskText } from '../../../src/base/secrets/mask-text.ts';
 import { enterServices } from '../../../src/drivers/docker/project/enter-service.ts';
 import { parseCommand } from '../../../src/features/service/command.ts';
 import { prepareRenewal, runStep, type StepScene } from '../../../src/features/service/run/after-start.ts';
-import { openCommandEntrance } from '../../../src/features/service/run/command-sender.ts';
-import { openHttpEntrance } from '../../../src/features/service/run/input-sender.ts';
+import { openCommandSender } from '../../../src/features/service/run/command-sender.ts';
+import { openHttpSender } from '../../../src/features/service/run/input-sender.ts';
 import { launchCommand } from '../../../src/features/service/run/launch-command.ts';
 import { followOutputs } from '../../../src/features/service/run/outputs.ts';
-import { trackProgress } from '../../../src/features/service/run/pending-inputs.ts';
+import { trackPendingInputs } from '../../../src/features/service/run/pending-inputs.ts';
 import { createRecordFormat } from '../../../src/features/service/run/records.ts';
 import { trackReturnedIds } from '../../../src/features/service/run/returned-ids.ts';
 import { localReach } from '../../../src/model/cluster/service-control.ts';
@@ -79,7 +79,7 @@ test('a command finds the present container of its service, which needs no shell
 
 test('an input command gets the record, and its failure leaves the outcome unknown', async () => {
   const format = createRecordFormat({ record: '{id}' }, ['in'], 1);
-  const { send } = openCommandEntrance('grep {id}', format, createScene());
+  const { send } = openCommandSender('grep {id}', format, createScene());
   const record = { ...format.create(1), partition: 0 };
   expect([await send(record, 1), await send(record, 2)]).toMatchObject([
     { outcome: 'ok' },
@@ -103,7 +103,7 @@ test('a token is renewed after a 401, and the returned id is found in a row that
       ...scene,
       format,
       emit,
-      progress: trackProgress(),
+      progress: trackPendingInputs(),
       clock: { now: () => 0 },
       late: { isEarlier: vi.fn() },
     } as never,
@@ -113,8 +113,8 @@ test('a token is renewed after a 401, and the returned id is found in a row that
   await outputs.reachEnd(5_000, scene.signal);
   const url = `http://127.0.0.1:${(api.address() as AddressInfo).port}/?t=\${TOKEN}`;
   const renew = prepareRenewal([`TOKEN=$(echo 'a&b')`], scene);
-  const entrance = openHttpEntrance({ method: 'POST', url }, format, scene, renew);
-  const send = async () => (await entrance.send({ ...format.create(3), partition: 0 }, 3)).outcome;
+  const sender = openHttpSender({ method: 'POST', url }, format, scene, renew);
+  const send = async () => (await sender.send({ ...format.create(3), partition: 0 }, 3)).outcome;
   expect(await send()).toBe('fail');
   await expect.poll(send, { timeout: 5_000 }).toBe('ok');
   await outputs.reachEnd(5_000, scene.signal);

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import type { GrowthObstacle } from '../../../src/features/service/events.ts';
 import { listServiceGaps } from '../../../src/features/service/gaps.ts';
 import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
-import { openTopicEntrance } from '../../../src/features/service/run/input-sender.ts';
+import { openTopicSender } from '../../../src/features/service/run/input-sender.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 import { atOnce, fault, group, measure, signal, type Timed } from './timed-history.ts';
@@ -60,13 +60,13 @@ test('a new partition is not blamed if it was assigned or fetched, or if an old 
 
 test('every second key moves to the new partition, and stays there', async () => {
   vi.mocked(openKeyedProducer).mockResolvedValue({ choosePartition: () => 0 } as never);
-  const entrance = await openTopicEntrance({ bootstrapServers: [] }, [
+  const sender = await openTopicSender({ bootstrapServers: [] }, [
     { name: 'in', firstOffsets: new Map([[0, 0]]) } as never,
   ]);
   const place = (keys: string): number[] =>
-    [...keys].map((key) => entrance.place({ topic: 'in', key: Buffer.from(key) } as never).partition);
+    [...keys].map((key) => sender.place({ topic: 'in', key: Buffer.from(key) } as never).partition);
   expect(place('abcd')).toEqual([0, 0, 0, 0]);
-  entrance.usePartitions!(['in-1']);
+  sender.usePartitions!(['in-1']);
   expect(place('abcd')).toEqual([0, 1, 0, 1]);
   expect(place('bbca')).toEqual([1, 1, 0, 0]);
 });

@@ -1,7 +1,7 @@
 /** One service in several runs, and the rate that it gets. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
-import type { ServiceOptions } from '../../../src/features/service/run/service.ts';
+import type { ServiceOptions } from '../../../src/features/service/run/service-options.ts';
 import type { EventBody } from '../../../src/model/history/entry.ts';
 import { type Application, createRun, passTime, simulate } from './simulation.ts';
 

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { killService } from '../../../src/faults/kill-service.ts';
 import { pauseService } from '../../../src/faults/pause-service.ts';
-import { trackProgress } from '../../../src/features/service/run/pending-inputs.ts';
+import { trackPendingInputs } from '../../../src/features/service/run/pending-inputs.ts';
 import { createRecordFormat } from '../../../src/features/service/run/records.ts';
 import { partitionOfKey } from '../../../src/kafka/requests/keyed-producer.ts';
 import { supervise } from '../../../src/kafka/workloads/supervise.ts';
@@ -45,7 +45,7 @@ test("uses the user's functions, and names the one that fails", () => {
 });
 
 test('a partition is behind until a new input of it has come out, and a row needs each input', () => {
-  const progress = trackProgress();
+  const progress = trackPendingInputs();
   for (const number of [0, 1, 2, 3]) progress.send({ number, role: 'judged', source: `in-${number % 2}` });
   for (const number of [1, 2]) progress.receive(number);
   expect(progress.listBehind(2)).toEqual(['in-1']);
@@ -55,7 +55,7 @@ test('a partition is behind until a new input of it has come out, and a row need
 
 test('a partition is not silent while the service works off the backlog of another one', () => {
   using now = vi.spyOn(performance, 'now').mockReturnValue(0);
-  const progress = trackProgress();
+  const progress = trackPendingInputs();
   for (const number of [0, 1]) progress.send({ number, role: 'judged', source: `in-${number}` });
   now.mockReturnValue(200_000);
   progress.send({ number: 2, role: 'trailing', source: 'in-1' });
@@ -66,7 +66,7 @@ test('a partition is not silent while the service works off the backlog of anoth
 });
 
 test('inputs that were never written make no row', () => {
-  const progress = trackProgress();
+  const progress = trackPendingInputs();
   for (const number of [0, 150]) {
     progress.send({ number, role: 'trailing', source: 'in-0' });
     progress.receive(number);
@@ -79,7 +79,7 @@ test.each([
   ['steady traffic of others does not', 20, 200_000],
 ])('%s', (_, recordsAhead, silenceMs) => {
   using now = vi.spyOn(performance, 'now').mockReturnValue(0);
-  const progress = trackProgress();
+  const progress = trackPendingInputs();
   for (const number of [0, 1]) {
     progress.send({ number, role: 'judged', source: 'in-0' });
     progress.acknowledge(number, number * recordsAhead);

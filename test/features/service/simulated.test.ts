@@ -1,7 +1,7 @@
 /** The whole check of a service, with topics in memory and a simulated clock. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
-import type { ServiceOptions } from '../../../src/features/service/run/service.ts';
+import type { ServiceOptions } from '../../../src/features/service/run/service-options.ts';
 import { describeService } from '../../../src/features/service/statements.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
 import { type Application, passTime, simulate, type World } from './simulation.ts';

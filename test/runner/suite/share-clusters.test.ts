@@ -206,39 +206,39 @@ test('only light workloads share an old cluster, whether or not their faults nee
   expect(ids).toEqual(['1', '1', '2', '3']);
 });
 
-describe('a resident', () => {
-  const wanted = { resident: 'shop', leavesUserData: true } as const;
+describe('a kept service', () => {
+  const wanted = { serviceKey: 'shop', leavesUserData: true } as const;
   async function leave(isHealthy: boolean) {
     const { clusters, removed } = setUp();
     const provide = (name: string, changes = {}) =>
       clusters.provide(requestOf(name, { ...wanted, ...changes }), report, new AbortController().signal);
-    const resident = { [Symbol.asyncDispose]: async () => void removed.push('resident') };
+    const service = { [Symbol.asyncDispose]: async () => void removed.push('service') };
     const cluster = await provide('a');
-    cluster.leaveResident!(resident);
+    cluster.keepService!(service);
     await cluster.release({ isHealthy });
-    return { clusters, removed, provide, resident };
+    return { clusters, removed, provide, service };
   }
 
   test('is there for the next run, with its topics', async () => {
-    const { provide, resident, removed } = await leave(true);
-    expect((await provide('b')).takeResident!()).toBe(resident);
+    const { provide, service, removed } = await leave(true);
+    expect((await provide('b')).takeKeptService!()).toBe(service);
     expect(deleteTopics).not.toHaveBeenCalled();
     expect(removed).toEqual([]);
   });
 
   test.each([
     ['a repetition', 'a', {}],
-    ['a run with another service', 'b', { resident: 'billing' }],
+    ['a run with another service', 'b', { serviceKey: 'billing' }],
   ])('does not serve %s', async (_, name, changes) => {
     const { provide, removed } = await leave(true);
-    expect((await provide(name, changes)).takeResident!()).toBeUndefined();
-    expect(removed).toEqual(['resident', '1']);
+    expect((await provide(name, changes)).takeKeptService!()).toBeUndefined();
+    expect(removed).toEqual(['service', '1']);
   });
 
   test.each([true, false])('ends before its cluster, which is healthy: %s', async (isHealthy) => {
     const { clusters, removed } = await leave(isHealthy);
     await clusters.removeIdle!();
-    expect(removed).toEqual(['resident', '1']);
+    expect(removed).toEqual(['service', '1']);
   });
 });
 

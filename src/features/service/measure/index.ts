@@ -19,7 +19,7 @@ import { buildProgress } from '../progress/progress.ts';
 import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
 import { measureChain, measuredChain, trackChain } from './chain.ts';
 import { serviceClient, trackClients } from './clients.ts';
-import { findDuplicatingOutlets, findLosingOutlets } from './damaged-sinks.ts';
+import { findDuplicatingSinks, findLosingSinks } from './damaged-sinks.ts';
 import { selectErrors, serviceError } from './errors.ts';
 import { trackGroupHistory } from './group-history.ts';
 import { trackHandlerHistory } from './handler-history.ts';
@@ -319,8 +319,8 @@ export function checkService(): Fold<MeasuredService | null> {
         ...{ input, output, restarts, ...records },
         ...(together && {
           together,
-          lostIn: findLosingOutlets(evidence.lost, together),
-          duplicatedIn: findDuplicatingOutlets(named),
+          lostIn: findLosingSinks(evidence.lost, together),
+          duplicatedIn: findDuplicatingSinks(named),
         }),
         ...(earlierFailures && { earlierFailures }),
         ...(began.isCapacityUnknown && { isCapacityUnknown: true }),

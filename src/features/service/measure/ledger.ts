@@ -23,11 +23,11 @@ export interface JudgedInput extends Pick<Input, 'source' | 'key' | 'sentNs'> {
   /** Whether it appeared in a dead-letter topic. */
   isDeadLetter?: boolean;
   /**
-   * How often it came out, in the outlet with the most copies; 0 while it is missing in a required outlet.
+   * How often it came out, in the sink with the most copies; 0 while it is missing in a required sink.
    */
   copies: number;
-  /** The outlet of each of its outputs. */
-  outlets?: string[];
+  /** The sink of each of its outputs. */
+  sinks?: string[];
   first?: Pick<Output, 'timeNs' | 'partition' | 'offset' | 'key' | 'outlet' | 'sinceNs'>;
   /** When it came out for the second time. */
   secondNs?: number;
@@ -73,15 +73,15 @@ export function createServiceLedger() {
     if (factor === 0) pauses.push({ fromNs: timeNs, toNs: Infinity });
   };
   const addOutput = (row: TrackedInput, output: Output): void => {
-    const { timeNs, defect, outlet = '' } = output;
+    const { timeNs, defect, outlet: sink = '' } = output;
     if (defect !== undefined) {
       row.defect ??= defect;
       return;
     }
-    row.outlets = [...(row.outlets ?? []), outlet];
-    if (isPartial(row.outlets, began?.together ?? [])) return;
+    row.sinks = [...(row.sinks ?? []), sink];
+    if (isPartial(row.sinks, began?.together ?? [])) return;
     row.copies = Math.max(
-      ...Map.groupBy(row.outlets, String)
+      ...Map.groupBy(row.sinks, String)
         .values()
         .map(({ length }) => length),
     );

@@ -64,7 +64,7 @@ export function trackResources(): Fold<Resources> {
   let end: Moment | undefined;
   let busiest = 0;
   let hasFault = false;
-  let [isHttp, hasGap, hasInstanceEnded, hasNodeEnded] = [false, false, false, false];
+  let [hasApiOrCommandInput, hasGap, hasInstanceEnded, hasNodeEnded] = [false, false, false, false];
   return {
     add(entry) {
       if (entry.type !== 'event') return;
@@ -82,7 +82,8 @@ export function trackResources(): Fold<Resources> {
         now.producers = (now.producers ?? 0) + entry.created;
       if (kind === 'pipeline-usage')
         [now.memoryBytes, now.descriptors] = [entry.memoryBytes, entry.descriptors];
-      if (kind === 'pipeline-began') [began, isHttp] = [{ ...now, timeNs }, entry.http !== undefined];
+      if (kind === 'pipeline-began')
+        [began, hasApiOrCommandInput] = [{ ...now, timeNs }, entry.http !== undefined];
       if (began === undefined) return;
       // A method that injects no fault is compared with the start of the steady phase.
       if (kind === 'phase' && !hasFault && (entry.name === 'steady' || entry.name === 'fault')) {
@@ -96,7 +97,7 @@ export function trackResources(): Fold<Resources> {
     },
     result() {
       if (!began || !before || !end) return {};
-      const tolerances = findTolerances(before, { busiest, brokers: open.size, isHttp });
+      const tolerances = findTolerances(before, { busiest, brokers: open.size, hasApiOrCommandInput });
       const found: Resources = {};
       for (const name of hasGap ? (['descriptors', 'memoryBytes'] as const) : resourceNames) {
         const [from, to, tolerance] = [before[name], end[name], tolerances[name]];
@@ -115,7 +116,11 @@ export function trackResources(): Fold<Resources> {
 /** @param service.busiest the most connections that it had to one broker before the fault */
 function findTolerances(
   { connections = 0, descriptors = 0, memoryBytes = 0 }: Amounts,
-  { busiest, brokers, isHttp }: { busiest: number; brokers: number; isHttp: boolean },
+  {
+    busiest,
+    brokers,
+    hasApiOrCommandInput,
+  }: { busiest: number; brokers: number; hasApiOrCommandInput: boolean },
 ): Record<Resource, number> {
   // Any broker can become the busiest, and franz-go opens a connection for each kind of request.
   const ofConnections = brokers * (busiest + Math.max(4, Math.ceil(busiest / 2))) - connections;
@@ -124,7 +129,7 @@ function findTolerances(
     producers: Math.max(5, busiest),
     connections: ofConnections,
     // A backlog fills the pool of a database, and kafka-chaos keeps its own connections to an API open.
-    descriptors: Math.max(50, descriptors) + ofConnections + (isHttp ? maxOpenRequests : 0),
+    descriptors: Math.max(50, descriptors) + ofConnections + (hasApiOrCommandInput ? maxOpenRequests : 0),
     // The JVM and V8 keep the heap that a backlog has made them use.
     memoryBytes: Math.max(500e6, memoryBytes),
   };

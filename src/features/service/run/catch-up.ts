@@ -30,8 +30,8 @@ export async function catchUp(
   duplicates: DuplicateWait,
   isInCrashLoop: () => boolean,
 ): Promise<Ending> {
-  const { inputs, outputs, progress, isHttp, patienceMs, signal } = parts;
-  const hasUnseenPartitions = isHttp || parts.isChain;
+  const { inputs, outputs, progress, hasApiOrCommandInput, patienceMs, signal } = parts;
+  const hasUnseenPartitions = hasApiOrCommandInput || parts.isChain;
   await outputs.followNewPartitions();
   const [first, beganMs] = [progress.next(), performance.now()];
   inputs.write('trailing', parts.rate);
@@ -44,7 +44,7 @@ export async function catchUp(
   let state: Ending['state'] =
     (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
   const behind = progress.listBehind(first);
-  if (state === 'stuck' && !isHttp && !progress.hasAcknowledged(behind))
+  if (state === 'stuck' && !hasApiOrCommandInput && !progress.hasAcknowledged(behind))
     throw new EnvironmentError(
       `Kafka accepts no writes to ${behind.join(', ')}, so it is unknown whether the service has caught up`,
     );
@@ -97,8 +97,13 @@ async function requireVisible({ outputs, patienceMs, signal }: ServiceParts): Pr
 /**
  * Without an acknowledgement, and after a loss in Kafka, only the log knows whether a missing input exists.
  */
-async function findAbsent({ isHttp, inputTopics, progress, format }: ServiceParts): Promise<Set<number>> {
-  const absent = new Set(isHttp ? [] : progress.listMissing());
+async function findAbsent({
+  hasApiOrCommandInput,
+  inputTopics,
+  progress,
+  format,
+}: ServiceParts): Promise<Set<number>> {
+  const absent = new Set(hasApiOrCommandInput ? [] : progress.listMissing());
   // An open transaction of others would hide the inputs behind it from a reader of committed records.
   for (const topic of absent.size === 0 ? [] : inputTopics)
     await topic.read('read_uncommitted', (record) =>

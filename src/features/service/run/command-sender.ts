@@ -5,16 +5,16 @@ import { maskText } from '../../../base/secrets/mask-text.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { parseCommand } from '../command.ts';
 import { answerWithinMs, commandInlet, commandSource } from '../endpoint.ts';
-import type { Entrance } from './input-sender.ts';
+import type { InputSender } from './input-sender.ts';
 import { type CommandContext, launchCommand } from './launch-command.ts';
 import type { RecordFormat } from './records.ts';
 
 /** Only the exit status 0 is an acknowledgement. A command that fails may have written its input before. */
-export function openCommandEntrance(
+export function openCommandSender(
   text: string,
   format: Pick<RecordFormat, 'fill' | 'returned'>,
   scene: CommandContext & { signal: AbortSignal },
-): Entrance {
+): InputSender {
   const { service, line } = parseCommand(text);
   return {
     name: commandInlet,

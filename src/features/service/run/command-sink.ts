@@ -11,7 +11,7 @@ import type { Command } from '../command.ts';
 import type { LateOutputs } from './late-outputs.ts';
 import { type CommandContext, launchCommand } from './launch-command.ts';
 import { type RecordFormat, toLineRecord } from './records.ts';
-import type { OnResult, Outlet } from './sink.ts';
+import type { OnResult, Sink } from './sink.ts';
 
 export interface CommandScene extends CommandContext {
   format: RecordFormat;
@@ -31,7 +31,7 @@ const finishWithinMs = 30_000;
 const shownCharacters = 300;
 const printAll = 'it must print all results each time, without a limit';
 
-export function openCommandOutlet(command: Command, scene: CommandScene, onResult: OnResult): Outlet {
+export function openCommandSink(command: Command, scene: CommandScene, onResult: OnResult): Sink {
   const { format, clock, emit, late } = scene;
   const stop = new AbortController();
   /** Skips the pause before the next query. */

@@ -14,7 +14,7 @@ export interface ServiceRun extends Omit<RuntimeScene, 'emit'> {
   record(entry: Entry): void;
 }
 
-export interface Stage extends RuntimeScene {
+export interface CurrentRun extends RuntimeScene {
   clock: RunClock;
   late: LateOutputs;
   /** Aborts the signal, as any run does that ends early. */
@@ -26,7 +26,7 @@ export interface Stage extends RuntimeScene {
 
 const trackGroups = () => combineFolds({ group: trackGroupHistory(), wire: trackWireHistory() });
 
-export function openStage(first: ServiceRun, patienceMs: number): Stage {
+export function followRuns(first: ServiceRun, patienceMs: number): CurrentRun {
   const failure = new AbortController();
   const late = trackLateOutputs(patienceMs);
   let run: ServiceRun;

@@ -4,13 +4,13 @@ import type { Admin } from '../../../kafka/requests/admin.ts';
 import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { type Chain, describeChain, listInnerTopics } from '../../../model/cluster/chain.ts';
-import type { Stage } from './current-run.ts';
+import type { CurrentRun } from './current-run.ts';
 import { type ChainClues, findHops } from './find-chain.ts';
 import type { ServiceParts } from './parts.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { readInputs } from './relay.ts';
-import type { OnResult, Outlet } from './sink.ts';
-import { openTopicOutlet } from './topic-sink.ts';
+import type { OnResult, Sink } from './sink.ts';
+import { openTopicSink } from './topic-sink.ts';
 import { openTopic, type ServiceTopic } from './topics.ts';
 
 export interface FollowedChain extends AsyncDisposable {
@@ -26,7 +26,7 @@ export interface FollowedChain extends AsyncDisposable {
 
 export interface ChainScene extends ServiceParts {
   access: Access;
-  stage: Stage;
+  currentRun: CurrentRun;
 }
 
 /** The topics that one service writes and another one reads. Open them before the first judged input. */
@@ -49,24 +49,29 @@ export async function followChain(
   shared: readonly ServiceTopic[],
   clues: Omit<ChainClues, 'carriers'> & { tested: string },
 ): Promise<FollowedChain | undefined> {
-  const { access, stage, format, patienceMs, signal } = scene;
+  const { access, currentRun, format, patienceMs, signal } = scene;
   const hops = findHops({ ...clues, carriers: await listCarriers(shared, scene) });
   if (hops === undefined || hops.length < 2) return undefined;
   const chain = { hops, tested: clues.tested, beginsWithApi: hops[0]!.service === clues.api };
   // The relay tells an API from its only worker, also without Compose.
   if (chain.beginsWithApi && hops.length === 2 && clues.named.join() === hops[1]!.service) return undefined;
-  stage.say(`the inputs pass through ${describeChain(hops)}`);
+  currentRun.say(`the inputs pass through ${describeChain(hops)}`);
 
   const topics = listInnerTopics(chain).map((name) => shared.find((each) => each.name === name)!);
   let seen: { record: ServiceRecord; source: string; offset: number; atNs: number }[] = [];
   await using opening = new AsyncDisposableStack();
-  const outlets: Outlet[] = [];
+  const sinks: Sink[] = [];
   for (const topic of topics) {
     const keep: OnResult = (record, { partition, offset }) =>
-      seen.push({ record, source: namePartition(topic.name, partition), offset, atNs: stage.clock.now() });
-    const outlet = await openTopicOutlet(topic, { access, emit: stage.emit }, keep);
-    opening.defer(outlet.stop);
-    outlets.push(outlet);
+      seen.push({
+        record,
+        source: namePartition(topic.name, partition),
+        offset,
+        atNs: currentRun.clock.now(),
+      });
+    const sink = await openTopicSink(topic, { access, emit: currentRun.emit }, keep);
+    opening.defer(sink.stop);
+    sinks.push(sink);
   }
   /** After an unclean election, the next service may never have got a record that was seen here. */
   const hasDroppedInput = async (topic: ServiceTopic): Promise<boolean> => {
@@ -83,15 +88,15 @@ export async function followChain(
       seen = [];
     },
     async followNewPartitions() {
-      for (const outlet of outlets) await outlet.followNewPartitions?.();
+      for (const sink of sinks) await sink.followNewPartitions?.();
     },
     async record() {
-      for (const outlet of outlets) if (!(await outlet.reachEnd(patienceMs, signal))) return;
+      for (const sink of sinks) if (!(await sink.reachEnd(patienceMs, signal))) return;
       for (const topic of topics) if (await hasDroppedInput(topic)) return;
       // An id that an API makes is known only from its response, which can come after the record.
       for (const { record, ...place } of seen)
         for (const number of format.findInCopy(record))
-          stage.emit({ kind: 'input-passed', number, key: crc32(record.key), ...place });
+          currentRun.emit({ kind: 'input-passed', number, key: crc32(record.key), ...place });
     },
     [Symbol.asyncDispose]: () => opened.disposeAsync(),
   };

@@ -13,7 +13,7 @@ import type { ServiceTopic } from './topics.ts';
 
 type InputRecord = ServiceRecord & { topic: string };
 
-export interface Entrance {
+export interface InputSender {
   /** Who acknowledges the inputs. */
   name: string;
   /** For each source. Each attempt needs a connection, so further inputs are left out in an outage. */
@@ -27,7 +27,7 @@ export interface Entrance {
   close(): Promise<void>;
 }
 
-export async function openTopicEntrance(access: Access, topics: readonly ServiceTopic[]): Promise<Entrance> {
+export async function openTopicSender(access: Access, topics: readonly ServiceTopic[]): Promise<InputSender> {
   const sizes = new Map(topics.map(({ name, firstOffsets }) => [name, firstOffsets.size]));
   const connect = (): Promise<KeyedProducer> => openKeyedProducer(access, 'kafka-chaos-input', sizes);
   let producer = await connect();
@@ -61,12 +61,12 @@ export async function openTopicEntrance(access: Access, topics: readonly Service
 }
 
 /** Only a 2xx status is an acknowledgement. Any other status is a refusal, and no answer is neither. */
-export function openHttpEntrance(
+export function openHttpSender(
   { method, url }: Endpoint,
   format: Pick<RecordFormat, 'fill' | 'returned'>,
   { reach, variables, signal }: CommandContext & { signal: AbortSignal },
   renewTokens: () => void,
-): Entrance {
+): InputSender {
   return {
     name: url,
     maxInFlight: maxOpenRequests,

@@ -9,14 +9,14 @@ import type { Access } from '../../../model/cluster/access.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import type { InputRole } from '../events.ts';
-import type { Entrance } from './input-sender.ts';
+import type { InputSender } from './input-sender.ts';
 import type { RecordFormat } from './records.ts';
 
 export type Input = BodyOf<'input'>;
 
 interface InputOptions {
   access: Access;
-  entrance: Entrance;
+  sender: InputSender;
   format: RecordFormat;
   /** Is called before an input is sent: its output can come before its acknowledgement. */
   onSend(input: Pick<Input, 'number' | 'role' | 'source'>): void;
@@ -30,7 +30,7 @@ export const maxRate = 1_000;
 export type Inputs = ReturnType<typeof openInputs>;
 
 export function openInputs(clock: RunClock, options: InputOptions) {
-  const { access, entrance, format, onSend, onResult, onError } = options;
+  const { access, sender, format, onSend, onResult, onError } = options;
   const inFlight = new Map<Promise<void>, string>();
   let next = 0;
   let schedule: Schedule | undefined;
@@ -39,7 +39,7 @@ export function openInputs(clock: RunClock, options: InputOptions) {
   const prepare = (wanted: InputRole) => {
     const number = next++;
     const record = format.create(number);
-    const { source, partition } = entrance.place(record);
+    const { source, partition } = sender.place(record);
     const role = wanted !== 'aborted' && format.leavesOut(number) ? 'left-out' : wanted;
     const input = { number, role, source, key: crc32(record.key) };
     return {
@@ -49,10 +49,10 @@ export function openInputs(clock: RunClock, options: InputOptions) {
   };
   const send = (role: InputRole) => {
     const { record, input } = prepare(role);
-    if ([...inFlight.values()].filter((source) => source === input.source).length >= entrance.maxInFlight)
+    if ([...inFlight.values()].filter((source) => source === input.source).length >= sender.maxInFlight)
       return;
     onSend(input);
-    const sending = entrance.send(record, input.number).then(({ outcome, offset, error }) => {
+    const sending = sender.send(record, input.number).then(({ outcome, offset, error }) => {
       inFlight.delete(sending);
       hasAcknowledged ||= outcome === 'ok';
       lastError = error?.name;
@@ -94,17 +94,17 @@ export function openInputs(clock: RunClock, options: InputOptions) {
     },
     pause,
     isPaused: (): boolean => schedule === undefined,
-    entrance,
+    sender,
     /** For a record that is written in another way. */
     takeNumber: (): number => next++,
     /** A sentence with the last error, if no input at all was acknowledged. */
     explainRefusal: (within: string): string | undefined =>
       hasAcknowledged
         ? undefined
-        : lastError && `${entrance.name} acknowledged no input ${within}: ${lastError}`,
+        : lastError && `${sender.name} acknowledged no input ${within}: ${lastError}`,
     async close() {
       await pause();
-      await entrance.close();
+      await sender.close();
     },
   };
 }

@@ -1,6 +1,6 @@
 /** Ends the start early if the service says that it reads numbers, and processes nothing. */
 import { UsageError } from '../../../base/errors.ts';
-import type { Progress } from './pending-inputs.ts';
+import type { PendingInputs } from './pending-inputs.ts';
 import type { RecordFormat } from './records.ts';
 
 const complaint = /Size of data received by (?:Long|Integer)Deserializer is not ([48])/;
@@ -10,7 +10,7 @@ const outputWithinMs = 10_000;
 /** @returns a function for each line that the service prints */
 export function watchKeyMismatch(
   format: RecordFormat,
-  progress: Pick<Progress, 'hasAny'>,
+  progress: Pick<PendingInputs, 'hasAny'>,
   fail: (error: Error) => void,
 ): (line: string) => void {
   let isDecided = format.check !== undefined;

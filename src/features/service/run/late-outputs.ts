@@ -45,7 +45,7 @@ export type LateOutputs = ReturnType<typeof trackLateOutputs>;
 
 export function trackLateOutputs(patienceMs: number) {
   const runs: EndedRun[] = [];
-  /** By outlet and input, whether it first came out after a fault. */
+  /** By sink and input, whether it first came out after a fault. */
   const seen = new Map<string, boolean>();
   let isAfterFault = false;
   let hasGoneBack = false;

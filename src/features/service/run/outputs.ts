@@ -4,13 +4,13 @@ import { crc32 } from 'node:zlib';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { parseCommand } from '../command.ts';
-import { commandOutlet, isPartial } from '../sinks.ts';
-import { type CommandScene, openCommandOutlet } from './command-sink.ts';
-import type { Progress } from './pending-inputs.ts';
+import { commandSink, isPartial } from '../sinks.ts';
+import { type CommandScene, openCommandSink } from './command-sink.ts';
+import type { PendingInputs } from './pending-inputs.ts';
 import type { ServiceRecord } from './records.ts';
 import { trackShape } from './shape.ts';
-import type { OnResult, Outlet } from './sink.ts';
-import { openTopicOutlet } from './topic-sink.ts';
+import type { OnResult, Sink } from './sink.ts';
+import { openTopicSink } from './topic-sink.ts';
 import { openTopic } from './topics.ts';
 
 export interface OutputOptions {
@@ -27,24 +27,24 @@ export interface OutputOptions {
 interface OutputScene extends CommandScene {
   access: Access;
   admin: Admin;
-  progress: Progress;
+  progress: PendingInputs;
 }
 
-export const listOutlets = ({ output = [], outputCommand }: OutputOptions): string[] =>
-  [output, outputCommand === undefined ? [] : commandOutlet].flat();
+export const listSinks = ({ output = [], outputCommand }: OutputOptions): string[] =>
+  [output, outputCommand === undefined ? [] : commandSink].flat();
 
 export type Outputs = Awaited<ReturnType<typeof followOutputs>>;
 
 export async function followOutputs(scene: OutputScene, options: OutputOptions) {
   const { admin, format, progress, emit } = scene;
-  const names = listOutlets(options);
+  const names = listSinks(options);
   const shapes = new Map(names.map((name) => [name, trackShape()]));
   /** Only for a function that checks them. */
   const kept: ServiceRecord[] = [];
   const lastOffsets = new Map<string, number>();
-  /** The outlets in which each input has appeared. */
+  /** The sinks in which each input has appeared. */
   const reached = new Map<number, string[]>();
-  /** The outlets that each input must reach together. The warm-up adds them. */
+  /** The sinks that each input must reach together. The warm-up adds them. */
   const together: string[] = [];
   /**
    * The user's function may fail for records of others, such as tombstones. `ownCount` are those with the id
@@ -69,10 +69,10 @@ export async function followOutputs(scene: OutputScene, options: OutputOptions) 
     reportWhenKnown(() => format.findInCopy(record), report);
   };
   const reportOutput =
-    (outlet: string, isWanted: (number: number) => boolean = () => true): OnResult =>
+    (sink: string, isWanted: (number: number) => boolean = () => true): OnResult =>
     (record, position) => {
       // Histories are shared, so they get nothing of the content.
-      const output = { ...position, key: crc32(record.key), ...(names.length > 1 && { outlet }) };
+      const output = { ...position, key: crc32(record.key), ...(names.length > 1 && { outlet: sink }) };
       if (format.check !== undefined) {
         kept.push(record);
         return emit({ kind: 'output', ...output, numbers: [] });
@@ -80,25 +80,25 @@ export async function followOutputs(scene: OutputScene, options: OutputOptions) 
       const numbers = format.findInOutput(record).filter(isWanted);
       if (numbers.length === 0) return progress.receiveForeign();
       const place = format.hasFind ? undefined : format.findPlace(record);
-      const defect = shapes.get(outlet)!.inspect(record, numbers, place);
+      const defect = shapes.get(sink)!.inspect(record, numbers, place);
       for (const number of numbers) {
-        reached.set(number, [...(reached.get(number) ?? []), outlet]);
+        reached.set(number, [...(reached.get(number) ?? []), sink]);
         if (!isPartial(reached.get(number)!, together)) progress.receive(number);
       }
       emit({ kind: 'output', ...output, numbers, ...(defect && { defect }) });
     };
   const follow =
-    (outlet: string): OnResult =>
+    (sink: string): OnResult =>
     (record, position) => {
-      if (!names.includes(outlet)) return reportDeadLetter(record, position);
-      lastOffsets.set(`${outlet} ${position.partition}`, position.offset);
+      if (!names.includes(sink)) return reportDeadLetter(record, position);
+      lastOffsets.set(`${sink} ${position.partition}`, position.offset);
       try {
-        reportOutput(outlet)(record, position);
+        reportOutput(sink)(record, position);
         // The command prints its results again.
-        if (outlet === commandOutlet) return;
+        if (sink === commandSink) return;
         reportWhenKnown(
           () => format.findInOutput(record),
-          (number) => reportOutput(outlet, (each) => each === number)(record, position),
+          (number) => reportOutput(sink, (each) => each === number)(record, position),
         );
       } catch (error) {
         unreadable.count++;
@@ -109,14 +109,14 @@ export async function followOutputs(scene: OutputScene, options: OutputOptions) 
     };
 
   await using opening = new AsyncDisposableStack();
-  const outlets: (Outlet & { name: string })[] = [];
+  const sinks: (Sink & { name: string })[] = [];
   for (const name of [names, options.deadLetters ?? []].flat()) {
-    const outlet =
-      name === commandOutlet
-        ? openCommandOutlet(parseCommand(options.outputCommand!, options.store), scene, follow(name))
-        : await openTopicOutlet(await openTopic(admin, name), scene, follow(name));
-    opening.defer(outlet.stop);
-    outlets.push({ ...outlet, name });
+    const sink =
+      name === commandSink
+        ? openCommandSink(parseCommand(options.outputCommand!, options.store), scene, follow(name))
+        : await openTopicSink(await openTopic(admin, name), scene, follow(name));
+    opening.defer(sink.stop);
+    sinks.push({ ...sink, name });
   }
   const opened = opening.move();
   let isFollowing = true;
@@ -130,22 +130,22 @@ export async function followOutputs(scene: OutputScene, options: OutputOptions) 
         lastOffsets.size > 0 && before.every(([partition, offset]) => lastOffsets.get(partition)! > offset);
     },
     async followNewPartitions(): Promise<void> {
-      for (const outlet of outlets) await outlet.followNewPartitions?.();
+      for (const sink of sinks) await sink.followNewPartitions?.();
     },
     async reachEnd(atMostMs: number, signal: AbortSignal): Promise<boolean> {
-      for (const outlet of outlets) if (!(await outlet.reachEnd(atMostMs, signal))) return false;
+      for (const sink of sinks) if (!(await sink.reachEnd(atMostMs, signal))) return false;
       return true;
     },
-    findProblem: (): string | undefined => outlets.flatMap((outlet) => outlet.findProblem?.() ?? [])[0],
-    getLagMs: (): number => Math.max(...outlets.map((outlet) => outlet.getLagMs?.() ?? 0)),
+    findProblem: (): string | undefined => sinks.flatMap((sink) => sink.findProblem?.() ?? [])[0],
+    getLagMs: (): number => Math.max(...sinks.map((sink) => sink.getLagMs?.() ?? 0)),
     /** False once missing inputs were searched for again, or results have disappeared. */
-    isFollowing: (): boolean => isFollowing && !outlets.some((outlet) => outlet.hasLostResults?.()),
+    isFollowing: (): boolean => isFollowing && !sinks.some((sink) => sink.hasLostResults?.()),
     /** After an unclean election, new records can have offsets that were read before. */
     async searchAgain(numbers: readonly number[]): Promise<void> {
       isFollowing = false;
       // The function may have failed for the missing ones.
       if (unreadable.count > 0) throw unreadable.error;
-      for (const { name, readAgain } of outlets) {
+      for (const { name, readAgain } of sinks) {
         const wanted = new Set(numbers.filter((number) => !reached.get(number)?.includes(name)));
         const isWanted = (number: number): boolean => wanted.has(number);
         await readAgain?.(names.includes(name) ? reportOutput(name, isWanted) : reportDeadLetter);

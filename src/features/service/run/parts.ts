@@ -1,7 +1,7 @@
 import type { Inputs } from './inputs.ts';
 import type { Instances } from './instances.ts';
 import type { Outputs } from './outputs.ts';
-import type { Progress } from './pending-inputs.ts';
+import type { PendingInputs } from './pending-inputs.ts';
 import type { RecordFormat } from './records.ts';
 import type { ServiceTopic } from './topics.ts';
 
@@ -15,9 +15,9 @@ export interface ServiceParts {
    * Whether the inputs are HTTP requests or runs of a command. Then there are no input topics, and their
    * partitions are unknown.
    */
-  isHttp: boolean;
+  hasApiOrCommandInput: boolean;
   inputTopics: readonly ServiceTopic[];
-  progress: Progress;
+  progress: PendingInputs;
   format: RecordFormat;
   /** Inputs a second. */
   rate: number;

@@ -5,7 +5,7 @@
 import type { WaitingInput } from '../events.ts';
 import type { Input } from './inputs.ts';
 
-export type Progress = ReturnType<typeof trackProgress>;
+export type PendingInputs = ReturnType<typeof trackPendingInputs>;
 
 interface SentInput extends Pick<Input, 'role' | 'source'> {
   sentMs: number;
@@ -28,7 +28,7 @@ const backlogMs = 10_000;
 /** An input that takes longer has met a failure. */
 const delayedMs = 2_000;
 
-export function trackProgress() {
+export function trackPendingInputs() {
   const waiting = new Map<number, SentInput>();
   const received = new Map<number, SentInput>();
   /** They are not missing, but they do not show that the service works either. */

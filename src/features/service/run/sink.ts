@@ -1,7 +1,7 @@
 import type { ServiceRecord } from './records.ts';
 
 /** A place where results of a service appear: a topic, or what a command prints. */
-export interface Outlet {
+export interface Sink {
   /** A service can add partitions when it starts, and a change can, too. */
   followNewPartitions?(): Promise<void>;
   /**

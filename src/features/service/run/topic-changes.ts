@@ -6,31 +6,22 @@ import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import { getLibrary, identifyLibraries } from '../../../model/cluster/libraries/index.ts';
 import type { TopicChanges } from '../../../model/cluster/service-control.ts';
 import type { GrowthObstacle } from '../events.ts';
+import { type RunState, reopenTopics } from './run-state.ts';
 import type { ServiceTopic } from './topics.ts';
 import type { WarmService } from './warm-service.ts';
 import { untilFlowing } from './warm-up.ts';
 
-interface TurnState {
-  listRead(): readonly ServiceTopic[];
-  /** Makes the topics begin at their present ends. */
-  reopenTopics(): Promise<void>;
-  /** The input partitions that the members of the group have. */
-  listAssigned(): string[];
-}
-
-export function followTopicChanges(
-  service: WarmService,
-  { listRead, reopenTopics, listAssigned }: TurnState,
-): TopicChanges & { hasChanged(): boolean } {
-  const { stage, wire, admin, inputs, outputs, progress, format, group, patienceMs, signal } = service;
+export function followTopicChanges(state: RunState): TopicChanges & { hasChanged(): boolean } {
+  const { service } = state;
+  const { currentRun, wire, admin, inputs, outputs, progress, format, group, patienceMs, signal } = service;
   let added: string[] = [];
   let lookupsBefore = 0;
   let isReopened = false;
   return {
     hasChanged: () => isReopened || added.length > 0,
     async canGrow() {
-      const obstacle = await findObstacle(service, listRead());
-      if (obstacle !== undefined) stage.emit({ kind: 'partitions-added', sources: [], obstacle });
+      const obstacle = await findObstacle(service, state.service.read);
+      if (obstacle !== undefined) currentRun.emit({ kind: 'partitions-added', sources: [], obstacle });
       return obstacle === undefined;
     },
     async useNewPartitions(sizes) {
@@ -38,22 +29,24 @@ export function followTopicChanges(
         const { partitions } = await admin.topicState(name);
         if (partitions.filter(({ leader }) => leader !== null).length < size) return false;
       }
-      added = listRead().flatMap(({ name, firstOffsets }) =>
+      added = state.service.read.flatMap(({ name, firstOffsets }) =>
         Array.from({ length: sizes[name] ?? 0 }, (_, each) => namePartition(name, each)).slice(
           firstOffsets.size,
         ),
       );
       if (added.length === 0) return true;
       lookupsBefore = wire.seen.lookups;
-      stage.emit({ kind: 'partitions-added', sources: added });
-      inputs.entrance.usePartitions?.(added);
+      currentRun.emit({ kind: 'partitions-added', sources: added });
+      inputs.sender.usePartitions?.(added);
       await outputs.followNewPartitions();
       await service.followed?.followNewPartitions();
       return true;
     },
     async untilNoticed(atMostMs) {
       const isNoticed = async (): Promise<boolean> =>
-        added.every((source) => listAssigned().includes(source) || wire.seen.sources.has(source));
+        added.every(
+          (source) => state.group?.listAssigned().includes(source) || wire.seen.sources.has(source),
+        );
       if (group !== undefined || wire.seen.sources.size > 0)
         return await waitUntil(isNoticed, { atMostMs, signal });
       await untilRoundIsSent(service);
@@ -85,8 +78,8 @@ export function followTopicChanges(
     },
     async reopen() {
       isReopened = true;
-      await reopenTopics();
-      await inputs.entrance.reconnect?.();
+      await reopenTopics(state);
+      await inputs.sender.reconnect?.();
     },
   };
 }

@@ -4,7 +4,7 @@ import { followTopic } from '../../../kafka/requests/follow-topic.ts';
 import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { Emit } from '../../../model/history/clock.ts';
-import type { OnResult, Outlet } from './sink.ts';
+import type { OnResult, Sink } from './sink.ts';
 import { type ServiceTopic, toServiceRecord } from './topics.ts';
 
 const passTo =
@@ -12,11 +12,11 @@ const passTo =
   (raw: RawRecord, partition: number): void =>
     onResult(toServiceRecord(raw), { partition, offset: raw.offset });
 
-export async function openTopicOutlet(
+export async function openTopicSink(
   topic: ServiceTopic,
   { access, emit }: { access: Access; emit: Emit },
   onResult: OnResult,
-): Promise<Outlet> {
+): Promise<Sink> {
   const source = { access, topic: topic.name, clientId: 'kafka-chaos-output-observer' };
   const follower = await followTopic(source, topic.firstOffsets, passTo(onResult), (waitedMs, partition) =>
     emit({ kind: 'output-blocked', partition, waitedMs: Math.ceil(waitedMs) }),

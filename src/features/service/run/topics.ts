@@ -109,6 +109,9 @@ export async function openTopic(
   };
 }
 
+export const countMostPartitions = (topics: readonly ServiceTopic[]): number =>
+  Math.max(1, ...topics.map(({ firstOffsets }) => firstOffsets.size));
+
 export const toServiceRecord = ({ key, value, headers = {} }: RawRecord): ServiceRecord => ({
   key,
   value,

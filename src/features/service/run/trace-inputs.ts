@@ -2,15 +2,15 @@
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { findObservedHop, findTestedHop } from '../../../model/cluster/chain.ts';
 import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
+import type { ServiceControl } from '../../../model/cluster/service-control.ts';
 import { findEndpoint } from '../endpoint.ts';
-import { type ChainScene, followChain, openSharedTopics } from './follow-chain.ts';
+import { type ChainScene, type FollowedChain, followChain, openSharedTopics } from './follow-chain.ts';
 import { findJoinedReader, type NewGroups } from './group.ts';
 import type { OutputOptions } from './outputs.ts';
 import type { WireRecorder } from './record-wire.ts';
 import { findRelay } from './relay.ts';
 import type { Runtime } from './runtime.ts';
-import { listTopics, openTopic } from './topics.ts';
-import type { WarmService } from './warm-service.ts';
+import { listTopics, openTopic, type ServiceTopic } from './topics.ts';
 
 interface TraceScene extends ChainScene {
   admin: Admin;
@@ -19,7 +19,12 @@ interface TraceScene extends ChainScene {
   runtime: Runtime | undefined;
 }
 
-type Trace = Pick<WarmService, 'relay' | 'read' | 'followed' | 'group' | 'nextTopic' | 'hasOtherClients'>;
+export interface Trace extends Pick<ServiceControl, 'group' | 'nextTopic' | 'hasOtherClients'> {
+  relay: ServiceTopic | undefined;
+  /** The topics that the observed consumer group reads. */
+  read: readonly ServiceTopic[];
+  followed?: FollowedChain | undefined;
+}
 
 /**
  * Call it when the service works, and before the first judged input.
@@ -29,13 +34,13 @@ export async function traceInputs(
   scene: TraceScene,
   options: OutputOptions & { input: readonly string[]; project?: ProjectRequest | undefined },
 ): Promise<(fansOut: boolean) => Promise<Trace>> {
-  const { admin, wire, groups, runtime, inputTopics, outputs, format, isHttp } = scene;
+  const { admin, wire, groups, runtime, inputTopics, outputs, format, hasApiOrCommandInput } = scene;
   const { project } = options;
   const { traffic } = wire;
   const tested = project?.service ?? '';
   const storeUsers = runtime?.storeUsers ?? [];
   const named = listTopics(options);
-  const ofGroups = (isHttp && (await groups?.listTopics())) || [];
+  const ofGroups = (hasApiOrCommandInput && (await groups?.listTopics())) || [];
   const consumed = await Promise.all(
     ofGroups.filter((name) => !named.includes(name)).map((name) => openTopic(admin, name)),
   );
@@ -61,14 +66,17 @@ export async function traceInputs(
     };
     await using onError = new AsyncDisposableStack();
     const followed = onError.use(project && isLinear ? await followChain(scene, shared, clues) : undefined);
-    const relay = isHttp ? (followed?.topics[0] ?? (await findRelay(consumed, format))) : undefined;
+    const relay = hasApiOrCommandInput
+      ? (followed?.topics[0] ?? (await findRelay(consumed, format)))
+      : undefined;
     const observed = followed && findObservedHop(followed.chain);
     const inner = followed?.topics.find(({ name }) => name === observed!.from) ?? relay;
     const read = inner ? [inner] : inputTopics;
     const ownGroups = traffic.get(observed?.service ?? tested)?.groups;
     const topics = read.map(({ name }) => name);
     const group =
-      findJoinedReader(scene.stage.getProgress(), topics) ?? (await groups?.findReader(topics, ownGroups));
+      findJoinedReader(scene.currentRun.getProgress(), topics) ??
+      (await groups?.findReader(topics, ownGroups));
     onError.move();
     return {
       ...{ relay, read, followed, group },

@@ -29,7 +29,7 @@ export async function findWaitingInputs(service: WarmService, untilMs: number): 
 }
 
 async function listWaiting(service: WarmService): Promise<WaitingInput[]> {
-  const { stage, progress, format, admin, read, wire } = service;
+  const { currentRun, progress, format, admin, read, wire } = service;
   const missing = new Set(progress.listMissing());
   if (missing.size === 0) return [];
   const places = progress.locate(missing);
@@ -43,7 +43,7 @@ async function listWaiting(service: WarmService): Promise<WaitingInput[]> {
           places.push({ number, source: namePartition(name, partition), offset: record.offset });
     });
   }
-  const now = stage.getProgress();
+  const now = currentRun.getProgress();
   const waiting = places.filter((place) => isAhead(now, place));
   return [...new Map(waiting.map((place) => [place.number, place])).values()].sort(
     (a, b) => a.number - b.number,

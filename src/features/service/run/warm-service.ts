@@ -1,27 +1,32 @@
+/** Sends the first inputs to a service, and learns how it works. */
+import { UsageError } from '../../../base/errors.ts';
+import { unlessAborted } from '../../../base/promises.ts';
 import type { ClientSettings } from '../../../kafka/clients/library.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { Access } from '../../../model/cluster/access.ts';
+import { isExisting } from '../../../model/cluster/cluster.ts';
 import type { ProjectControl, ServiceControl } from '../../../model/cluster/service-control.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
-import type { Stage } from './current-run.ts';
-import type { FollowedChain } from './follow-chain.ts';
+import { type FittedRate, fitRate } from './capacity.ts';
+import type { CurrentRun } from './current-run.ts';
+import type { LaunchedService } from './launch-service.ts';
 import type { ServiceParts } from './parts.ts';
 import type { WireRecorder } from './record-wire.ts';
-import type { ServiceTopic } from './topics.ts';
+import type { ServiceOptions, ServiceScene } from './service-options.ts';
+import { countMostPartitions } from './topics.ts';
+import { type Trace, traceInputs } from './trace-inputs.ts';
+import { learnShape, requireFlowing } from './warm-up.ts';
 
 /** What the warm-up has started and learned. */
 export interface WarmService
   extends ServiceParts,
-    Pick<ServiceControl, 'group' | 'output' | 'store' | 'startMs' | 'nextTopic' | 'hasOtherClients'>,
+    Trace,
+    Pick<ServiceControl, 'output' | 'store' | 'startMs'>,
     ProjectControl {
-  stage: Stage;
+  currentRun: CurrentRun;
   wire: WireRecorder;
   admin: Admin;
   access: Access;
-  relay: ServiceTopic | undefined;
-  /** The topics that the observed consumer group reads. */
-  read: readonly ServiceTopic[];
-  followed?: FollowedChain | undefined;
   began: BodyOf<'pipeline-began'>;
   /** How many inputs of each run are in an aborted transaction. */
   abortedInputs: number;
@@ -31,5 +36,73 @@ export interface WarmService
   isPatient: boolean;
   /** As the team has stated them. */
   consumerSettings?: ClientSettings | undefined;
-  resources: AsyncDisposable;
+}
+
+export async function warmUpService(
+  launched: LaunchedService,
+  scene: ServiceScene,
+  options: ServiceOptions,
+): Promise<WarmService> {
+  const { started, inputs, outputs, format, wire, runtime, hasApiOrCommandInput, signal } = launched;
+  const { input, expect, anyOrder } = options;
+  const { rate, ...fitted } = await chooseRate(launched, scene, options);
+  const parts = { ...launched, rate, admin: scene.admin, access: scene.cluster.access };
+
+  inputs.write('warm-up', rate);
+  await requireFlowing(parts);
+  const startMs = Math.max(0, (wire.seen.firstAtMs ?? performance.now()) - launched.startedAtMs);
+  const finishTrace = await traceInputs(parts, options);
+  await started?.startOthers();
+  const abortedInputs =
+    options.abortedInput && !hasApiOrCommandInput ? countMostPartitions(parts.inputTopics) : 0;
+  await unlessAborted(inputs.writeAborted(abortedInputs, signal), signal);
+  if (options.instances > 1 || abortedInputs > 0) await requireFlowing(parts);
+
+  inputs.write('judged', rate);
+  // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
+  const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
+  if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
+  if (fanOut) scene.say(fanOut);
+  const trace = await finishTrace(Boolean(fanOut));
+
+  const { relay, followed } = trace;
+  const deadLetters = [options.deadLetters ?? []].flat();
+  return {
+    ...{ ...parts, ...trace, abortedInputs, startMs },
+    output: [relay?.name ?? [], options.output ?? []].flat(),
+    store: runtime?.store,
+    changeAddress: runtime?.changeAddress,
+    dependencies: runtime?.dependencies,
+    consumerSettings: scene.clientSettings?.consumer,
+    isBrief: options.isLight === true && expect === 'at-least-once',
+    isPatient: options.isPatient === true,
+    began: {
+      kind: 'pipeline-began',
+      ...{ input: [...input], output: outputs.name, expect, anyOrder, firstId: format.getFirstId() },
+      ...(hasApiOrCommandInput && { http: { ...(relay && { relay: relay.name }) } }),
+      ...(followed && { chain: followed.chain }),
+      ...(outputs.shapes.size > 1 && { together: outputs.together }),
+      ...(deadLetters.length > 0 && { deadLetters }),
+      ...fitted,
+    },
+  };
+}
+
+async function chooseRate(
+  launched: LaunchedService,
+  { cluster, say }: ServiceScene,
+  { rate, fitsRate }: ServiceOptions,
+): Promise<FittedRate> {
+  // Bursts could disturb the other clients of a cluster, and the outputs for a check name no input.
+  if (!fitsRate || isExisting(cluster) || launched.format.check !== undefined) return { rate };
+  const fitted = await fitRate({ ...launched, rate });
+  if (fitted.isCapacityUnknown)
+    say(
+      `could not measure the capacity of the service, because some inputs of a burst did not come out; it gets the default of ${fitted.rate} inputs per second (--input-rate)`,
+    );
+  if (fitted.capacity !== undefined)
+    say(
+      `the service handles about ${fitted.capacity} inputs per second, so it gets ${fitted.rate} instead of ${rate} (--input-rate)`,
+    );
+  return fitted;
 }

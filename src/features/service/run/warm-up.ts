@@ -5,7 +5,7 @@
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
-import { commandOutlet } from '../sinks.ts';
+import { commandSink } from '../sinks.ts';
 import type { ServiceParts } from './parts.ts';
 import { inputsInRow } from './records.ts';
 
@@ -30,7 +30,7 @@ const countPartitions = (topics: ServiceParts['inputTopics']): number =>
 
 /** Waits until a new input of each partition has come out. @returns whether that happened in time */
 export async function untilFlowing(
-  { outputs, inputTopics, progress, format, isHttp, rate, signal }: ServiceParts,
+  { outputs, inputTopics, progress, format, hasApiOrCommandInput, rate, signal }: ServiceParts,
   atMostMs: number,
   check?: () => void,
 ): Promise<boolean> {
@@ -39,22 +39,22 @@ export async function untilFlowing(
   const partitions = countPartitions(inputTopics);
   const isFlowing = async () => {
     check?.();
-    if (isHttp) return progress.hasRow(first, requestsInRow);
+    if (hasApiOrCommandInput) return progress.hasRow(first, requestsInRow);
     // Before that, some partitions have had no input.
     if (progress.next() <= format.round && (format.check || progress.countSources() < partitions))
       return false;
     return format.check === undefined ? progress.listBehind(first).length === 0 : await hasNewOutputs();
   };
   // Otherwise a short wait would end before even a healthy service could be seen to work.
-  const lagMs = outputs.getLagMs() + (isHttp ? (1_000 * requestsInRow) / rate : 0);
+  const lagMs = outputs.getLagMs() + (hasApiOrCommandInput ? (1_000 * requestsInRow) / rate : 0);
   return await waitUntil(isFlowing, { atMostMs: atMostMs + lagMs, signal });
 }
 
 /** Like `untilFlowing`, but any new input is enough if not all partitions get one in that time. */
 export async function hasOutput(parts: ServiceParts, atMostMs: number): Promise<boolean> {
-  const { outputs, inputTopics, progress, format, isHttp, rate, signal } = parts;
+  const { outputs, inputTopics, progress, format, hasApiOrCommandInput, rate, signal } = parts;
   if (!format.check && progress.getIdleMs() > stoppedAfterMs) return false;
-  const needed = isHttp ? getRequestsInRow(rate) : inputsInRow * countPartitions(inputTopics);
+  const needed = hasApiOrCommandInput ? getRequestsInRow(rate) : inputsInRow * countPartitions(inputTopics);
   if ((1_000 * needed) / rate < atMostMs || format.check) return await untilFlowing(parts, atMostMs);
   const first = progress.next();
   const hasAny = async (): Promise<boolean> => progress.hasRow(first, 1);
@@ -122,7 +122,7 @@ function explainSilence({ inputs, outputs, progress, format }: ServiceParts, wit
     return `the service sent ${pluralize(progress.deadLetters.size, 'input')} to its dead-letter topic, and processed none ${within}; describe a valid record with --record`;
   const ofShortIds = !progress.hasAny() && !format.hasFind && format.returned?.explainShortIds();
   if (ofShortIds) return `no input was recognized in ${outputs.name} ${within}; ${ofShortIds}`;
-  if (!outputs.hasAny() && outputs.name === commandOutlet)
+  if (!outputs.hasAny() && outputs.name === commandSink)
     return `the output command printed no id of an input ${within}; check that it prints the field with the id, and that the service accepts the input records`;
   if (!outputs.hasAny())
     return `no output appeared in ${outputs.name} ${within}; check the topic names, and that the service accepts the input records`;
@@ -158,7 +158,7 @@ export async function learnShape(parts: ServiceParts): Promise<string | undefine
     shapes.flatMap(([name, shape]) => (shape.listMissing(listValid()).length === 0 ? name : []));
   if (shapes.length > 1) {
     await requireResultsInStore(parts, listValid());
-    // One outlet can be slower than another.
+    // One sink can be slower than another.
     await waitUntil(async () => listFull().length === shapes.length, { atMostMs: sampleWithinMs, signal });
     if (listFull().length > 1) outputs.together.push(...listFull());
   }
@@ -189,7 +189,7 @@ async function requireResultsInStore(
   { outputs, patienceMs, signal }: ServiceParts,
   sample: number[],
 ): Promise<void> {
-  const shape = outputs.shapes.get(commandOutlet);
+  const shape = outputs.shapes.get(commandSink);
   if (shape === undefined) return;
   const hasAny = async (): Promise<boolean> => shape.listMissing(sample).length < sample.length;
   if (await waitUntil(hasAny, { atMostMs: patienceMs, signal })) return;

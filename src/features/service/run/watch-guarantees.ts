@@ -44,7 +44,7 @@ export async function findEnds(topics: readonly ServiceTopic[]): Promise<Offsets
 
 /** Call it when the warm-up is over. */
 export async function watchGuarantees(service: WarmService): Promise<GuaranteeWatch> {
-  const { stage, inputs, progress, rate, isPatient, signal } = service;
+  const { currentRun, inputs, progress, rate, isPatient, signal } = service;
   const limitMs = Math.max(service.patienceMs, minLimitMs);
   const firstWork = { offsets: await findEnds(service.read), atMs: performance.now() };
   /** They have taken long once. Waiting for them in each run would make a night much longer. */
@@ -52,13 +52,13 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
 
   const isOld = (): boolean => performance.now() - firstWork.atMs > limitMs;
   const canShowRewind = async (): Promise<boolean> => {
-    const { partitions, hasRequests } = stage.getProgress();
+    const { partitions, hasRequests } = currentRun.getProgress();
     const hasFloor = ([source, end]: [string, number]): boolean =>
       end === 0 || hasCommittedFloor(partitions.find((each) => each.source === source));
     return isOld() || !hasRequests || Object.entries(firstWork.offsets).every(hasFloor);
   };
   const listPending = (): ServiceGuarantee[] => {
-    const now = stage.getProgress();
+    const now = currentRun.getProgress();
     return serviceGuarantees.filter((each) => !slow.has(each) && each.needsTime?.(now));
   };
   const isDecided = async (): Promise<boolean> => listPending().length === 0;
@@ -66,7 +66,7 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
     if ((await waitUntil(isDecided, { atMostMs: briefMs, pollMs, signal })) || !isPatient) return true;
     const pending = listPending();
     const subjects = pending.map(({ subject }) => subject).join(', and ');
-    stage.say(`waiting up to ${formatDuration(limitMs)} to see ${subjects}`);
+    currentRun.say(`waiting up to ${formatDuration(limitMs)} to see ${subjects}`);
     const isInTime = await waitUntil(isDecided, { atMostMs: limitMs - briefMs, pollMs, signal });
     for (const each of pending) slow.add(each);
     return isInTime;
@@ -76,15 +76,15 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
     async prepareForFault(endsInstance) {
       const mustWait = endsInstance && isPatient;
       if (mustWait && !(await waitUntil(canShowRewind, { atMostMs: briefMs, pollMs, signal }))) {
-        stage.say(
+        currentRun.say(
           `the service has not committed yet; waiting up to ${formatDuration(limitMs)}, so that a restart shows whether it repeats old work`,
         );
         await waitUntil(canShowRewind, { atMostMs: limitMs, pollMs, signal });
       }
-      if (isOld()) stage.emit({ kind: 'old-work', offsets: firstWork.offsets, ageMs: limitMs });
+      if (isOld()) currentRun.emit({ kind: 'old-work', offsets: firstWork.offsets, ageMs: limitMs });
     },
     async watchAtRest(offsets) {
-      stage.emit({ kind: 'service-caught-up', offsets, limitMs });
+      currentRun.emit({ kind: 'service-caught-up', offsets, limitMs });
       if (await isDecided()) return true;
       // Some services commit only when they get a record.
       const first = progress.next();

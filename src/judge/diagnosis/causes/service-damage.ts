@@ -29,8 +29,8 @@ export function findServiceDamage(miss: Miss): Explanation<ServiceDamage> | unde
         isReordered && 'reordered',
         ...causes.map(({ kind }) => kind),
       ]),
-      ...lostIn.map((outlet) => `lost:${outlet}`),
-      ...duplicatedIn.map((outlet) => `duplicated:${outlet}`),
+      ...lostIn.map((sink) => `lost:${sink}`),
+      ...duplicatedIn.map((sink) => `duplicated:${sink}`),
     ],
     changes: isTotal && service.aborted && !readsCommitted ? [readCommitted] : [],
   };

@@ -1,0 +1,98 @@
+/** Ends the judged inputs of a run, waits until each guarantee has a verdict, and records the ending. */
+import { pluralize } from '../../../base/text/words.ts';
+import { commandSink } from '../sinks.ts';
+import { catchUp, catchUpWithCheck, type DuplicateWait, type Ending } from './catch-up.ts';
+import { type Revise, shareOfStragglers } from './late-outputs.ts';
+import { recordRelay } from './relay.ts';
+import type { RunState } from './run-state.ts';
+import { findWaitingInputs } from './waiting-inputs.ts';
+import { findEnds, type GuaranteeWatch } from './watch-guarantees.ts';
+
+/** What the next run of the same service takes over. */
+export interface FinishedRun {
+  /** Whether the service is fit for another run. */
+  isIntact: boolean;
+  /** The number of the first input that was not judged. */
+  firstTrailing: number;
+  revise?: Revise | undefined;
+  /** Until when the run would have waited for late duplicates, by `performance.now()`; 0 if it did wait. */
+  duplicatesUntilMs: number;
+}
+
+interface FinishOptions {
+  guarantees: GuaranteeWatch;
+  haveTopicsChanged: boolean;
+  revise: Revise | undefined;
+}
+
+/** The output command prints all results twice a second. More of them would slow down the measurement. */
+const maxQueriedInputs = 30_000;
+/** A service that has exited so often at an invalid record, and has just done so again, is stuck. */
+const crashLoop = { exits: 5, lastWithinMs: 1_000 };
+
+export async function finishRun(state: RunState, options: FinishOptions): Promise<FinishedRun> {
+  const { guarantees, haveTopicsChanged, revise } = options;
+  const { currentRun, inputs, outputs, progress, format, began, isBrief, patienceMs } = state.service;
+  const firstTrailing = progress.next();
+  const hasRoom = !outputs.shapes.has(commandSink) || firstTrailing < maxQueriedInputs;
+  const isReusable = hasRoom && !haveTopicsChanged;
+  const duplicates = isBrief ? 'brief' : revise && isReusable ? 'later' : 'full';
+  const { isSound, ...ending } = await findEnding(state, guarantees, duplicates);
+  const untilMs = performance.now() + shareOfStragglers * patienceMs;
+  await recordEnding(state, ending);
+
+  // The function of the user judges all records at once, so it cannot tell the runs apart.
+  const isIntact = isSound && isReusable && outputs.isFollowing() && !format.check;
+  const allowsDuplicates = began.expect === 'at-least-once';
+  if (isIntact)
+    currentRun.late.endRun({ nextNumber: inputs.takeNumber(), firstTrailing, allowsDuplicates, revise });
+  return {
+    isIntact,
+    firstTrailing,
+    revise,
+    duplicatesUntilMs: isIntact && duplicates === 'later' ? untilMs : 0,
+  };
+}
+
+async function findEnding(
+  state: RunState,
+  guarantees: GuaranteeWatch,
+  duplicates: DuplicateWait,
+): Promise<Ending & { isSound: boolean }> {
+  const { service } = state;
+  const hasCheck = service.format.check !== undefined;
+  const isChain = service.began.chain !== undefined;
+  const [offsets, ending] = await Promise.all([
+    // The catch-up explains why Kafka cannot be used.
+    findEnds(service.read).catch(() => undefined),
+    hasCheck
+      ? catchUpWithCheck(service)
+      : catchUp({ ...service, isChain }, duplicates, () => isInCrashLoop(state)),
+  ]);
+  if (ending.state !== 'caught-up' || offsets === undefined) return { ...ending, isSound: false };
+  const untilMs = performance.now() + guarantees.limitMs;
+  const isSound = await guarantees.watchAtRest(offsets);
+  const waiting = hasCheck ? [] : await findWaitingInputs(service, untilMs);
+  return waiting.length === 0
+    ? { ...ending, isSound }
+    : { ...ending, state: 'stuck', waiting, isSound: false };
+}
+
+const isInCrashLoop = ({ service: { started }, invalidAtMs }: RunState): boolean =>
+  started !== undefined &&
+  started.countExits(invalidAtMs) >= crashLoop.exits &&
+  started.countExits(performance.now() - crashLoop.lastWithinMs) > 0;
+
+async function recordEnding({ service, group }: RunState, ending: Ending): Promise<void> {
+  const { started, relay, format, followed, wire } = service;
+  const { emit, late } = service.currentRun;
+  await started?.recordUsage();
+  if (relay !== undefined) await recordRelay(relay, format, emit);
+  await followed?.record();
+  await wire.endRun();
+  emit({ kind: 'pipeline-ended', ...ending });
+  await group?.[Symbol.asyncDispose]();
+  const repeated = await late.report(ending.state === 'caught-up');
+  const what = `the service also repeated ${pluralize(repeated, 'input')} of earlier runs`;
+  if (repeated > 0) emit({ kind: 'note', what, qualifiesFault: true });
+}

@@ -1,0 +1,151 @@
+/** Opens the ways into and out of a service, and starts its first instance. No input is sent yet. */
+
+import { StartError } from '../../../base/errors.ts';
+import { isExisting } from '../../../model/cluster/cluster.ts';
+import { localReach } from '../../../model/cluster/service-control.ts';
+import type { Emit } from '../../../model/history/clock.ts';
+import { findEndpoint } from '../endpoint.ts';
+import { minStepLimitMs, prepareRenewal, runStep } from './after-start.ts';
+import { openCommandSender } from './command-sender.ts';
+import { type CurrentRun, followRuns } from './current-run.ts';
+import { expectGroups, type NewGroups } from './group.ts';
+import { type InputSender, openHttpSender, openTopicSender } from './input-sender.ts';
+import { openInputs } from './inputs.ts';
+import { type Instances, startInstances } from './instances.ts';
+import { watchKeyMismatch } from './key-mismatch.ts';
+import { followOutputs } from './outputs.ts';
+import type { ServiceParts } from './parts.ts';
+import { trackPendingInputs } from './pending-inputs.ts';
+import { recordWire, type WireRecorder } from './record-wire.ts';
+import { createRecordFormat, type RecordFormat } from './records.ts';
+import { trackReturnedIds } from './returned-ids.ts';
+import { type Runtime, runAsProcesses, runInCompose } from './runtime.ts';
+import type { ServiceOptions, ServiceScene } from './service-options.ts';
+import { countMostPartitions, listTopics, openTopic, requireTopic } from './topics.ts';
+import { listTokenSteps, readVariables } from './variables.ts';
+import { defaultStartMs } from './warm-up.ts';
+
+export interface LaunchedService extends Omit<ServiceParts, 'rate'> {
+  currentRun: CurrentRun;
+  wire: WireRecorder;
+  /** Missing for a service that runs already, whose group cannot be told from other groups. */
+  groups: NewGroups | undefined;
+  runtime: Runtime | undefined;
+  /** By `performance.now()`. */
+  startedAtMs: number;
+}
+
+type StepScene = Parameters<typeof runStep>[1] & Parameters<typeof prepareRenewal>[1];
+
+/** @param cleanUp gets everything that must be stopped with the service */
+export async function launchService(
+  scene: ServiceScene,
+  options: ServiceOptions,
+  cleanUp: AsyncDisposableStack,
+): Promise<LaunchedService> {
+  const { cluster, admin } = scene;
+  const { access } = cluster;
+  const { input, returnedId, patienceMs, project } = options;
+  const hasApiOrCommandInput = (findEndpoint(input) ?? options.inputCommand) !== undefined;
+  const currentRun = followRuns(scene, patienceMs);
+  const { clock, emit, fail, signal } = currentRun;
+
+  // 1. The topics and the records.
+  for (const name of listTopics(options)) await requireTopic(admin, name, scene.shape);
+  const inputTopics = await Promise.all(listTopics({ input }).map((name) => openTopic(admin, name)));
+  const variables = readVariables(options);
+  const returned = returnedId === undefined ? undefined : trackReturnedIds(returnedId, fail);
+  const format = createRecordFormat(
+    { ...options, variables, returned },
+    input,
+    countMostPartitions(inputTopics),
+  );
+
+  // 2. What observes the service, and the place where it will run.
+  const groups = (options.command ?? project) === undefined ? undefined : await expectGroups(admin);
+  const wire = cleanUp.use(await recordWire(cluster.wire, currentRun, project?.service));
+  const progress = trackPendingInputs();
+  const onServiceLine = hasApiOrCommandInput ? undefined : watchKeyMismatch(format, progress, fail);
+  const runtime = cleanUp.use(await openRuntime({ ...scene, ...currentRun, onServiceLine }, options));
+  const reach = runtime?.reach ?? localReach;
+
+  // 3. Its outputs and its inputs.
+  const outputs = await followOutputs(
+    { access, admin, format, progress, reach, variables, ...currentRun },
+    options,
+  );
+  cleanUp.defer(outputs.stop);
+  const atMostMs = Math.max(patienceMs, minStepLimitMs);
+  const stepScene = { ...currentRun, reach, variables, atMostMs, access: cluster.clientAccess };
+  const sender = openOwnSender(options, format, stepScene) ?? (await openTopicSender(access, inputTopics));
+  const inputs = openInputs(clock, {
+    ...{ access, sender, format },
+    onError: fail,
+    onSend: progress.send,
+    onResult(event) {
+      if (event.outcome === 'ok') progress.acknowledge(event.number, event.offset);
+      else if (event.outcome === 'fail' || hasApiOrCommandInput) progress.forget(event.number);
+      emit(event);
+    },
+  });
+  cleanUp.defer(inputs.close);
+
+  // 4. The service itself.
+  const started =
+    runtime && (await startInstances(runtime, { admin, clock, emit, signal, count: options.instances }));
+  const startedAtMs = performance.now();
+  await runStepsAfterStart(options.afterStart ?? [], started, stepScene);
+  if (options.schemaRegistry !== undefined)
+    await format.useRegistry({
+      ...{ url: options.schemaRegistry, reach, signal },
+      mayRegister: !isExisting(cluster),
+      startsWithinMs: Math.max(patienceMs, defaultStartMs),
+    });
+  return {
+    ...{ started, inputs, outputs, inputTopics, progress, format, hasApiOrCommandInput, patienceMs, signal },
+    ...{ currentRun, wire, groups, runtime, startedAtMs },
+  };
+}
+
+/** @returns undefined if the inputs go to topics */
+function openOwnSender(
+  options: ServiceOptions,
+  format: RecordFormat,
+  scene: StepScene,
+): InputSender | undefined {
+  const endpoint = findEndpoint(options.input);
+  if (endpoint)
+    return openHttpSender(endpoint, format, scene, prepareRenewal(listTokenSteps(options), scene));
+  return options.inputCommand ? openCommandSender(options.inputCommand, format, scene) : undefined;
+}
+
+async function runStepsAfterStart(
+  steps: readonly string[],
+  started: Instances | undefined,
+  scene: StepScene,
+): Promise<void> {
+  for (const step of steps) {
+    await runStep(step, scene).catch((error) => {
+      throw started && error instanceof StartError ? new StartError(started.explain(error.message)) : error;
+    });
+    started?.forgetExits();
+  }
+}
+
+/** @returns undefined for a service that runs already */
+async function openRuntime(
+  scene: ServiceScene & { emit: Emit },
+  { project, command, containers, input, output = [] }: ServiceOptions,
+): Promise<Runtime | undefined> {
+  const { cluster, clientSettings } = scene;
+  if (project !== undefined) return await runInCompose(project, cluster.compose, scene);
+  if (command === undefined) return undefined;
+  const variables = {
+    KAFKA_CHAOS_INPUT: input.join(','),
+    KAFKA_CHAOS_OUTPUT: [output].flat().join(','),
+    KAFKA_CHAOS_CONSUMER_SETTINGS: JSON.stringify(clientSettings?.consumer ?? {}),
+    KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(clientSettings?.producer ?? {}),
+  };
+  const access = cluster.wire?.access ?? cluster.clientAccess;
+  return runAsProcesses(command, access, variables, scene, containers);
+}
