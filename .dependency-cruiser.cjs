@@ -82,7 +82,7 @@ const mayImport = {
   clients: [...running, 'access', 'text'],
   workloads: [...running, 'clients', 'access', 'text'],
   builtInServices: [...running, 'features', 'access', 'clients', 'docker'],
-  setup: [...running, 'access', 'text'],
+  setup: [...running, 'access', 'text', 'compatibility'],
   faults: [...running, 'compatibility'],
   procedures: [...running, 'faults', 'results', 'text'],
   runner: [

@@ -1,48 +1,36 @@
-/**
- * What was not checked, short enough to be read beside a verdict. The reports have the full list. Stored
- * results have only the words of a gap, so gaps are recognized by them. An unknown gap is always shown.
- */
+/** What was not checked, short enough to be read beside a verdict. The reports have the full list. */
 
-export interface ListedGap {
-  subject: string;
+import type { Gap, GapNeed } from '../base/gap.ts';
+
+export interface ListedGap extends Omit<Gap, 'reason'> {
   reason?: string;
-  /** What closes the gap, such as "add --load". */
+  /** What closes the gap, such as "run kafka-is-away". */
   step?: string;
 }
 
-/** In an upgrade, the risks of racks and of MirrorMaker are optional findings. */
-const optionalInUpgrade = /loss of a rack$|^the racks of|MirrorMaker/;
-/** No rehearsal can check these, and nothing in the user's files points to them. */
-const reminders = /^removed controllers that|^an unfinished migration|^a \/migration znode/;
+const steps: Record<GapNeed, string> = {
+  'cluster-copy': 'start a project from your running cluster with "init HOST:PORT"',
+  permissions: 'run "init --refresh" with the permissions Describe and DescribeConfigs',
+  'client-config': 'add --client-config with your acks',
+  acks: 'set acks in your client settings',
+  client: 'add --client or your service',
+  load: 'add --load',
+};
 
-export const canChangeUpgradeVerdict = ({ subject }: ListedGap): boolean =>
-  !optionalInUpgrade.test(subject) && !reminders.test(subject);
-
-const lacksPermission = /the login of "init" had no|^its login had no/;
-const isMissingInFiles = /^--topics was not|^the file of --topics|^your files do not (have|show)/;
-
-const stepsByReason: readonly [RegExp, string][] = [
-  [/^no --client-config/, 'add --client-config with your acks'],
-  [/^your client settings do not include acks/, 'set acks in your client settings'],
-  [/had neither --client/, 'add --client or your service'],
-  [/had no --load/, 'add --load'],
-];
-
-function findStep({ step, reason = '' }: ListedGap, all: readonly ListedGap[]): string | undefined {
-  if (!lacksPermission.test(reason) && !isMissingInFiles.test(reason))
-    return step ?? stepsByReason.find(([pattern]) => pattern.test(reason))?.[1];
-  return all.some((gap) => lacksPermission.test(gap.reason ?? ''))
-    ? 'run "init --refresh" with the permissions Describe and DescribeConfigs'
-    : 'start a project from your running cluster with "init HOST:PORT"';
+function findStep({ step, needs }: ListedGap, all: readonly ListedGap[]): string | undefined {
+  if (needs === undefined) return step;
+  // There is a copy already, and it is incomplete because the login of `init` lacked a permission.
+  const wasCopyRefused = needs === 'cluster-copy' && all.some((gap) => gap.needs === 'permissions');
+  return steps[wasCopyRefused ? 'permissions' : needs];
 }
 
 /** @returns paragraphs; none if everything was checked */
 export function summarizeGaps(
   gaps: readonly ListedGap[],
-  canChangeVerdict: (gap: ListedGap) => boolean = () => true,
+  isShown: (gap: ListedGap) => boolean = () => true,
 ): string[] {
   if (gaps.length === 0) return [];
-  const shown = [...new Map(gaps.filter(canChangeVerdict).map((gap) => [gap.subject, gap])).values()];
+  const shown = [...new Map(gaps.filter(isShown).map((gap) => [gap.subject, gap])).values()];
   if (shown.length === 0) return ['The report lists what was not checked.'];
   const byStep = Map.groupBy(shown, (gap) => findStep(gap, gaps));
   byStep.delete(undefined);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { translate } from '../../src/base/compatibility/formats.ts';
 import type { RealSetup } from '../../src/jobs/risks/rule.ts';
 import { listUnknowns } from '../../src/jobs/risks/unknowns.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
@@ -21,8 +22,21 @@ test('names each gap once, and only the step that closes the most', () => {
 });
 
 test('asks for permissions if init has already tried to read the cluster', () => {
-  const refused = { subject: 'some topics', reason: 'its login had no Describe permission on all topics' };
+  const refused = { subject: 'some topics', needs: 'permissions' } as const;
   expect(summarizeGaps([...withoutFiles, refused])[0]).toContain('"init --refresh" with the permissions');
+});
+
+test('reads what a gap needs from the sentences of earlier versions, and prefers its fields', () => {
+  const earlier = withoutFiles.map(({ subject, reason }) => ({ subject, reason }));
+  const read = (notChecked: object[]): unknown =>
+    translate({ assessment: { notChecked } }).assessment.notChecked;
+  expect(read(earlier)).toEqual(withoutFiles);
+  expect(read([{ ...earlier[0], needs: 'permissions' }])).toMatchObject([{ needs: 'permissions' }]);
+});
+
+test('a gap needs only a subject and a reason', () => {
+  const unknown = { subject: 'whether your service commits its offsets', reason: 'it has no group' };
+  expect(summarizeGaps([unknown])[0]).toBe(`Not checked: ${unknown.subject}.`);
 });
 
 test('what cannot change a go is only in the report', () => {

@@ -8,7 +8,13 @@ import {
   renameStoredOption,
   renameSuite,
 } from './names.ts';
-import { readEventSentences, readSelection, readSentences, type Stored } from './sentences.ts';
+import {
+  readEventSentences,
+  readGapSentences,
+  readSelection,
+  readSentences,
+  type Stored,
+} from './sentences.ts';
 import { renameService } from './service.ts';
 
 const steps: Readonly<Record<string, (stored: Stored) => Stored>> = {
@@ -27,7 +33,7 @@ export function translate(stored: Stored): Stored {
   if (step !== undefined) return translate(step(stored));
   // The first files of suite/5 have no selection either.
   const isSuite = stored?.schema === 'kafka-chaos/suite/5';
-  return isSuite ? { ...readSelection(stored.what, stored.runs), ...stored } : stored;
+  return readGapSentences(isSuite ? { ...readSelection(stored.what, stored.runs), ...stored } : stored);
 }
 
 // A damaged file may lack any field. The schema of the present version reports the first one.
@@ -83,7 +89,7 @@ const translateExpectation = (expectation: Stored) =>
 
 /** Translates the facts in the header of a history. Version 3 has the measures of run/3. */
 export function translateFacts(version: number, facts: Stored): Stored {
-  const renamed = readSentences(renameService(renameFields(facts)));
+  const renamed = readGapSentences(readSentences(renameService(renameFields(facts))));
   if (version >= 3) return renamed;
   return { ...renamed, expectations: renamed?.expectations?.map(translateExpectation) };
 }

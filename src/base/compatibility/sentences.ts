@@ -85,6 +85,28 @@ const readCheck: Reader = ({ title, passed }) => {
   return id && { id };
 };
 
+/** The reasons of gaps, by what the gap needs. */
+const gapReasons = {
+  'cluster-copy': /^(--topics was not given|the file of --topics|your files do not (have|show))/,
+  permissions: /the login of "init" had no|^its login had no/,
+  'client-config': /^no --client-config sets it/,
+  acks: /^your client settings do not include acks/,
+  client: /^the rehearsal had neither --client/,
+  load: /^the rehearsal had no --load/,
+};
+
+const minorGapSubjects = [
+  /survives? the loss of a rack$|^the racks of/,
+  /MirrorMaker('s | copies)/,
+  /^(removed controllers that|an unfinished migration|a \/migration znode)/,
+];
+
+const readGap: Reader = ({ subject, reason }) => {
+  const needs = Object.entries(gapReasons).find(([, old]) => old.test(reason))?.[0];
+  const isMinorInUpgrade = minorGapSubjects.some((old) => old.test(subject));
+  return { ...(needs && { needs }), ...(isMinorInUpgrade && { isMinorInUpgrade }) };
+};
+
 /** Adds fields to an item, or to each item of a list. What is missing or damaged stays as it is. */
 function addFields(stored: Stored, [field, ...path]: readonly string[], read: Reader): Stored {
   if (Array.isArray(stored) && field === undefined) return stored.map((each) => addFields(each, [], read));
@@ -106,6 +128,13 @@ const places: Record<string, Reader> = {
 /** For run.json, suite.json, and the facts in the header of a history. */
 export const readSentences = (file: Stored): Stored =>
   Object.entries(places).reduce((stored, [path, read]) => addFields(stored, path.split('.'), read), file);
+
+/** In origin.json, suite.json, upgrade.json, and run.json or the facts of a history. */
+const gapPlaces = ['', 'assessment.', 'configuration.preflight.', 'objectives.', 'decision.'];
+
+/** The formats kept their versions when gaps got these fields. */
+export const readGapSentences = (file: Stored): Stored =>
+  gapPlaces.reduce((stored, place) => addFields(stored, `${place}notChecked`.split('.'), readGap), file);
 
 export const readEventSentences = <T extends { kind: string }>(entry: T): T =>
   entry.kind in readers ? addFields(entry, [], readers[entry.kind as keyof typeof readers]) : entry;

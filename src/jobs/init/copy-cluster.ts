@@ -1,5 +1,6 @@
 /** Turns what was read from a running cluster into the files of a project. */
 
+import type { Gap } from '../../base/gap.ts';
 import { pluralize, shortenList, wrapText } from '../../base/text/words.ts';
 import { formatProperties } from '../../kafka/access/client-files.ts';
 import { isOwn } from '../../kafka/requests/own-resources.ts';
@@ -178,32 +179,30 @@ export function describeCopiedCluster(
 const listUnreadTopics = (topics: readonly ReadTopic[]): string[] =>
   topics.filter(({ config }) => config === undefined).map(({ name }) => name);
 
-function listUnread({
-  release,
-  topics,
-  brokerSettings,
-  canSeeAllTopics,
-  strimzi,
-}: ReadCluster): CopyOrigin['notChecked'] {
+function listUnread({ release, topics, brokerSettings, canSeeAllTopics, strimzi }: ReadCluster): Gap[] {
   const unread = listUnreadTopics(topics);
   const orUnsupported = release === unknownRelease ? 'the brokers do not report them, or ' : '';
-  return [
+  const gaps: (Gap | false)[] = [
     brokerSettings.length === 0 && {
       subject: 'your broker settings',
       reason: `${orUnsupported}the login of "init" had no DescribeConfigs permission on the cluster`,
+      needs: 'permissions',
     },
     unread.length > 0 && {
       subject: `the settings of ${shortenList(unread.join(', '), 3)}`,
       reason: `${orUnsupported}the login of "init" had no DescribeConfigs permission on them`,
+      needs: 'permissions',
     },
     !canSeeAllTopics && {
       subject: 'topics that "init" could not see',
       reason: 'its login had no Describe permission on all topics',
+      needs: 'permissions',
     },
     strimzi !== undefined &&
       strimzi.pools === undefined && {
         subject: 'your storage',
         reason: '"init" could not read the node pools',
       },
-  ].filter((gap) => gap !== false);
+  ];
+  return gaps.filter((gap) => gap !== false);
 }

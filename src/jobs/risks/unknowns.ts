@@ -36,11 +36,13 @@ function ofTopics({ topics, nodes }: RealSetup): (Gap | false)[] {
     own.length === 0 && {
       subject: 'your topics',
       reason: listsInternal ? 'the file of --topics lists only internal topics' : '--topics was not given',
+      needs: 'cluster-copy',
     },
     unplaced.length > 0 && {
       subject: `the placement and ISR of ${name(unplaced)}`,
       reason:
         'the file of --topics does not list each partition (use the output of kafka-topics.sh --describe)',
+      needs: 'cluster-copy',
     },
     // A copy of a cluster has all internal topics that exist.
     nodes.id === undefined &&
@@ -48,10 +50,12 @@ function ofTopics({ topics, nodes }: RealSetup): (Gap | false)[] {
       !listsInternal && {
         subject: 'your internal topics',
         reason: 'the file of --topics does not list __consumer_offsets',
+        needs: 'cluster-copy',
       },
     unread.length > 0 && {
       subject: `min.insync.replicas and unclean elections of ${name(unread)}`,
       reason: 'your files do not have the effective values',
+      needs: 'cluster-copy',
     },
   ];
 }
@@ -62,6 +66,7 @@ function ofProducers({ clients }: RealSetup): (Gap | false)[] {
       subject: 'the acks of your producers',
       reason:
         clients === undefined ? 'no --client-config sets it' : 'your client settings do not include acks',
+      needs: clients === undefined ? 'client-config' : 'acks',
     },
   ];
 }
@@ -73,32 +78,36 @@ function ofNodes({ nodes }: RealSetup): (Gap | false)[] {
   return [
     racks.size === 0 && {
       subject: 'whether your production replicas survive the loss of a rack',
-      reason: explainMissingRacks(nodes),
+      ...explainMissingRacks(nodes),
+      isMinorInUpgrade: true,
     },
     racks.size > 0 &&
       racks.size < brokers && {
         subject: `the racks of ${pluralize(brokers - racks.size, 'broker')}`,
         reason: 'a broker that is down or has no broker.rack reports none',
+        isMinorInUpgrade: true,
       },
     (nodes.pools ?? nodes.hasLogsInTmp) === undefined && {
       subject: 'your storage',
       reason: 'your files do not have log.dirs or node pools',
+      needs: 'cluster-copy',
     },
     voters === undefined && { subject: 'your quorum', reason: `the number of your ${noun}s is unknown` },
     racks.size > 0 &&
       combined.filter((id) => racks.has(id)).length < (voters ?? 0) && {
         subject: 'whether your quorum survives the loss of a rack',
         reason: `brokers do not report the racks of your ${noun}s`,
+        isMinorInUpgrade: true,
       },
   ];
 }
 
-function explainMissingRacks({ racks = {} }: RealNodes): string {
+function explainMissingRacks({ racks = {} }: RealNodes): Pick<Gap, 'reason' | 'needs'> {
   const [rack] = Object.values(racks);
-  if (rack === undefined) return 'your files do not have the rack of each broker';
-  return rack === null
-    ? 'your brokers have no broker.rack'
-    : `you have only rack ${rack}, and everything stops without it`;
+  if (rack === undefined)
+    return { reason: 'your files do not have the rack of each broker', needs: 'cluster-copy' };
+  if (rack === null) return { reason: 'your brokers have no broker.rack' };
+  return { reason: `you have only rack ${rack}, and everything stops without it` };
 }
 
 function ofMirror(setup: RealSetup): (Gap | false)[] {
@@ -107,6 +116,7 @@ function ofMirror(setup: RealSetup): (Gap | false)[] {
     flows.some((flow) => (readMirrorFilter(flow, 'group')?.written ?? '.*') !== '.*') && {
       subject: "whether MirrorMaker's filter covers all of your consumer groups",
       reason: 'your files do not list them',
+      isMinorInUpgrade: true,
     },
   ];
 }

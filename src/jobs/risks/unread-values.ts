@@ -32,7 +32,7 @@ export const listUnreadValues = (
     ...ofZooKeeper(files, addedToZooKeeper),
     ...ofProject(added),
     ...ofClients(setup, files),
-    ...ofMirror(setup),
+    ...ofMirror(setup).map((gap) => gap && { ...gap, isMinorInUpgrade: true }),
   ]
     .filter((gap) => gap !== false)
     .map((gap) => ({ ...gap, isUnreadValue: true }));

@@ -58,6 +58,14 @@ const listUnrehearsed = (
   hasService: boolean,
 ): (Gap | false)[] => [
   (client ?? clientConfig) === undefined &&
-    !hasService && { subject: 'your clients', reason: 'the rehearsal had neither --client nor your service' },
-  load === undefined && { subject: 'catch-up under load', reason: 'the rehearsal had no --load' },
+    !hasService && {
+      subject: 'your clients',
+      reason: 'the rehearsal had neither --client nor your service',
+      needs: 'client',
+    },
+  load === undefined && {
+    subject: 'catch-up under load',
+    reason: 'the rehearsal had no --load',
+    needs: 'load',
+  },
 ];

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
+import { readGapSentences } from '../../base/compatibility/sentences.ts';
 import { UsageError } from '../../base/errors.ts';
 import { gapSchema } from '../../base/gap.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
@@ -61,7 +62,7 @@ export function readOrigin(folder: string): CopyOrigin | undefined {
   const path = join(folder, originName);
   if (!existsSync(path)) return undefined;
   try {
-    return originSchema.parse(JSON.parse(readTextFile(path)));
+    return originSchema.parse(readGapSentences(JSON.parse(readTextFile(path))));
   } catch (cause) {
     throw new UsageError(
       `${path} is damaged, or from a newer kafka-chaos; delete it, and run "init --refresh" with the address of a broker`,

@@ -3,7 +3,7 @@
 import { indent, wrapListItem, wrapParagraph, wrapText } from '../../base/text/words.ts';
 import type { ConfigurationSummary, UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import type { Rehearsal } from '../../judge/verdicts/upgrade/rehearsal.ts';
-import { canChangeUpgradeVerdict, summarizeGaps } from '../gap-summary.ts';
+import { summarizeGaps } from '../gap-summary.ts';
 import type { Section } from './section.ts';
 import { summarizeBehaviour } from './sections/behaviour.ts';
 import { writeEdits, writeOptionalChanges, writeRequiredChanges } from './sections/changes.ts';
@@ -15,7 +15,9 @@ export function formatVerdict(rehearsal: Rehearsal): string {
   // No further check can turn another verdict into a go.
   const gaps = rehearsal.verdict === 'go' ? listGaps(rehearsal) : [];
   const verdict = [wrapParagraph(`${title}:`), wrapParagraph(conclusion), ...grounds.map(wrapListItem)];
-  const unchecked = summarizeGaps(gaps, canChangeUpgradeVerdict).map(wrapParagraph).join('\n');
+  const unchecked = summarizeGaps(gaps, (gap) => !gap.isMinorInUpgrade)
+    .map(wrapParagraph)
+    .join('\n');
   const paragraphs = [...summarizeBehaviour(rehearsal).map(wrapParagraph), unchecked].filter(Boolean);
   const changes = formatSections([writeRequiredChanges(rehearsal)]);
   return `\n${verdict.join('\n')}\n\n${changes}${paragraphs.map((each) => `${each}\n\n`).join('')}`;

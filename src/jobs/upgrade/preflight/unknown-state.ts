@@ -15,7 +15,7 @@ export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
   const state = findRealState(files);
   const { mode, version, security = '' } = findRealNodes(files);
   const hasScram = [security, ...listMechanisms(state.settings)].some((login) => login.includes('SCRAM'));
-  return [
+  const gaps: (Gap | false)[] = [
     files.brokerConfig?.cluster !== undefined &&
       state.operator === undefined && {
         subject: 'whether Strimzi is ready',
@@ -26,6 +26,7 @@ export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
       compareVersions(upgrade.from, '4.0') < 0 && {
         subject: 'whether your brokers use KRaft',
         reason: 'your files do not show the mode; if the brokers use ZooKeeper, rehearse with --mode zk',
+        needs: 'cluster-copy',
       },
     upgrade.mode === 'kraft' &&
       files.brokerConfig !== undefined &&
@@ -45,7 +46,8 @@ export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
         subject: 'clients with librdkafka older than 2.6.1',
         reason: 'Kafka 4 rejects their SCRAM logins, so upgrade them first',
       },
-  ].filter((gap) => gap !== false);
+  ];
+  return gaps.filter((gap) => gap !== false);
 }
 
 function listMigrationGaps(
@@ -57,10 +59,11 @@ function listMigrationGaps(
     const reason = `${migrationSign}, but the rehearsal starts from the beginning`;
     return [{ subject: 'the migration that is in progress', reason }];
   }
-  return [
+  const gaps: (Gap | false)[] = [
     {
       subject: 'a /migration znode of an earlier attempt',
       reason: 'if a rollback left it in ZooKeeper, the controllers do not copy your metadata again',
+      isMinorInUpgrade: true,
     },
     via === undefined &&
       compareVersions(getRelease(settings[protocolKey]?.match(/^\d+\.\d+/)?.[0] ?? from), getRelease(from)) <
@@ -73,7 +76,8 @@ function listMigrationGaps(
         subject: `whether your brokers run Kafka ${from}`,
         reason: 'they do not report their patch version, and earlier patches have bugs in the migration',
       },
-  ].filter((gap) => gap !== false);
+  ];
+  return gaps.filter((gap) => gap !== false);
 }
 
 /** The metadata version from which a new cluster has a feature enabled. */
@@ -94,10 +98,11 @@ function listFeatureGaps(
       ? name
       : [],
   );
-  return [
+  const gaps: (Gap | false)[] = [
     metadataVersion === undefined && {
       subject: 'the metadata version of your cluster',
       reason: `your files do not show it, but ${commands.describeFeatures.text} does`,
+      needs: 'cluster-copy',
     },
     disabled.length > 0 && {
       subject: `enabling ${disabled.join(' and ')}`,
@@ -106,12 +111,15 @@ function listFeatureGaps(
     {
       subject: `removed ${fencedBrokers ? '' : 'brokers and '}controllers that are still registered`,
       reason: 'they make the feature upgrade fail; "init" can list only brokers, and only from Kafka 4.0 on',
+      isMinorInUpgrade: fencedBrokers !== undefined,
     },
     mode === 'kraft' &&
       compareVersions(from, '4.0') < 0 &&
       operator?.metadataState === undefined && {
         subject: 'an unfinished migration from ZooKeeper',
         reason: 'the metric ZkMigrationState of your controllers must be 0 (never migrated) or 3 (finalized)',
+        isMinorInUpgrade: true,
       },
-  ].filter((gap) => gap !== false);
+  ];
+  return gaps.filter((gap) => gap !== false);
 }

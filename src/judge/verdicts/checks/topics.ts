@@ -1,5 +1,6 @@
 /** Checks that every topic can be written while a single broker restarts. */
 
+import type { Gap } from '../../../base/gap.ts';
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
 import type { Statement } from '../../../features/statement.ts';
 import { weighEvidence } from '../../../features/statement.ts';
@@ -39,8 +40,8 @@ export function checkTopics(run: MeasuredRun): Statement {
       ? 'your own topics were not rehearsed (see --topics)'
       : `all of your topics were also writable${except}`;
   const finding = `the test topic (${replicationFactor} replicas, min.insync.replicas=${minIsr}); ${yours}`;
-  const gaps = run.otherTopics === null ? [{ subject: 'your topics', reason: '--topics was not given' }] : [];
-  return { id, title, state: 'proved', finding, gaps };
+  const gap: Gap = { subject: 'your topics', reason: '--topics was not given', needs: 'cluster-copy' };
+  return { id, title, state: 'proved', finding, gaps: run.otherTopics === null ? [gap] : [] };
 }
 
 function findMeasuredTopic(run: MeasuredRun): string[] {
