@@ -5,70 +5,33 @@ import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../ba
 import type { Alert } from '../features/alerts/measure.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
-import { getFinalResults } from '../judge/verdicts/outcomes.ts';
+import {
+  type AlertGate,
+  getFirstAlertMs,
+  hasFired,
+  isNoticeable,
+  listRunsWithAlerts,
+  listSilentRuns,
+  noticeableOutageMs,
+  type RunWithAlerts,
+} from '../judge/verdicts/alerts.ts';
 import { formatRows } from './rows.ts';
 import { formatOutages } from './tables.ts';
-
-/** A failure that stops writes for this long should wake somebody. */
-const noticeableOutageMs = 10_000;
-
-const listRuns = (results: readonly Result[]) => getFinalResults(results).flatMap(({ run }) => run ?? []);
-
-/** The runs in which alerts were evaluated, the longest outage of writes first. */
-const listJudgedRuns = (results: readonly Result[]) =>
-  listRuns(results)
-    .flatMap(({ alerts, ...run }) => (alerts === null ? [] : { ...run, alerts }))
-    .toSorted((a, b) => (b.produce.longestMs ?? 0) - (a.produce.longestMs ?? 0));
 
 const nameRun = ({ experiment, mode, kafkaVersion }: Pick<Run, 'experiment' | 'mode' | 'kafkaVersion'>) =>
   `${experiment} ${mode} ${kafkaVersion}`;
 
 const isNoticed = ({ state }: Alert) => state === 'fired' || state === 'pending';
 
-const isNoticeable = ({ faults, produce }: Pick<Run, 'faults' | 'produce'>) =>
-  faults.length > 0 && (produce.longestMs ?? 0) >= noticeableOutageMs;
-
-type JudgedRun = ReturnType<typeof listJudgedRuns>[number];
-
-const hasFired = ({ alerts }: JudgedRun) => alerts.rules.some(({ state }) => state === 'fired');
-
-/** After which time an alert would have fired if the failure had lasted; undefined if none would. */
-function getFirstAlertMs({ alerts }: JudgedRun): number | undefined {
-  const pending = alerts.rules.filter(({ state }) => state === 'pending');
-  return pending.length === 0 ? undefined : Math.min(...pending.map(({ afterMs }) => afterMs ?? Infinity));
-}
-
-/** Runs that stopped writes for long, and no alert fired before they were over. */
-const findSilent = (results: readonly Result[]) =>
-  listJudgedRuns(results).filter((run) => isNoticeable(run) && !hasFired(run));
-
-/** An alert that comes later does not help much in an outage. */
-const inTimeMs = 5 * 60_000;
-
-/**
- * Those of them for which an alert would have come too late or never, or that lost records: these do not come
- * back by themselves.
- */
-export const findUnnoticed = (results: readonly Result[]) =>
-  findSilent(results).filter(
-    (run) => (getFirstAlertMs(run) ?? Infinity) > inTimeMs || (run.safety.lost ?? 0) > 0,
-  );
-
-/** @returns why `--gate` cannot decide, as a sentence; undefined if it can */
-export function findGateObstacle(results: readonly Result[]): string | undefined {
-  const noticeable = listRuns(results).filter(isNoticeable);
-  if (noticeable.length === 0) {
-    return `no failure made writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, so --gate is inconclusive; use --suite extended to test more failures`;
-  }
-  const unknown = noticeable.filter(({ alerts }) => alerts === null).map(nameRun);
-  return unknown.length === 0
-    ? undefined
-    : `the alerts could not be evaluated for ${unknown.join(', ')}, so --gate is inconclusive`;
-}
+/** Says why `--gate` is inconclusive. */
+export const explainInconclusiveGate = ({ unevaluated }: AlertGate): string =>
+  unevaluated.length === 0
+    ? `no failure made writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, so --gate is inconclusive; use --suite extended to test more failures`
+    : `the alerts could not be evaluated for ${unevaluated.map(nameRun).join(', ')}, so --gate is inconclusive`;
 
 /** Failures, each with its repeats and the alerts that noticed it, the longest outage first. */
 function groupByFailure(results: readonly Result[]) {
-  const runs = listJudgedRuns(results).filter(({ faults }) => faults.length > 0);
+  const runs = listRunsWithAlerts(results).filter(({ faults }) => faults.length > 0);
   return [...Map.groupBy(runs, nameRun)].map(([name, repeats]) => {
     const noticed = repeats.flatMap((run) =>
       run.alerts.rules.filter(isNoticed).map((alert) => ({ run, alert })),
@@ -115,7 +78,7 @@ export function alertTables(results: readonly Result[]): Table[] {
 }
 
 /** "18.4 s; the first alert would have fired after 62.0 s", "32.0 s and 1,041 records lost; no alert". */
-function describeSilence(run: JudgedRun): string {
+function describeSilence(run: RunWithAlerts): string {
   const { lost } = run.safety;
   const firstMs = getFirstAlertMs(run);
   const loss = lost ? ` and ${pluralize(lost, 'record')} lost` : '';
@@ -127,7 +90,7 @@ function describeSilence(run: JudgedRun): string {
 }
 
 function listProblems(results: readonly Result[]): Table[] {
-  const runs = listJudgedRuns(results);
+  const runs = listRunsWithAlerts(results);
   const failures = new Set(runs.filter(({ faults }) => faults.length > 0).map(nameRun));
   // Several rules can have the same name, such as a warning and a critical alert.
   const alerts = [
@@ -144,7 +107,7 @@ function listProblems(results: readonly Result[]): Table[] {
         `An alert fired in ${noticeable.filter(hasFired).length} of ${pluralize(noticeable.length, 'failure')} that made writes unavailable for at least this long. In the failures below, writes recovered before any alert fired. In production, alerts arrive later than shown here if your Prometheus scrapes less often or your alerts are grouped.`,
       ],
       heads: ['failure', 'writes unavailable'],
-      rows: findSilent(results).map((run) => [nameRun(run), describeSilence(run)]),
+      rows: listSilentRuns(results).map((run) => [nameRun(run), describeSilence(run)]),
     },
     {
       title: 'False alarms',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Alert } from '../../src/features/alerts/measure.ts';
-import { alertTables, findUnnoticed, formatAlerts } from '../../src/reports/alerts.ts';
+import { decideAlertGate } from '../../src/judge/verdicts/alerts.ts';
+import { alertTables, formatAlerts } from '../../src/reports/alerts.ts';
 import { literalResult, literalRun } from '../judge/literal-results.ts';
 
 const alert = (name: string, state: Alert['state'], afterMs: number | null = null): Alert => {
@@ -55,7 +56,12 @@ test('repeats of a failure are one row, with the range of times', () => {
 });
 
 test('a failure that stops writes for 10 s and fires no alert is unnoticed', () => {
-  expect(findUnnoticed(results).map(({ experiment }) => experiment)).toEqual(['silent']);
+  expect(results.map((each) => decideAlertGate([each]).outcome)).toEqual([
+    'inconclusive',
+    'passed',
+    'failed',
+  ]);
+  expect(decideAlertGate(results).outcome).toBe('failed');
 });
 
 test('the terminal lists false alarms, and alerts without data', () => {

@@ -1,6 +1,7 @@
 /** `alerts`: runs a suite, and lets Prometheus evaluate the user's rules. */
 import { exitStatus } from '../../base/errors.ts';
-import { findGateObstacle, findUnnoticed } from '../../reports/alerts.ts';
+import { decideAlertGate } from '../../judge/verdicts/alerts.ts';
+import { explainInconclusiveGate } from '../../reports/alerts.ts';
 import type { Command } from './definitions/index.ts';
 import { runSelected } from './run-selected.ts';
 
@@ -9,10 +10,9 @@ export const alerts: Command<'alerts'> = async ({ file, suite = 'smoke', gate, .
     command: 'alerts',
   });
   if (!gate || flags.dryRun) return status;
-  if (findUnnoticed(results).length > 0) return exitStatus.failed;
-  const obstacle = findGateObstacle(results);
-  if (obstacle === undefined) return status;
-  terminal.say(obstacle);
-  // A failed suite fails even if the gate cannot decide.
-  return status === exitStatus.passed ? exitStatus.inconclusive : status;
+  const decided = decideAlertGate(results);
+  if (decided.outcome === 'failed') return exitStatus.failed;
+  if (decided.outcome === 'inconclusive') terminal.say(explainInconclusiveGate(decided));
+  // A failed suite fails even if the gate passes, or cannot decide.
+  return status === exitStatus.passed ? exitStatus[decided.outcome] : status;
 };
