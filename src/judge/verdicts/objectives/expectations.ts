@@ -3,28 +3,38 @@
  * forgotten.
  */
 
+import type { Objectives } from '../../formats/objectives.ts';
 import { listFragileTopics } from '../../numbers/fragile-topics.ts';
 import { getTraits, getValue, type Measure, type MeasuredRun } from '../../numbers/measures.ts';
-import { listMetrics } from '../../numbers/metrics.ts';
+import { listMetrics, type Metric } from '../../numbers/metrics.ts';
 import type { Expectation } from '../expectations.ts';
 import { findObjectives, listJudgedOutages, listLimits } from './limits.ts';
 
-/** @param own those of the experiment. A limit for the same measure replaces one that demands 0 */
-export function addObjectives(own: readonly Expectation[], run: MeasuredRun): Expectation[] {
-  const limits = listLimits(run);
-  const general = [...own, ...expectOfTopics(run), ...expectGuarantees(own, run)];
+/** @param ofExperiment the expectations that the experiment itself declares */
+export function addObjectives(ofExperiment: readonly Expectation[], run: MeasuredRun): Expectation[] {
+  const defaults = [...ofExperiment, ...expectWritableTopics(run), ...expectGuarantees(ofExperiment, run)];
+  const limits = expectLimits(run);
   return [
-    ...general.filter(({ measure, equals }) => equals !== 0 || !limits.has(measure)),
-    ...expectLimits(run).map((each) => ({ ...each, name: `${each.name} (your objective)` })),
-    ...(run.objectives?.risks?.triggered.length ? [noRisk] : []),
+    ...defaults.filter((each) => !isReplacedByLimit(each, limits)),
+    ...limits.map(labelAsObjective),
+    ...expectNoRisk(run),
   ];
 }
 
-const noRisk: Expectation = {
-  name: 'your own cluster survives this failure',
-  measure: 'risks.triggered',
-  equals: 0,
-};
+/** A team that allows 5 lost records must not fail because the experiment demands 0. */
+const isReplacedByLimit = ({ measure, equals }: Expectation, limits: readonly Expectation[]): boolean =>
+  equals === 0 && limits.some((limit) => limit.measure === measure);
+
+const labelAsObjective = (limit: Expectation): Expectation => ({
+  ...limit,
+  name: `${limit.name} (your objective)`,
+});
+
+/** Fails a run whose failure would trigger a computed risk, even if the test cluster survives it. */
+function expectNoRisk({ objectives }: MeasuredRun): Expectation[] {
+  if (!objectives?.risks?.triggered.length) return [];
+  return [{ name: 'your own cluster survives this failure', measure: 'risks.triggered', equals: 0 }];
+}
 
 /** Each has the label of its metric as its name. */
 export function expectLimits(run: MeasuredRun): (Expectation & { atMost: number })[] {
@@ -38,7 +48,7 @@ export function expectLimits(run: MeasuredRun): (Expectation & { atMost: number 
 }
 
 /** Each weak topic has its own expectation, so that the gate tells a new one from those that it knows. */
-function expectOfTopics(run: MeasuredRun): Expectation[] {
+function expectWritableTopics(run: MeasuredRun): Expectation[] {
   if (run.setup === undefined || run.otherTopics === null) return [];
   const fragile = listFragileTopics(run).map(({ topic }) => `topic ${topic}`);
   const judged = run.objectives?.risks?.topics.length ? 'your topics without a risk' : 'your topics';
@@ -49,20 +59,38 @@ function expectOfTopics(run: MeasuredRun): Expectation[] {
   }));
 }
 
-/** kafkajs reads in the group of the run, whose findings are those of the test topic. */
-const ofRunGroup: readonly Measure[] = ['safety.undelivered', 'safety.skipped', 'safety.offsetRewinds'];
-
-/** The declared guarantees besides `own`, except for libraries that the team does not use. */
-export function expectGuarantees(own: readonly Expectation[], run: MeasuredRun): Expectation[] {
+/** Expects 0 of each guarantee that a feature declares, unless `existing` covers its measure already. */
+export function expectGuarantees(existing: readonly Expectation[], run: MeasuredRun): Expectation[] {
   const objectives = findObjectives(run);
-  const damagesOnPurpose = own.some(({ measure, atLeast }) => atLeast && getTraits(measure).countsRecords);
-  if (objectives === undefined || objectives.isComparison || damagesOnPurpose) return [];
-  const foreign = ['kafkajs', ...run.workload.applications.map(({ client }) => client)].filter(
-    (client) => !objectives.clients.includes(client),
-  );
+  if (objectives === undefined || objectives.isComparison || existing.some(expectsDamage)) return [];
   return listMetrics(run)
-    .filter(({ role, total }) => role === 'guarantee' && total === undefined)
-    .filter(({ measure, owner = '' }) => !foreign.includes(ofRunGroup.includes(measure) ? 'kafkajs' : owner))
-    .filter(({ measure }) => getValue(run, measure) !== null && own.every((each) => each.measure !== measure))
+    .filter(isWholeGuarantee)
+    .filter((metric) => !isOfUnusedLibrary(metric, run, objectives))
+    .filter(({ measure }) => getValue(run, measure) !== null)
+    .filter(({ measure }) => !existing.some((each) => each.measure === measure))
     .map(({ measure, label }) => ({ name: `no ${label}`, measure, equals: 0 }));
+}
+
+/** Such an experiment damages records on purpose. */
+const expectsDamage = ({ measure, atLeast = 0 }: Expectation): boolean =>
+  atLeast > 0 && Boolean(getTraits(measure).countsRecords);
+
+/** A guarantee that is part of a total is judged through that total. */
+const isWholeGuarantee = ({ role, total }: Metric): boolean => role === 'guarantee' && total === undefined;
+
+/** kafkajs reads in the group of the run, whose findings are those of the test topic. */
+const measuresOfKafkajs: readonly Measure[] = [
+  'safety.undelivered',
+  'safety.skipped',
+  'safety.offsetRewinds',
+];
+
+function isOfUnusedLibrary(
+  { measure, owner = '' }: Metric,
+  run: MeasuredRun,
+  { clients }: Objectives,
+): boolean {
+  const library = measuresOfKafkajs.includes(measure) ? 'kafkajs' : owner;
+  const tested = ['kafkajs', ...run.workload.applications.map(({ client }) => client)];
+  return tested.includes(library) && !clients.includes(library);
 }
