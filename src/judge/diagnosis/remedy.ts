@@ -1,5 +1,6 @@
 /** The timeouts that one party has to change after an outage. The values are those of `recommend`. */
 
+import type { CauseKind } from '../../features/service/causes/index.ts';
 import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { Advice, Change, Outage } from '../analysis/timeouts/advise.ts';
@@ -95,9 +96,11 @@ function hasServiceWaited({ party, run, limitMs, value }: OutageMiss): boolean {
   return party === 'service' && kafkaMs <= limitMs && value > kafkaMs + reactionMs;
 }
 
+const hasServiceCause = ({ service }: Run, ...kinds: CauseKind[]): boolean =>
+  service?.causes.some(({ kind }) => kinds.includes(kind)) ?? false;
+
 const hasNeededBroker = ({ run, party }: OutageMiss): boolean =>
-  party === 'service' &&
-  Boolean(run.service?.causes.some(({ kind }) => ['needs-broker', 'stale-broker'].includes(kind)));
+  party === 'service' && hasServiceCause(run, 'needs-broker', 'stale-broker');
 
 /** With the new group protocols, the session of a consumer is a setting of the brokers. */
 const isTimeoutOfService = ({ library, key }: Change): boolean =>
@@ -148,8 +151,7 @@ function listSufferedFailures(miss: OutageMiss): Failure[] {
   const { run, party, advice } = miss;
   // A built-in service does not have the team's timeouts.
   if (party === 'service' && !advice?.team.hasService) return [];
-  const countsTransactions =
-    knowsTransactions(miss) || run.service?.causes.some(({ kind }) => kind === 'open-transaction');
+  const countsTransactions = knowsTransactions(miss) || hasServiceCause(run, 'open-transaction');
   const listCausedBy = (name = ''): Failure[] =>
     failures.filter(({ experiments, essentials }) => [...experiments, ...essentials].includes(name));
   const named = listCausedBy(splitAttackName(run.experiment).experiment);
@@ -166,8 +168,8 @@ function recognizeFailure({ run, advice }: OutageMiss): Failure | undefined {
   if (hasSilentLeader(run) || advice?.team.silentRequest) return brokerHang;
   if (run.faults.some(({ kind }) => hasEffect(kind, 'crashes')) && run.replication.leaderChanges)
     return brokerCrash;
-  const waits = ['long-session', 'no-leave', 'open-transaction', 'slow-rebalance'];
-  return run.service?.causes.some(({ kind }) => waits.includes(kind)) ? consumerCrash : undefined;
+  const hasWaited = hasServiceCause(run, 'long-session', 'no-leave', 'open-transaction', 'slow-rebalance');
+  return hasWaited ? consumerCrash : undefined;
 }
 
 /** Kafka has an estimate of its own only where its limit is lower than that of the clients. */
