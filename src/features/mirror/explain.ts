@@ -7,7 +7,7 @@ import { spellSetting } from './spelling.ts';
 
 type Changes = Partial<Record<SettingName, string>>;
 
-export interface Cause {
+export interface MirrorCause {
   /** For a setting in which the copy differs, the name of that setting. */
   id: string;
   about: 'skipped' | 'reread' | 'copy';
@@ -22,7 +22,7 @@ const advisedSeconds = 5;
 const advisedFlushMs = 5_000;
 const intervals = ['emit.checkpoints.interval.seconds', 'sync.group.offsets.interval.seconds'] as const;
 
-export const listCauses = (mirror: Mirror): Cause[] =>
+export const listCauses = (mirror: Mirror): MirrorCause[] =>
   [explainBeyondEnd, explainMissingOffsets, explainReread, explainDuplicates, explainAborted]
     .flatMap((explain) => explain(mirror) ?? [])
     .concat(explainDifferences(mirror));
@@ -45,7 +45,7 @@ const enable = ({ settings }: Mirror, ...names: SettingName[]): Changes =>
 
 const extrapolatesOffsets = ({ version }: Mirror): boolean => compareVersions(version, '3.4.1') < 0;
 
-function explainBeyondEnd(mirror: Mirror): Cause | undefined {
+function explainBeyondEnd(mirror: Mirror): MirrorCause | undefined {
   const groups = mirror.failover?.groups;
   if (!groupNames.some((group) => groups?.[group].offsets === 'beyond-end')) return undefined;
   const text = 'MirrorMaker committed offsets beyond the end of the copy';
@@ -59,7 +59,7 @@ function explainBeyondEnd(mirror: Mirror): Cause | undefined {
     : { id: 'offsets-beyond-end', about: 'skipped', text };
 }
 
-function explainMissingOffsets(mirror: Mirror): Cause | undefined {
+function explainMissingOffsets(mirror: Mirror): MirrorCause | undefined {
   const { settings, failover, newGroup, offsetReset } = mirror;
   const about = offsetReset === 'latest' ? 'skipped' : 'reread';
   const reset = `a group without offsets starts at the ${offsetReset === 'latest' ? 'end' : 'beginning'} (auto.offset.reset=${offsetReset})`;
@@ -84,7 +84,7 @@ function explainMissingOffsets(mirror: Mirror): Cause | undefined {
   return { id: 'new-group', about, text, changes: findGroups };
 }
 
-function explainReread(mirror: Mirror): Cause | undefined {
+function explainReread(mirror: Mirror): MirrorCause | undefined {
   if (getSyncIntervals(mirror.settings) === undefined || mirror.worst.reread === 0) return undefined;
   return {
     id: 'late-offsets',
@@ -94,7 +94,7 @@ function explainReread(mirror: Mirror): Cause | undefined {
   };
 }
 
-function explainDuplicates(mirror: Mirror): Cause | undefined {
+function explainDuplicates(mirror: Mirror): MirrorCause | undefined {
   const { duplicated, crashes, settings } = mirror;
   if (!duplicated || crashes === 0 || isExactlyOnce(settings)) return undefined;
   const name = 'offset.flush.interval.ms';
@@ -106,7 +106,7 @@ function explainDuplicates(mirror: Mirror): Cause | undefined {
   };
 }
 
-function explainAborted(mirror: Mirror): Cause | undefined {
+function explainAborted(mirror: Mirror): MirrorCause | undefined {
   const name = 'consumer.isolation.level';
   if (!mirror.aborted) return undefined;
   const text = `MirrorMaker copies aborted records as ordinary ones (${cite(mirror, name)})`;
@@ -120,8 +120,8 @@ const neverCopied =
 /** For most settings of a topic, the brokers' default has another name. */
 const alsoOfBrokers = ['min.insync.replicas', 'unclean.leader.election.enable'];
 
-function explainDifferences(mirror: Mirror): Cause[] {
-  return mirror.differences.map(({ name, primary, standby }): Cause => {
+function explainDifferences(mirror: Mirror): MirrorCause[] {
+  return mirror.differences.map(({ name, primary, standby }): MirrorCause => {
     if (name === 'replication.factor') {
       const text = `the copy has a replication factor of ${standby} instead of ${primary} (${cite(mirror, name)})`;
       return { id: name, about: 'copy', text, changes: { [name]: primary } };
@@ -139,7 +139,7 @@ function explainDifferences(mirror: Mirror): Cause[] {
 }
 
 /** The advised settings, as the user's file or the command line needs them. */
-export function spellChanges(mirror: Mirror, causes: readonly Cause[]): string[] {
+export function spellChanges(mirror: Mirror, causes: readonly MirrorCause[]): string[] {
   const changes: Changes = Object.assign({}, ...causes.map((each) => each.changes));
   return Object.entries(changes).map(([name, value]) => spellSetting(mirror, name as SettingName, value));
 }

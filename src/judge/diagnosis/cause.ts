@@ -13,7 +13,7 @@ export type CauseKind = keyof EvidenceByKind;
 export type RunCauseKind = Exclude<CauseKind, 'risk'>;
 
 /** `kind` decides the type of `evidence`, which is that of the worst occurrence. */
-export type Cause<Kind extends CauseKind = CauseKind> = {
+export type DiagnosedCause<Kind extends CauseKind = CauseKind> = {
   [Each in Kind]: { kind: Each; evidence: EvidenceByKind[Each] } & Consequences;
 }[Kind];
 
@@ -34,7 +34,7 @@ interface Consequences {
   /** What the changes do not achieve, unless a worse cause has the same remark. */
   remarks: Remark[];
   /** The misses that this risk explains, or shorter outages that need no further changes. */
-  includes: Cause<RunCauseKind>[];
+  includes: DiagnosedCause<RunCauseKind>[];
 }
 
 export interface Occurrence {
@@ -46,8 +46,8 @@ export interface Occurrence {
   value?: number;
 }
 
-export const getSize = ({ occurrences }: Cause): number => occurrences[0]?.value ?? 0;
+export const getSize = ({ occurrences }: DiagnosedCause): number => occurrences[0]?.value ?? 0;
 
-export const occursIn = (cause: Cause, run: { index: number }): boolean =>
+export const occursIn = (cause: DiagnosedCause, run: { index: number }): boolean =>
   cause.occurrences.some(({ index }) => index === run.index) ||
   cause.includes.some((each) => occursIn(each, run));

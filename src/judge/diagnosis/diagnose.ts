@@ -24,7 +24,7 @@ import { groupRepeats } from '../numbers/repeats.ts';
 import { listUsedAcceptances } from '../verdicts/objectives/acceptances.ts';
 import { listJudgedOutages } from '../verdicts/objectives/limits.ts';
 import { type AnyOutcome, getFinalResults, getSuiteOutcome, sortWorstFirst } from '../verdicts/outcomes.ts';
-import { type Cause, occursIn } from './cause.ts';
+import { type DiagnosedCause, occursIn } from './cause.ts';
 import { listCausesOfUsedService, listDependentMisses, listEarlierFailures } from './certainty.ts';
 import { listDistinctChanges, type SettingChange } from './changes.ts';
 import { findCauses } from './find-causes.ts';
@@ -41,7 +41,7 @@ export interface Diagnosis {
    */
   verdict: 'missed' | 'worse' | 'unjudged' | 'incomplete' | 'met';
   /** The worst comes first. */
-  causes: Cause[];
+  causes: DiagnosedCause[];
   /** The changes of all causes, each once. */
   changes: SettingChange[];
   /** Whose outages were judged. */

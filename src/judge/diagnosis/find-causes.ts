@@ -3,7 +3,7 @@ import { findBlamedHop } from '../../features/service/measure/clients.ts';
 import { listDistinctRemarks, type Remark } from '../analysis/timeouts/remarks.ts';
 import type { Risk } from '../formats/risks.ts';
 import type { Result } from '../formats/suite-json.ts';
-import { type Cause, getSize, harms, type RunCauseKind } from './cause.ts';
+import { type DiagnosedCause, getSize, harms, type RunCauseKind } from './cause.ts';
 import { findHiddenWait } from './causes/blocking-topic.ts';
 import { outageRules, unmetRules } from './causes/index.ts';
 import { explainsMiss } from './causes/risk.ts';
@@ -14,12 +14,12 @@ import { type Explanation, listMisses, type Miss, type OutageMiss } from './miss
 import { findRemedy } from './remedy.ts';
 import { unifyStalls } from './same-stall.ts';
 
-type RunCause = Cause<RunCauseKind>;
+type RunCause = DiagnosedCause<RunCauseKind>;
 type DiagnosedRun = Pick<Result, 'experiment' | 'index' | 'outcome' | 'run'>;
 type Explained = Explanation<unknown> & { kind: string; miss?: Miss; remarks?: Remark[] };
 
 /** @returns the worst first */
-export function findCauses(results: readonly DiagnosedRun[], risks: readonly Risk[] = []): Cause[] {
+export function findCauses(results: readonly DiagnosedRun[], risks: readonly Risk[] = []): DiagnosedCause[] {
   const found = results.flatMap((result) => explainRun(result).map((each) => ({ ...each, result })));
   const byRisk = Map.groupBy(found, ({ kind, miss }) =>
     risks.find((risk) => miss && explainsMiss(risk, miss, kind)),
@@ -113,7 +113,7 @@ function toRiskCause(
   all: readonly Risk[],
   includes: RunCause[],
   results: readonly DiagnosedRun[],
-): Cause {
+): DiagnosedCause {
   // One rule can find several risks.
   const number = all.filter(({ name }) => name === risk.name).indexOf(risk) + 1;
   return {

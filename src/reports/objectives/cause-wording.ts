@@ -6,7 +6,7 @@ import { growthAdvice } from '../../features/service/growth.ts';
 import { quoteErrors } from '../../features/service/quote-errors.ts';
 import type { Failure } from '../../judge/analysis/timeouts/failures.ts';
 import { brokerCrash, brokerHang, getFailure, slowFollower } from '../../judge/analysis/timeouts/failures.ts';
-import type { Cause, Occurrence, RunCauseKind } from '../../judge/diagnosis/cause.ts';
+import type { DiagnosedCause, Occurrence, RunCauseKind } from '../../judge/diagnosis/cause.ts';
 import type { EvidenceByKind } from '../../judge/diagnosis/causes/index.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { explainUnmet } from '../../judge/verdicts/checks/experiment.ts';
@@ -98,7 +98,7 @@ const wording: {
 };
 
 export const wordCause = <Kind extends RunCauseKind>(
-  { kind, evidence }: Cause<Kind>,
+  { kind, evidence }: DiagnosedCause<Kind>,
   worst: ShownOccurrence,
 ): Wording => wording[kind](evidence, worst);
 
@@ -112,7 +112,7 @@ const describeWait = ({ cause }: Failure, setting: string | undefined): string =
 
 /** In the same words as the reason of the run. */
 export function describeMiss(
-  cause: Cause<RunCauseKind>,
+  cause: DiagnosedCause<RunCauseKind>,
   shown: ShownOccurrence,
   worst: ShownOccurrence,
 ): string {

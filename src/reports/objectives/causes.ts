@@ -7,7 +7,7 @@ import { locateDamagedInputs, locateDelay } from '../../features/service/locate-
 import { affectedFileName } from '../../features/service/measure/affected-inputs.ts';
 import { nameFirstInputs } from '../../features/service/name-inputs.ts';
 import {
-  type Cause,
+  type DiagnosedCause,
   getSize,
   type Occurrence,
   occursIn,
@@ -49,7 +49,7 @@ interface Night extends Pick<Results, 'patched' | 'unpatched'> {
 }
 
 export function describeCauses(
-  causes: readonly Cause[],
+  causes: readonly DiagnosedCause[],
   night: Night,
   dependentMisses: readonly DependentMiss[] = [],
 ): WordedCause[] {
@@ -92,7 +92,7 @@ export function labelRun(result: ShownRun, all: readonly ShownRun[]): string {
 
 /** Names the setting that matters most. The advice has all settings, with their values. */
 function nameChange(
-  { kind, party, evidence, changes }: Cause,
+  { kind, party, evidence, changes }: DiagnosedCause,
   earlier: readonly SettingChange[],
 ): string | undefined {
   if (changes.length === 0 || kind === 'unexplained-outage') return undefined;
@@ -108,7 +108,7 @@ function nameChange(
 }
 
 /** @param located a service whose place in its chain was named already */
-function describeCause(cause: Cause<RunCauseKind>, night: Night, located?: string): Wording {
+function describeCause(cause: DiagnosedCause<RunCauseKind>, night: Night, located?: string): Wording {
   const [shown] = listShown(cause, night);
   const { action, evidence = [], advice = [] } = wordCause(cause, shown!);
   const locate = cause.kind === 'service-damage' ? locateDamagedInputs : locateDelay;
@@ -131,7 +131,7 @@ function describeCause(cause: Cause<RunCauseKind>, night: Night, located?: strin
 const detailedRuns = 3;
 
 /** What happened in which runs, the worst first. */
-export function describeHarm(cause: Cause, night: Night): string[] {
+export function describeHarm(cause: DiagnosedCause, night: Night): string[] {
   if (cause.kind === 'risk') return cause.includes.flatMap((each) => describeHarm(each, night));
   const shown = listShown(cause, night);
   if (cause.harm === 'outage') {
@@ -159,7 +159,7 @@ export function describeHarm(cause: Cause, night: Night): string[] {
   ];
 }
 
-function listInputs(cause: Cause, night: Night): Pick<WordedCause, 'inputs' | 'file'> {
+function listInputs(cause: DiagnosedCause, night: Night): Pick<WordedCause, 'inputs' | 'file'> {
   const shown = [cause, ...cause.includes].flatMap((each) =>
     each.kind === 'service-damage' && each.party === 'service' ? listShown(each, night) : [],
   );
@@ -181,7 +181,7 @@ function listInputs(cause: Cause, night: Night): Pick<WordedCause, 'inputs' | 'f
 /** The problem of a risk names no more topics than this. */
 const namedTopics = 3;
 
-function describeRisk(cause: Cause<'risk'>, night: Night): Wording {
+function describeRisk(cause: DiagnosedCause<'risk'>, night: Night): Wording {
   const { name, problem, command, fragileTopics = [] } = cause.evidence;
   const action = capitalize(cause.evidence.remedy);
   const source = `computed from ${findPatchedPath(name, night.patched ?? []) ?? 'your files'} (${name})`;
@@ -206,7 +206,7 @@ function describeRisk(cause: Cause<'risk'>, night: Night): Wording {
   return { action, evidence, advice: command ? [`To see the loss: ${programName} ${command}`] : [] };
 }
 
-const listShown = ({ occurrences }: Cause, night: Night): ShownOccurrence[] =>
+const listShown = ({ occurrences }: DiagnosedCause, night: Night): ShownOccurrence[] =>
   occurrences.map((each) => ({ ...findResult(each, night), ...each }));
 
 const findResult = ({ index }: Occurrence, { results }: Night): ShownRun =>

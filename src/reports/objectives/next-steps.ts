@@ -3,7 +3,7 @@
 import { formatCommand } from '../../base/format-command.ts';
 import { programName } from '../../base/program-name.ts';
 import { joinWithAnd } from '../../base/text/words.ts';
-import type { Cause } from '../../judge/diagnosis/cause.ts';
+import type { DiagnosedCause } from '../../judge/diagnosis/cause.ts';
 import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import type { PatchedFile } from '../../judge/formats/patch.ts';
 import { patchName } from '../../judge/formats/patch.ts';
@@ -32,7 +32,11 @@ export function splitSuggestion(step: string): [words: string, command?: string]
 export const explainHowToContinue = (night: Night): string =>
   suggestRepetition('The runs were interrupted. To continue', night);
 
-export function listNextSteps(causes: readonly Cause[], night: Night, isInterrupted: boolean): string[] {
+export function listNextSteps(
+  causes: readonly DiagnosedCause[],
+  night: Night,
+  isInterrupted: boolean,
+): string[] {
   const misses = causes.filter(({ harm }) => harm !== 'unjudged');
   const steps = misses.length === 0 ? [] : listChangeSteps(misses, night);
   if (isInterrupted) return [...steps, explainHowToContinue(night)];
@@ -40,7 +44,10 @@ export function listNextSteps(causes: readonly Cause[], night: Night, isInterrup
   return causes.length > 0 ? [suggestRepetition('To repeat what could not be judged', night)] : [];
 }
 
-function listChangeSteps(causes: readonly Cause[], { patched = [], unpatched = [] }: Night): string[] {
+function listChangeSteps(
+  causes: readonly DiagnosedCause[],
+  { patched = [], unpatched = [] }: Night,
+): string[] {
   const changes = causes.flatMap(({ changes }) => changes);
   const copies = patched.filter(({ isCopy }) => isCopy);
   const [ofService] = changes.flatMap(
@@ -49,7 +56,7 @@ function listChangeSteps(causes: readonly Cause[], { patched = [], unpatched = [
 
   const isInPatch = (change: SettingChange): boolean =>
     findPatchedPath(getChangeKey(change), patched) !== undefined;
-  const isPatched = (cause: Cause): boolean =>
+  const isPatched = (cause: DiagnosedCause): boolean =>
     cause.kind === 'risk'
       ? findPatchedPath(cause.evidence.name, patched) !== undefined
       : cause.changes.length > 0 && cause.changes.every(isInPatch);

@@ -1,5 +1,5 @@
 /** The causes of a failed run, printed while the night goes on. */
-import { type Cause, occursIn } from '../../judge/diagnosis/cause.ts';
+import { type DiagnosedCause, occursIn } from '../../judge/diagnosis/cause.ts';
 import { diagnose } from '../../judge/diagnosis/diagnose.ts';
 import type { Result, Results } from '../../judge/formats/suite-json.ts';
 import { hasAnswer } from '../objectives/answer.ts';
@@ -10,7 +10,7 @@ import { formatCause, listCauseLines } from '../objectives/text.ts';
 export function trackFindings(about: Omit<Results, 'results'>, folder: string): (result: Result) => string[] {
   /** The experiment with which each cause was explained. */
   const explained = new Map<string, string>();
-  const describe = (cause: Cause, result: Result): string => {
+  const describe = (cause: DiagnosedCause, result: Result): string => {
     // Remarks on the settings can wait for the answer. Without settings, they are the only advice.
     const brief = cause.changes.length > 0 ? { ...cause, remarks: [] } : cause;
     const worded = describeCauses([brief], { results: [result] })[0]!;

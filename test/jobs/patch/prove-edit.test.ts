@@ -4,7 +4,7 @@ import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { PatchRefusal } from '../../../src/jobs/patch/file-edit.ts';
 import { proveEdit } from '../../../src/jobs/patch/prove-edit.ts';
-import type { Cause } from '../../../src/judge/diagnosis/cause.ts';
+import type { DiagnosedCause } from '../../../src/judge/diagnosis/cause.ts';
 import type { SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
@@ -158,7 +158,7 @@ test.each(['a=1 b=1 $V # c', 'a=2 b=2 $V # c', 'a=2 b=1 # c', 'a=2 b=1 $V'])(
 test('says that the brokers come first if the patch has only the clients', () => {
   const { patched } = applyPatch('clientConfig', { 'client.properties': 'acks=all\n' }, both);
   const advise = (changes: SettingChange[]): string =>
-    listNextSteps([{ harm: 'outage', changes } as Cause], { patched }, false).join();
+    listNextSteps([{ harm: 'outage', changes } as DiagnosedCause], { patched }, false).join();
   expect(advise([...both, lag])).toContain('Change the brokers before');
   expect(advise(both)).not.toContain('Change the brokers before');
 });
