@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { CauseKind } from '../../src/features/service/causes/index.ts';
 import type { GuaranteeId } from '../../src/features/service/guarantees/index.ts';
 import type { Project } from '../live/libraries/project.ts';
@@ -40,11 +40,15 @@ export const findExperiment = (name: string): string =>
 
 export const findInput = (file: string): string => join(import.meta.dirname, 'inputs', file);
 
+/** These experiments break no broker, and one broker takes a third of the processor time. */
+const needsOnlyOneBroker = /^(service-(?!starts)|store-|record-|partitions-|offsets-|send-|commit-|coordinator-is-slow)/;
+
 export function toProject(each: Case): Project {
   const changes = (['producer', 'consumer'] as const).flatMap((target) =>
     Object.entries(each[target] ?? {}).map(([name, value]) => ({ target, name, value })),
   );
   // The default would wait two minutes for each service that is stuck.
-  const keys = { patience: '40s', 'input-rate': 10, ...each.keys };
+  const brokers = needsOnlyOneBroker.test(basename(each.experiment)) && { brokers: 1 };
+  const keys = { patience: '40s', 'input-rate': 10, ...brokers, ...each.keys };
   return { ...each, changes, experiments: [each.experiment], keys };
 }
