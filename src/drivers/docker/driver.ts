@@ -3,6 +3,7 @@
 import type Docker from 'dockerode';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
+import { pluralize } from '../../base/text/words.ts';
 import type { Driver, RuleFile } from '../../model/cluster/driver.ts';
 import { isInitialNode } from '../../model/cluster/migration.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
@@ -48,13 +49,14 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
       const options = { ...request, image, images, toxiproxyImage, monitoring };
       const { topology } = request;
       const nodes = topology.nodes.filter((node) => isInitialNode(topology, node));
-      progress(`booting ${nodes.length} nodes`);
+      progress(`booting ${pluralize(nodes.length, 'node')}`);
       const engine = await reconnect();
       using untilBooted = new DisposableStack();
       untilBooted.use(cleanAfterThisProcess());
       const cluster = await bootCluster(engine, newClusterId(), options, signal);
       const cleaning = untilBooted.move();
-      progress(`all ${nodes.length} nodes are ready after ${(cluster.bootMs / 1000).toFixed(1)} s`);
+      const ready = nodes.length === 1 ? 'the node is ready' : `all ${nodes.length} nodes are ready`;
+      progress(`${ready} after ${(cluster.bootMs / 1000).toFixed(1)} s`);
       return {
         ...cluster,
         async release(how) {

@@ -89,7 +89,9 @@ export function summarizeService(
     row(
       'service-warning',
       'Warning',
-      service.guarantees?.flatMap(({ warning }) => warning ?? []),
+      causes.some(({ kind }) => kind === 'commit-too-low')
+        ? []
+        : service.guarantees?.flatMap(({ warning }) => warning ?? []),
       { isEssential: true },
     ),
     ...describeStalls(service),
