@@ -41,14 +41,15 @@ export const findExperiment = (name: string): string =>
 export const findInput = (file: string): string => join(import.meta.dirname, 'inputs', file);
 
 /** These experiments break no broker, and one broker takes a third of the processor time. */
-const needsOnlyOneBroker = /^(service-(?!starts)|store-|record-|partitions-|offsets-|send-|commit-|coordinator-is-slow)/;
+const needsOnlyOneBroker =
+  /^(service-(?!starts)|store-|record-|partitions-|offsets-|send-|commit-|coordinator-is-slow)/;
 
 export function toProject(each: Case): Project {
   const changes = (['producer', 'consumer'] as const).flatMap((target) =>
     Object.entries(each[target] ?? {}).map(([name, value]) => ({ target, name, value })),
   );
   // The default would wait two minutes for each service that is stuck.
-  const brokers = needsOnlyOneBroker.test(basename(each.experiment)) && { brokers: 1 };
-  const keys = { patience: '40s', 'input-rate': 10, ...brokers, ...each.keys };
+  const isOneEnough = needsOnlyOneBroker.test(basename(each.experiment)) && each.keys?.topics === undefined;
+  const keys = { patience: '40s', 'input-rate': 10, ...(isOneEnough && { brokers: 1 }), ...each.keys };
   return { ...each, changes, experiments: [each.experiment], keys };
 }

@@ -121,7 +121,7 @@ while not stop.is_set():
         # Like a framework that takes a revocation for an error, and restarts its consumer after a pause.
         consumer.close()
         revoked.clear()
-        time.sleep(1)
+        time.sleep(int(os.environ["KAFKA_CHAOS_INSTANCE"]))
         consumer = start_consumer()
 
 consumer.close()
