@@ -37,6 +37,7 @@ export const handlers: Cases = {
     truth: 'It commits without a flush, so a crash loses records. Its second consumer is harmless.',
     ...python,
     args: ['skips-flush', 'broadcasts'],
+    unchecked: ['commits-follow-work'],
     experiment: 'service-dies-before-output',
     broken: ['no-loss'],
     causes: ['early-commit'],

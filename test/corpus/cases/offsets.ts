@@ -29,6 +29,7 @@ export const offsets: Cases = {
     truth: 'It seeks to offset 0 at each start. A second consumer, in a new group each time, is harmless.',
     ...python,
     args: ['seeks-to-start', 'broadcasts'],
+    unchecked: ['commits-follow-work'],
     broken: ['restart-resumes'],
     causes: ['rewind'],
   },
@@ -84,6 +85,7 @@ export const offsets: Cases = {
     truth: 'It is correct. Its second consumer has a new group at each start, and never commits.',
     ...python,
     args: ['broadcasts'],
+    unchecked: ['commits-follow-work'],
   },
   'one-client-id': {
     truth: 'It is correct. Two consumers with the same client id read two topics in two groups.',

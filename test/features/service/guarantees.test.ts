@@ -119,6 +119,13 @@ describe('a restart at 30 s', () => {
     });
   });
 
+  test('may fill a cache with a new group that commits', () => {
+    const cache = [told(31.9, -1, 'cache'), fetch(32, 0), commit(32.5, 'in-0', 100, 'cache')];
+    expect(judge('restart-resumes', [...restart, ...commitUntil(60, 'in-0'), ...cache]).verdict?.state).toBe(
+      'held',
+    );
+  });
+
   test('is not checked if some requests are missing', () => {
     const service = resumeAt(0, ...commitUntil(29, 'in-0'), oldWork, [31, { kind: 'wire-gap' }]);
     expect(service.verdict?.state).toBe('not-checked');
@@ -129,9 +136,15 @@ test.each<[string, number[], string]>([
   ['a burst that ends', [21, 22, 23, 24, 25, 26, 27], 'held'],
   ['one just before the end', [95], 'not-checked'],
   ['a fast loop', Array.from({ length: 26 }, (_, i) => 21 + 3 * i), 'broken'],
+  ['a slow loop that began before the catch-up', [55, 70, 85], 'not-checked'],
   ['a slow loop', [25, 40, 55, 70, 85], 'broken'],
 ])('the group settles after %s: %s', (_, seconds, state) => {
-  const events = [fault(), client({ group: 'billing' }), caughtUp(20), ...generations(seconds)];
+  const events = [
+    fault(),
+    client({ group: 'billing' }),
+    caughtUp(seconds.length === 3 ? 90 : 20),
+    ...generations(seconds),
+  ];
   expect(judge('group-settles', events).verdict?.state).toBe(state);
 });
 

@@ -31,7 +31,7 @@ const listGroups = (partitions: readonly PartitionProgress[], areCommitting: boo
 
 /** The largest first. */
 function listLags(progress: ServiceProgress): Lag[] {
-  const partitions = listJudged(progress).filter(({ source }) => progress.caughtUp!.offsets[source]! > 0);
+  const partitions = listJudged(progress);
   const committing = listGroups(partitions, true);
   const lags = partitions.flatMap((partition) =>
     partition.readers

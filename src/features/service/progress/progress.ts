@@ -177,15 +177,18 @@ function listGroups({ wire, states, changes }: ProgressEvidence): GroupProgress[
 
 /**
  * Whether a restart would still bring the record at this place, because a group reads its topic and has not
- * passed it. A group that never commits has passed whatever it has fetched.
+ * passed it. If no group commits, the service has passed whatever it has fetched.
  */
 export function isAhead({ partitions }: ServiceProgress, place: { source: string; offset: number }): boolean {
-  const ofTopic = partitions.filter(({ source }) => getTopic(source) === getTopic(place.source));
-  const readers = ofTopic.flatMap(({ readers }) => readers);
-  const own = ofTopic.find(({ source }) => source === place.source);
+  const listReaders = (some: readonly PartitionProgress[]): Reader[] =>
+    some.flatMap(({ readers }) => readers).filter(({ isAlive }) => isAlive);
+  const readers = listReaders(partitions.filter(({ source }) => getTopic(source) === getTopic(place.source)));
   // A share group can acknowledge later records, and never deliver this one again.
   if (readers.length === 0 || readers.some(({ protocol }) => protocol === 'share')) return false;
-  const commits = readers.some(({ committed }) => committed.length > 0);
-  const passed = commits ? own?.readers.flatMap(({ committed }) => committed) : own?.fetched;
-  return findHighest(passed ?? []) <= place.offset;
+  const own = partitions.find(({ source }) => source === place.source);
+  const committing = listReaders(partitions).filter(({ committed }) => committed.length > 0);
+  const lines = readers
+    .filter(({ group }) => committing.some((each) => each.group === group))
+    .map(({ group }) => own?.readers.find((each) => each.group === group)?.committed ?? []);
+  return (lines.length > 0 ? lines : [own?.fetched ?? []]).some((line) => findHighest(line) <= place.offset);
 }

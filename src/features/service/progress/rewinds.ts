@@ -4,7 +4,7 @@
  */
 import type { CauseEvidence } from '../causes/evidence.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
-import { sliceNs } from '../measure/wire-history.ts';
+import { type Requests, sliceNs } from '../measure/wire-history.ts';
 import {
   findHighest,
   type PartitionProgress,
@@ -77,12 +77,15 @@ function findRewind(
   const fetch = later.find(({ offset }) => offset < floor);
   if (fetch === undefined || readers.some((reader) => hasKafkaLostCommit(reader, fetch, faultNs)))
     return undefined;
-  const hasCommittedLess = readers.some(({ ownCommits }) =>
-    ownCommits.some(({ atNs, offset }) => atNs > fetch.atNs - sliceNs && offset < committedFloor),
-  );
+  const hasCommittedLess = readers.some(({ committed, ownCommits }) => {
+    const ownFloor = findHighest(committed, faultNs);
+    return ownCommits.some(({ atNs, offset }) => atNs > fetch.atNs - sliceNs && offset < ownFloor);
+  });
   // Another consumer of the service may have read the topic, for example to fill a cache.
   if (!wasRepeated(fetch.atNs) && !hasCommittedLess) return showsRepeats ? undefined : 'hidden-by-output';
-  if (wire!.requests.some(({ outcome }) => outcome === 'OFFSET_OUT_OF_RANGE')) return 'out-of-range';
+  const isReset = ({ outcome, fromNs, toNs }: Requests): boolean =>
+    outcome === 'OFFSET_OUT_OF_RANGE' && toNs > faultNs && fromNs < fetch.atNs + sliceNs;
+  if (wire!.requests.some(isReset)) return 'out-of-range';
 
   const findCommitted = (reader: Reader): number =>
     findHighest([...reader.committed, ...reader.ownCommits], fetch.atNs);

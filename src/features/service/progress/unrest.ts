@@ -16,14 +16,28 @@ export interface Unrest {
   isEndless: boolean;
 }
 
+const listIntervals = (timesNs: readonly number[]): number[] =>
+  timesNs.slice(1).map((atNs, index) => atNs - timesNs[index]!);
+
+/**
+ * A slow loop, as with poll timeouts, is quiet for long between its rounds. A round can be several rebalances.
+ * @returns 0 unless the last two quiet periods had a similar length
+ */
+function findPeriodNs(rebalancesNs: readonly number[]): number {
+  const last = listIntervals(rebalancesNs)
+    .filter((ns) => ns > quietNs / 1.5)
+    .slice(-2);
+  return last.length === 2 && Math.max(...last) < 1.5 * Math.min(...last) ? Math.max(...last) : 0;
+}
+
 /** The groups that have not been quiet for long enough, the worst first. */
 export function listUnrest(progress: ServiceProgress, healedNs = Infinity): Unrest[] {
   const { groups, interruptions, caughtUp, untilNs } = progress;
   const sinceNs = Math.max(caughtUp?.timeNs ?? healedNs, interruptions.at(-1)?.toNs ?? 0);
   const restless = groups.flatMap(({ id, rebalancesNs }) => {
     const needless = rebalancesNs.filter((atNs) => atNs > sinceNs);
-    const intervalNs = needless.length > 1 ? needless.at(-1)! - needless.at(-2)! : 0;
-    if (untilNs - (rebalancesNs.at(-1) ?? -Infinity) > Math.max(quietNs, 2 * intervalNs)) return [];
+    const periodNs = Math.max(listIntervals(needless).at(-1) ?? 0, findPeriodNs(rebalancesNs));
+    if (untilNs - (rebalancesNs.at(-1) ?? -Infinity) > Math.max(quietNs, 1.5 * periodNs)) return [];
     const isEndless = needless.length >= manyRebalances && untilNs - sinceNs > longNs;
     return { group: id, sinceNs, rebalances: needless.length, isEndless };
   });

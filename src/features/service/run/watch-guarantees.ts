@@ -33,10 +33,13 @@ const briefMs = 11_000;
 const pollMs = 250;
 const drainMs = 2_000;
 
+/** Leaves out the partitions that have got no record since their topic was opened. */
 export async function findEnds(topics: readonly ServiceTopic[]): Promise<Offsets> {
   const ends = await Promise.all(
-    topics.map(async ({ name, findEnds }) =>
-      Array.from(await findEnds(), ([partition, end]) => [namePartition(name, partition), end]),
+    topics.map(async ({ name, firstOffsets, findEnds }) =>
+      [...(await findEnds())]
+        .filter(([partition, end]) => end > (firstOffsets.get(partition) ?? 0))
+        .map(([partition, end]) => [namePartition(name, partition), end]),
     ),
   );
   return Object.fromEntries(ends.flat());
@@ -46,20 +49,23 @@ export async function findEnds(topics: readonly ServiceTopic[]): Promise<Offsets
 export async function watchGuarantees(service: WarmService): Promise<GuaranteeWatch> {
   const { currentRun, inputs, progress, rate, isPatient, signal } = service;
   const limitMs = Math.max(service.patienceMs, minLimitMs);
-  const firstWork = { offsets: await findEnds(service.read), atMs: performance.now() };
-  /** They have taken long once. Waiting for them in each run would make a night much longer. */
+  /** How far the service had come after its warm-up, and after each run. */
+  const marks = [{ offsets: await findEnds(service.read), atMs: performance.now() }];
+  /** They have taken long once. To keep a night short, later runs wait for them only if old work is affected. */
   const slow = new Set<ServiceGuarantee>();
 
-  const isOld = (): boolean => performance.now() - firstWork.atMs > limitMs;
+  const findOldWork = (): Offsets | undefined =>
+    marks.findLast(({ atMs }) => performance.now() - atMs > limitMs)?.offsets;
   const canShowRewind = async (): Promise<boolean> => {
     const { partitions, hasRequests } = currentRun.getProgress();
-    const hasFloor = ([source, end]: [string, number]): boolean =>
-      end === 0 || hasCommittedFloor(partitions.find((each) => each.source === source));
-    return isOld() || !hasRequests || Object.entries(firstWork.offsets).every(hasFloor);
+    const hasFloor = (source: string): boolean =>
+      hasCommittedFloor(partitions.find((each) => each.source === source));
+    return findOldWork() !== undefined || !hasRequests || Object.keys(marks[0]!.offsets).every(hasFloor);
   };
   const listPending = (): ServiceGuarantee[] => {
     const now = currentRun.getProgress();
-    return serviceGuarantees.filter((each) => !slow.has(each) && each.needsTime?.(now));
+    const ofOldWork = { ...now, caughtUp: { ...now.caughtUp!, offsets: findOldWork() ?? {} } };
+    return serviceGuarantees.filter((each) => each.needsTime?.(slow.has(each) ? ofOldWork : now));
   };
   const isDecided = async (): Promise<boolean> => listPending().length === 0;
   const waitForVerdicts = async (): Promise<boolean> => {
@@ -77,13 +83,15 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
       const mustWait = endsInstance && isPatient;
       if (mustWait && !(await waitUntil(canShowRewind, { atMostMs: briefMs, pollMs, signal }))) {
         currentRun.say(
-          `the service has not committed yet; waiting up to ${formatDuration(limitMs)}, so that a restart shows whether it repeats old work`,
+          `a consumer of the service has not committed yet; waiting up to ${formatDuration(limitMs)}, so that a restart shows whether it repeats old work`,
         );
         await waitUntil(canShowRewind, { atMostMs: limitMs, pollMs, signal });
       }
-      if (isOld()) currentRun.emit({ kind: 'old-work', offsets: firstWork.offsets, ageMs: limitMs });
+      const offsets = findOldWork();
+      if (offsets) currentRun.emit({ kind: 'old-work', offsets, ageMs: limitMs });
     },
     async watchAtRest(offsets) {
+      marks.push({ offsets, atMs: performance.now() });
       currentRun.emit({ kind: 'service-caught-up', offsets, limitMs });
       if (await isDecided()) return true;
       // Some services commit only when they get a record.
