@@ -28,9 +28,6 @@ test('Java also gets the sentence for Spring, and Spring falls back to the one f
 
 test('several remedies name each library once', () => {
   const text = spellInLibrary(['await-send', 'commit-after-handling'], 'java').join(' ');
-  expect(text.match(/In the Java client|In Spring Kafka/g)).toEqual([
-    'In the Java client',
-    'In Spring Kafka',
-  ]);
+  expect(text.match(/the Java client|Spring Kafka/g)).toEqual(['the Java client', 'Spring Kafka']);
   expect(text).toMatch(/\.join\(\).*acknowledge\(\)/);
 });

@@ -46,10 +46,12 @@ export interface Wording {
   /** A short imperative. */
   action: string;
   evidence: string;
-  /** It holds for every library. */
+  /** What must become true. It holds for every library, and also if a framework owns the poll loop. */
   advice: string;
   /** The tables in model/cluster/libraries say how the service's own library spells them. */
   remedies?: CodeRemedy[];
+  /** What to do if the advice does not apply. It follows the remedies. */
+  otherwise?: string;
 }
 
 export interface CauseDeclaration<Kind extends string = string> {
@@ -69,7 +71,7 @@ export interface CauseDeclaration<Kind extends string = string> {
   isSymptom?: true;
   /** @returns undefined unless the evidence shows the cause */
   find(evidence: CauseEvidence): Finding | undefined;
-  /** @param library the name of the service's client library */
+  /** @param library completes "try a newer version of …" */
   word(found: Finding, library: string): Wording;
 }
 

@@ -19,8 +19,9 @@ export const dropoutCauses = {
     word: ({ exits = 0, api }) => ({
       action: 'Handle the error that ends the service',
       evidence: `the service exited by itself ${pluralize(exits, 'time')}${api ? `, just after a failed ${api} request` : ''}`,
-      advice: 'Requests fail in every failover and restart of a broker, so retry them until Kafka is back.',
-      remedies: api === 'Produce' ? ['retry-send'] : [],
+      advice:
+        'Requests fail in every failover and restart of a broker, so the service must retry them until Kafka is back.',
+      remedies: api === 'Produce' ? ['retry-send', 'survive-error'] : ['survive-error'],
     }),
   },
   'slow-handler': {
@@ -32,8 +33,10 @@ export const dropoutCauses = {
       evidence:
         'a consumer dropped out of the group although its instance was running, which is typical of a handler that is slower than max.poll.interval.ms, or of a process that gets too little CPU time',
       advice:
-        'Handle fewer records between two polls, or allow more time between them. But if the log shows that the service closed its consumer after an error, fix that error instead.',
+        'Each batch must be finished before the group gives up on its consumer, so take fewer records at a time, or allow more time.',
       remedies: ['slow-handler'],
+      otherwise:
+        'If the log shows that the service closed its consumer after an error, fix that error instead.',
     }),
   },
 } as const satisfies CauseDeclarations;

@@ -5,7 +5,7 @@ import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from '..
 import { groupBySource, type JudgedInput } from '../measure/ledger.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
 import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
-import { countInputs, describeOffsets, useTransactions } from './phrases.ts';
+import { acceptDuplicates, countInputs, describeOffsets, useTransactions } from './phrases.ts';
 import { listWrites } from './trace-losses.ts';
 
 const rewinds = ['rewind', 'changing-group', 'never-commits'] as const;
@@ -23,7 +23,8 @@ export const duplicateCauses = {
       action: 'Make the write idempotent',
       evidence: `the write is not idempotent: ${countInputs(cause)} had more than one result`,
       advice:
-        'Recognize the id of a record that was already handled, for example with a unique key and INSERT … ON CONFLICT DO NOTHING. If duplicates are acceptable, use --expect at-least-once.',
+        'Recognize the id of a record that was already handled, for example with a unique key and INSERT … ON CONFLICT DO NOTHING.',
+      otherwise: `${acceptDuplicates}.`,
     }),
   },
   'commit-too-low': {
@@ -45,7 +46,8 @@ export const duplicateCauses = {
     word: (cause) => ({
       action: 'Commit on shutdown',
       evidence: `offsets are not committed on shutdown: after an instance had received SIGTERM, ${describeOffsets(cause)}`,
-      advice: 'On SIGTERM, finish the current records, flush the producer, commit, and close the consumer.',
+      advice:
+        'After SIGTERM, the service must finish its current records, flush its producer and commit before it exits. If a framework runs the consumer, turn on its graceful shutdown.',
       remedies: ['close-on-shutdown'],
     }),
   },
@@ -59,7 +61,7 @@ export const duplicateCauses = {
       action: 'Commit when a partition is revoked',
       evidence: `offsets are not committed when a rebalance revokes a partition: ${describeOffsets(cause)}`,
       advice:
-        'Flush the producer and commit in the callback for revoked partitions. Without such a callback, commit more often.',
+        'Before a consumer gives up a partition, the offsets of its finished records must be committed. If your library or framework cannot do that, let it commit more often.',
       remedies: ['commit-on-revoke'],
     }),
   },
@@ -68,9 +70,9 @@ export const duplicateCauses = {
     yieldsTo: [...rewinds, 'slow-handler', 'not-idempotent'],
     find: select('crash-before-commit', findMissingCommits),
     word: (cause) => ({
-      action: 'Use transactions',
+      ...useTransactions,
       evidence: `an instance crashed between its output and its commit: ${describeOffsets(cause)}`,
-      advice: `${useTransactions}.`,
+      otherwise: `${acceptDuplicates}.`,
     }),
   },
   'retried-out-of-order': {
@@ -81,8 +83,9 @@ export const duplicateCauses = {
       evidence:
         'writes of the output failed, and the producer is not idempotent, so later writes could overtake them',
       advice:
-        'Send a record only after the previous one with its key was acknowledged, or send in order with an idempotent producer. If the order does not matter, use --any-order.',
+        'Send a record only after the previous one with its key was acknowledged, or send in order with an idempotent producer.',
       remedies: ['keep-order'],
+      otherwise: 'If the order does not matter, use --any-order.',
     }),
   },
 } as const satisfies CauseDeclarations;

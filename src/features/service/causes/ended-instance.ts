@@ -44,8 +44,10 @@ export const endedInstanceCauses = {
       action: 'Leave the group on shutdown',
       evidence: `the consumer does not leave its group on shutdown: after instance ${cause.instance} had exited, its consumer ${describeStay(cause)}`,
       advice:
-        'Close the consumer on SIGTERM. Static members and Kafka Streams stay in the group on purpose, so give each instance its own group.instance.id, and restart it with the same id before its session expires.',
-      remedies: ['close-on-shutdown'],
+        'After SIGTERM, the service must close its consumer before it exits. If a framework runs the consumer, turn on its graceful shutdown.',
+      remedies: ['close-on-shutdown', 'leave-group'],
+      otherwise:
+        'Static members and Kafka Streams stay in the group on purpose. To use that, give each instance its own group.instance.id, and restart it with the same id before its session expires.',
     }),
   },
 } as const satisfies CauseDeclarations;

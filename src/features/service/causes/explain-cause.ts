@@ -8,7 +8,7 @@ import {
 import type { Guarantee } from '../events.ts';
 import type { Wording } from './cause.ts';
 import { type Cause, declarations } from './index.ts';
-import { useTransactions } from './phrases.ts';
+import { acceptDuplicates, useTransactions } from './phrases.ts';
 
 export type UsedLibraries = IdentifiedLibrary[];
 
@@ -16,23 +16,29 @@ export function explainCause(
   cause: Cause,
   expect: Guarantee = 'at-least-once',
   libraries: UsedLibraries = [],
-): Omit<Wording, 'remedies'> {
+): Pick<Wording, 'action' | 'evidence' | 'advice'> {
   const { word, isAboutCommits } = declarations[cause.kind];
-  const { action, evidence, advice: general, remedies = [] } = word(cause, nameLibrary(libraries));
-  const advice = [general, ...spellRemedies(remedies, libraries)].join(' ');
-  if (expect === 'at-least-once' || !isAboutCommits) return { action, evidence, advice };
-  return {
-    action: 'Use transactions',
-    evidence,
-    advice: `${useTransactions}, and do the following instead. ${advice}`,
-  };
+  const wording = word(cause, nameUpdates(libraries));
+  const advise = ({ advice, remedies = [], otherwise }: Omit<Wording, 'evidence'>): string =>
+    [advice, ...spellRemedies(remedies, libraries), ...(otherwise ? [otherwise] : [])].join(' ');
+  const { action, evidence } = wording;
+  if (expect === 'at-least-once' || !isAboutCommits) return { action, evidence, advice: advise(wording) };
+  const otherwise = `${acceptDuplicates}, and do the following instead. ${advise(wording)}`;
+  return { action: useTransactions.action, evidence, advice: advise({ ...useTransactions, otherwise }) };
 }
 
 export const spellRemedies = (remedies: readonly CodeRemedy[], libraries: UsedLibraries): string[] => [
-  ...new Set(libraries.flatMap(({ library }) => (library ? spellInLibrary(remedies, library) : []))),
+  ...new Set(
+    libraries.flatMap(({ library, isStreams }) =>
+      library ? spellInLibrary(remedies, isStreams ? 'streams' : library) : [],
+    ),
+  ),
 ];
 
-function nameLibrary([only, other]: UsedLibraries): string {
-  if (only === undefined || other !== undefined) return 'your client library';
-  return only.version ? `${only.name} (you have ${only.version})` : only.name;
+/** Requests show the client library, but the bug can just as well be in a framework above it. */
+function nameUpdates([only, other]: UsedLibraries): string {
+  if (only === undefined || other !== undefined) return 'your Kafka framework or client library';
+  const name = only.version ? `${only.name} (you have ${only.version})` : only.name;
+  if (only.isStreams) return name;
+  return only.library === 'spring' ? `${name} or of the Java client` : `your Kafka framework or of ${name}`;
 }

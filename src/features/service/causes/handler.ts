@@ -52,7 +52,7 @@ export const handlerCauses = {
         ? `the service crashed ${pluralize(cause.exits, 'time')} on the invalid record at ${describeRecord(cause)}`
         : `valid records are blocked or dropped together with the invalid record at ${describeRecord(cause)}`,
       advice:
-        'Catch errors of parsing for each record, send the record to a dead-letter topic (--dead-letters) or skip it, and continue.',
+        'An invalid record must not block its partition. Let your handler, or the error handler of your framework, skip it or send it to a dead-letter topic (--dead-letters).',
       remedies: ['skip-invalid'],
     }),
   },
@@ -65,12 +65,15 @@ export const handlerCauses = {
             action: `Do not skip a record while ${cause.dependencies} is away`,
             evidence: `the service kept running while ${cause.dependencies} refused connections, and lost ${countInputs(cause)} of that time`,
             advice:
-              'A connection error does not make a record invalid, even if a deserializer reports it. Retry, or exit without committing the offset.',
+              'A connection error does not make a record invalid, even if a deserializer reports it. The record must be retried, or the service must exit without committing its offset.',
+            remedies: ['keep-failed-record'],
           }
         : {
             action: 'Do not ignore a failed write to the store',
             evidence: `the service skips a record when the write to its store fails: it kept running while the store was away, and lost ${countInputs(cause)} of that time`,
-            advice: 'Retry the write until it succeeds, or exit without committing the offset.',
+            advice:
+              'A failed write must be retried until it succeeds, or the service must exit without committing the offset. Many frameworks skip a record after a few attempts, so check the error handler of yours.',
+            remedies: ['keep-failed-record'],
           },
   },
   'commit-before-store': {
@@ -86,7 +89,8 @@ export const handlerCauses = {
     word: (cause) => ({
       action: 'Store the result first, and then commit its offset',
       evidence: `offsets are committed before the result is in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
-      advice: 'Commit an offset only after the store has confirmed the write.',
+      advice:
+        'An offset must be committed only after the store has confirmed the write. If a framework commits for you, your handler must not return or acknowledge the record before that.',
       remedies: ['commit-after-handling'],
     }),
   },

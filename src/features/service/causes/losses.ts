@@ -19,7 +19,8 @@ export const lossCauses = {
       evidence: cause.hasOpenWrite
         ? `the service committed offset ${formatCount(cause.committedOffset!)} of ${cause.source} before Kafka had acknowledged the output for offset ${formatCount(cause.outputOffset!)}, and then an instance ended`
         : `offsets are committed before the output is written: when an instance ended, ${describeOffsets(cause)}`,
-      advice: 'Commit only after Kafka has acknowledged the output, and check every send for errors.',
+      advice:
+        'Commit only after Kafka has acknowledged the output, and check every send for errors. If a framework commits for you, your handler must not return or acknowledge the record before that.',
       remedies: ['await-send', 'commit-after-handling'],
     }),
   },
@@ -39,8 +40,8 @@ export const lossCauses = {
     word: ({ broker, source, committedOffset = 0, outputOffset = 0, isReread }) => ({
       action: isReread ? 'Do not skip a record after a failed send' : 'Do not continue after a failed send',
       evidence: `while writes to ${broker} failed, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again' : 'kept running'} and committed offset ${formatCount(committedOffset)}`,
-      advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send. Retry a failed one, or exit without committing its offset.`,
-      remedies: ['await-send', 'retry-send'],
+      advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send. A failed send must be retried, or must fail the handler so that its offset is not committed.`,
+      remedies: ['keep-failed-send', 'await-send', 'retry-send'],
     }),
   },
   'skipped-after-commit-error': {
@@ -49,7 +50,8 @@ export const lossCauses = {
     word: (cause) => ({
       action: 'Handle a record even if its commit fails',
       evidence: `the commit of the record at ${describeRecord(cause)} failed, and the service continued with the next record`,
-      advice: 'Handle each record first, and commit it afterwards.',
+      advice:
+        'Each record must be handled first, and committed afterwards. If a framework commits for you, choose its at-least-once mode.',
       remedies: ['survive-failed-commit'],
     }),
   },
@@ -79,7 +81,9 @@ export const lossCauses = {
     word: (cause) => ({
       action: 'Find where the service drops a record',
       evidence: `the service kept running, and committed past ${describeRecord(cause)}, which has no result`,
-      advice: 'Search its log for the lost ids, and its code for an error that is only logged.',
+      advice:
+        'Search its log for the lost ids. Look for an error that your code or the error handler of your framework only logs.',
+      remedies: ['keep-failed-record', 'keep-failed-send'],
     }),
   },
 } as const satisfies CauseDeclarations;

@@ -1,10 +1,16 @@
 /** The phrases that the wordings of several causes share. */
 
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
-import type { Finding } from './cause.ts';
+import type { Finding, Wording } from './cause.ts';
 
-export const useTransactions =
-  'Exactly-once needs transactions: commit the output and the offsets in one transaction, commit no offsets in any other way (such as auto commit), and read with isolation.level=read_committed. Give each instance (in kafkajs, each input partition) its own transactional.id, which stays the same after a restart. If duplicates are acceptable, use --expect at-least-once';
+export const useTransactions: Omit<Wording, 'evidence'> = {
+  action: 'Use transactions',
+  advice:
+    'Exactly-once needs transactions: the output and the offsets must be committed in one transaction, no offsets may be committed in any other way (such as auto commit), and consumers must read with isolation.level=read_committed. Each instance needs its own transactional.id, which stays the same after a restart.',
+  remedies: ['use-transactions'],
+};
+
+export const acceptDuplicates = 'If duplicates are acceptable, use --expect at-least-once';
 
 export const askForValues =
   'Timeouts depend on each other, so "recommend" computes them together for your --max-outage.';

@@ -66,7 +66,7 @@ export const standstillCauses = {
     word: ({ api, broker, error }, library) => ({
       action: `Recover from ${error}`,
       evidence: `until the end of the run, the service kept sending ${api} requests that ${broker} rejected with ${error}`,
-      advice: `Repeating the request does not help. Create a new client or exit if this error persists, and try a newer version of ${library}.`,
+      advice: `Repeating the request does not help. If this error persists, the service must create a new client or exit. Also try a newer version of ${library}.`,
     }),
   },
   'consumer-stopped': {
@@ -80,7 +80,7 @@ export const standstillCauses = {
           ? 'the consumer has left its group and has not returned, although the service is still running'
           : `the service is still running, but sent no request for ${formatDuration(waitedMs)} although Kafka was available`,
       advice: `Find the error that stopped the consumer in the service's log. If there is none, the handler may be blocked. If it is an error of Kafka, also try a newer version of ${library}.`,
-      remedies: ['restart-consumer'],
+      remedies: ['survive-error', 'restart-consumer'],
     }),
   },
   'stopped-fetching': {

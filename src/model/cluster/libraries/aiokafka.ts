@@ -46,7 +46,7 @@ export const aiokafka: Library = {
     'slow-handler':
       'do not block the event loop, which sends the heartbeats, and fetch again within max_poll_interval_ms',
     'restart-consumer': 'await the task that consumes, so that its exception ends the process',
-    'skip-invalid': 'parse records in your loop, and not in value_deserializer',
+    'skip-invalid': 'parse records in your handler, and not in value_deserializer',
     'refresh-metadata': 'lower metadata_max_age_ms',
   },
 };

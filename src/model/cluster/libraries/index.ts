@@ -7,12 +7,13 @@ import { java } from './java.ts';
 import { kafkaGo } from './kafka-go.ts';
 import { kafkaPython } from './kafka-python.ts';
 import { kafkajs } from './kafkajs.ts';
-import type { CodeRemedy, Library } from './library.ts';
+import { type CodeRemedy, type Library, loopRemedies } from './library.ts';
 import { librdkafka } from './librdkafka.ts';
 import { other } from './other.ts';
 import { platformatic } from './platformatic.ts';
 import { sarama } from './sarama.ts';
 import { spring } from './spring.ts';
+import { streams } from './streams.ts';
 
 export type { CodeRemedy };
 
@@ -78,12 +79,23 @@ interface NamedClient {
   clientId: string;
   software?: string | undefined;
   version?: string | undefined;
+  group?: string | undefined;
+  groupProtocol?: string | undefined;
 }
 
 export interface IdentifiedLibrary {
   library: ServiceLibrary | undefined;
   name: string;
   version?: string;
+  /** Kafka Streams drives the library. */
+  isStreams?: true;
+}
+
+/** An application that also has a consumer of its own needs the advice for that consumer. */
+function isStreamsApplication(clients: readonly NamedClient[]): boolean {
+  const isOfStreams = ({ clientId, groupProtocol }: NamedClient): boolean =>
+    groupProtocol === 'streams' || streams.clientId.test(clientId);
+  return clients.some(isOfStreams) && clients.every((each) => isOfStreams(each) || each.group === undefined);
 }
 
 /**
@@ -96,6 +108,10 @@ export function identifyLibraries(clients: readonly NamedClient[], declared?: st
     ({ name }) => name,
   );
   const seen = Array.from(byName.values(), (same) => same.find(({ version }) => version) ?? same[0]!);
+  const ofJava = seen.find(({ library }) => library === 'java');
+  // Spring can start Kafka Streams, which then still owns the loop.
+  if (ofJava && isStreamsApplication(clients) && ['java', 'spring', undefined].includes(declared))
+    return seen.map((each) => (each === ofJava ? { ...each, name: streams.title, isStreams: true } : each));
   if (declared === undefined) return seen;
   const library = findLibrary(declared);
   if (library === undefined) return [{ library, name: declared }];
@@ -129,22 +145,35 @@ function identifyClient({ clientId, software, version }: NamedClient): Identifie
   return undefined;
 }
 
+/** Requests do not tell Spring from the Java client, so Java gets the words of both. */
+function listSpellings(remedy: CodeRemedy, library: ServiceLibrary | 'streams'): Spelling[] {
+  if (library === 'streams') return [streams];
+  if (library === 'java') return [java, spring];
+  const isInherited = library === 'spring' && !spring.remedies[remedy] && !isAboutLoop(remedy);
+  return [isInherited ? java : libraries[library]];
+}
+
+type Spelling = Pick<Library, 'title' | 'remedies'>;
+
+const isAboutLoop = (remedy: CodeRemedy): boolean => loopRemedies.some((each) => each === remedy);
+
 /** @returns whole sentences; none if the general remedy says it all */
-export function spellInLibrary(wanted: readonly CodeRemedy[], library: ServiceLibrary): string[] {
-  const findOwners = (remedy: CodeRemedy): Library[] => {
-    if (library === 'java') return [java, spring];
-    // Spring itself calls commitSync(), and handles its errors.
-    const isInherited =
-      library === 'spring' && !spring.remedies[remedy] && remedy !== 'survive-failed-commit';
-    return [isInherited ? java : libraries[library]];
-  };
+export function spellInLibrary(wanted: readonly CodeRemedy[], library: ServiceLibrary | 'streams'): string[] {
   const clauses = wanted.flatMap((remedy) =>
-    findOwners(remedy).flatMap(({ title, remedies: { [remedy]: text } }) => (text ? { title, text } : [])),
+    listSpellings(remedy, library).flatMap((spelling) => {
+      const { title, remedies } = spelling;
+      // Requests do not show who wrote the loop, so only the team knows whether it can change it.
+      const needsOwnLoop = isAboutLoop(remedy) && spelling !== spring && spelling !== streams;
+      const opening = needsOwnLoop ? `If you use ${title} without a framework` : `In ${title}`;
+      return remedies[remedy] ? { opening, text: remedies[remedy] } : [];
+    }),
   );
   const sentences = Array.from(
-    Map.groupBy(clauses, ({ title }) => title),
-    ([title, own]) => `In ${title}, ${[...new Set(own.map(({ text }) => text))].join('. Also, ')}.`,
+    Map.groupBy(clauses, ({ opening }) => opening),
+    ([opening, own]) => `${opening}, ${[...new Set(own.map(({ text }) => text))].join('. Also, ')}.`,
   );
-  const workaround = wanted.includes('avoid-first-broker') && libraries[library].recovery?.avoidFirstBroker;
-  return workaround ? [...sentences, workaround] : sentences;
+  const { avoidFirstBroker } = (library !== 'streams' && libraries[library].recovery) || {};
+  return avoidFirstBroker && wanted.includes('avoid-first-broker')
+    ? [...sentences, avoidFirstBroker]
+    : sentences;
 }

@@ -37,7 +37,8 @@ export const java: Library = {
     'commit-on-revoke': 'commit in ConsumerRebalanceListener.onPartitionsRevoked()',
     'slow-handler': 'lower max.poll.records, or raise max.poll.interval.ms',
     'restart-consumer': 'check that an exception cannot end only the polling thread',
-    'skip-invalid': 'catch RecordDeserializationException around poll(), and seek() past its offset',
+    'skip-invalid':
+      'read the value as bytes and parse it in your handler, because an exception of a deserializer blocks the partition',
     'refresh-metadata': 'lower metadata.max.age.ms',
   },
 };

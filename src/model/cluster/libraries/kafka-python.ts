@@ -89,7 +89,7 @@ export const kafkaPython: Library = {
       'end the loop in a handler for SIGTERM, and then call producer.flush() and consumer.close()',
     'commit-on-revoke': 'commit in ConsumerRebalanceListener.on_partitions_revoked()',
     'slow-handler': 'lower max_poll_records, or raise max_poll_interval_ms',
-    'skip-invalid': 'parse records in your loop, and not in value_deserializer',
+    'skip-invalid': 'parse records in your handler, and not in value_deserializer',
     'refresh-metadata': 'lower metadata_max_age_ms',
   },
 };

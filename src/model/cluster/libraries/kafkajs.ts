@@ -49,10 +49,11 @@ export const kafkajs: Library = {
   },
   spell: (name, value) => `${/retr/i.test(name) ? 'retry.' : ''}${name}=${value}`,
   remedies: {
+    'use-transactions': 'give each input partition its own transactionalId',
     'await-send': 'await producer.send() in eachMessage, and let its errors propagate',
     'commit-after-handling': 'await all work before eachMessage returns, or before you call resolveOffset()',
     'retry-send':
-      'raise retry.retries of the producer (the default is 5), and let eachMessage throw if send() fails',
+      'raise retry.retries of the producer (the default is 5), and let your handler throw if send() fails',
     'survive-failed-commit':
       'let an error of commitOffsets() propagate from the handler, so that the consumer retries',
     'acks-all': 'pass acks: -1 to send()',
@@ -63,7 +64,7 @@ export const kafkajs: Library = {
     'commit-on-revoke': 'there is no callback for revoked partitions, so lower autoCommitThreshold',
     'slow-handler': 'call heartbeat() in the handler, because no heartbeats are sent while it runs',
     'restart-consumer': 'listen for consumer.events.CRASH, and exit if payload.restart is false',
-    'skip-invalid': 'catch the error inside eachMessage, or else the same record is delivered again',
+    'skip-invalid': 'catch the error inside your handler, or else the same record is delivered again',
     'refresh-metadata': 'lower metadataMaxAge (the default is 5 minutes)',
   },
 };

@@ -1,18 +1,28 @@
 /** What advice has to know about a client library. The key of a setting is its name in the Java client. */
 
+/** These change the loop that polls and commits, which a framework may own. */
+export const loopRemedies = [
+  'use-transactions',
+  'await-send',
+  'commit-after-handling',
+  'survive-failed-commit',
+  'close-on-shutdown',
+  'commit-on-revoke',
+  'restart-consumer',
+] as const;
+
 export type CodeRemedy =
-  | 'await-send'
-  | 'commit-after-handling'
+  | (typeof loopRemedies)[number]
   | 'retry-send'
-  | 'survive-failed-commit'
+  | 'keep-failed-send'
+  | 'keep-failed-record'
+  | 'survive-error'
   | 'acks-all'
   | 'keep-order'
   | 'read-committed'
   | 'start-at-earliest'
-  | 'close-on-shutdown'
-  | 'commit-on-revoke'
+  | 'leave-group'
   | 'slow-handler'
-  | 'restart-consumer'
   | 'skip-invalid'
   | 'watch-partitions'
   | 'avoid-first-broker'

@@ -3,14 +3,18 @@
 import { java } from './java.ts';
 import type { Library } from './library.ts';
 
+const retryForEver =
+  'check that the DefaultErrorHandler has a BackOff without a limit, because by default it skips a record after ten attempts';
+
 export const spring: Library = {
   title: 'Spring Kafka',
   settings: java.settings,
   remedies: {
+    'use-transactions': 'set spring.kafka.producer.transaction-id-prefix',
     'await-send': 'call .join() on the result of KafkaTemplate.send()',
     'commit-after-handling': 'finish the work before the listener returns or calls acknowledge()',
-    'retry-send':
-      'check that the DefaultErrorHandler has a BackOff without a limit, because by default it skips a record after ten attempts',
+    'retry-send': retryForEver,
+    'keep-failed-record': retryForEver,
     'acks-all': 'set spring.kafka.producer.acks=all',
     'read-committed': 'set spring.kafka.consumer.isolation-level=read_committed',
     'start-at-earliest': 'check that spring.kafka.consumer.auto-offset-reset is earliest',
