@@ -116,8 +116,8 @@ const sentencePaths =
 function* findDifferences(stored: unknown, now: unknown, path: string): Generator<string> {
   // Earlier versions did not write every field.
   if (stored === undefined || isDeepStrictEqual(stored, now)) return;
-  // Another version may quote another line of the same log.
-  if (path === 'service.errors') return;
+  // Another version may quote another line of the same log, or explain the same numbers better.
+  if (path === 'service.errors' || path === 'service.causes') return;
   if (typeof stored === 'string' && typeof now === 'string' && sentencePaths.test(path)) return;
   const isObject = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null;

@@ -92,8 +92,7 @@ export const handlers: Cases = {
     ...shipper,
     args: ['skips-flush'],
     broken: ['no-loss'],
-    // Its position is not in Kafka, so no request proves this cause.
-    otherCauses: ['early-commit'],
+    causes: ['early-answer'],
   },
   'stops-after-store-error': {
     truth: 'After an error of its store, it no longer polls. Only the later kill makes it work again.',

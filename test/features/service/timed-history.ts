@@ -39,16 +39,26 @@ export const stalled =
   (from: number, to: number): Outputs =>
   (second) => [second >= from && second < to ? to : second];
 
+interface Options {
+  expect?: Guarantee;
+  state?: 'caught-up' | 'stuck';
+  /** Those of a check function. */
+  problems?: string[] | null;
+  /** The inputs are requests to an API, without a partition or an offset. */
+  isHttp?: boolean;
+}
+
 /** Each of two partitions gets ten inputs per second, for a minute. */
 export function measure(
   outputs: [Outputs, Outputs?],
   events: Timed[],
-  { expect = 'at-least-once' as Guarantee, state = 'caught-up' as 'caught-up' | 'stuck' } = {},
+  { expect = 'at-least-once', state = 'caught-up', problems = null, isHttp = false }: Options = {},
 ) {
   const records = [0, 1].flatMap((partition) =>
     Array.from({ length: 600 }, (_, offset): Timed[] => {
       const [number, second] = [partition * 600 + offset, offset / 10];
-      const input = { number, source: `in-${partition}`, key: number, sentNs: second * 1e9, offset };
+      const place = isHttp ? { source: 'HTTP' } : { source: `in-${partition}`, offset };
+      const input = { number, key: number, sentNs: second * 1e9, ...place };
       return [
         [second, { kind: 'input', role: 'judged', outcome: 'ok', ...input }],
         ...(outputs[partition] ?? atOnce)(second).map(
@@ -58,10 +68,20 @@ export function measure(
     }).flat(),
   );
   const all: Timed[] = [
-    [-1, { kind: 'pipeline-began', input: ['in'], output: 'out', expect, anyOrder: false }],
+    [
+      -1,
+      {
+        kind: 'pipeline-began',
+        input: ['in'],
+        output: 'out',
+        expect,
+        anyOrder: false,
+        ...(isHttp && { http: {} }),
+      },
+    ],
     ...events,
     ...records,
-    [99, { kind: 'pipeline-ended', state, absent: [], problems: null }],
+    [99, { kind: 'pipeline-ended', state, absent: [], problems }],
   ];
   const checker = checkService();
   for (const [second, body] of all.sort(([a], [b]) => a - b))

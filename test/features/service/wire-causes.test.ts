@@ -94,7 +94,7 @@ describe('a stall', () => {
   test('without any request is a backoff, but only after an error, and if the evidence has no gap', () => {
     const error = request(17, 17.1, 'Fetch', 'closed');
     expect(explain(stalled(10, 40), error).kinds).toEqual(['backoff']);
-    expect(explain(stalled(10, 40)).kinds).toEqual([]);
+    expect(explain(stalled(10, 40)).kinds).toEqual(['frozen']);
     expect(explain(stalled(10, 40), error, [20, { kind: 'wire-gap' }]).kinds).toEqual([]);
   });
 

@@ -29,7 +29,7 @@ export const finding = z.object({
     .optional()
     .describe('Whether the service ended the wait, by closing the connection'),
   hasOpenWrite: z.boolean().optional().describe('Whether a write of that time was never acknowledged'),
-  isReread: z.boolean().optional().describe('Whether the service fetched the lost record a second time'),
+  isReread: z.boolean().optional().describe('Whether the service fetched the affected record a second time'),
   sessionMs: z
     .int()
     .optional()
@@ -77,6 +77,13 @@ export interface CauseDeclaration<Kind extends string = string> {
 
 /** The keys are the ids that run.json stores as `kind`. The most harmful cause comes first. */
 export type CauseDeclarations = Record<string, CauseDeclaration>;
+
+/** The answer also names the first affected input, so the findings about its partition come first. */
+export const sortByFirstInput = <Found extends Finding>(
+  found: readonly Found[],
+  first: { source: string } | undefined,
+): Found[] =>
+  found.toSorted((a, b) => Number(b.source === first?.source) - Number(a.source === first?.source));
 
 /** Takes the first finding of one cause from a search that several causes share. */
 export const select =

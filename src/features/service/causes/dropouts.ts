@@ -1,9 +1,11 @@
-/** An instance or its consumer gave up, although no fault had touched it. */
-import { pluralize } from '../../../base/text/words.ts';
-import { nsPerMs } from '../../../model/history/measures/time.ts';
+/** An instance or its consumer dropped out: it exited, froze, or fell behind. */
+import { formatDuration, pluralize } from '../../../base/text/words.ts';
+import { ceilMs, getLengthNs, nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { listDepartures, observationLagNs } from '../measure/group-history.ts';
+import { listFailedDials, listRefusals, sliceNs } from '../measure/wire-history.ts';
 import type { CauseDeclarations, Finding } from './cause.ts';
-import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
+import { type CauseEvidence, isGroupUndisturbed, searchRequests, type WireEvidence } from './evidence.ts';
+import { findUncovered, reactionNs, slowRequestNs, traceStall } from './trace-stall.ts';
 
 /**
  * A consumer that restarts after an error has kept up until then. A slow one is behind by at least this much.
@@ -24,9 +26,27 @@ export const dropoutCauses = {
       remedies: api === 'Produce' ? ['retry-send', 'survive-error'] : ['survive-error'],
     }),
   },
+  frozen: {
+    explains: 'wait',
+    find: searchRequests(findFreeze),
+    word: ({ instance, waitedMs = 0 }) =>
+      instance === undefined
+        ? {
+            action: 'Find out why the service froze',
+            evidence: `the service was frozen or blocked: it sent no request for ${formatDuration(waitedMs)}, not even a heartbeat, although Kafka was available and no request had failed`,
+            advice:
+              'Look for a long garbage collection, CPU throttling, swapping, or a suspended process. In Node.js and asyncio, a handler that blocks the event loop has the same effect, and so has a slow handler that does not call heartbeat() in kafkajs.',
+          }
+        : {
+            action: 'Let another instance take over from a frozen one',
+            evidence: `the fault froze instance ${instance}, and no other instance sent a request for ${formatDuration(waitedMs)}`,
+            advice:
+              'Run at least two instances, and let a liveness check restart an instance that no longer responds.',
+          },
+  },
   'slow-handler': {
     explains: 'wait',
-    yieldsTo: ['leaves-at-rebalance'],
+    yieldsTo: ['leaves-at-rebalance', 'frozen'],
     find: findRemovedMember,
     word: () => ({
       action: 'Keep the consumer in its group while it handles records',
@@ -54,6 +74,34 @@ function findCrashes(evidence: CauseEvidence): Finding | undefined {
   );
   const [api, other] = new Set(failed?.map(({ api }) => api));
   return { exits: exits.length, ...(api && !other && { api }) };
+}
+
+/** A consumer that was working fell silent for most of the stall, from its beginning on, and then resumed. */
+function findFreeze(evidence: WireEvidence): Finding | undefined {
+  const { wire, inputs, interruptions, isStuck } = evidence;
+  const stall = traceStall(evidence)?.unexplained;
+  if (stall === undefined || isStuck || wire.fetches.length === 0) return undefined;
+  const silence = findUncovered(stall, [...wire.requests, ...listFailedDials(wire)]);
+  const isLong = getLengthNs(silence) > Math.max(reactionNs, getLengthNs(stall) / 2);
+  if (!isLong || silence.fromNs > stall.fromNs + reactionNs) return undefined;
+  // If the test machine stands still, no inputs are sent either.
+  const middle = { fromNs: silence.fromNs + slowRequestNs, toNs: silence.toNs - slowRequestNs };
+  if (!inputs.some(({ sentNs }) => sentNs > middle.fromNs && sentNs < middle.toNs)) return undefined;
+
+  const waitedMs = ceilMs(getLengthNs(silence));
+  const last = interruptions.findLast(({ fromNs }) => fromNs < silence.toNs);
+  if (last?.by === 'SIGSTOP' && last.fromNs > stall.fromNs - reactionNs)
+    return { instance: last.instance, waitedMs };
+  // Any of these can make a running client wait, or try a broker without leaving a trace.
+  const lastRequestNs = wire.requests.findLast(({ toNs }) => toNs <= silence.fromNs)?.toNs ?? 0;
+  const onset = { fromNs: lastRequestNs - reactionNs, toNs: silence.fromNs + sliceNs };
+  const hasOtherReason =
+    wire.requests.some(
+      (each) => (each.outcome !== 'ok' || each.api === 'LeaveGroup') && overlap(each, onset),
+    ) ||
+    listRefusals(wire).some(({ fromNs }) => fromNs > onset.fromNs && fromNs < onset.toNs) ||
+    [...listFailedDials(wire), ...evidence.storeOutages].some((each) => overlap(each, onset));
+  return last !== undefined || hasOtherReason ? undefined : { waitedMs };
 }
 
 /**

@@ -1,9 +1,10 @@
 /** Why inputs came out twice, or in another order. */
 
+import { formatCount } from '../../../base/text/words.ts';
 import { overlap } from '../../../model/history/measures/time.ts';
 import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from '../measure/group-history.ts';
 import { groupBySource, type JudgedInput } from '../measure/ledger.ts';
-import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
+import { type CauseDeclarations, type Finding, type FindingOf, select, sortByFirstInput } from './cause.ts';
 import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
 import { acceptDuplicates, countInputs, describeOffsets, useTransactions } from './phrases.ts';
 import { listWrites } from './trace-losses.ts';
@@ -68,11 +69,14 @@ export const duplicateCauses = {
   'crash-before-commit': {
     explains: 'damage',
     yieldsTo: [...rewinds, 'slow-handler', 'not-idempotent'],
-    find: select('crash-before-commit', findMissingCommits),
+    find: (evidence) =>
+      select('crash-before-commit', findMissingCommits)(evidence) ?? findRereadAfterCrash(evidence),
     word: (cause) => ({
       ...useTransactions,
-      evidence: `an instance crashed between its output and its commit: ${describeOffsets(cause)}`,
-      otherwise: `${acceptDuplicates}.`,
+      evidence: `an instance crashed between its output and its commit: ${cause.isReread ? describeReread(cause) : describeOffsets(cause)}`,
+      otherwise: cause.isReread
+        ? 'If your results do not depend on how often a record is processed, this crash does not explain them.'
+        : `${acceptDuplicates}.`,
     }),
   },
   'retried-out-of-order': {
@@ -93,12 +97,6 @@ export const duplicateCauses = {
 type MissingCommit = FindingOf<
   'commit-too-low' | 'no-commit-on-shutdown' | 'no-commit-on-rebalance' | 'crash-before-commit'
 >;
-
-/** The partition whose committed offset is furthest from its output comes first. */
-export function sortByDistance<Found extends Finding>(found: Found[]): Found[] {
-  const getDistance = (each: Found): number => Math.abs(each.committedOffset! - each.outputOffset!);
-  return found.sort((a, b) => getDistance(b) - getDistance(a));
-}
 
 /**
  * After a change of the group, a consumer resumed at the committed offset, and repeated everything that had
@@ -126,9 +124,10 @@ function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
     .flatMap((each, _, all) =>
       each.kind === 'no-commit-on-shutdown' ? checkShutdown(each, all, evidence) : each,
     );
-  // With at-least-once delivery, duplicates after a crash are no mistake. Neither is a commit that a fault has
-  // blocked, but transactions would have prevented the duplicates even so.
-  return sortByDistance(found).filter(({ kind }) =>
+  const firstRepeated = inputs.find(({ copies }) => copies > 1);
+  // With at-least-once delivery, duplicates after a crash are no mistake. Neither is a commit that a fault
+  // has blocked, but transactions would have prevented the duplicates even so.
+  return sortByFirstInput(found, firstRepeated).filter(({ kind }) =>
     kind === 'crash-before-commit' ? isExactlyOnce : !hasGroupRequestFault,
   );
 }
@@ -188,6 +187,31 @@ function explainChange(
   if (!reasons.has('SIGTERM')) return 'crash-before-commit';
   return reasons.size === 1 ? 'no-commit-on-shutdown' : undefined;
 }
+
+const describeReread = ({ source, committedOffset = 0, offset = 0 }: Finding): string =>
+  `it had fetched ${source} up to offset ${formatCount(offset)}, and the service read it again from offset ${formatCount(committedOffset)}, so a count or a sum can include these records twice`;
+
+/**
+ * If a check function judges the outputs, they name no input, so only the requests show repeated work: an
+ * instance wrote after its last commit and crashed, and its successor went back to that commit.
+ */
+const findRereadAfterCrash = searchRequests(({ wire, interruptions, isRejectedByCheck }) => {
+  if (!isRejectedByCheck || wire.clients.some(({ transactionMs }) => transactionMs !== undefined))
+    return undefined;
+  for (const { by, toNs: crashNs } of interruptions) {
+    if (by !== 'SIGKILL' && by !== 'exit') continue;
+    const writes = wire.requests.filter(({ api, outcome }) => api === 'Produce' && outcome === 'ok');
+    const writtenNs = writes.findLast(({ fromNs }) => fromNs < crashNs)?.fromNs ?? -Infinity;
+    const resumptions = wire.offsets.filter(({ atNs }) => atNs > crashNs);
+    for (const { source, offset: committedOffset } of resumptions) {
+      const fetched = wire.fetches.findLast((each) => each.source === source && each.atNs < crashNs);
+      const commit = wire.commits.find((each) => each.source === source && each.offset === committedOffset);
+      if (fetched && commit && fetched.highest > committedOffset && commit.fromNs < writtenNs)
+        return { source, committedOffset, offset: fetched.highest, isReread: true };
+    }
+  }
+  return undefined;
+});
 
 /** Without idempotence, a later write can overtake one that is retried. */
 function findRetriesOutOfOrder(evidence: WireEvidence): Finding | undefined {

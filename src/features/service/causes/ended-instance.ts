@@ -1,4 +1,4 @@
-/** An instance that had ended or frozen left a transaction or a group member behind, for which others waited. */
+/** The service waited for a transaction or a group member of an instance that had ended or frozen. */
 import { formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { listDepartures, observationLagNs } from '../measure/group-history.ts';

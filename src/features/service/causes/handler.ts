@@ -7,6 +7,7 @@ import { type CauseDeclarations, type Finding, type FindingOf, select, type Word
 import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
 import { findEarlyCommitInGroup, findEarlyCommitInRequests } from './losses.ts';
 import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
+import { traceLosses } from './trace-losses.ts';
 
 export const handlerCauses = {
   'results-deleted': {
@@ -26,20 +27,8 @@ export const handlerCauses = {
   },
   'early-answer': {
     explains: 'damage',
-    find({ lost, relay }) {
-      const { length } = lost.filter(({ isRelayed }) => !isRelayed);
-      const origin = lost.some(({ source }) => source === commandSource) && { isOfCommand: true };
-      return relay !== undefined && length > 0 ? { source: relay, inputs: length, ...origin } : undefined;
-    },
-    word: (cause) =>
-      cause.isOfCommand
-        ? wordCommandLoss(cause)
-        : {
-            action: 'Answer a request only after Kafka has acknowledged its record',
-            evidence: `the API answers before Kafka has safely stored the record: ${cause.source} lacks ${countInputs(cause)} that got a 2xx status`,
-            advice:
-              'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox. If you have one, its publisher must not skip a row that it could not send. If your API already waits, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
-          },
+    find: (evidence) => findUnrelayedInputs(evidence) ?? select('early-answer', traceLosses)(evidence),
+    word: wordEarlyAnswer,
   },
   'invalid-record': {
     explains: 'damage',
@@ -96,12 +85,35 @@ export const handlerCauses = {
   },
 } as const satisfies CauseDeclarations;
 
-const wordCommandLoss = (cause: Finding): Wording => ({
-  action: 'Retry each input until Kafka has acknowledged its record',
-  evidence: `${cause.source} lacks ${countInputs(cause)} for which the input command succeeded`,
-  advice:
-    'First check that the command exits with an error if its input is refused. The program that writes this topic must use acks=all, and must not skip a record that it could not send. If it already works this way, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
-});
+/** The API accepted inputs that are not in the topic behind it. */
+function findUnrelayedInputs({ lost, relay }: CauseEvidence): Finding | undefined {
+  const { length } = lost.filter(({ isRelayed }) => !isRelayed);
+  const origin = lost.some(({ source }) => source === commandSource) && { isOfCommand: true };
+  return relay !== undefined && length > 0 ? { source: relay, inputs: length, ...origin } : undefined;
+}
+
+function wordEarlyAnswer(cause: Finding): Wording {
+  if (cause.instance !== undefined)
+    return {
+      action: 'Keep each input until Kafka has acknowledged its record',
+      evidence: `${cause.source} lacks ${countInputs(cause)} that had been accepted around the time when instance ${cause.instance} ended, and its successor did not send them`,
+      advice:
+        'An accepted input must survive a restart. Answer its request, or save the position in its file, only after Kafka has acknowledged the record. After a restart, resume at the saved position. If the service has to accept inputs earlier, it must buffer them on disk.',
+    };
+  if (cause.isOfCommand)
+    return {
+      action: 'Retry each input until Kafka has acknowledged its record',
+      evidence: `${cause.source} lacks ${countInputs(cause)} for which the input command succeeded`,
+      advice:
+        'First check that the command exits with an error if its input is refused. The program that writes this topic must use acks=all, and must not skip a record that it could not send. If it already works this way, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
+    };
+  return {
+    action: 'Answer a request only after Kafka has acknowledged its record',
+    evidence: `the API answers before Kafka has safely stored the record: ${cause.source} lacks ${countInputs(cause)} that got a 2xx status`,
+    advice:
+      'Answer only after Kafka has acknowledged the record with acks=all, and return an error status if the send fails. To accept requests while Kafka is unavailable, use a transactional outbox. If you have one, its publisher must not skip a row that it could not send. If your API already waits, Kafka has lost the records: check min.insync.replicas and unclean.leader.election.enable of this topic.',
+  };
+}
 
 /**
  * Inputs were lost while the store was away. If the service passed them without ever ending, it has ignored

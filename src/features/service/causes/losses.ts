@@ -2,8 +2,7 @@
 import { formatCount } from '../../../base/text/words.ts';
 import { observationLagNs } from '../measure/group-history.ts';
 import { groupBySource } from '../measure/ledger.ts';
-import { type CauseDeclarations, type Finding, select } from './cause.ts';
-import { sortByDistance } from './duplicates.ts';
+import { type CauseDeclarations, type Finding, select, sortByFirstInput, type Wording } from './cause.ts';
 import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
 import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
 import { traceLosses } from './trace-losses.ts';
@@ -11,7 +10,7 @@ import { traceLosses } from './trace-losses.ts';
 export const lossCauses = {
   'early-commit': {
     explains: 'damage',
-    yieldsTo: ['swallowed-error', 'commit-before-store', 'skipped-offsets'],
+    yieldsTo: ['swallowed-error', 'commit-before-store', 'skipped-offsets', 'dropped-send'],
     isAboutCommits: true,
     find: (evidence) => findEarlyCommitInRequests(evidence) ?? findEarlyCommitInGroup(evidence),
     word: (cause) => ({
@@ -37,12 +36,7 @@ export const lossCauses = {
   'dropped-send': {
     explains: 'damage',
     find: select('dropped-send', traceLosses),
-    word: ({ broker, source, committedOffset = 0, outputOffset = 0, isReread }) => ({
-      action: isReread ? 'Do not skip a record after a failed send' : 'Do not continue after a failed send',
-      evidence: `while writes to ${broker} failed, the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again' : 'kept running'} and committed offset ${formatCount(committedOffset)}`,
-      advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send. A failed send must be retried, or must fail the handler so that its offset is not committed.`,
-      remedies: ['keep-failed-send', 'await-send', 'retry-send'],
-    }),
+    word: wordDroppedSend,
   },
   'skipped-after-commit-error': {
     explains: 'damage',
@@ -88,6 +82,29 @@ export const lossCauses = {
   },
 } as const satisfies CauseDeclarations;
 
+function wordDroppedSend(cause: Finding): Wording {
+  const { broker, error, source, committedOffset, outputOffset = 0, isReread } = cause;
+  const action = isReread
+    ? 'Do not skip a record after a failed send'
+    : 'Do not continue after a failed send';
+  const failure = error ? `${broker} rejected a write with ${error}` : `writes to ${broker} failed`;
+  if (committedOffset === undefined)
+    return {
+      action,
+      evidence: `${failure}, and the service kept running, but never wrote ${countInputs(cause)} that it had accepted at that time`,
+      advice:
+        'Check the result of every send. The service must keep an input, and retry its send, until Kafka has acknowledged the record. If a client waits for an answer, the service can refuse the input instead.',
+      remedies: ['retry-send'],
+    };
+  return {
+    action,
+    evidence: `${failure}, and the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again' : 'kept running'} and committed offset ${formatCount(committedOffset)}`,
+    advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send: waiting for it, as a flush does, is not enough. A failed send must be retried, or must fail the handler so that its offset is not committed.`,
+    // No setting makes a library retry a write that the broker has rejected for good.
+    remedies: ['keep-failed-send', 'await-send', ...(error ? [] : (['retry-send'] as const))],
+  };
+}
+
 export const findEarlyCommitInRequests = select('early-commit', traceLosses);
 
 /**
@@ -120,5 +137,5 @@ export function findEarlyCommitInGroup(evidence: CauseEvidence): Finding | undef
       return [{ source, committedOffset: committed.offset, outputOffset: skipped[0]!.offset! }];
     }),
   );
-  return explained > lost.length / 2 ? sortByDistance(found)[0] : undefined;
+  return explained > lost.length / 2 ? sortByFirstInput(found, lost[0])[0] : undefined;
 }

@@ -56,8 +56,9 @@ export const rewindCauses = {
       action: 'Commit offsets, or store them with the results',
       evidence: `the service never committed an offset for ${source}`,
       advice:
-        'In production, each restart repeats the whole topic. Commit each record after it was processed. If the service is meant to begin again, give service.rewound a limit.',
+        'In production, each restart repeats the whole topic. The offset of each record must be committed after it was processed. If a framework runs the consumer, check that your handler acknowledges its records.',
       remedies: ['commit-after-handling'],
+      otherwise: 'If the service is meant to begin again, give service.rewound a limit.',
     }),
   },
 } as const satisfies CauseDeclarations;

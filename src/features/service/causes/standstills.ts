@@ -79,7 +79,7 @@ export const standstillCauses = {
         waitedMs === undefined
           ? 'the consumer has left its group and has not returned, although the service is still running'
           : `the service is still running, but sent no request for ${formatDuration(waitedMs)} although Kafka was available`,
-      advice: `Find the error that stopped the consumer in the service's log. If there is none, the handler may be blocked. If it is an error of Kafka, also try a newer version of ${library}.`,
+      advice: `Find the error that stopped the consumer in the service's log. If it is an error of Kafka, also try a newer version of ${library}. If there is none, the process may be frozen or its handler blocked, so take a thread dump.`,
       remedies: ['survive-error', 'restart-consumer'],
     }),
   },

@@ -1,11 +1,12 @@
 /** Follows each lost input through the service's own requests. This works under any fault. */
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
-import { getTopic, listRefusals, type Requests, sliceNs } from '../measure/wire-history.ts';
-import type { FindingOf } from './cause.ts';
+import { getTopic, listFailedDials, listRefusals, type Requests, sliceNs } from '../measure/wire-history.ts';
+import { type FindingOf, sortByFirstInput } from './cause.ts';
 import { searchRequests, type WireEvidence } from './evidence.ts';
 
 type Loss = FindingOf<
+  | 'early-answer'
   | 'early-commit'
   | 'weak-acks'
   | 'dropped-send'
@@ -24,20 +25,63 @@ interface Writes {
   acknowledged: Requests[];
   /** Also connections that failed, because a write that is never sent leaves no other trace. */
   failed: (Span & { broker: string })[];
+  /** Those that no library retries. */
+  rejected: Requests[];
 }
 
 /** A service that keeps up writes the output of an input within this time. */
 const handlingNs = 1_000 * nsPerMs;
 
+/** The errors of a Produce request that end the send at once. */
+const finalErrors = /_AUTHORIZATION_FAILED$|_TOO_LARGE$|^INVALID_(RECORD|TIMESTAMP|TOPIC_EXCEPTION)$/;
+
 export const traceLosses = searchRequests((evidence): Loss[] => {
   const writes = listWrites(evidence);
-  const explained = listLost(evidence).flatMap((input) => explainLoss(input, writes, evidence) ?? []);
+  const explained = isProducerOnly(evidence)
+    ? explainUnsentInputs(writes, evidence)
+    : listLost(evidence).flatMap((input) => explainLoss(input, writes, evidence) ?? []);
   // Inputs at the edge of a fault can fit a wrong explanation, so only that of most inputs counts.
   const most = Map.groupBy(explained, ({ kind }) => kind)
     .values()
     .find(({ length }) => length > evidence.lost.length / 2);
-  return most ? [{ ...most[0]!, inputs: most.length }] : [];
+  return most ? [{ ...sortByFirstInput(most, evidence.lost[0])[0]!, inputs: most.length }] : [];
 });
+
+/** The service consumes nothing: it writes inputs from an API or a command to the output topic. */
+const isProducerOnly = ({ hasApiOrCommandInput, relay, hasStore, wire }: WireEvidence): boolean =>
+  Boolean(hasApiOrCommandInput) && relay === undefined && !hasStore && wire.fetches.length === 0;
+
+/** Without offsets and commits, only the time of a lost input shows what has happened to it. */
+function explainUnsentInputs(writes: Writes, evidence: WireEvidence): Loss[] {
+  const { inputs, lost, interruptions, outputTopics } = evidence;
+  const delivered = inputs.filter(({ first }) => first !== undefined);
+  return lost.flatMap(({ sentNs }): Loss | [] => {
+    const later = delivered.find((each) => each.sentNs > sentNs);
+    const held = { fromNs: sentNs, toNs: later?.first?.timeNs ?? Infinity };
+    const acks = findWeakAcks(evidence);
+    if (acks !== undefined && wasWrittenToFormerLeader(held, writes, evidence))
+      return blameAcks(acks, evidence) ?? [];
+    const around = { fromNs: held.fromNs - sliceNs, toNs: held.toNs + sliceNs };
+    const rejected = writes.rejected.find((each) => overlap(each, around));
+    if (rejected) return { kind: 'dropped-send', broker: rejected.broker, error: rejected.outcome };
+    const failedWrite = writes.failed.find((each) => overlap(each, around));
+    // Also an input that came while no instance was running, and that the next one has skipped.
+    const sinceNs = delivered.findLast((each) => each.sentNs < sentNs)?.sentNs ?? sentNs;
+    const untilNs = failedWrite ? Math.max(held.toNs, failedWrite.toNs + handlingNs) : held.toNs;
+    const ending = interruptions.find(
+      (each) => each.by !== 'SIGSTOP' && overlap(each, { fromNs: sinceNs, toNs: untilNs }),
+    );
+    if (ending) return { kind: 'early-answer', source: outputTopics.join(', '), instance: ending.instance };
+    return failedWrite ? { kind: 'dropped-send', broker: failedWrite.broker } : [];
+  });
+}
+
+const findWeakAcks = ({ wire }: WireEvidence): number | undefined =>
+  wire.clients.find(({ acks }) => acks === 0 || acks === 1)?.acks;
+
+/** With several producers, the weak one may write something else. */
+const blameAcks = (acks: number, { wire }: WireEvidence): Loss | undefined =>
+  wire.clients.some((each) => each.acks === -1) ? undefined : { kind: 'weak-acks', acks };
 
 function listLost({ inputs, lost }: WireEvidence): LostInput[] {
   const isLost = new Set<JudgedInput>(lost);
@@ -55,9 +99,7 @@ function listLost({ inputs, lost }: WireEvidence): LostInput[] {
 export function listWrites({ wire, outputTopics, faultNs }: WireEvidence): Writes {
   const all = wire.requests.filter(({ topics }) => topics?.some((topic) => outputTopics.includes(topic)));
   const brokers = new Set(all.map(({ broker }) => broker));
-  const dials = wire.connections
-    .filter(({ broker, failed }) => failed > 0 && brokers.has(broker))
-    .map(({ broker, timeNs }) => ({ broker, fromNs: timeNs - sliceNs, toNs: timeNs }));
+  const dials = listFailedDials(wire).filter(({ broker }) => brokers.has(broker));
   // A producer that has learned of the new leader no longer needs the dead one.
   const refusals = listRefusals(wire)
     .filter(({ broker }) => brokers.has(broker))
@@ -70,6 +112,7 @@ export function listWrites({ wire, outputTopics, faultNs }: WireEvidence): Write
     });
   return {
     acknowledged: all.filter(({ outcome }) => outcome === 'ok'),
+    rejected: all.filter(({ outcome, toNs }) => finalErrors.test(outcome) && toNs > faultNs),
     failed: [
       ...all.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'open'),
       ...dials,
@@ -83,10 +126,9 @@ function explainLoss(input: LostInput, writes: Writes, evidence: WireEvidence): 
   const { source, offset } = input;
   const skip = findSkippedOffsets(input, evidence);
   if (skip) return skip;
-  const acks = wire.clients.find((each) => each.acks === 0 || each.acks === 1)?.acks;
-  // With several producers, the weak one may write something else.
+  const acks = findWeakAcks(evidence);
   if (acks !== undefined && wasWrittenToFormerLeader(input, writes, evidence))
-    return wire.clients.some((each) => each.acks === -1) ? undefined : { kind: 'weak-acks', acks };
+    return blameAcks(acks, evidence);
 
   const later = wire.commits.filter((each) => each.source === source && each.offset > offset);
   const commit = later.find(({ outcome }) => outcome === 'ok');
@@ -94,22 +136,26 @@ function explainLoss(input: LostInput, writes: Writes, evidence: WireEvidence): 
   const around = { fromNs: input.fromNs - sliceNs, toNs: input.toNs + sliceNs };
   const failedWrite = writes.failed.find((each) => overlap(each, around) && each.fromNs <= commit.fromNs);
   const offsets = { source, committedOffset: commit.offset, outputOffset: offset };
+  // The service could have known of the failure when it committed, even if an instance ended afterwards.
+  const rejected = writes.rejected.find((each) => overlap(each, around) && each.toNs <= commit.fromNs);
+  const reread = wasFetchedAgain(input, commit.fromNs, evidence) && { isReread: true };
+  if (rejected)
+    return { kind: 'dropped-send', ...offsets, broker: rejected.broker, error: rejected.outcome, ...reread };
   const ending = interruptions.find(
     (each) =>
       overlap(each, input) ||
       (failedWrite && each.toNs > input.fromNs && each.fromNs < failedWrite.toNs + handlingNs),
   );
-  if (ending)
-    return commit.fromNs < ending.toNs && (failedWrite || writes.acknowledged.length === 0)
-      ? { kind: 'early-commit', ...offsets, hasOpenWrite: failedWrite !== undefined }
-      : undefined;
+  if (ending) {
+    // A producer that batches can send the output only after the commit.
+    const hasOpenWrite = writes.failed.some((each) => overlap(each, around) && each.fromNs < ending.toNs);
+    const isEarly = commit.fromNs < ending.toNs && (hasOpenWrite || writes.acknowledged.length === 0);
+    return isEarly ? { kind: 'early-commit', ...offsets, hasOpenWrite } : undefined;
+  }
 
   const failedCommit = later.find((each) => each.outcome !== 'ok' && each.offset === offset + 1);
   if (failedCommit) return failedWrite ? undefined : { kind: 'skipped-after-commit-error', source, offset };
-  if (failedWrite) {
-    const isReread = wasFetchedAgain(input, commit.fromNs, evidence);
-    return { kind: 'dropped-send', ...offsets, broker: failedWrite.broker, ...(isReread && { isReread }) };
-  }
+  if (failedWrite) return { kind: 'dropped-send', ...offsets, broker: failedWrite.broker, ...reread };
   // Either the producer gave up while it waited for a leader, or Kafka has lost the output.
   const hadOutage = outages.some(
     (each) => (!each.topic || outputTopics.includes(each.topic)) && overlap(each, input),
@@ -145,7 +191,7 @@ function findSkippedOffsets(input: LostInput, { wire }: WireEvidence): Loss | un
   return { kind: 'skipped-offsets', source, committedOffset: start.offset, offset: fetches[0]!.offset };
 }
 
-function wasWrittenToFormerLeader({ fromNs }: LostInput, writes: Writes, evidence: WireEvidence): boolean {
+function wasWrittenToFormerLeader({ fromNs }: Span, writes: Writes, evidence: WireEvidence): boolean {
   const { wire, outputTopics } = evidence;
   if (!wire.told.some(({ about, atNs }) => atNs > fromNs && outputTopics.includes(getTopic(about))))
     return false;

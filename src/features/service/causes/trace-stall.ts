@@ -3,7 +3,7 @@
  * hang or fail in the background, so one counts only if the output resumed when it ended.
  */
 import { getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
-import { getTopic, isUnanswered, type Requests, sliceNs } from '../measure/wire-history.ts';
+import { getTopic, isUnanswered, listFailedDials, type Requests, sliceNs } from '../measure/wire-history.ts';
 import { searchRequests, type WireEvidence } from './evidence.ts';
 
 /** A healthy client needs up to this long for its backoff, new metadata, a connection and a rebalance. */
@@ -40,10 +40,7 @@ export const findPause = searchRequests((evidence): Span | undefined => {
   const { wire, interruptions } = evidence;
   const stall = traceStall(evidence)?.unexplained;
   if (stall === undefined || interruptions.some(({ fromNs }) => fromNs < stall.toNs)) return undefined;
-  const dials = wire.connections.flatMap(({ failed, timeNs }) =>
-    failed > 0 ? { fromNs: timeNs - sliceNs, toNs: timeNs } : [],
-  );
-  const pause = findUncovered(stall, [...listWork(evidence), ...dials]);
+  const pause = findUncovered(stall, [...listWork(evidence), ...listFailedDials(wire)]);
   return getLengthNs(pause) < Math.max(reactionNs, getLengthNs(stall) / 2) ? undefined : pause;
 });
 

@@ -11,6 +11,8 @@ export interface HandlerHistory {
   oddInputs: EventOf<'odd-input'>[];
   /** Whether the results come from the output command. */
   hasStore: boolean;
+  /** Whether the team's check function has found wrong results after the service had caught up. */
+  isRejectedByCheck?: boolean;
 }
 
 export function trackHandlerHistory(): Fold<HandlerHistory> {
@@ -29,6 +31,8 @@ export function trackHandlerHistory(): Fold<HandlerHistory> {
           toNs: Infinity,
           dependencies: `${entry.evidence.names}`,
         });
+      if (entry.kind === 'pipeline-ended')
+        found.isRejectedByCheck = entry.state === 'caught-up' && Boolean(entry.problems?.length);
       if (entry.kind === 'partitions-added') found.addedPartitions = entry;
       if (entry.kind === 'fault-healed' && ['store', 'dependencies'].includes(`${entry.evidence.of}`))
         found.storeOutages.at(-1)!.toNs = entry.timeNs;

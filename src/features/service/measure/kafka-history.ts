@@ -12,7 +12,7 @@ export interface KafkaHistory {
   absences: (Span & { broker: string; healingNs: number })[];
   /** When the service tried an IP address that the brokers no longer had. */
   oldAddressDialsNs: number[];
-  /** Brokers or networks were damaged or changed, so Kafka may have lost an output, a commit or a heartbeat. */
+  /** Brokers or networks were damaged or changed, so Kafka may have lost outputs, commits or heartbeats. */
   hasClusterFault: boolean;
   /** Requests of the service other than Produce were disturbed, so it may have been unable to commit. */
   hasGroupRequestFault: boolean;

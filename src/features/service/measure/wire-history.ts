@@ -60,6 +60,12 @@ export function findSessionMs(wire: WireHistory | undefined): number | undefined
   return other === undefined ? sessionMs : undefined;
 }
 
+/** The connections that ended before they reached their broker. */
+export const listFailedDials = ({ connections }: WireHistory): (Span & { broker: string })[] =>
+  connections.flatMap(({ broker, failed, timeNs }) =>
+    failed > 0 ? { broker, fromNs: timeNs - sliceNs, toNs: timeNs } : [],
+  );
+
 /** When each broker refused connections. Attempts to connect leave no trace then. */
 export function listRefusals({ connections }: WireHistory): (Span & { broker: string })[] {
   const refusals: (Span & { broker: string })[] = [];
