@@ -87,7 +87,7 @@ export const standstillCauses = {
     explains: 'standstill',
     yieldsTo: ['delayed-tasks', 'unread-partitions', 'fixed-partitions', 'consumer-stopped'],
     isSymptom: true,
-    find: select('stopped-fetching', readLastRequests),
+    find: (evidence) => findUnfetchedWait(evidence) ?? select('stopped-fetching', readLastRequests)(evidence),
     word: (cause, library) => ({
       action: 'Find out why the consumer no longer fetches',
       evidence: `the service still sends requests, but no longer fetches ${cause.source}, where offset ${formatCount(cause.offset!)} waits`,
@@ -106,6 +106,14 @@ export const standstillCauses = {
     }),
   },
 } as const satisfies CauseDeclarations;
+
+/** Inputs wait in a partition that the service no longer fetches, while it goes on with the others. */
+function findUnfetchedWait({ waiting = [], wire, untilNs }: CauseEvidence): Finding | undefined {
+  const isUnfetched = ({ source }: { source: string }): boolean | undefined =>
+    wire?.fetches.every((each) => each.source !== source || each.atNs < untilNs - endingNs);
+  const first = waiting.find(isUnfetched);
+  return first && { source: first.source, offset: first.offset };
+}
 
 /** Kafka Connect has announced a delay, and no output came until it was over, or until the run ended. */
 function findDelayedTasks({ taskDelays = [], stalls, endNs }: CauseEvidence): Finding | undefined {

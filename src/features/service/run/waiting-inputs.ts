@@ -3,16 +3,27 @@
  * topic, or behind a commit that stands still, although all later inputs come out.
  */
 import { waitUntil } from '../../../base/promises.ts';
+import type { Admin } from '../../../kafka/requests/admin.ts';
 import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import type { WaitingInput } from '../events.ts';
 import { isAhead } from '../progress/progress.ts';
-import { openTopic, toServiceRecord } from './topics.ts';
-import type { WarmService } from './warm-service.ts';
+import type { CurrentRun } from './current-run.ts';
+import type { ServiceParts } from './parts.ts';
+import type { WireRecorder } from './record-wire.ts';
+import { openTopic, type ServiceTopic, toServiceRecord } from './topics.ts';
+
+interface ObservedService extends ServiceParts {
+  currentRun: CurrentRun;
+  admin: Admin;
+  wire: WireRecorder;
+  /** The topics of the inputs. */
+  read: readonly ServiceTopic[];
+}
 
 const pollMs = 2_000;
 
 /** @returns those that still wait at this time, by `performance.now()` */
-export async function findWaitingInputs(service: WarmService, untilMs: number): Promise<WaitingInput[]> {
+export async function findWaitingInputs(service: ObservedService, untilMs: number): Promise<WaitingInput[]> {
   const { inputs, outputs, rate, patienceMs, signal } = service;
   let waiting = await listWaiting(service);
   if (waiting.length === 0) return [];
@@ -28,24 +39,33 @@ export async function findWaitingInputs(service: WarmService, untilMs: number): 
   return waiting;
 }
 
-async function listWaiting(service: WarmService): Promise<WaitingInput[]> {
-  const { currentRun, progress, format, admin, read, wire } = service;
-  const missing = new Set(progress.listMissing());
+async function listWaiting(service: ObservedService): Promise<WaitingInput[]> {
+  const missing = new Set(service.progress.listMissing());
   if (missing.size === 0) return [];
-  const places = progress.locate(missing);
+  const now = service.currentRun.getProgress();
+  const inInput = service.progress.locate(missing).filter((place) => isAhead(now, place));
+  const waiting = [...inInput, ...(await findInRetryTopics(service, missing))];
+  return [...new Map(waiting.map((place) => [place.number, place])).values()].sort(
+    (a, b) => a.number - b.number,
+  );
+}
+
+/** Where these inputs wait in the topics that the service writes for itself. */
+export async function findInRetryTopics(
+  { currentRun, format, admin, read, wire }: ObservedService,
+  numbers: ReadonlySet<number>,
+): Promise<WaitingInput[]> {
   const consumed = new Set([...wire.seen.sources].map(getTopic));
   const written = new Set([...wire.traffic.values()].flatMap(({ writes }) => [...writes]));
+  const places: WaitingInput[] = [];
   for (const name of consumed.intersection(written).difference(new Set(read.map((each) => each.name)))) {
     const topic = await openTopic(admin, name, 'beginning');
     await topic.read('read_uncommitted', (record, partition) => {
       for (const number of format.findInCopy(toServiceRecord(record)))
-        if (missing.has(number))
+        if (numbers.has(number))
           places.push({ number, source: namePartition(name, partition), offset: record.offset });
     });
   }
   const now = currentRun.getProgress();
-  const waiting = places.filter((place) => isAhead(now, place));
-  return [...new Map(waiting.map((place) => [place.number, place])).values()].sort(
-    (a, b) => a.number - b.number,
-  );
+  return places.filter((place) => isAhead(now, place));
 }

@@ -15,6 +15,7 @@ import type { WireRecorder } from './record-wire.ts';
 import type { ServiceOptions, ServiceScene } from './service-options.ts';
 import { countMostPartitions } from './topics.ts';
 import { type Trace, traceInputs } from './trace-inputs.ts';
+import { findInRetryTopics } from './waiting-inputs.ts';
 import { learnShape, requireFlowing } from './warm-up.ts';
 
 /** What the warm-up has started and learned. */
@@ -60,7 +61,9 @@ export async function warmUpService(
 
   inputs.write('judged', rate);
   // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
-  const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
+  const findWaiting = (numbers: ReadonlySet<number>) =>
+    findInRetryTopics({ ...parts, read: parts.inputTopics }, numbers);
+  const fanOut = await (format.check === undefined ? learnShape(parts, findWaiting) : requireFlowing(parts));
   if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
   if (fanOut) scene.say(fanOut);
   const trace = await finishTrace(Boolean(fanOut));

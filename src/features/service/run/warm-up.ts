@@ -134,10 +134,14 @@ function explainSilence({ inputs, outputs, progress, format }: ServiceParts, wit
 
 /**
  * Follows the first judged inputs through the service.
+ * @param findWaiting finds the inputs that wait for a retry, and so were not left out
  * @returns a sentence for the user if the service writes several outputs for an input
  * @throws UsageError if it leaves out inputs
  */
-export async function learnShape(parts: ServiceParts): Promise<string | undefined> {
+export async function learnShape(
+  parts: ServiceParts,
+  findWaiting: (numbers: ReadonlySet<number>) => Promise<{ number: number }[]>,
+): Promise<string | undefined> {
   const { outputs, progress, patienceMs, signal } = parts;
   await waitForSample(parts);
   const sample = progress.listAcknowledged();
@@ -162,7 +166,9 @@ export async function learnShape(parts: ServiceParts): Promise<string | undefine
     await waitUntil(async () => listFull().length === shapes.length, { atMostMs: sampleWithinMs, signal });
     if (listFull().length > 1) outputs.together.push(...listFull());
   }
-  const missing = listMissing().length;
+  const absent = new Set(listMissing());
+  for (const { number } of absent.size > 0 ? await findWaiting(absent) : []) absent.delete(number);
+  const missing = absent.size;
   const [fanOut] = shapes.flatMap(([, shape]) => shape.describeFanOut(sample) ?? []);
   for (const [, shape] of shapes) shape.endLearning();
   if (missing === 0) return fanOut;
