@@ -35,7 +35,7 @@ export const duplicateCauses = {
     find: select('commit-too-low', findMissingCommits),
     word: (cause) => ({
       action: 'Commit the offset of the next record',
-      evidence: `the last commit on shutdown was one too low: ${describeOffsets(cause)}`,
+      evidence: `the last commit before the shutdown was one too low: ${describeOffsets(cause)}`,
       advice: 'A consumer resumes at the committed offset, so commit the offset of the last record plus 1.',
     }),
   },
@@ -139,11 +139,16 @@ function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
 function checkShutdown(
   found: MissingCommit,
   all: readonly MissingCommit[],
-  { wire, interruptions }: CauseEvidence,
+  { wire, interruptions, inputs, commits }: CauseEvidence,
 ): MissingCommit[] {
-  const isOneBelow = (each: MissingCommit): boolean => each.outputOffset! - each.committedOffset! === 1;
-  // By chance, a periodic commit can be one record behind, but hardly in several partitions.
-  if (all.length > 2 && all.every(isOneBelow)) return [{ ...found, kind: 'commit-too-low' }];
+  // A periodic commit can be one record behind too, but then it came before that record.
+  const isOneTooLow = ({ source, committedOffset, outputOffset }: MissingCommit): boolean => {
+    const isLast = (each: { source: string; offset?: number | undefined }): boolean =>
+      each.source === source && each.offset === committedOffset;
+    const committedNs = wire?.commits.find(isLast)?.fromNs ?? commits.find(isLast)!.timeNs;
+    return outputOffset! - committedOffset! === 1 && committedNs > (inputs.find(isLast)?.sentNs ?? Infinity);
+  };
+  if (all.length > 1 && all.every(isOneTooLow)) return [{ ...found, kind: 'commit-too-low' }];
   const hasCommitted = interruptions.some(
     ({ by, fromNs, toNs }) =>
       by === 'SIGTERM' &&

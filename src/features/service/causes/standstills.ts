@@ -195,12 +195,9 @@ function findStoppedPart(last: readonly Requests[], evidence: WireEvidence): End
   const hasSent = (api: string): boolean => last.some((each) => each.api === api);
   const received = stops.find(({ isReceived }) => isReceived);
   const unfetched = stops.find(({ isFetching }) => !isFetching);
-  if (received === undefined)
-    return unfetched
-      ? [{ kind: 'stopped-fetching', source: unfetched.source, offset: unfetched.offset }]
-      : [];
-  if (hasStore || hasSent('Produce')) return [];
-  return [{ kind: 'stopped-writing', source: received.source, offset: received.offset }];
+  if (received && !hasStore && !hasSent('Produce'))
+    return [{ kind: 'stopped-writing', source: received.source, offset: received.offset }];
+  return unfetched ? [{ kind: 'stopped-fetching', source: unfetched.source, offset: unfetched.offset }] : [];
 }
 
 /** For each partition that is stuck, the input after its last output. */
