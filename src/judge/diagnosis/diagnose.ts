@@ -21,7 +21,7 @@ import { listMissedRisks } from '../formats/risks.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Result, Results } from '../formats/suite-json.ts';
 import { groupRepeats } from '../numbers/repeats.ts';
-import { listUsedAcceptances } from '../verdicts/objectives/acceptances.ts';
+import { isOnlyForTopics, listUsedAcceptances } from '../verdicts/objectives/acceptances.ts';
 import { listJudgedOutages } from '../verdicts/objectives/limits.ts';
 import { type AnyOutcome, getFinalResults, getSuiteOutcome, sortWorstFirst } from '../verdicts/outcomes.ts';
 import { type DiagnosedCause, occursIn } from './cause.ts';
@@ -166,6 +166,3 @@ function countLost({ safety, service, mirror, clients, objectives }: Run): numbe
   const total = counts.reduce((sum: number, each) => sum + (each ?? 0), 0);
   return total === 0 && counts.includes(null) ? null : total;
 }
-
-export const isOnlyForTopics = ({ maxOutageMs, limits }: Objectives['accepted'][number]): boolean =>
-  maxOutageMs === undefined && Object.keys(limits).length === 0;

@@ -5,18 +5,18 @@ import type { Risk } from '../formats/risks.ts';
 import type { Result } from '../formats/suite-json.ts';
 import { type DiagnosedCause, getSize, harms, type RunCauseKind } from './cause.ts';
 import { findHiddenWait } from './causes/blocking-topic.ts';
+import { unifyFragileTopics } from './causes/cluster-weaknesses.ts';
 import { outageRules, unmetRules } from './causes/index.ts';
 import { explainsMiss } from './causes/risk.ts';
 import { isAboutOutputDelay } from './causes/service-wait.ts';
 import { explainUnjudged } from './causes/unjudged.ts';
 import { getChangeKey, listDistinctChanges } from './changes.ts';
-import { type Explanation, listMisses, type Miss, type OutageMiss } from './misses.ts';
+import { type Explained, type Explanation, listMisses, type Miss, type OutageMiss } from './misses.ts';
 import { findRemedy } from './remedy.ts';
 import { unifyStalls } from './same-stall.ts';
 
 type RunCause = DiagnosedCause<RunCauseKind>;
 type DiagnosedRun = Pick<Result, 'experiment' | 'index' | 'outcome' | 'run'>;
-type Explained = Explanation<unknown> & { kind: string; miss?: Miss; remarks?: Remark[] };
 
 /** @returns the worst first */
 export function findCauses(results: readonly DiagnosedRun[], risks: readonly Risk[] = []): DiagnosedCause[] {
@@ -25,12 +25,13 @@ export function findCauses(results: readonly DiagnosedRun[], risks: readonly Ris
     risks.find((risk) => miss && explainsMiss(risk, miss, kind)),
   );
   const listOf = (risk: Risk | undefined): RunCause[] =>
-    mergeEqual((byRisk.get(risk) ?? []).map((each) => toCause(each, each.result)));
-  return [
-    ...omitRepeatedRemarks(joinByRemedy(listOf(undefined))),
-    ...risks.map((risk) => toRiskCause(risk, risks, listOf(risk), results)),
-  ].sort((a, b) => harms.indexOf(a.harm) - harms.indexOf(b.harm));
+    mergeEqual(unifyFragileTopics(byRisk.get(risk) ?? []).map((each) => toCause(each, each.result)));
+  const ofRisks = risks.map((risk) => toRiskCause(risk, risks, listOf(risk), results));
+  return [...omitRepeatedRemarks(joinByRemedy(listOf(undefined))), ...ofRisks].sort(byHarm);
 }
+
+const byHarm = (a: DiagnosedCause, b: DiagnosedCause): number =>
+  harms.indexOf(a.harm) - harms.indexOf(b.harm);
 
 export interface ExplainedMiss {
   miss: Miss;
@@ -85,19 +86,8 @@ function toCause(explained: Explained, { experiment, index }: DiagnosedRun): Run
     { experiment, index, ...(miss && { measure: miss.expectation.measure, value: miss.value }) },
   ];
   const harm = miss?.harm ?? 'unjudged';
-  return {
-    id,
-    kind,
-    harm,
-    party,
-    client,
-    ...(service && { service }),
-    evidence,
-    occurrences,
-    changes,
-    remarks,
-    includes: [],
-  } as RunCause;
+  const blamed = { party, client, ...(service && { service }) };
+  return { id, kind, harm, ...blamed, evidence, occurrences, changes, remarks, includes: [] } as RunCause;
 }
 
 function findBlamedService(kind: string, miss: Miss): string | undefined {
@@ -156,7 +146,7 @@ function omitRepeatedRemarks(causes: readonly RunCause[]): RunCause[] {
 /** An outage that needs nothing but the settings of a longer one is no further task for the team. */
 function joinByRemedy(causes: readonly RunCause[]): RunCause[] {
   const joined: RunCause[] = [];
-  for (const cause of causes) {
+  for (const cause of causes.toSorted(byHarm)) {
     const longer = joined.find((each) => hasSameFix(cause, each));
     if (longer) {
       longer.includes.push({ ...cause, changes: [], remarks: [] });
@@ -179,6 +169,8 @@ const sideNotes: readonly Remark['kind'][] = [
 ];
 
 function hasSameFix(cause: RunCause, longer: RunCause): boolean {
+  if (cause.kind === 'blocking-topic' && longer.kind === 'fragile-topics')
+    return longer.evidence.topics.includes(cause.evidence.topic);
   if (cause.service && longer.service && cause.service !== longer.service) return false;
   const listLines = ({ harm, changes }: RunCause): Set<string> =>
     new Set(harm === 'outage' ? changes.map((each) => `${getChangeKey(each)}=${each.value}`) : []);

@@ -1,6 +1,7 @@
 /** What a failed run missed, and how a rule explains it. */
 import type { Party } from '../../features/feature.ts';
 import { adviseRun, type RunAdvice } from '../analysis/timeouts/of-run.ts';
+import type { Remark } from '../analysis/timeouts/remarks.ts';
 import { splitMeasure } from '../formats/features.ts';
 import type { JudgedExpectation, Run } from '../formats/run-json.ts';
 import { repeatsLossOfClients } from '../numbers/guarantees.ts';
@@ -37,6 +38,8 @@ export interface Explanation<Evidence> {
   /** They replace the advice on timeouts, which an outage gets otherwise. */
   changes?: SettingChange[];
 }
+
+export type Explained = Explanation<unknown> & { kind: string; miss?: Miss; remarks?: Remark[] };
 
 export function listMisses(run: Run): { unmet: Miss[]; outages: OutageMiss[] } {
   // The computed risks are causes by themselves.

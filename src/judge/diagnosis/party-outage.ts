@@ -7,7 +7,6 @@ import { type AnyOutcome, countOutcomes } from '../verdicts/outcomes.ts';
 
 export interface PartyOutage {
   party: Party;
-
   /** null if it is unknown. */
   ms: number | null;
   limitMs: number | undefined;
@@ -28,20 +27,16 @@ const getIdleMs = ({ service, workload }: Run, measure: string): number =>
     : 0;
 
 const isSparse = (measure: string): boolean => /^(admin|newClients)\./.test(measure);
+const isForced = ({ objectives }: Run): boolean => Boolean(objectives?.forcesOutage);
+const isLimited = (run: Run): boolean => !isForced(run);
 
 /** @returns null if the runs judged no outage of this party */
 export const findPartyOutage = (runs: readonly Run[], party: Party): PartyOutage | null =>
-  findLongestOutage(
-    runs.filter(({ objectives }) => !objectives?.forcesOutage),
-    party,
-  );
+  findLongestOutage(runs.filter(isLimited), party);
 
 /** The same for runs whose experiment decides how long the outage lasts, so that no limit applies. */
 export const findForcedOutage = (runs: readonly Run[], party: Party): PartyOutage | null =>
-  findLongestOutage(
-    runs.filter(({ objectives }) => objectives?.forcesOutage),
-    party,
-  );
+  findLongestOutage(runs.filter(isForced), party);
 
 function findLongestOutage(runs: readonly Run[], party: Party): PartyOutage | null {
   const outages = runs

@@ -1,9 +1,7 @@
 /** The silence of a service, the delay of its inputs and its health check can all measure one stall. */
 import { findDamage, findWaits } from '../../features/service/failure.ts';
 import { isAboutOutputDelay } from './causes/service-wait.ts';
-import type { Explanation, Miss } from './misses.ts';
-
-type Explained = Explanation<unknown> & { kind: string; miss?: Miss };
+import type { Explained, Miss } from './misses.ts';
 
 const isStall = ({ kind, miss }: Explained): boolean =>
   miss?.harm === 'outage' &&
@@ -29,7 +27,7 @@ function repeatsDamage({ kind, miss }: Explained): boolean {
  * because the gate follows each check. For a stuck service, the broken guarantee stands for the stall.
  * @param all those of one run
  */
-export function unifyStalls<T extends Explained>(all: readonly T[]): T[] {
+export function unifyStalls(all: readonly Explained[]): Explained[] {
   const stalls = all.filter(isStall).sort((a, b) => b.miss!.value - a.miss!.value);
   // Kafka's outage does not explain a longer stall.
   const known = stalls.filter((each) => !isUnexplained(each) && !each.isOfKafka);
@@ -42,6 +40,6 @@ export function unifyStalls<T extends Explained>(all: readonly T[]): T[] {
     const best = bestFirst.find(({ miss }) => isSameStall(miss!, each.miss!))!;
     return isListedAsStuck && (isUnexplained(best) || repeatsDamage(best))
       ? []
-      : [{ ...best, miss: each.miss }];
+      : [{ ...best, miss: each.miss! }];
   });
 }

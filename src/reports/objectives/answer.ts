@@ -3,7 +3,7 @@
 import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import { allParties } from '../../features/feature.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
-import { type Diagnosis, diagnose, isOnlyForTopics } from '../../judge/diagnosis/diagnose.ts';
+import { type Diagnosis, diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { findForcedOutage } from '../../judge/diagnosis/party-outage.ts';
 import { hasLeftCluster } from '../../judge/formats/features.ts';
 import type { OutageRisk } from '../../judge/formats/risks.ts';
@@ -11,7 +11,7 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { listMetrics } from '../../judge/numbers/metrics.ts';
-import { listUsedAcceptances } from '../../judge/verdicts/objectives/acceptances.ts';
+import { isOnlyForTopics, listUsedAcceptances } from '../../judge/verdicts/objectives/acceptances.ts';
 import { type AnyOutcome, getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
 import { listWorsened, listWorsenings } from '../compare/worsened.ts';
 import { type ListedGap, summarizeGaps } from '../gap-summary.ts';

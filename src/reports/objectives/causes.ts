@@ -185,13 +185,13 @@ function describeRisk(cause: DiagnosedCause<'risk'>, night: Night): Wording {
   const { name, problem, command, fragileTopics = [] } = cause.evidence;
   const action = capitalize(cause.evidence.remedy);
   const source = `computed from ${findPatchedPath(name, night.patched ?? []) ?? 'your files'} (${name})`;
-  const explained = cause.includes
-    .flatMap(({ occurrences }) => occurrences)
-    .sort((a, b) => b.value! - a.value!);
-  const where = describeWhere(explained, night);
   if (cause.harm === 'records')
     return { action, evidence: [...describeHarm(cause, night), `probable cause, ${source}: ${problem}`] };
-  const [worst] = cause.includes;
+  // The problem of the risk says already that its topics cannot be written to.
+  const outages = cause.includes.filter(({ harm }) => harm === 'outage');
+  const explained = outages.flatMap(({ occurrences }) => occurrences).sort((a, b) => b.value! - a.value!);
+  const where = describeWhere(explained, night);
+  const [worst] = outages;
   const culprit =
     worst?.kind === 'blocking-topic' && fragileTopics.length > namedTopics
       ? `the topic ${worst.evidence.topic}`

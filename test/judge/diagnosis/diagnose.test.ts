@@ -3,10 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { compareFolders } from '../../../src/judge/analysis/compare/compare.ts';
 import { type Diagnosis, diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
+import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
+import { answerNight } from '../../../src/reports/objectives/answer.ts';
+import { formatAnswer } from '../../../src/reports/objectives/text.ts';
 import { reference } from '../../findings/stored-runs.ts';
 import { literalRun } from '../literal-results.ts';
-import { diagnoseRuns, dropRecords, judge, toNight } from './diagnose-runs.ts';
+import { diagnoseRuns, dropRecords, judge, toNight, withTopics } from './diagnose-runs.ts';
+import { judgeShopRun } from './shop-runs.ts';
 
 const readRedNight = (team: string) => readResults(join(reference, 'teams', team, 'red'));
 const listIds = ({ causes }: Diagnosis): string[] =>
@@ -146,5 +150,46 @@ describe('the first nights of the example teams', () => {
     expect(findHarm()).toBe('records');
     for (const { run } of night.results) run!.replication.leaderChanges = 0;
     expect(findHarm()).toBe('risk');
+  });
+});
+
+describe('a topic with one replica is one cause', () => {
+  /** The service of this night waits for ledger-entries, which a risk names. */
+  function readNightWithFragileTopic(): Results {
+    const night = readRedNight('payments');
+    const results = night.results.map((result) => {
+      if (result.run === undefined) return result;
+      const run = judgeShopRun({
+        ...result.run,
+        objectives: { ...result.run.objectives!, risks: undefined },
+      });
+      return { ...result, run, outcome: run.outcome };
+    });
+    return { ...night, results };
+  }
+  const listTitlesAbout = (topic: string, night: Results): string[] =>
+    answerNight(night)!.causes.flatMap(({ title, evidence }) =>
+      [title, ...evidence].join().includes(topic) ? title : [],
+    );
+
+  test('although each failure hits other topics besides it', () => {
+    const hit = (...topics: string[]): Run => judge(0, withTopics(...topics.map((topic) => ({ topic }))));
+    const night = toNight(hit('audit'), hit('audit', 'logs'), hit('audit', 'mails'));
+    expect(listTitlesAbout('audit', night)).toEqual([
+      'Give audit, logs, mails more replicas than min.insync.replicas',
+    ]);
+    expect(diagnose(night).experiments.map(({ causes }) => causes.length)).toEqual([1, 1, 1]);
+  });
+
+  test('although it also stops the service', () => {
+    const night = { ...readNightWithFragileTopic(), assessment: undefined };
+    expect(listTitlesAbout('ledger-entries', night)).toHaveLength(1);
+    expect(formatAnswer(answerNight(night)!)).toMatch(/waiting\s+for\s+ledger-entries/);
+  });
+
+  test('although a risk names it, too', () => {
+    const night = readNightWithFragileTopic();
+    expect(listTitlesAbout('ledger-entries', night)).toHaveLength(1);
+    expect(answerNight(night)!.causes).toEqual(answerNight(readRedNight('payments'))!.causes);
   });
 });

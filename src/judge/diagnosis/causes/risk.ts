@@ -3,11 +3,15 @@ import { isAboutWaiting } from '../../../features/service/causes/index.ts';
 import type { Risk } from '../../formats/risks.ts';
 import type { Miss } from '../misses.ts';
 import { findBlockingTopic } from './blocking-topic.ts';
+import { findFragileTopics } from './cluster-weaknesses.ts';
 
 /** @param kind of the cause that the miss has without the risk */
 export function explainsMiss({ name, fragileTopics = [] }: Risk, miss: Miss, kind: string): boolean {
   if (name === 'weak-acks') return fitsWeakAcks(miss);
-  const blocking = name === 'too-few-replicas' && kind === 'blocking-topic' && findBlockingTopic(miss);
+  if (name !== 'too-few-replicas') return false;
+  const fragile = findFragileTopics(miss);
+  if (fragile) return fragile.evidence.topics.every((topic) => fragileTopics.includes(topic));
+  const blocking = kind === 'blocking-topic' && findBlockingTopic(miss);
   return blocking ? fragileTopics.includes(blocking.evidence.topic) : false;
 }
 

@@ -13,7 +13,6 @@ export function explainUnjudged(
   run: Run | undefined,
 ): Explanation<{ doubts: Doubt[]; isMachineBusy: boolean }> {
   const doubts: Doubt[] = run === undefined ? ['not-run'] : [...new Set(listDoubts(run))].sort();
-
   const isMachineBusy = doubts.some((doubt) => ofBusyMachine.includes(doubt));
   return { evidence: { doubts, isMachineBusy }, key: doubts };
 }

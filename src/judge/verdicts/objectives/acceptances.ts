@@ -33,3 +33,6 @@ export function isKafkaAcceptedImplicitly(run: MeasuredRun): boolean {
     return party === 'kafka' && ms > (explicit.get(measure) ?? Infinity) && ms <= limits.get(measure)!;
   });
 }
+
+export const isOnlyForTopics = ({ maxOutageMs, limits }: Objectives['accepted'][number]): boolean =>
+  maxOutageMs === undefined && Object.keys(limits).length === 0;
