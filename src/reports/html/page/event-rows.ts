@@ -27,11 +27,14 @@ export function faultRow({ actions, change }: PageRun, { faults, healing }: Band
     label: change === null ? 'faults' : 'brokers',
     draw(pen, y) {
       const write = textWriter(pen);
-      for (const { fromMs, text } of faults) write(text, pen.x(fromMs), [y], 'fault-ink');
-      for (const { what, atMs, tookMs } of actions) write(what.replace('-', ' '), pen.x(atMs - tookMs), [y]);
+      // A fault can begin while the label of the previous one still takes its place.
+      const lines = faults.length > 1 ? [y - 7 * pen.ratio, y + 7 * pen.ratio] : [y];
+      for (const { fromMs, text } of faults) write(text, pen.x(fromMs), lines, 'fault-ink');
+      for (const { what, atMs, tookMs } of actions)
+        write(what.replace('-', ' '), pen.x(atMs - tookMs), lines);
       for (const { fromMs, toMs } of healing) {
-        write('healing began', pen.x(fromMs), [y], 'healing-ink');
-        write('recovered', pen.x(toMs), [y], 'healing-ink');
+        write('healing began', pen.x(fromMs), lines, 'healing-ink');
+        write('recovered', pen.x(toMs), lines, 'healing-ink');
       }
     },
   };

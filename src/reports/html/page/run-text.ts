@@ -7,8 +7,8 @@ import { type AnyOutcome, outcomeOrder } from '../../../judge/verdicts/outcomes.
 import { defaultSizes } from '../../../model/cluster/mode.ts';
 import { formatTime, isOngoing } from '../../../model/history/measures/outages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
+import { describeFault } from '../../run/fault-rows.ts';
 import { findingNames, nameTargets, outageLabels } from '../../run/names.ts';
-import { describeRequestFault } from '../../run/request-fault.ts';
 import { type Judged, nameResult } from '../../run/verdict-word.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { type Child, collapsible, h, list } from './dom.ts';
@@ -119,9 +119,10 @@ export function nameOrigin({ faults, change }: PageRun): string {
 /** "12.345 s", for a moment in ms since the run began. */
 export const timeText = (run: PageRun, ms: number): string => `${((ms - originMs(run)) / 1000).toFixed(3)} s`;
 
-/** "kill broker-3". Which request a fault hit says more than its links. */
+/** "kill broker-3". Which request or which instance of the service a fault hit says more than its targets. */
 export function faultText(fault: PageRun['faults'][number]): string {
-  return describeRequestFault(fault.evidence) ?? `${fault.kind} ${nameTargets(fault)}`.trim();
+  const isDescribed = ['request', 'instance', 'allInstances'].some((key) => key in fault.evidence);
+  return isDescribed ? describeFault(fault) : `${fault.kind} ${nameTargets(fault)}`.trim();
 }
 
 const maxItems = 7;
