@@ -9,6 +9,8 @@ export interface SummaryRow {
   texts: readonly string[];
   /** What remains to be said beside a table of several runs. The default is all texts. */
   besideTable?: readonly string[];
+  /** What remains to be said if the reason why the run failed has this finding already. */
+  besideReason?: { finding: string; texts: readonly string[] };
   /** Whether it appears even where a passed run gets no summary. */
   isEssential?: boolean;
 }
@@ -17,7 +19,7 @@ export const row = (
   id: string,
   label: string,
   texts: string | readonly string[] = [],
-  options: Pick<SummaryRow, 'besideTable' | 'isEssential'> = {},
+  options: Pick<SummaryRow, 'besideTable' | 'besideReason' | 'isEssential'> = {},
 ): SummaryRow => ({ id, label, texts: [texts].flat(), ...options });
 
 /** For a row that only repeats the table of several runs. */

@@ -5,7 +5,6 @@
 
 import { stripVTControlCharacters, styleText } from 'node:util';
 import { formatCount, formatDuration, formatLongDuration } from '../base/text/words.ts';
-import type { SummaryRow } from '../features/view.ts';
 import { hasSilentLeader } from '../judge/diagnosis/failover.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
@@ -15,6 +14,7 @@ import type { Event } from '../model/history/entry.ts';
 import { describeLatency } from './impact/figures.ts';
 import { formatImpact } from './impact/table.ts';
 import type { ObjectivesAnswer } from './objectives/answer.ts';
+import { omitRepeatedRows } from './objectives/omit-repeated.ts';
 import { formatRows, labelRows, type Row } from './rows.ts';
 import { describeHappening, formatHappenings } from './run/change.ts';
 import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';
@@ -24,7 +24,7 @@ import { listMeasures } from './run/measures.ts';
 import { nameCluster, nameTargets } from './run/names.ts';
 import { describeClientOutages, warnOfSilentLeader } from './run/probe-timeout.ts';
 import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
-import { layOutSummary, listFeatureRows, listSummaryRows } from './run/summary.ts';
+import { layOutSummary, listFeatureRows, listReasonTexts, listSummaryRows } from './run/summary.ts';
 import { terminalSigns } from './signs.ts';
 import { describeTime } from './suite/time-spent.ts';
 import { compareClients, selectMeasured } from './tables.ts';
@@ -151,19 +151,11 @@ export function formatRun(
   const happenings = run.change === null ? '' : formatHappenings(run, run.change);
   return [
     header,
-    formatTexts(layOutSummary(omitRepeated(listSummaryRows(run), causes))),
+    formatTexts(layOutSummary(omitRepeatedRows(listSummaryRows(run), listReasonTexts(run), causes))),
     ...(happenings === '' ? [] : [stripVTControlCharacters(happenings)]),
     ...(clients === '' ? [] : [clients]),
     ...(verbose ? [formatTexts(detailRun(run)), `  All metrics\n${formatRows(listMeasures(run))}`] : []),
   ].join('\n\n');
-}
-
-const explainingRows = ['service-cause', 'service-advice', 'service-affected', 'service-errors'];
-
-function omitRepeated(rows: readonly SummaryRow[], causes: ObjectivesAnswer['causes']): SummaryRow[] {
-  const said = causes.flatMap(({ evidence, advice, inputs }) => [...evidence, ...advice, ...inputs]);
-  const isSaid = (text: string): boolean => said.join(' ').toLowerCase().includes(text.toLowerCase());
-  return rows.filter(({ id, texts }) => !(explainingRows.includes(id) && texts.every(isSaid)));
 }
 
 /** Some texts are those of other programs, whose colours and other commands must not reach the terminal. */

@@ -7,6 +7,7 @@ import { literalResults } from '../judge/literal-results.ts';
 import { played, resultOf, type Scene } from '../reports/html/night.ts';
 import { healthScene, serviceScene } from '../reports/html/own-scenes.ts';
 import { watchResult } from '../reports/html/watch-result.ts';
+import { readReference } from '../reports/team-nights.ts';
 import { expectReadable, pages, phone, plain } from './browser.ts';
 
 const command = "run kill-leader --service-command 'TOKEN=*** node app.js' --seed 7";
@@ -23,6 +24,7 @@ const open = pages(async () => {
   const lateIsr = { ...app.run!, recovery: { ...app.run!.recovery, fullIsrMs: 26_000 } };
   return {
     app: render(app),
+    loss: reportHtml(readReference('track-record/franz-go-57/1')),
     service: render(service),
     'old-service': render({ ...service, timeline: oldTimeline }),
     'early-duplicates': render({ ...service, timeline: { ...service.timeline!, service: early } }),
@@ -148,3 +150,15 @@ it('the timeline does not present the node that logged a fencing as the fenced o
       document.dispatchEvent(new Event('themechange'))`);
     await expect.poll(() => page.evaluate('drawn')).toContain('fenced (log of node-2)');
   }));
+
+it('says the loss, its cause and the remedy once', () =>
+  open(
+    'loss',
+    {},
+    async (page) => {
+      const text = (await textOf(page, 'article'))!;
+      for (const thing of ['lost 1 of 251', 'committed offset 81', 'Commit only after', 'First lost'])
+        expect(text.split(thing), thing).toHaveLength(2);
+    },
+    '#/run/0.1',
+  ));

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readResults } from '../../src/judge/storage/read-results.ts';
+import { isSingleExperiment } from '../../src/judge/verdicts/outcomes.ts';
 import { answerNight } from '../../src/reports/objectives/answer.ts';
 import { formatAnswer } from '../../src/reports/objectives/text.ts';
 import { formatResults } from '../../src/reports/terminal.ts';
@@ -40,7 +41,10 @@ test.each([
   ['tutorial', 'tutorial', findBlock(tutorial, '✗ service-dies')],
   ['tutorial', 'teams/shop/red', findBlock(tutorial, '✗ 5 of')],
 ])('the %s quotes the answer of %s', (_, folder, excerpt) => {
-  expectExcerpt(formatAnswer(answerNight(readStored(folder), undefined)!), excerpt);
+  const stored = readStored(folder);
+  const answer = answerNight(stored)!;
+  const summaries = isSingleExperiment(stored) ? formatResults(stored.results, answer) : '';
+  expectExcerpt(summaries + formatAnswer(answer, '', stored.results), excerpt);
 });
 
 test('the README has the figures of the track record', () => {

@@ -88,7 +88,8 @@ function formatFindings(suite: Results, compared: ComparedFolders | undefined, f
   const answer = answerNight(suite, compared);
   if (answer !== undefined && !isSingleExperiment(suite)) return formatAnswer(answer, folder);
   const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
-  if (answer !== undefined) return formatSummaries(notPassed, answer) + formatAnswer(answer, folder);
+  if (answer !== undefined)
+    return formatSummaries(notPassed, answer) + formatAnswer(answer, folder, getFinalResults(suite.results));
   // An upgrade and a watch have their verdict instead.
   const hasTable = suite.results.some(({ run }) => run !== undefined && run.decision === undefined);
   const runs = (hasTable ? `\n${formatImpact(suite.results)}\n\n` : '') + formatSummaries(notPassed);

@@ -30,7 +30,7 @@ import { diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../../judge/formats/fault-duration.ts';
 import { listMissedRisks } from '../../judge/formats/risks.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
-import { isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
+import { getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
 import type { RuleFile } from '../../model/cluster/driver.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
@@ -183,7 +183,9 @@ function formatSuite(
   const hint = isShortened ? `  ${explainHowToContinue(suite)}\n\n` : '';
   return (
     summaries +
-    (answer === undefined ? hint : formatAnswer(answer, shortenPath(folder))) +
+    (answer === undefined
+      ? hint
+      : formatAnswer(answer, shortenPath(folder), getFinalResults(suite.results))) +
     formatAlerts(suite.results)
   );
 }

@@ -10,6 +10,7 @@ import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { hasInputCommand } from './endpoint.ts';
 import { explainDamage, findDamage, isStuckAtError, listGeneralRemedies, locateDamage } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
+import { describeLostInputs } from './guarantees/no-loss.ts';
 import { locateDamagedInputs, locateDelay } from './locate-in-chain.ts';
 import { findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
@@ -61,12 +62,7 @@ export function summarizeService(
     ];
   };
   return [
-    row(
-      'service-result',
-      'Service output',
-      describeService(service, faults[0]?.injectedAtMs, faults.length > 1 ? 'fault 1' : 'the fault'),
-      { isEssential: true },
-    ),
+    describeOutput(service, faults),
     row(
       'service-chain',
       'Chain',
@@ -105,6 +101,19 @@ export function summarizeService(
     row('service-restarts', 'Service', restarts === 0 ? [] : restarted),
     ...describeGrowth(service),
   ];
+}
+
+function describeOutput(service: MeasuredService, faults: RunContext['faults']): SummaryRow {
+  const text = describeService(service, faults[0]?.injectedAtMs, faults.length > 1 ? 'fault 1' : 'the fault');
+  const finding = describeLostInputs(service);
+  const rest = text.replace(
+    `${finding},`,
+    service.lost === 1 ? 'the lost input was' : 'the lost inputs were',
+  );
+  return row('service-result', 'Service output', text, {
+    isEssential: true,
+    besideReason: { finding, texts: [rest] },
+  });
 }
 
 function describeGrowth(service: MeasuredService): SummaryRow[] {

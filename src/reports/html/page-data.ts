@@ -21,11 +21,13 @@ import type { Shape } from '../charts/svg.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import type { ObjectivesAnswer } from '../objectives/answer.ts';
 import { answerNight } from '../objectives/answer.ts';
+import type { WordedCause } from '../objectives/causes.ts';
+import { listCausesOfRun } from '../objectives/omit-repeated.ts';
 import type { RiskAnswer } from '../risks.ts';
 import { answerRisks } from '../risks.ts';
 import type { Row } from '../rows.ts';
 import { listMeasures } from '../run/measures.ts';
-import { explainReasons } from '../run/summary.ts';
+import { listReasonTexts } from '../run/summary.ts';
 import { addUpTime } from '../suite/time-spent.ts';
 import { tradeoffChart } from '../tradeoff/chart.ts';
 import { lossTable } from '../tradeoff/pauses.ts';
@@ -144,7 +146,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     results: results.results.map(({ run, ...result }) => ({
       ...result,
       reasons: result.reason === undefined ? [] : [result.reason],
-      ...(run !== undefined && runParts(run, configs)),
+      ...(run !== undefined && runParts(run, configs, listCausesOfRun(objectives, result))),
       subject: experiments.get(result.experiment)?.subject,
       worse: run && worse.get(run),
     })),
@@ -161,12 +163,12 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   };
 }
 
-function runParts(run: Run, configs: Settings[]): Partial<PageResult> {
+function runParts(run: Run, configs: Settings[], causes: readonly WordedCause[]): Partial<PageResult> {
   const { effectiveConfig, ...cluster } = run.cluster;
   return {
-    run: { ...run, cluster, view: viewRun(run) },
+    run: { ...run, cluster, view: viewRun(run, causes) },
     config: pageConfig(Object.entries(effectiveConfig), configs),
-    reasons: explainReasons(run).map(([, text]) => text),
+    reasons: listReasonTexts(run),
     measures: listMeasures(run),
   };
 }

@@ -8,10 +8,12 @@ import { formatBound, formatMeasure } from '../../judge/numbers/format-measure.t
 import { hasCaughtUp } from '../../judge/numbers/strain.ts';
 import { nameExpectation } from '../../judge/numbers/test-records.ts';
 import type { Timeline } from '../../judge/numbers/timeline.ts';
+import type { WordedCause } from '../objectives/causes.ts';
+import { omitRepeatedRows } from '../objectives/omit-repeated.ts';
 import { findOutageBar, type OutageBar } from '../objectives/rows.ts';
 import type { Row } from '../rows.ts';
 import { partyNames } from '../run/names.ts';
-import { layOutSummary, listFeatureRows, listSummaryRows } from '../run/summary.ts';
+import { layOutSummary, listFeatureRows, listReasonTexts, listSummaryRows } from '../run/summary.ts';
 
 export interface RunView {
   answers: Answer[];
@@ -26,7 +28,8 @@ export interface RunView {
   hasCaughtUp: boolean;
 }
 
-export function viewRun(run: Run): RunView {
+/** @param causes those that the page of the run shows */
+export function viewRun(run: Run, causes: readonly WordedCause[] = []): RunView {
   const own = listFeatureRows(run, 'own');
   // These rows have a section of their own. The staircase after the fault can show only one fault.
   const elsewhere = [
@@ -47,7 +50,10 @@ export function viewRun(run: Run): RunView {
       .map((outage) => ({ ...outage, name: partyNames[outage.party] })),
     afterSwitch: hasSwitched ? findOutageBar(run, 'kafka') : null,
     answers: askFeatures(run, ({ answer }, result) => answer?.(result, run)),
-    summary: { own: layOutSummary(own), others: layOutSummary(others) },
+    summary: {
+      own: layOutSummary(omitRepeatedRows(own, listReasonTexts(run), causes)),
+      others: layOutSummary(others),
+    },
     expectations: run.expectations.map(({ name, measure, bound, measured }) => ({
       name: nameExpectation({ name, measure }, run),
       bound: formatBound(measure, bound),

@@ -6,10 +6,13 @@ import { programName } from '../../base/program-name.ts';
 import { escapeMarkdown } from '../../base/text/markup.ts';
 import { layOutRows, markdownTable } from '../../base/text/table.ts';
 import { wrapText } from '../../base/text/words.ts';
+import type { Result } from '../../judge/formats/suite-json.ts';
+import { listReasonTexts } from '../run/summary.ts';
 import { markdownSigns, terminalSigns } from '../signs.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 import type { WordedCause } from './causes.ts';
 import { splitSuggestion } from './next-steps.ts';
+import { omitReasons } from './omit-repeated.ts';
 
 /** A command stays on one line, so that it can be copied. */
 function wrap(text: string, margin: string): string {
@@ -20,21 +23,29 @@ function wrap(text: string, margin: string): string {
   return margin + lines.concat(command ?? []).join(`\n${margin}  `);
 }
 
-/** A single experiment whose outages are not judged has nothing to add to its causes. */
-const isTableEmpty = (rows: ObjectivesAnswer['rows']): boolean =>
-  rows.length === 1 && rows[0]!.reasons.length === 0 && rows[0]!.bars.every((bar) => bar === null);
+/** The table of a single experiment adds only its reasons, and the longest outages of several runs. */
+function isTableNeeded(rows: ObjectivesAnswer['rows'], isOneRun: boolean): boolean {
+  if (rows.length !== 1 || rows[0]!.reasons.length > 0) return true;
+  return !isOneRun && rows[0]!.bars.some((bar) => bar !== null);
+}
 
-/** @param folder of the results, as the user would type it */
-export function formatAnswer(answer: ObjectivesAnswer, folder = ''): string {
-  const { outcome, headline, causes, rows, changes = [], briefNotes } = answer;
+/**
+ * @param folder of the results, as the user would type it
+ * @param results the final attempts. If there is only one, its summary has the verdict and the reasons already
+ */
+export function formatAnswer(answer: ObjectivesAnswer, folder = '', results: readonly Result[] = []): string {
+  const { outcome, headline, rows, changes = [], briefNotes } = answer;
+  const onlyRun = results.length === 1 ? results[0]!.run : undefined;
+  const reasons = onlyRun ? listReasonTexts(onlyRun) : [];
+  const causes = answer.causes.map((cause) => omitReasons(cause, reasons));
   const blocks = [
-    `${terminalSigns[outcome]} ${styleText('bold', wrap(headline, ''))}`,
+    onlyRun ? '' : `${terminalSigns[outcome]} ${styleText('bold', wrap(headline, ''))}`,
     formatCauses(causes, folder),
-    isTableEmpty(rows) ? '' : formatTable(answer),
+    isTableNeeded(rows, onlyRun !== undefined) ? formatTable(answer) : '',
     changes.map((line) => wrap(line, '  ')).join('\n'),
     briefNotes.map((note) => wrap(note, '  ')).join('\n'),
   ];
-  return `\n${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
+  return `${onlyRun ? '' : '\n'}${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
 }
 
 function formatTable({ parties, rows, errors, legend }: ObjectivesAnswer): string {

@@ -203,6 +203,8 @@ export function explainReasons(run: Run): Row[] {
   ]);
 }
 
+export const listReasonTexts = (run: Run): string[] => listReasons(run).map(({ reason }) => reason);
+
 /** The outages after further faults share a line. */
 const maxOutageLines = 3;
 

@@ -1,7 +1,8 @@
 /** The answer of a night: what to change, and one list of the failures, the worst first. */
-import { getFinalResults, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
+import { type AnyOutcome, getFinalResults, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
 import type { ObjectivesAnswer } from '../../objectives/answer.ts';
 import type { WordedCause } from '../../objectives/causes.ts';
+import { listCausesOfRun, omitReasons } from '../../objectives/omit-repeated.ts';
 import type { AnswerRow } from '../../objectives/rows.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { aside, type Child, h, list, table, verbatim } from './dom.ts';
@@ -50,17 +51,19 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
   );
 }
 
-/** All causes, or those that occurred in some rows, with their numbers in the whole answer. */
-export function causeBoxes({ causes, rows }: ObjectivesAnswer, only?: readonly AnswerRow[]): Child[] {
-  return causes.map((cause, i) => {
-    const row = (only ?? rows).find((each) => each.causes.includes(cause.id));
-    const kind = `reasons cause ${outcomeClass(row?.outcome ?? 'failed')}`;
-    return (
-      (row !== undefined || only === undefined) &&
-      h('div', { class: kind }, h('b', `${i + 1}.`), causeBody(cause))
-    );
-  });
-}
+const causeBoxes = ({ causes, rows }: ObjectivesAnswer): Child[] =>
+  causes.map((cause, i) =>
+    causeBox(cause, i + 1, rows.find((row) => row.causes.includes(cause.id))?.outcome),
+  );
+
+/** The causes of one run, with their numbers in the whole answer. The reasons of the run precede them. */
+export const causeBoxesOfRun = (answer: ObjectivesAnswer, result: PageResult): Child[] =>
+  listCausesOfRun(answer, result).map((cause) =>
+    causeBox(omitReasons(cause, result.reasons), answer.causes.indexOf(cause) + 1),
+  );
+
+const causeBox = (cause: WordedCause, number: number, outcome: AnyOutcome = 'failed'): HTMLElement =>
+  h('div', { class: `reasons cause ${outcomeClass(outcome)}` }, h('b', `${number}.`), causeBody(cause));
 
 function causeBody({ title, evidence, advice, inputs, file }: WordedCause): HTMLElement {
   const link = file ? [h('span', 'Full list: ', h('a', { href: `./${encodeURI(file)}` }, file))] : [];

@@ -15,7 +15,7 @@ import { answerList, hasOwnResults } from './answers.ts';
 import { changeOf } from './changes.ts';
 import { aside, type Child, collapsedTable, collapsible, h, list, section, table, verbatim } from './dom.ts';
 import { breadcrumb } from './filter.ts';
-import { causeBoxes } from './objectives.ts';
+import { causeBoxesOfRun } from './objectives.ts';
 import { judgedOutages } from './outage-bars.ts';
 import { recoveryStairs } from './recovery.ts';
 import { changeSections, checkTable } from './run-change.ts';
@@ -62,13 +62,8 @@ function heading(data: PageData, result: PageResult): HTMLElement {
       reasons.length > 0 && list(reasons),
     ),
     judgedOutages(run),
-    answerList(run),
-    outcome === 'failed' &&
-      objectives &&
-      causeBoxes(
-        objectives,
-        objectives.rows.filter(({ index }) => index === result.index),
-      ),
+    answerList(run, reasons),
+    objectives && causeBoxesOfRun(objectives, result),
     descriptionOf(data, experiment),
     change !== undefined && h('p', { class: 'under' }, `Compared with the earlier results: ${change.text}`),
     siblings.length > 0 &&
