@@ -85,6 +85,46 @@ export interface Drawing {
   };
   /** Below the charts of the probe. */
   charts?: LineChart[];
+  /** Before the timeline, with a time axis of its own. */
+  picture?: Picture | undefined;
+}
+
+/** What happened on a partition that the user's service reads. */
+export interface Picture {
+  whole: OffsetChart;
+  detail: OffsetChart | undefined;
+  instances: LabelledPeriod[];
+  rebalancesMs: number[];
+  failedRequests: LabelledPeriod[];
+  /** One record, step by step. How it ended has no time. */
+  record: { title: string; steps: { atMs: number | undefined; text: string }[] } | undefined;
+}
+
+export interface OffsetChart extends Period {
+  title: string;
+  lines: OffsetLine[];
+  /** A close-up shows only the offsets between these two. */
+  offsets?: [lowest: number, highest: number];
+  /** Whether the verdict is that the service went back on this partition. */
+  isRewind?: boolean;
+  affected: OffsetRange[];
+  /** What the affected records are, such as "lost". */
+  fate: string;
+}
+
+export interface OffsetLine {
+  kind: 'written' | 'fetched' | 'processed' | 'committed';
+  group?: string;
+  /** As in Kafka, the offset is that of the next record. */
+  points: [atMs: number, offset: number][];
+}
+
+/** Neighbouring records below `toOffset`, which were written in the period and affected until `untilMs`. */
+export interface OffsetRange extends Period {
+  untilMs: number;
+  fromOffset: number;
+  toOffset: number;
+  count: number;
 }
 
 export interface ServiceLane {

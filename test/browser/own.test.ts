@@ -46,7 +46,7 @@ const textOf = async (page: Page, selector: string) =>
 
 /** What the chart of the user's own things says at a time since the fault. */
 async function readOwnChart(page: Page, seconds: number) {
-  const charts = page.locator('.charts');
+  const charts = page.locator('.charts:has(.chart-own)');
   const [from, to] = [
     Number(await charts.getAttribute('data-from')),
     Number(await charts.getAttribute('data-to')),
@@ -78,7 +78,7 @@ describe.each([
 describe('the timeline', () => {
   it('starts with the service, and marks lost and duplicated inputs when they were sent', () =>
     open('service', {}, async (page) => {
-      expect(await textOf(page, '.chart h3')).toBe('Service output');
+      expect(await textOf(page, '.charts:has(.chart-own) h3')).toBe('Service output');
       expect(await readOwnChart(page, -1.8)).toBe('service: producing output · 5 duplicated');
       expect(await readOwnChart(page, 2)).toBe(
         'service: no output for the records of at least one input partition · 40 lost',

@@ -1,6 +1,7 @@
 import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Drawing, MarkLane, Period, ServiceLane } from '../view.ts';
 import type { MeasuredService } from './measure/index.ts';
+import { drawPicture } from './progress/draw-picture.ts';
 import type { InputCluster, ServiceOverTime } from './timeline.ts';
 
 export function drawService(
@@ -21,6 +22,7 @@ export function drawService(
         { ...markInputs('duplicated', overTime?.duplicated), isLoss: false },
       ].filter(({ marks }) => marks.length > 0),
     },
+    picture: overTime?.picture && drawPicture(overTime.picture),
   };
 }
 

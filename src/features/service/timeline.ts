@@ -8,6 +8,7 @@ import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
 import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/time.ts';
 import { createServiceLedger, isMissing, type JudgedInput, listGaps } from './measure/ledger.ts';
 import { isStall } from './measure/stalls.ts';
+import { type ServicePicture, trackPicture } from './progress/picture.ts';
 
 /** Inputs with the same finding that were sent close together, from the first to the last. */
 export interface InputCluster {
@@ -27,6 +28,8 @@ export interface ServiceOverTime {
   missing: InputCluster[];
   malformed: InputCluster[];
   duplicated: InputCluster[];
+  /** Missing if nothing went wrong, and in the timelines of earlier versions. */
+  picture?: ServicePicture | undefined;
 }
 
 const maxItems = 100;
@@ -34,11 +37,13 @@ const maxItems = 100;
 /** null if no input was judged. */
 export function trackService(): Fold<ServiceOverTime | null> {
   const ledger = createServiceLedger();
+  const picture = trackPicture();
   const outputsNs: number[] = [];
   let ended: EventOf<'pipeline-ended'> | undefined;
   let lastNs = 0;
   return {
     add(entry) {
+      picture.add(entry);
       if (entry.type !== 'event') return;
       ledger.add(entry);
       if (entry.kind === 'pipeline-ended') ended = entry;
@@ -69,6 +74,7 @@ export function trackService(): Fold<ServiceOverTime | null> {
         missing: clusterInputs(named.filter(isMissing)),
         malformed: clusterInputs(absentOutputs.filter(({ defect }) => defect !== undefined)),
         duplicated: clusterInputs(named.filter(({ copies }) => copies > 1)),
+        picture: picture.result(),
       };
     },
   };

@@ -19,6 +19,7 @@ test('says when lost and duplicated inputs were sent, and when the output paused
     pauses: [{ fromMs: 11_920, toMs: 16_020 }],
     missing: [{ fromMs: 12_000, toMs: 15_900, count: 40 }],
     malformed: [],
+    picture: expect.any(Object),
     duplicated: [
       { fromMs: 10_000, toMs: 10_400, count: 5 },
       { fromMs: 25_000, toMs: 25_000, count: 1 },

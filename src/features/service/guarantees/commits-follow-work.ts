@@ -57,6 +57,7 @@ function judgeLags(lags: readonly Lag[], { caughtUp, untilNs }: ServiceProgress)
   return broken(
     lags.reduce((sum, { uncommitted }) => sum + uncommitted, 0),
     `did not commit its work on ${partition.source} for ${formatDuration(waitedMs)}: the group ${group} ${stand}${work}`,
+    partition.source,
   );
 }
 
@@ -102,6 +103,9 @@ export const commitsFollowWork = {
     if (listGroups(partitions, true).length === 0)
       return notChecked('kafka-chaos saw no commit for the topic of the inputs');
     const isTooLow = partitions.length > 1 && partitions.every(isOneTooLow);
-    return { ...held('each input was committed'), ...(isTooLow && { warning: oneTooLow }) };
+    return {
+      ...held('each input was committed'),
+      ...(isTooLow && { warning: oneTooLow, source: partitions[0]!.source }),
+    };
   },
 } as const satisfies ServiceGuarantee;

@@ -33,6 +33,7 @@ export const groupSettles = {
     return broken(
       rebalances,
       `kept rebalancing: the group ${group} had ${rebalances} rebalances in ${time}, although no instance started or ended`,
+      progress.partitions.find(({ readers }) => readers.some((each) => each.group === group))?.source,
     );
   },
 } as const satisfies ServiceGuarantee;

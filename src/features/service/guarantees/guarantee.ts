@@ -28,9 +28,9 @@ export type GuaranteeEvidence = CauseEvidence & { progress: ServiceProgress };
 
 export type Verdict =
   /** A `warning` is a sentence about an oddity that does no harm. */
-  | { state: 'held'; finding: string; warning?: string }
+  | { state: 'held'; finding: string; warning?: string; source?: string }
   /** The finding completes "the service …". */
-  | { state: 'broken'; finding: string; violations: number }
+  | { state: 'broken'; finding: string; violations: number; source?: string }
   /** The finding completes "because …". */
   | { state: 'not-checked'; finding: string };
 
@@ -61,10 +61,12 @@ export interface ServiceGuarantee {
 
 export const held = (finding: string): Verdict & { state: 'held' } => ({ state: 'held', finding });
 export const notChecked = (finding: string): Verdict => ({ state: 'not-checked', finding });
-export const broken = (violations: number, finding: string): Verdict => ({
+/** @param source the partition that shows it best */
+export const broken = (violations: number, finding: string, source?: string): Verdict => ({
   state: 'broken',
   finding,
   violations,
+  ...(source && { source }),
 });
 
 /** Until the service has caught up, any input can still come out, or come out again. */

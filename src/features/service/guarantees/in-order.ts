@@ -6,10 +6,14 @@ export const inOrder = {
   subject: 'whether your service keeps the order of each key',
   field: 'reordered',
   explainedBy: ['damage'],
-  judge({ anyOrder, problems, reordered }) {
+  judge({ anyOrder, problems, reordered }, evidence) {
     if (anyOrder || problems !== null) return undefined;
     if (reordered === null) return notChecked('no two inputs with the same key could be compared');
     if (reordered === 0) return held('the inputs of each key came out in order');
-    return broken(reordered, `changed the order of ${pluralize(reordered, 'input')}`);
+    return broken(
+      reordered,
+      `changed the order of ${pluralize(reordered, 'input')}`,
+      evidence?.reordered[0]?.source,
+    );
   },
 } as const satisfies ServiceGuarantee;

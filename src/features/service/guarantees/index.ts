@@ -50,6 +50,7 @@ export const judgedGuarantee = z.object({
   finding: z.string().describe('What was seen, or why it was not checked'),
   violations: count('What it adds to the violations of the service; missing unless it is broken').optional(),
   warning: z.string().optional().describe('An oddity that does no harm'),
+  source: z.string().optional().describe('The partition that shows the violation or the oddity best'),
 });
 export type JudgedGuarantee = z.output<typeof judgedGuarantee>;
 

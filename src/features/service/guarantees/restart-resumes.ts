@@ -52,11 +52,12 @@ export const restartResumes = {
       return doubt ? notChecked(doubts[doubt]) : held('it repeated no finished work');
     }
     const repeated = rewinds.reduce((sum, { fromOffset, offset }) => sum + fromOffset - offset, 0);
-    if (first.groups.length > 0) return broken(repeated, describeRewind(repeated));
+    if (first.groups.length > 0) return broken(repeated, describeRewind(repeated), first.source);
     const age = formatDuration(progress.oldWork!.ageMs);
     return broken(
       repeated,
       `went back to offset ${formatCount(first.offset)} of ${first.source}, which it had processed more than ${age} earlier`,
+      first.source,
     );
   },
 } as const satisfies ServiceGuarantee;

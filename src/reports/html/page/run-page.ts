@@ -17,6 +17,7 @@ import { aside, type Child, collapsedTable, collapsible, h, list, section, table
 import { breadcrumb } from './filter.ts';
 import { causeBoxesOfRun } from './objectives.ts';
 import { judgedOutages } from './outage-bars.ts';
+import { pictureSection } from './picture.ts';
 import { recoveryStairs } from './recovery.ts';
 import { changeSections, checkTable } from './run-change.ts';
 import { delayBreakdown } from './run-delays.ts';
@@ -88,10 +89,11 @@ function summaryAndTimeline(run: PageRun, { timeline }: PageResult, signal: Abor
   const charts =
     timeline === undefined ? aside('This run has no timeline.') : timelineCharts({ run, timeline }, signal);
   const help = timeline !== undefined && chartHelp(run);
+  const picture = timeline && pictureSection(run, timeline, signal);
   const ownChart = charts.querySelector('.chart-own');
   // The summary of a watch says what to do next, so it always comes first.
   if (ownChart === null || run.change !== null) {
-    return [summaryList([...own, ...others]), ...ofHealthCheck, section('Timeline', charts, help)];
+    return [summaryList([...own, ...others]), ...ofHealthCheck, picture, section('Timeline', charts, help)];
   }
   // Inside the group of charts, so that all charts share their cursor and their zoom.
   const aboutProbe = aside(
@@ -105,7 +107,7 @@ function summaryAndTimeline(run: PageRun, { timeline }: PageResult, signal: Abor
       section('Kafka and the probe', aboutProbe, summaryList(others)),
     ),
   );
-  return [charts, help];
+  return [picture, charts, help];
 }
 
 const hasViolations = ({ verdicts }: PageRun) => verdicts.some(({ outcome }) => outcome === 'failed');

@@ -128,7 +128,7 @@ export const chartHelp = (run: PageRun): HTMLElement =>
     ),
   );
 
-function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
+export function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
   const { faults, change } = run;
   if (change !== null) {
     const absences = listAbsences(change).map(({ broker, fromMs, toMs }) => ({
@@ -150,7 +150,7 @@ function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
   };
 }
 
-function backdropOf({ faults, healing }: Bands): Backdrop {
+export function backdropOf({ faults, healing }: Bands): Backdrop {
   const fillBand = ({ context, x, box }: Pen, { fromMs, toMs }: Span, name: string) => {
     context.fillStyle = colour(`${name}-band`);
     context.fillRect(x(fromMs), box.top, x(toMs) - x(fromMs), box.height);

@@ -1,0 +1,83 @@
+/** What the history has about one input, step by step. It concludes nothing. */
+import { nsPerMs } from '../../../model/history/measures/time.ts';
+import type { Interruption } from '../measure/group-history.ts';
+import type { JudgedInput } from '../measure/ledger.ts';
+import type { Requests, WireHistory } from '../measure/wire-history.ts';
+import type { Line, PartitionProgress, Point } from './progress.ts';
+
+export type Fate = 'lost' | 'stuck' | 'duplicated';
+
+type Happening =
+  | { what: 'written' | 'fetched' | 'committed' | 'resumed' | 'next-fetch'; offset: number }
+  | { what: 'output' | 'repeated' | 'overtaken' | 'rebalance' | 'no-output' }
+  | ({ what: 'interrupted' } & Pick<Interruption, 'instance' | 'by'>)
+  | ({ what: 'failed' } & Pick<Requests, 'api' | 'outcome'>)
+  | { what: 'waiting'; source: string; offset: number };
+
+/** How it ended has no time. */
+export type RecordStep = Happening & { atMs?: number };
+
+interface Surroundings {
+  partition: PartitionProgress;
+  interruptions: readonly Interruption[];
+  rebalancesNs: readonly number[];
+  wire: WireHistory | undefined;
+  /** Where it waits, if that is known. */
+  place: JudgedInput | undefined;
+}
+
+/** Each join and each rebalance has these. */
+const routine = ['ok', 'open', 'MEMBER_ID_REQUIRED', 'REBALANCE_IN_PROGRESS'];
+
+/** A client that closes a connection abandons its latest requests, which is no timeout. */
+export const isFailure = ({ outcome, fromNs, toNs }: Requests): boolean =>
+  !routine.includes(outcome) && !(outcome === 'gave-up' && toNs - fromNs < 1_000 * nsPerMs);
+
+export function followRecord(input: JudgedInput, fate: Fate, surroundings: Surroundings): RecordStep[] {
+  const { partition, interruptions, rebalancesNs, wire, place = input } = surroundings;
+  const { source, fetched, processed, readers } = partition;
+  const { sentNs, first, secondNs } = input;
+  const offset = input.offset!;
+  const steps: RecordStep[] = [];
+  // A sampled request can have the time of an earlier one.
+  const add = (atNs: number, step: Happening): unknown =>
+    steps.push({ ...step, atMs: Math.round(Math.max(sentNs, atNs) / nsPerMs) });
+  const addPoint = (what: 'fetched' | 'committed' | 'resumed' | 'next-fetch', point?: Point) =>
+    point && add(point.atNs, { what, offset: point.offset });
+  const findPast = (line: Line): Point | undefined =>
+    line.toSorted((a, b) => a.atNs - b.atNs).find((point) => point.offset > offset);
+
+  // The coordinator is only polled, so the request has the better time, unless it can still be aborted.
+  const sent = (wire?.commits ?? [])
+    .filter((each) => each.source === source && each.outcome === 'ok' && !each.isTransactional)
+    .map(({ fromNs, offset }) => ({ atNs: fromNs, offset }));
+  const commit = findPast([...sent, ...readers.flatMap(({ committed }) => committed)]);
+  const later = first ? undefined : findPast(processed);
+  const untilNs = secondNs ?? (later ? Math.max(later.atNs, commit?.atNs ?? 0) : Infinity);
+  const isMeanwhile = (atNs: number): boolean => atNs >= sentNs && atNs <= untilNs;
+  const interruption = interruptions.find(({ fromNs }) => isMeanwhile(fromNs));
+
+  add(sentNs, { what: 'written', offset });
+  const fetch = findPast(fetched);
+  if (fetch && fetch.atNs <= (interruption?.fromNs ?? untilNs)) addPoint('fetched', fetch);
+  if (first) add(first.timeNs, { what: 'output' });
+  if (secondNs) add(secondNs, { what: 'repeated' });
+  if (commit && isMeanwhile(Math.max(sentNs, commit.atNs))) addPoint('committed', commit);
+  if (later) add(later.atNs, { what: 'overtaken' });
+  const failure = wire?.requests.find((each) => isFailure(each) && isMeanwhile(each.fromNs));
+  if (failure) add(failure.fromNs, { what: 'failed', api: failure.api, outcome: failure.outcome });
+  if (interruption)
+    add(interruption.fromNs, { what: 'interrupted', instance: interruption.instance, by: interruption.by });
+  const sinceNs = interruption?.fromNs ?? sentNs;
+  const rebalanceNs = rebalancesNs.find((atNs) => atNs > sinceNs && isMeanwhile(atNs));
+  if (rebalanceNs) add(rebalanceNs, { what: 'rebalance' });
+  const told = readers.flatMap(({ told }) => told).find(({ atNs }) => atNs > sinceNs && isMeanwhile(atNs));
+  const next = told && fetched.find(({ atNs }) => atNs >= told.atNs);
+  addPoint('resumed', told);
+  if (next?.offset !== told?.offset) addPoint('next-fetch', next);
+
+  steps.sort((a, b) => a.atMs! - b.atMs!);
+  if (fate === 'lost') steps.push({ what: 'no-output' });
+  if (fate === 'stuck') steps.push({ what: 'waiting', source: place.source, offset: place.offset! });
+  return steps;
+}
