@@ -60,6 +60,13 @@ describe('without an affected record, it takes the partition of the verdict', ()
     expect(track('one-too-low').detail?.offsets).toEqual([485, 515]));
 });
 
+test("shows a partition although the user's check function names none", () => {
+  const entries = playBug(bugs.none).map((entry) =>
+    entry.kind === 'pipeline-ended' ? { ...entry, problems: ['35 instead of 33'] } : entry,
+  );
+  expect(fold(entries, trackPicture())?.whole.source).toBe('in-0');
+});
+
 test('stays small at a high rate, and still goes back to the first record', () => {
   const picture = track('rewind', 10);
   const processed = listOffsets(picture, 'processed');

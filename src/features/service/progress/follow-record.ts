@@ -39,11 +39,11 @@ export function followRecord(input: JudgedInput, fate: Fate, surroundings: Surro
   const { sentNs, first, secondNs } = input;
   const offset = input.offset!;
   const steps: RecordStep[] = [];
-  // A sampled request can have the time of an earlier one.
   const add = (atNs: number, step: Happening): unknown =>
-    steps.push({ ...step, atMs: Math.round(Math.max(sentNs, atNs) / nsPerMs) });
-  const addPoint = (what: 'fetched' | 'committed' | 'resumed' | 'next-fetch', point?: Point) =>
-    point && add(point.atNs, { what, offset: point.offset });
+    steps.push({ ...step, atMs: Math.round(atNs / nsPerMs) });
+  // A sampled request can have the time of an earlier one.
+  const addPoint = (what: 'fetched' | 'committed' | 'resumed' | 'next-fetch', point?: Point): unknown =>
+    point && add(Math.max(sentNs, point.atNs), { what, offset: point.offset });
   const findPast = (line: Line): Point | undefined =>
     line.toSorted((a, b) => a.atNs - b.atNs).find((point) => point.offset > offset);
 
@@ -55,7 +55,7 @@ export function followRecord(input: JudgedInput, fate: Fate, surroundings: Surro
   const later = first ? undefined : findPast(processed);
   const untilNs = secondNs ?? (later ? Math.max(later.atNs, commit?.atNs ?? 0) : Infinity);
   const isMeanwhile = (atNs: number): boolean => atNs >= sentNs && atNs <= untilNs;
-  const interruption = interruptions.find(({ fromNs }) => isMeanwhile(fromNs));
+  const interruption = interruptions.find(({ fromNs, toNs }) => fromNs <= untilNs && toNs >= sentNs);
 
   add(sentNs, { what: 'written', offset });
   const fetch = findPast(fetched);

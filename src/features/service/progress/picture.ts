@@ -58,7 +58,7 @@ export function trackPicture(): Fold<ServicePicture | undefined> {
       const progress = buildProgress({ ...group.result(), wire, inputs: ledger.listAll() });
       const inputs = ledger.listJudged(new Set(ended?.absent), ended !== undefined);
       const waiting = (ended?.waiting ?? []).map((place) => ({ ...ledger.find(place.number), ...place }));
-      const subject = chooseSubject(judge.result()!, waiting[0] && ledger.find(waiting[0].number));
+      const subject = chooseSubject(judge.result()!, inputs, waiting[0] && ledger.find(waiting[0].number));
       return subject && buildPicture(subject, { progress, wire, inputs, waiting, beganNs: began.timeNs });
     },
   };
@@ -73,23 +73,25 @@ interface Subject {
 }
 
 /** The first lost or stuck input, or else the worst that the verdict has found. */
-function chooseSubject(service: MeasuredService, waiting: JudgedInput | undefined): Subject | undefined {
+function chooseSubject(
+  service: MeasuredService,
+  inputs: readonly JudgedInput[],
+  waiting: JudgedInput | undefined,
+): Subject | undefined {
   const { firstAffected = [], guarantees = [] } = service;
   const findFirst = (fate: Fate): Subject | undefined => {
     const first = firstAffected.find(({ result, offset }) => result === fate && offset !== undefined);
     return first && { source: first.source, record: { fate, offset: first.offset, id: first.id } };
   };
   if (waiting) return { source: waiting.source, record: { fate: 'stuck', offset: waiting.offset } };
+  const first = findFirst('lost') ?? findFirst('stuck');
+  if (first) return first;
   const worst = guarantees.find(({ state }) => state === 'broken');
-  const { source, id, state } = (worst?.source ? worst : guarantees.find(({ source }) => source)) ?? {};
-  const ofVerdict = source
-    ? { source, isWarning: state === 'held', isRewind: id === 'restart-resumes' }
-    : undefined;
-  return (
-    findFirst('lost') ??
-    findFirst('stuck') ??
-    (worst?.source ? ofVerdict : (findFirst('duplicated') ?? ofVerdict))
-  );
+  if (worst?.source) return { source: worst.source, isRewind: worst.id === 'restart-resumes' };
+  // The user's check function names no input, so any partition has to do.
+  const wrong = worst && (inputs.find(({ defect }) => defect !== undefined) ?? inputs[0]);
+  const source = wrong?.source ?? guarantees.find(({ warning }) => warning !== undefined)?.source;
+  return findFirst('duplicated') ?? (source ? { source, isWarning: wrong === undefined } : undefined);
 }
 
 interface Recorded {

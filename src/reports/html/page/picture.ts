@@ -18,9 +18,11 @@ export function pictureSection(run: PageRun, timeline: DrawnTimeline, signal: Ab
   if (picture === undefined) return undefined;
   const { whole, detail, record } = picture;
   const [bands, zeroMs] = [bandsOf(run, timeline), originMs(run)];
+  // The row of the instances already says which one was stopped, and how.
+  const faults = bands.faults.filter((_, i) => run.faults[i]?.evidence.instance === undefined);
   const show = (chart: OffsetChart): HTMLElement =>
     chartGroup(
-      [offsetChart(chart, picture, faultRow(run, bands))],
+      [offsetChart(chart, picture, faultRow(run, { ...bands, faults }))],
       { originMs: zeroMs, fromMs: chart.fromMs - zeroMs, toMs: chart.toMs - zeroMs },
       backdropOf(bands),
       signal,
@@ -55,7 +57,7 @@ const strokes = {
 /** The commits of further groups look like these series of other charts. */
 const otherSeries = [2, 4];
 
-const [plotHeight, rowHeight] = [230, 26];
+const [plotHeight, rowHeight] = [230, 30];
 
 function offsetChart(chart: OffsetChart, picture: Picture, faults: EventRow | null): Chart {
   const { title, lines, affected, fate, fromMs, toMs } = chart;
@@ -190,13 +192,16 @@ function drawRewind(pen: Pen, fetches: OffsetLine['points']): void {
 }
 
 /** Each input is a stripe at its offset, from the time at which it was written. */
-function drawAffected({ context, x, y, ratio }: Pen, { affected }: OffsetChart): void {
+function drawAffected({ context, x, y, ratio }: Pen, { affected, lines }: OffsetChart): void {
+  const written = lines.find(({ kind }) => kind === 'written')?.points ?? [];
   context.fillStyle = colour('unknown-pale');
   context.strokeStyle = colour('unknown');
   context.lineWidth = ratio;
   for (const { fromMs, toMs, untilMs, fromOffset, toOffset } of affected) {
     context.beginPath();
     context.lineTo(x(fromMs), y(fromOffset));
+    for (const [atMs, offset] of written)
+      if (offset > fromOffset && offset < toOffset) context.lineTo(x(atMs), y(offset));
     context.lineTo(x(toMs), y(toOffset));
     context.lineTo(x(untilMs), y(toOffset));
     context.lineTo(x(untilMs), y(fromOffset));
