@@ -1,5 +1,6 @@
 /** Each answer was written down before the first run of its case. */
 import { toCases } from '../../live/track-record/bug.ts';
+import { frameworks as frameworkBugs } from '../../live/track-record/bugs/frameworks.ts';
 import { bugs } from '../../live/track-record/bugs/index.ts';
 import type { Cases } from '../case.ts';
 import { frameworks } from './frameworks.ts';
@@ -12,5 +13,6 @@ export const cases: Cases = {
   ...handlers,
   ...frameworks,
   ...libraries,
-  ...Object.fromEntries(bugs.flatMap(toCases)),
+  // The track record lists only bugs with stored runs, which those of frameworks do not have yet.
+  ...Object.fromEntries([...bugs, ...frameworkBugs].flatMap(toCases)),
 };
