@@ -1,7 +1,8 @@
 import faust
 from settings import servers
 
-app = faust.App("billing", broker=[f"kafka://{each}" for each in servers.split(",")], web_enabled=False)
+brokers = [f"kafka://{each}" for each in servers.split(",")]
+app = faust.App("billing", broker=brokers, broker_session_timeout=10, web_enabled=False)
 orders = app.topic("orders")
 invoices = app.topic("invoices")
 

@@ -52,6 +52,7 @@ export const frameworks: FrameworkBug[] = [
     broken: ['restart-resumes'],
     causes: ['rewind'],
     log: /seek consumer to offset -1/,
+    race: 'Camel reconnects only if no other partition follows in the same poll. Most polls have one record.',
     fix: { packages: listCamel('3.18.3') },
   },
   {
@@ -83,13 +84,15 @@ export const frameworks: FrameworkBug[] = [
       'With filter() before take(), the commits freeze while the work goes on, so a deployment repeats nearly all records.',
     source: 'streams.py: _c_aiter does not acknowledge a skipped value while take() has turned enable_acks off',
     explanation:
-      'Filtered records are never acknowledged, and Consumer._new_offset does not commit past two of them in a row. The shutdown is not at fault.',
+      'Filtered records are never acknowledged, and Consumer._new_offset does not commit past two of them in a row. If the last record was filtered, the shutdown also waits for it until SIGKILL.',
     evidence:
       'The committed offsets stay within the first records of each partition, or are missing. After the restart, the invoices since then come out again.',
-    keys: { record: findInput('free-orders.ts'), 'any-order': true },
+    keys: { record: findInput('free-orders.ts'), 'any-order': true, 'max-outage': '60s', patience: '60s' },
     experiment: 'service-is-deployed',
     broken: ['commits-follow-work', 'restart-resumes'],
     causes: [],
+    // True only if the shutdown hangs.
+    otherCauses: ['no-leave', 'long-session'],
     fix: { packages: listFaust('0.10.11') },
   },
   {
@@ -124,19 +127,19 @@ export const frameworks: FrameworkBug[] = [
       'io.micronaut:micronaut-inject-java:3.9.4',
       'io.micronaut:micronaut-runtime:3.9.4',
     ],
-    symptom: 'If a listener throws, the remaining records of the same poll are skipped.',
+    symptom: 'If a listener throws, the remaining records of that partition in the same poll are skipped.',
     source:
-      'KafkaConsumerProcessor.processConsumerRecords returns at the first exception under the default error strategy, and does not seek',
+      'KafkaConsumerProcessor.processConsumerRecords returns at the first exception under the default error strategy, and seeks back only in the other partitions',
     explanation:
       'The position of the consumer is already behind the whole poll, so the next commit covers records that no listener has seen.',
     evidence:
       'The log has one "Error processing record". The inputs that directly follow the invalid record in its partition never come out, although no write failed.',
-    keys: { 'input-rate': 30 },
+    keys: { 'input-rate': 20 },
     experiment: 'record-is-invalid',
     broken: ['no-loss'],
     causes: ['invalid-record', 'skipped-record'],
     log: /Error processing record/,
-    race: 'The invalid record must not be the last one of its poll, which has about 20 records.',
+    race: 'The invalid record must not be the last one of its poll, which has about 13 records for each partition.',
     // The workaround from issue 629. The error strategy RESUME_AT_NEXT_RECORD needs another annotation.
     fix: { consumer: { 'max.poll.records': '1' } },
   },
@@ -196,11 +199,11 @@ export const frameworks: FrameworkBug[] = [
     explanation:
       'With the default auto.offset.reset, the changelog is read from its end, so the recovery never sees its last record. The inputs stay paused meanwhile.',
     evidence:
-      'The new process logs "Beginning the recovery process", but never its completion. It stays in the group, and fetches only the changelog topic.',
+      'The new process logs "Beginning recovery check", but never its completion. It stays in the group, and fetches only the changelog topic.',
     experiment: 'service-is-deployed',
     broken: ['no-stuck-partition'],
     causes: ['stopped-fetching'],
-    log: /Recovery progress for .*: -1001/,
+    log: /Beginning recovery check(?![\s\S]*Recovery process complete)/,
     fix: { packages: ['quixstreams==3.13.1'] },
   },
   {
