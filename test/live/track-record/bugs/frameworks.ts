@@ -82,7 +82,8 @@ export const frameworks: FrameworkBug[] = [
     packages: listFaust('0.10.8'),
     symptom:
       'With filter() before take(), the commits freeze while the work goes on, so a deployment repeats nearly all records.',
-    source: 'streams.py: _c_aiter does not acknowledge a skipped value while take() has turned enable_acks off',
+    source:
+      'streams.py: _c_aiter does not acknowledge a skipped value while take() has turned enable_acks off',
     explanation:
       'Filtered records are never acknowledged, and Consumer._new_offset does not commit past two of them in a row. If the last record was filtered, the shutdown also waits for it until SIGKILL.',
     evidence:
@@ -195,7 +196,8 @@ export const frameworks: FrameworkBug[] = [
     program: 'framework-quix',
     packages: ['quixstreams==3.13.0'],
     symptom: 'After a restart with an empty disk, a stateful application restores its state for ever.',
-    source: 'state/recovery.py: RecoveryPartition.offset is -1001 for an empty store, which means "the default"',
+    source:
+      'state/recovery.py: RecoveryPartition.offset is -1001 for an empty store, which means "the default"',
     explanation:
       'With the default auto.offset.reset, the changelog is read from its end, so the recovery never sees its last record. The inputs stay paused meanwhile.',
     evidence:
@@ -213,7 +215,8 @@ export const frameworks: FrameworkBug[] = [
     version: '3.2.3',
     program: 'framework-spring',
     packages: ['org.springframework.kafka:spring-kafka:2.9.8', jackson],
-    symptom: 'With asyncAcks, the consumer stays paused for ever after its error handler has skipped a record.',
+    symptom:
+      'With asyncAcks, the consumer stays paused for ever after its error handler has skipped a record.',
     source: 'KafkaMessageListenerContainer: the acknowledgement after an error bypasses ackInOrder (PR 2678)',
     explanation:
       'The container still waits for the acknowledgement of the skipped record, and pauses all partitions until then. The record is not retried.',
