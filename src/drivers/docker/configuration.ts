@@ -221,6 +221,8 @@ function internalTopics(brokers: number, { broker }: Settings): Record<string, s
     'offsets.topic.replication.factor': String(brokers),
     'transaction.state.log.replication.factor': String(brokers),
     'transaction.state.log.min.isr': minIsr,
+    'share.coordinator.state.topic.replication.factor': String(brokers),
+    'share.coordinator.state.topic.min.isr': '1',
   };
 }
 
