@@ -74,7 +74,8 @@ export const offsets: Cases = {
     truth: 'Each of three instances leaves the group when it loses a partition, so the rebalances never end.',
     ...python,
     args: ['leaves-at-rebalance'],
-    // During the initial delay, all three could return together, and end the cycle by chance.
+    consumer: { 'heartbeat.interval.ms': '200' },
+    // During the initial delay or between heartbeats, all three could return together, and end the cycle by chance.
     keys: { ...deployed.keys, instances: 3, set: ['broker:group.initial.rebalance.delay.ms=0'] },
     broken: ['group-settles'],
     causes: ['leaves-at-rebalance'],

@@ -33,10 +33,14 @@ function findPeriodNs(rebalancesNs: readonly number[]): number {
 /** The groups that have not been quiet for long enough, the worst first. */
 export function listUnrest(progress: ServiceProgress, healedNs = Infinity): Unrest[] {
   const { groups, interruptions, caughtUp, untilNs } = progress;
-  const sinceNs = Math.max(caughtUp?.timeNs ?? healedNs, interruptions.at(-1)?.toNs ?? 0);
+  const endedNs = interruptions.at(-1)?.toNs ?? 0;
+  const sinceNs = Math.max(caughtUp?.timeNs ?? healedNs, endedNs);
   const restless = groups.flatMap(({ id, rebalancesNs }) => {
     const needless = rebalancesNs.filter((atNs) => atNs > sinceNs);
-    const periodNs = Math.max(listIntervals(needless).at(-1) ?? 0, findPeriodNs(rebalancesNs));
+    const periodNs = Math.max(
+      listIntervals(needless).at(-1) ?? 0,
+      findPeriodNs(rebalancesNs.filter((atNs) => atNs > endedNs)),
+    );
     if (untilNs - (rebalancesNs.at(-1) ?? -Infinity) > Math.max(quietNs, 1.5 * periodNs)) return [];
     const isEndless = needless.length >= manyRebalances && untilNs - sinceNs > longNs;
     return { group: id, sinceNs, rebalances: needless.length, isEndless };
