@@ -77,6 +77,7 @@ export const offsets: Cases = {
     consumer: { 'heartbeat.interval.ms': '200' },
     // During the initial delay or between heartbeats, all three could return together, and end the cycle by chance.
     keys: { ...deployed.keys, instances: 3, set: ['broker:group.initial.rebalance.delay.ms=0'] },
+    race: 'The cycle ends if all instances return within the same rebalance.',
     broken: ['group-settles'],
     causes: ['leaves-at-rebalance'],
     otherCauses: ['no-commit-on-rebalance'],

@@ -4,6 +4,8 @@ import { formatCount } from '../../../base/text/words.ts';
 import { overlap } from '../../../model/history/measures/time.ts';
 import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from '../measure/group-history.ts';
 import { groupBySource, type JudgedInput } from '../measure/ledger.ts';
+import { hasFrozenCommits } from '../progress/commit-lags.ts';
+import { buildProgress } from '../progress/progress.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select, sortByFirstInput } from './cause.ts';
 import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
 import { acceptDuplicates, countInputs, describeOffsets, useTransactions } from './phrases.ts';
@@ -104,7 +106,8 @@ type MissingCommit = FindingOf<
  */
 function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
   const { inputs, changes, commits, hasClusterFault, hasGroupRequestFault, isExactlyOnce } = evidence;
-  if (hasClusterFault) return [];
+  // Commits that stand still anyway are not missing because of a shutdown or a rebalance.
+  if (hasClusterFault || hasFrozenCommits(buildProgress(evidence))) return [];
   const found = groupBySource(inputs)
     .flatMap(([source, own]) => {
       const repeatedAfter = own.map((input) => findRepeatingChange(input, changes));

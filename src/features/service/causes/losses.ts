@@ -2,6 +2,7 @@
 import { formatCount } from '../../../base/text/words.ts';
 import { observationLagNs } from '../measure/group-history.ts';
 import { groupBySource } from '../measure/ledger.ts';
+import { findLongestOvertakenNs } from '../measure/order.ts';
 import { type CauseDeclarations, type Finding, select, sortByFirstInput, type Wording } from './cause.ts';
 import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
 import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
@@ -116,6 +117,7 @@ export function findEarlyCommitInGroup(evidence: CauseEvidence): Finding | undef
   if (!isGroupUndisturbed(evidence)) return undefined;
   const { inputs, lost, commits, interruptions } = evidence;
   const isLost = new Set(lost);
+  const overtakenNs = findLongestOvertakenNs(inputs, evidence.faultNs);
   let explained = 0;
   const found = groupBySource(inputs).flatMap(([source, own]) =>
     own.flatMap((next, index): Finding[] => {
@@ -129,10 +131,11 @@ export function findEarlyCommitInGroup(evidence: CauseEvidence): Finding | undef
       // A consumer can even commit an input that has not been written yet.
       const heldNs = Math.min(last.sentNs, (committed?.timeNs ?? Infinity) - observationLagNs);
       const hasEnded = interruptions.some(
-        ({ fromNs, toNs }) => heldNs < toNs && fromNs < (next.first?.timeNs ?? Infinity),
+        ({ fromNs, toNs }) => heldNs < toNs && fromNs < (next.first?.timeNs ?? Infinity) + overtakenNs,
       );
       // The next consumer has resumed at the committed offset.
-      if (!hasEnded || committed === undefined || committed.offset > next.offset!) return [];
+      if (!hasEnded || committed === undefined || (overtakenNs === 0 && committed.offset > next.offset!))
+        return [];
       explained += skipped.length;
       return [{ source, committedOffset: committed.offset, outputOffset: skipped[0]!.offset! }];
     }),

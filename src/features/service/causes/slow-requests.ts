@@ -65,7 +65,14 @@ function findSlowRebalance(evidence: CauseEvidence): Finding | undefined {
     return undefined;
   // A member that outlasts its session is alive, and only busy.
   const isBusy = getLengthNs(findLongest(held)!) > (sessionMs ?? 0) * nsPerMs + reactionNs;
-  return isBusy ? undefined : { waitedMs: ceilMs(waitedNs), sessionMs };
+  // After its members have left, a group only waits for group.initial.rebalance.delay.ms.
+  const hasLeft = evidence.wire?.requests.some(
+    ({ api, outcome, toNs }) =>
+      api === 'LeaveGroup' &&
+      outcome === 'ok' &&
+      held.some(({ fromNs }) => toNs <= fromNs && fromNs - toNs < reactionNs),
+  );
+  return isBusy || hasLeft ? undefined : { waitedMs: ceilMs(waitedNs), sessionMs };
 }
 
 function findBackoff(evidence: WireEvidence): Finding | undefined {

@@ -195,7 +195,9 @@ function findStoppedPart(last: readonly Requests[], evidence: WireEvidence): End
   const hasSent = (api: string): boolean => last.some((each) => each.api === api);
   const received = stops.find(({ isReceived }) => isReceived);
   const unfetched = stops.find(({ isFetching }) => !isFetching);
-  if (received && !hasStore && !hasSent('Produce'))
+  // A consumer that fetches only other partitions has paused these, and may never have got the record.
+  const isPaused = hasSent('Fetch') && stops.every(({ isFetching }) => !isFetching);
+  if (received && !isPaused && !hasStore && !hasSent('Produce'))
     return [{ kind: 'stopped-writing', source: received.source, offset: received.offset }];
   return unfetched ? [{ kind: 'stopped-fetching', source: unfetched.source, offset: unfetched.offset }] : [];
 }

@@ -1,6 +1,7 @@
 /** Follows each lost input through the service's own requests. This works under any fault. */
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
+import { findLongestOvertakenNs } from '../measure/order.ts';
 import { getTopic, listFailedDials, listRefusals, type Requests, sliceNs } from '../measure/wire-history.ts';
 import { type FindingOf, sortByFirstInput } from './cause.ts';
 import { searchRequests, type WireEvidence } from './evidence.ts';
@@ -15,7 +16,7 @@ type Loss = FindingOf<
   | 'skipped-record'
 >;
 
-/** The service had the input at some time in this span, before a later input of its partition came out. */
+/** The service had the input at some time in this span. It ends when its output would have come. */
 interface LostInput extends Span {
   source: string;
   offset: number;
@@ -83,7 +84,8 @@ const findWeakAcks = ({ wire }: WireEvidence): number | undefined =>
 const blameAcks = (acks: number, { wire }: WireEvidence): Loss | undefined =>
   wire.clients.some((each) => each.acks === -1) ? undefined : { kind: 'weak-acks', acks };
 
-function listLost({ inputs, lost }: WireEvidence): LostInput[] {
+function listLost({ inputs, lost, faultNs }: WireEvidence): LostInput[] {
+  const overtakenNs = findLongestOvertakenNs(inputs, faultNs);
   const isLost = new Set<JudgedInput>(lost);
   const nextOutputsNs = new Map<string, number>();
   const found: LostInput[] = [];
@@ -91,7 +93,12 @@ function listLost({ inputs, lost }: WireEvidence): LostInput[] {
     const { source, offset, sentNs, first } = input;
     if (first) nextOutputsNs.set(source, first.timeNs);
     if (isLost.has(input) && offset !== undefined)
-      found.push({ source, offset, fromNs: sentNs, toNs: nextOutputsNs.get(source) ?? Infinity });
+      found.push({
+        source,
+        offset,
+        fromNs: sentNs,
+        toNs: (nextOutputsNs.get(source) ?? Infinity) + overtakenNs,
+      });
   }
   return found.reverse();
 }

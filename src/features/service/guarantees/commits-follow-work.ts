@@ -1,55 +1,14 @@
 /** While a commit stands still, each restart has more to repeat. */
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
+import { hasFrozenCommits, type Lag, listGroups, listJudged, listLags } from '../progress/commit-lags.ts';
 import { findHighest, type PartitionProgress, type ServiceProgress } from '../progress/progress.ts';
 import { broken, held, notChecked, type ServiceGuarantee, type Verdict } from './guarantee.ts';
 
-/** A group whose commit has not reached the inputs that are judged. */
-interface Lag {
-  partition: PartitionProgress;
-  group: string;
-  /** -1 if it has none. */
-  committed: number;
-  uncommitted: number;
-}
-
-/** The partitions of the inputs, with the groups that still read them. */
-const listJudged = ({ partitions, caughtUp }: ServiceProgress): PartitionProgress[] =>
-  partitions
-    .filter(({ source }) => source in (caughtUp?.offsets ?? {}))
-    .map((each) => ({ ...each, readers: each.readers.filter(({ isAlive }) => isAlive) }));
-
-const listGroups = (partitions: readonly PartitionProgress[], areCommitting: boolean): string[] => {
-  const byGroup = Map.groupBy(
-    partitions.flatMap(({ readers }) => readers),
-    ({ group }) => group,
-  );
-  return [...byGroup].flatMap(([group, own]) =>
-    own.some(({ committed }) => committed.length > 0) === areCommitting ? group : [],
-  );
-};
-
-/** The largest first. */
-function listLags(progress: ServiceProgress): Lag[] {
-  const partitions = listJudged(progress);
-  const committing = listGroups(partitions, true);
-  const lags = partitions.flatMap((partition) =>
-    partition.readers
-      .filter(({ group }) => committing.includes(group))
-      .map(({ group, committed: line }) => {
-        const committed = findHighest(line.slice(-1));
-        const uncommitted = progress.caughtUp!.offsets[partition.source]! - Math.max(0, committed);
-        return { partition, group, committed, uncommitted };
-      }),
-  );
-  // The last offset can be the marker of a transaction, or the commit can be one too low.
-  return lags.filter(({ uncommitted }) => uncommitted > 1).sort((a, b) => b.uncommitted - a.uncommitted);
-}
-
-function judgeLags(lags: readonly Lag[], { caughtUp, untilNs }: ServiceProgress): Verdict {
+function judgeLags(lags: readonly Lag[], progress: ServiceProgress): Verdict {
   const { partition, group, committed } = lags[0]!;
-  const waitedMs = (untilNs - caughtUp!.timeNs) / nsPerMs;
-  if (waitedMs < caughtUp!.limitMs)
+  const waitedMs = (progress.untilNs - progress.caughtUp!.timeNs) / nsPerMs;
+  if (!hasFrozenCommits(progress))
     return notChecked(`the group ${group} had not committed the last inputs when the run ended`);
   const reached = findHighest(partition.processed.length > 0 ? partition.processed : partition.fetched);
   const stand = committed < 0 ? 'has no offset' : `stayed at offset ${formatCount(committed)}`;

@@ -25,3 +25,20 @@ export function listReordered(inputs: readonly JudgedInput[]): JudgedInput[] | n
   }
   return reordered;
 }
+
+/**
+ * How long an input has still been in the service after a later one of its partition had come out; 0 for a
+ * service that handles one after the other.
+ * @param inputs in the order in which they were sent
+ */
+export function findLongestOvertakenNs(inputs: readonly JudgedInput[], untilNs: number): number {
+  const earliestNs = new Map<string, number>();
+  let longestNs = 0;
+  for (const { source, first } of inputs.toReversed()) {
+    if (first === undefined || first.timeNs > untilNs) continue;
+    const laterNs = earliestNs.get(source) ?? Infinity;
+    longestNs = Math.max(longestNs, first.timeNs - laterNs);
+    earliestNs.set(source, Math.min(laterNs, first.timeNs));
+  }
+  return longestNs;
+}

@@ -1,6 +1,7 @@
 """Commits after each batch. Each argument turns on a trait: a bug, or an unusual but correct design."""
 import logging
 import os
+import random
 import signal
 import sqlite3
 import sys
@@ -121,7 +122,7 @@ while not stop.is_set():
         # Like a framework that takes a revocation for an error, and restarts its consumer after a pause.
         consumer.close()
         revoked.clear()
-        time.sleep(int(os.environ["KAFKA_CHAOS_INSTANCE"]))
+        time.sleep(random.uniform(1, 6))
         consumer = start_consumer()
 
 consumer.close()

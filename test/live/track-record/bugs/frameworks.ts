@@ -90,7 +90,8 @@ export const frameworks: FrameworkBug[] = [
       'The committed offsets stay within the first records of each partition, or are missing. After the restart, the invoices since then come out again.',
     keys: { record: findInput('free-orders.ts'), 'any-order': true, 'max-outage': '60s', patience: '60s' },
     experiment: 'service-is-deployed',
-    broken: ['commits-follow-work', 'restart-resumes'],
+    // In a short run, the work that the restart repeats is still recent.
+    broken: ['commits-follow-work'],
     causes: [],
     // True only if the shutdown hangs.
     otherCauses: ['no-leave', 'long-session'],
@@ -182,8 +183,11 @@ export const frameworks: FrameworkBug[] = [
       'The log says "cannot connect yet", and still has connection errors of the handler after the consumer has joined. The new process sends no Produce request.',
     keys: { 'any-order': true },
     experiment: 'service-starts-without-kafka',
-    broken: ['no-stuck-partition'],
-    causes: ['stopped-writing'],
+    // kafkajs restarts its consumer after each series of retries.
+    broken: ['no-stuck-partition', 'group-settles'],
+    race: 'The consumer must restart five times before the run ends.',
+    causes: [],
+    otherCauses: ['stopped-writing'],
     log: /cannot connect yet[\s\S]*Error when calling eachMessage/,
     // The first attempt then outlasts the outage.
     fix: { producer: { retries: '30', maxRetryTime: '2000' } },
