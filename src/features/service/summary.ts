@@ -164,7 +164,7 @@ function describeSinks(service: MeasuredService): SummaryRow[] {
   ];
 }
 
-function describeStalls({ silenceMs, partitions, group }: MeasuredService): SummaryRow[] {
+function describeStalls({ silenceMs, partitions, group, needlessRebalances }: MeasuredService): SummaryRow[] {
   const longest = `the records of one input partition produced no output for ${formatDuration(silenceMs)}`;
   if (group === null || (group.rebalances === 0 && group.movedMs === 0))
     return [row('service-stall', 'Longest stall', longest)];
@@ -178,6 +178,7 @@ function describeStalls({ silenceMs, partitions, group }: MeasuredService): Summ
       `${formatStall(group.keptMs)} on partitions that kept their consumer`,
     ]),
     row('service-stalled', 'Stalled in total', totalsMs.length === 0 ? [] : `${stalled}, for ${total} each`),
-    row('service-rebalances', 'Rebalances', `${group.rebalances}`),
+    // The verdict has the exact number, while polling misses some of so many.
+    row('service-rebalances', 'Rebalances', needlessRebalances ? [] : `${group.rebalances}`),
   ];
 }

@@ -8,6 +8,9 @@ import { searchRequests } from './evidence.ts';
 /** A consumer begins to rebalance with its next poll. */
 const reactionNs = 1_500 * nsPerMs;
 
+const countAll = (requests: readonly { count: number }[]): number =>
+  requests.reduce((sum, { count }) => sum + count, 0);
+
 export const rebalanceCauses = {
   'leaves-at-rebalance': {
     explains: 'rebalances',
@@ -17,10 +20,13 @@ export const rebalanceCauses = {
       const requests = evidence.wire.requests.filter(({ toNs }) => toNs > unrest.sinceNs);
       const notices = requests.filter(({ outcome }) => outcome === 'REBALANCE_IN_PROGRESS');
       const leaves = requests.filter(({ api }) => api === 'LeaveGroup');
-      const { length } = leaves.filter(({ toNs }) =>
-        notices.some((notice) => notice.toNs <= toNs && toNs < notice.toNs + reactionNs),
+      const attempts = countAll(
+        leaves.filter(({ toNs }) =>
+          notices.some((notice) => notice.toNs <= toNs && toNs < notice.toNs + reactionNs),
+        ),
       );
-      return length > Math.max(leaves.length, unrest.rebalances) / 2 ? { attempts: length } : undefined;
+      // Leaving and returning are a rebalance each.
+      return attempts > Math.max(countAll(leaves), unrest.rebalances / 2) / 2 ? { attempts } : undefined;
     }),
     word: ({ attempts = 0 }, library) => ({
       action: 'Keep the consumer in its group during a rebalance',

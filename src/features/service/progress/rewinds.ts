@@ -73,7 +73,9 @@ function findRewind(
     return wasRepeated(faultNs) || (!showsRepeats && interruptions.length > 0) ? 'no-requests' : undefined;
 
   const later = fetched.filter(({ atNs }) => atNs > faultNs);
-  if (floor < 0) return later.some(({ offset }) => offset <= firstOffset) ? 'no-old-work' : undefined;
+  const hadWork = findHighest(processed, faultNs) >= 0;
+  if (floor < 0)
+    return hadWork && later.some(({ offset }) => offset <= firstOffset) ? 'no-old-work' : undefined;
   const fetch = later.find(({ offset }) => offset < floor);
   if (fetch === undefined || readers.some((reader) => hasKafkaLostCommit(reader, fetch, faultNs)))
     return undefined;

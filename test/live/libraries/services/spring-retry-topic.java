@@ -72,9 +72,7 @@ class Listener {
     template.send("invoices", order.key(), order.value()).get();
   }
 
-  /** Orders fail only some seconds after a second instance has joined, so the warm-up does not meet the bug. */
   private boolean isPriceListBusy() {
-    var count = firstAttempts.incrementAndGet();
-    return !"1".equals(System.getenv("KAFKA_CHAOS_INSTANCE")) && count > 25 && count % 3 == 0;
+    return firstAttempts.incrementAndGet() % 4 == 0;
   }
 }

@@ -28,7 +28,8 @@ export const java: Bug[] = [
       'partition.assignment.strategy': 'org.apache.kafka.clients.consumer.CooperativeStickyAssignor',
       'metadata.max.age.ms': '5000',
     },
-    keys: { set: ['consumer:metadata.max.age.ms=5000'] },
+    // A single broker answers the commit in time.
+    keys: { brokers: 3, set: ['consumer:metadata.max.age.ms=5000'] },
     experiment: 'partitions-are-added',
     broken: ['no-stuck-partition'],
     causes: ['unread-partitions', 'stopped-fetching'],
