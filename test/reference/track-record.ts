@@ -6,6 +6,7 @@ import type { Run } from '../../src/judge/formats/run-json.ts';
 import { serviceLibraries } from '../../src/model/cluster/libraries/index.ts';
 import { readFolder, reference } from '../findings/stored-runs.ts';
 import type { Bug } from '../live/track-record/bug.ts';
+import { frameworks } from '../live/track-record/bugs/frameworks.ts';
 import { further } from '../live/track-record/bugs/further.ts';
 import { bugs } from '../live/track-record/bugs/index.ts';
 import { formatNames, formatTable } from './markdown.ts';
@@ -56,6 +57,40 @@ const formatAttempts = (some: readonly Bug[]): string =>
     some.map((bug) => [...describeBug(bug), describeAttempt(bug)]),
   );
 
+const isFalseCause = (kind: string, { causes, otherCauses = [] }: Bug): boolean =>
+  [...causes, ...otherCauses].every((each) => each !== kind);
+
+function describeFirstTry(bug: Bug): string {
+  const [first, second] = [1, 2].map((attempt) => readRuns(`${bug.id}/${attempt}`)[0]);
+  const describe = (run: Run): string => {
+    const broken = run.service!.guarantees!.flatMap(({ id, state }) => (state === 'broken' ? id : []));
+    const causes = listCauses(run).map((kind) => `\`${kind}\`${isFalseCause(kind, bug) ? ' (false)' : ''}`);
+    return `${formatNames(broken)}; ${causes.join(', ') || 'no cause'}`;
+  };
+  return first!.outcome === 'failed'
+    ? describe(first!)
+    : `The race did not occur. Second run: ${describe(second!)}`;
+}
+
+function describeFrameworks(): string[] {
+  const firstRuns = frameworks.map((bug) => ({ bug, run: readRuns(`${bug.id}/1`)[0]! }));
+  const failed = firstRuns.filter(({ run }) => run.outcome === 'failed');
+  const misled = failed.filter(({ bug, run }) => listCauses(run).some((kind) => isFalseCause(kind, bug)));
+  return [
+    '## Bugs in frameworks',
+    `**At the first try, ${failed.length} of these ${frameworks.length} failed their run, and ${misled.length} of those also got a false cause.** A model chose them without reading how a service is judged. The false causes have been corrected since, and the fixed versions were not run.`,
+    formatTable(
+      ['id and report', 'symptom', 'experiment', 'broken guarantees; causes'],
+      frameworks.map((bug) => [
+        `[${bug.id}](${bug.report})`,
+        bug.symptom,
+        formatNames([bug.experiment]),
+        describeFirstTry(bug),
+      ]),
+    ),
+  ];
+}
+
 const ofTimeouts = ['service-crashes', 'broker-hangs', 'broker-is-cut-off'];
 
 function describeOutage({ outcome, service }: Run): string {
@@ -99,6 +134,7 @@ export function describeTrackRecord(): string[] {
     '## Reports that were chosen afterwards',
     `**The night found ${unseen} of these ${further.length} at the first try.** Those passed with their fixes.`,
     formatAttempts(further),
+    ...describeFrameworks(),
     '## Current versions',
     'Each service had its default timeouts, a limit of 30 s and a patience of 60 s. The table shows its longest stall, and after an arrow the stall with the advised settings. Most nights ran in two parts, and all shared the machine, which made some results inconclusive (?). Three such runs were within the limit, and were repeated.',
     formatTable(
