@@ -70,6 +70,14 @@ export const offsets: Cases = {
     hasWarning: true,
     otherCauses: ['commit-too-low'],
   },
+  'pauses-retries': {
+    truth: 'After a restart, it keeps one partition of its retry topic paused. Nothing is lost.',
+    ...python,
+    args: ['retries-later', 'pauses-retries'],
+    keys: { ...withTopics, 'any-order': true },
+    broken: ['no-stuck-partition'],
+    causes: ['stopped-fetching'],
+  },
   'leaves-at-rebalance': {
     truth: 'Each of three instances leaves the group when it loses a partition, so the rebalances never end.',
     ...python,

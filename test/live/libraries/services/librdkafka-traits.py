@@ -84,6 +84,10 @@ def bill(order) -> None:
         producer.produce("customers", key=order.key(), value=last_seen[order.key()])
 
 
+def is_restart(orders: list) -> bool:
+    return last_seen.setdefault("first offset", orders[0].offset()) > 0
+
+
 def save_offsets(consumer: Consumer, orders: list) -> None:
     step = 0 if "commits-too-low" in traits else 1
     latest = {(order.topic(), order.partition()): order.offset() + step for order in orders}
@@ -112,6 +116,8 @@ while not stop.is_set():
     orders = [message for message in consumer.consume(500, timeout=0.1) if not message.error()]
     for order in orders:
         bill(order)
+    if "pauses-retries" in traits and orders and is_restart(orders):
+        consumer.pause([TopicPartition("orders-retry", 0)])
     if "skips-flush" in traits:
         producer.poll(0)
     else:
