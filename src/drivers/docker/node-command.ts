@@ -18,12 +18,6 @@ import type { ContainerFile } from './tar.ts';
 const quickCompiler = '-XX:TieredStopAtLevel=1';
 
 /**
- * Classes from an archive are not verified at the start either. This way, a node starts sooner in an image
- * without one, such as the official image.
- */
-const unverifiedClasses = ['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
-
-/**
  * On SIGQUIT, the JVM collects all garbage and prints a class histogram (cluster/live-heap.ts). Until then it
  * costs nothing.
  */
@@ -37,7 +31,6 @@ export function nodeCommand(
   return [
     ...javaArguments,
     quickCompiler,
-    ...unverifiedClasses,
     classHistogram,
     '-Xms256m',
     // The maximum heap of Kafka's own start scripts.
