@@ -60,7 +60,7 @@ export function trackService(): Fold<ServiceOverTime | null> {
       const named = problems === null ? inputs : [];
       const gaps =
         problems === null
-          ? listGaps(named, state === 'caught-up' ? undefined : lastNs)
+          ? listGaps(named, state === 'caught-up' || ended?.waiting ? undefined : lastNs)
           : listBetween([fromNs, ...outputsNs.filter((ns) => ns > fromNs && ns < lastSentNs), lastSentNs]);
       const pauses = merge(gaps.filter(isStall));
       const absentOutputs = named.filter(({ copies }) => copies === 0);

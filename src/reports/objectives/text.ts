@@ -31,7 +31,8 @@ function isTableNeeded(rows: ObjectivesAnswer['rows'], isOneRun: boolean): boole
 
 /**
  * @param folder of the results, as the user would type it
- * @param results the final attempts. If there is only one, its summary has the verdict and the reasons already
+ * @param results the final attempts. If there is only one, its summary has the verdict and the reasons
+ * already
  */
 export function formatAnswer(answer: ObjectivesAnswer, folder = '', results: readonly Result[] = []): string {
   const { outcome, headline, rows, changes = [], briefNotes } = answer;

@@ -83,7 +83,8 @@ export const offsets: Cases = {
     ...python,
     args: ['leaves-at-rebalance'],
     consumer: { 'heartbeat.interval.ms': '200' },
-    // During the initial delay or between heartbeats, all three could return together, and end the cycle by chance.
+    // During the initial delay or between heartbeats, all three could return together, and end the cycle by
+    // chance.
     keys: { ...deployed.keys, instances: 3, set: ['broker:group.initial.rebalance.delay.ms=0'] },
     race: 'The cycle ends if all instances return within the same rebalance.',
     broken: ['group-settles'],

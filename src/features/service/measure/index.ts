@@ -269,7 +269,7 @@ export function checkService(): Fold<MeasuredService | null> {
       const { beganNs = Infinity, lastDoneNs = Infinity } = injection.result();
       const sentIn = (fromNs: number, toNs: number) =>
         measureLatency(named.filter(({ sentNs }) => sentNs >= fromNs && sentNs < toNs));
-      const gaps = listGaps(named, isCaughtUp ? undefined : lastNs);
+      const gaps = listGaps(named, isCaughtUp || waiting ? undefined : lastNs);
       // A service that has only just started can still be slow. Without a fault, all gaps count.
       const isSinceFault = ({ toNs }: OutputGap): boolean => toNs > beganNs || beganNs === Infinity;
       const sinceFault = gaps.filter(isSinceFault);
@@ -278,7 +278,7 @@ export function checkService(): Fold<MeasuredService | null> {
         printed,
         beganNs,
         gaps.filter(isStall),
-        state === 'stuck' ? lastNs : undefined,
+        state === 'stuck' && !waiting ? lastNs : undefined,
       );
       const evidence = {
         ...history,

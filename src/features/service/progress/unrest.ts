@@ -20,7 +20,8 @@ const listIntervals = (timesNs: readonly number[]): number[] =>
   timesNs.slice(1).map((atNs, index) => atNs - timesNs[index]!);
 
 /**
- * A slow loop, as with poll timeouts, is quiet for long between its rounds. A round can be several rebalances.
+ * A slow loop, as with poll timeouts, is quiet for long between its rounds. A round can be several
+ * rebalances.
  * @returns 0 unless the last two quiet periods had a similar length
  */
 function findPeriodNs(rebalancesNs: readonly number[]): number {

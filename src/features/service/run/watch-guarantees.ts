@@ -51,7 +51,9 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
   const limitMs = Math.max(service.patienceMs, minLimitMs);
   /** How far the service had come after its warm-up, and after each run. */
   const marks = [{ offsets: await findEnds(service.read), atMs: performance.now() }];
-  /** They have taken long once. To keep a night short, later runs wait for them only if old work is affected. */
+  /**
+   * They have taken long once. To keep a night short, later runs wait for them only if old work is affected.
+   */
   const slow = new Set<ServiceGuarantee>();
 
   const findOldWork = (): Offsets | undefined =>
