@@ -66,7 +66,7 @@ export const frameworks: Cases = {
     truth: 'A partition of its retry topic that is paused at a rebalance is never resumed. Nothing is lost.',
     ...useRetryTopic('2.9.4'),
     race: 'A paused partition must stay with its consumer in the last rebalance.',
-    miss: 'The race did not occur in five runs, so there is no history. pauses-retries has the same effect.',
+    miss: 'The race did not occur in six runs, so there is no history. pauses-retries has the same effect.',
     broken: ['no-stuck-partition'],
     causes: ['stopped-fetching'],
   },
