@@ -25,7 +25,7 @@ const useRetryTopic = (version: string): Part => ({
   version: '3.2.3',
   program: 'spring-retry-topic',
   packages: [`org.springframework.kafka:spring-kafka:${version}`],
-  keys: { ...twoInstances.keys, 'service-client': 'spring' },
+  keys: { ...twoInstances.keys, 'service-client': 'spring', 'input-rate': 50 },
 });
 
 /** With the newer protocols, the brokers choose the session timeout. */
@@ -66,7 +66,6 @@ export const frameworks: Cases = {
     truth: 'A partition of its retry topic that is paused at a rebalance is never resumed. Nothing is lost.',
     ...useRetryTopic('2.9.4'),
     race: 'A paused partition must stay with its consumer in the last rebalance.',
-    miss: 'The race did not occur in six runs, so there is no history. pauses-retries has the same effect.',
     broken: ['no-stuck-partition'],
     causes: ['stopped-fetching'],
   },

@@ -65,7 +65,7 @@ class Listener {
     this.template = template;
   }
 
-  @RetryableTopic(attempts = "2", backoff = @Backoff(4_000), kafkaTemplate = "template", numPartitions = "3", replicationFactor = "1")
+  @RetryableTopic(attempts = "2", backoff = @Backoff(5_000), kafkaTemplate = "template", numPartitions = "3", replicationFactor = "1")
   @KafkaListener(topics = "orders", groupId = "billing")
   public void bill(ConsumerRecord<String, String> order) throws Exception {
     if (order.topic().equals("orders") && isPriceListBusy()) throw new IllegalStateException("the price list is busy");
@@ -73,6 +73,6 @@ class Listener {
   }
 
   private boolean isPriceListBusy() {
-    return firstAttempts.incrementAndGet() % 4 == 0;
+    return firstAttempts.incrementAndGet() % 20 == 0;
   }
 }
