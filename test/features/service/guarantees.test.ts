@@ -42,7 +42,7 @@ describe('commits follow the work', () => {
     expect(service).toMatchObject({ verdict: { state: 'held' }, uncommitted: 0, violations: 0 });
   });
 
-  test('but not if one partition stands still for the whole limit', () => {
+  test('but not if one committed offset does not advance for the whole limit', () => {
     const service = judge('commits-follow-work', [...own, ...commitUntil(9, 'in-0'), caughtUp(20)]);
     expect(service).toMatchObject({ uncommitted: 110, violations: 110 });
     expect(describeServiceFailure(service)).toBe(

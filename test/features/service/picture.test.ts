@@ -22,7 +22,7 @@ test('follows the first lost record, and looks closely at it', () => {
     '11500 The service committed offset 55, which is past this input.',
     '12000 Instance 1 was killed.',
     '16900 The group rebalanced.',
-    '16950 A consumer was told to resume at offset 55.',
+    '16950 A consumer looked up the committed offset 55.',
     '17100 The output of a later input appeared.',
     'end Its output never appeared.',
   ]);
@@ -46,7 +46,7 @@ test('claims no fetch and no commit for a record that had neither', () =>
   ]));
 
 describe('without an affected record, it takes the partition of the verdict', () => {
-  test('for commits that stand still', () => {
+  test('for commits that no longer advance', () => {
     const picture = track('frozen-commits');
     expect([listOffsets(picture, 'committed').at(-1), listOffsets(picture, 'processed').at(-1)]).toEqual([
       60, 500,

@@ -84,7 +84,7 @@ function findFreeze(evidence: WireEvidence): Finding | undefined {
   const silence = findUncovered(stall, [...wire.requests, ...listFailedDials(wire)]);
   const isLong = getLengthNs(silence) > Math.max(reactionNs, getLengthNs(stall) / 2);
   if (!isLong || silence.fromNs > stall.fromNs + reactionNs) return undefined;
-  // If the test machine stands still, no inputs are sent either.
+  // If the test machine stalls, no inputs are sent either.
   const middle = { fromNs: silence.fromNs + slowRequestNs, toNs: silence.toNs - slowRequestNs };
   if (!inputs.some(({ sentNs }) => sentNs > middle.fromNs && sentNs < middle.toNs)) return undefined;
 

@@ -106,7 +106,7 @@ type MissingCommit = FindingOf<
  */
 function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
   const { inputs, changes, commits, hasClusterFault, hasGroupRequestFault, isExactlyOnce } = evidence;
-  // Commits that stand still anyway are not missing because of a shutdown or a rebalance.
+  // If the committed offsets have stopped advancing, a shutdown or a rebalance is not the cause.
   if (hasClusterFault || hasFrozenCommits(buildProgress(evidence))) return [];
   const found = groupBySource(inputs)
     .flatMap(([source, own]) => {

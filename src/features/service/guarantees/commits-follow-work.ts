@@ -1,4 +1,4 @@
-/** While a commit stands still, each restart has more to repeat. */
+/** While a committed offset does not advance, each restart has more to repeat. */
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { hasFrozenCommits, type Lag, listGroups, listJudged, listLags } from '../progress/commit-lags.ts';

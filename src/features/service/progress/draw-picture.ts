@@ -68,7 +68,7 @@ function describeStep(step: RecordStep): string {
     case 'resumed':
       return step.offset < 0
         ? 'A consumer asked where to resume, and its group had no offset.'
-        : `A consumer was told to resume at ${offset}.`;
+        : `A consumer looked up the committed ${offset}.`;
     case 'next-fetch':
       return `The next fetch began at ${offset}.`;
     case 'overtaken':

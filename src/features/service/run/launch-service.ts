@@ -28,7 +28,7 @@ import { defaultStartMs } from './warm-up.ts';
 export interface LaunchedService extends Omit<ServiceParts, 'rate'> {
   currentRun: CurrentRun;
   wire: WireRecorder;
-  /** Missing for a service that runs already, whose group cannot be told from other groups. */
+  /** Missing for a service that is already running, because its group cannot be identified. */
   groups: NewGroups | undefined;
   runtime: Runtime | undefined;
   /** By `performance.now()`. */

@@ -1,6 +1,6 @@
 /**
  * An input without output is not lost while a group of the service has yet to pass it. It can wait in a retry
- * topic, or behind a commit that stands still, although all later inputs come out.
+ * topic, or behind a committed offset that no longer advances, although all later inputs come out.
  */
 import { waitUntil } from '../../../base/promises.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';

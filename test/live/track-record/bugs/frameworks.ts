@@ -242,7 +242,7 @@ export const frameworks: FrameworkBug[] = [
     packages: ['github.com/ThreeDotsLabs/watermill-kafka/v3@3.0.5'],
     symptom: 'Without automatic commits, nothing is ever committed, so each start repeats the whole topic.',
     source: 'pkg/kafka/subscriber.go: processMessage marks an acknowledged record, but never calls Commit',
-    explanation: 'sarama sends marked offsets only with its automatic commits, or when it is told to commit.',
+    explanation: 'sarama sends marked offsets only with its automatic commits, or when Commit is called.',
     evidence: 'The service sends no OffsetCommit. After the restart, all earlier inputs come out again.',
     experiment: 'service-is-deployed',
     broken: ['restart-resumes'],
