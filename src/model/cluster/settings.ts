@@ -16,7 +16,7 @@ const nodeRoles = [...kafkaRoles, 'zookeeper'] as const satisfies Role[];
 export const workloadRoles = ['topic', 'producer', 'consumer'] as const;
 
 /**
- * `cluster:security` is the only setting of the cluster as a whole (security.ts). `fault` are the parameters
+ * `cluster` has the settings of the cluster as a whole (cluster-settings.ts). `fault` has the parameters
  * of the faults, and `mirror` is MirrorMaker.
  */
 const configurable = [...nodeRoles, ...workloadRoles, 'cluster', 'fault', 'mirror'] as const;
@@ -128,7 +128,7 @@ const effectiveOn: Readonly<Record<string, (typeof kafkaRoles)[number]>> = {
 /** Settings of Kafka's authorizers, which no command lists. Brokers and controllers read them. */
 export const authorizerKeys: ReadonlySet<string> = new Set(['super.users', 'allow.everyone.if.no.acl.found']);
 
-/** In KRaft, the controllers create topics, with their own defaults. */
+/** In KRaft, the controllers create topics, with their own defaults (KAFKA-19655). */
 export const topicDefaultKeys: readonly string[] = [
   'default.replication.factor',
   'min.insync.replicas',
