@@ -3,7 +3,7 @@
 #
 #     kubectl patch statefulset kafka --patch-file wait-for-isr.yaml
 #
-# docs/guides/kubernetes-jobs.md explains it.
+# docs/guides/kubernetes.md explains it.
 spec:
   template:
     spec:
