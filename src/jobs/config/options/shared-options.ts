@@ -88,7 +88,7 @@ export const image = {
 export const settings = {
   set: list(
     '<role:key=value>',
-    'override a setting, such as topic:min.insync.replicas=1. The part before the colon is broker, controller, zookeeper, topic, producer, consumer or mirror. Can be repeated',
+    'override a setting, such as topic:min.insync.replicas=1. The part before the colon is broker, controller, zookeeper, topic, producer, consumer, cluster, fault or mirror. Can be repeated',
   ),
 };
 export const security = {
@@ -129,7 +129,7 @@ export const nodesOnly = {
   ...sizeOptions,
   set: list(
     '<role:key=value>',
-    'override a setting, such as broker:num.io.threads=16. The part before the colon is broker, controller or zookeeper. Can be repeated',
+    'override a setting, such as broker:num.io.threads=16. The part before the colon is broker, controller or zookeeper; "up" also takes cluster. Can be repeated',
   ),
   ...image,
 };
