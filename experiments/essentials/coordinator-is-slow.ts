@@ -21,5 +21,6 @@ export default defineEssential({
     { do: 'await-output', atMostMs: 60_000 },
     { do: 'heal' },
   ],
+  recoveryMs: 1_000,
   forcesOutage: true,
 });

@@ -17,5 +17,6 @@ export default defineEssential({
     { do: 'heal' },
     { do: 'await-output', atMostMs: 15_000 },
   ],
+  recoveryMs: 1_000,
   forcesOutage: true,
 });

@@ -12,5 +12,6 @@ export default defineEssential({
     { do: 'await-partitions', atMostMs: 15_000 },
     { do: 'await-output', atMostMs: 15_000 },
   ],
+  recoveryMs: 1_000,
   forcesOutage: true,
 });

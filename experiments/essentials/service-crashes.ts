@@ -7,4 +7,5 @@ export default defineEssential({
   priority: 25,
   workload: { service: { known: 'java-loop' } },
   method: [{ do: 'inject', fault: 'kill-service' }, { do: 'heal' }, untilClientsResume],
+  recoveryMs: 1_000,
 });

@@ -8,5 +8,6 @@ export default defineEssential({
   priority: 40,
   workload: { service: { known: 'java-loop' } },
   method: original.method.toSpliced(-1, 0, { do: 'end-session' }),
+  recoveryMs: 1_000,
   forcesOutage: true,
 });

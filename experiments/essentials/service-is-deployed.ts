@@ -6,4 +6,5 @@ export default defineEssential({
   priority: 20,
   workload: { service: { known: 'java-loop' } },
   method: [{ do: 'inject', fault: 'stop-service' }, { do: 'heal' }, untilClientsResume],
+  recoveryMs: 1_000,
 });

@@ -21,5 +21,6 @@ export default defineEssential({
     { do: 'end-session' },
     { do: 'await-output', atMostMs: 120_000 },
   ],
+  recoveryMs: 1_000,
   forcesOutage: true,
 });

@@ -37,8 +37,9 @@ export async function finishRun(state: RunState, options: FinishOptions): Promis
   const hasRoom = !outputs.shapes.has(commandSink) || firstTrailing < maxQueriedInputs;
   const isReusable = hasRoom && !haveTopicsChanged;
   const duplicates = isBrief ? 'brief' : revise && isReusable ? 'later' : 'full';
-  const { isSound, ...ending } = await findEnding(state, guarantees, duplicates);
-  const untilMs = performance.now() + shareOfStragglers * patienceMs;
+  const { isSound, caughtUpAtMs, ...ending } = await findEnding(state, guarantees, duplicates);
+  // Late duplicates are also noticed while the guarantees are watched.
+  const untilMs = caughtUpAtMs + shareOfStragglers * patienceMs;
   await recordEnding(state, ending);
 
   // The function of the user judges all records at once, so it cannot tell the runs apart.
@@ -58,7 +59,7 @@ async function findEnding(
   state: RunState,
   guarantees: GuaranteeWatch,
   duplicates: DuplicateWait,
-): Promise<Ending & { isSound: boolean }> {
+): Promise<Ending & { isSound: boolean; caughtUpAtMs: number }> {
   const { service } = state;
   const hasCheck = service.format.check !== undefined;
   const isChain = service.began.chain !== undefined;
@@ -69,13 +70,14 @@ async function findEnding(
       ? catchUpWithCheck(service)
       : catchUp({ ...service, isChain }, duplicates, () => isInCrashLoop(state)),
   ]);
-  if (ending.state !== 'caught-up' || offsets === undefined) return { ...ending, isSound: false };
-  const untilMs = performance.now() + guarantees.limitMs;
+  const caughtUpAtMs = performance.now();
+  if (ending.state !== 'caught-up' || offsets === undefined) return { ...ending, caughtUpAtMs, isSound: false };
+  const untilMs = caughtUpAtMs + guarantees.limitMs;
   const isSound = await guarantees.watchAtRest(offsets);
   const waiting = hasCheck ? [] : await findWaitingInputs(service, untilMs);
   return waiting.length === 0
-    ? { ...ending, isSound }
-    : { ...ending, state: 'stuck', waiting, isSound: false };
+    ? { ...ending, caughtUpAtMs, isSound }
+    : { ...ending, caughtUpAtMs, state: 'stuck', waiting, isSound: false };
 }
 
 const isInCrashLoop = ({ service: { started }, invalidAtMs }: RunState): boolean =>
