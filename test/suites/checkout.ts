@@ -16,7 +16,11 @@ const hashText = (text: string): string => hash('sha256', text).slice(0, 12);
 export const hashFile = (root: string, path: string): string =>
   hashText(readFileSync(join(root, path), 'utf8'));
 
-export const identifyCode = (root: string): Pick<Attempt, 'commit' | 'codeHash'> => ({
+export const readVersion = (root: string): string =>
+  JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version;
+
+export const identifyCode = (root: string): Pick<Attempt, 'version' | 'commit' | 'codeHash'> => ({
+  version: readVersion(root),
   commit: git(root, 'rev-parse', 'HEAD')[0]!.slice(0, 10),
   codeHash: hashText(git(root, 'ls-files', '--stage', ...exceptJournal).join('\n')),
 });
@@ -34,11 +38,4 @@ export function countChangedFiles(root: string, commit: string): number | undefi
   } catch {
     return undefined;
   }
-}
-
-/** When the newest version before HEAD was tagged; 0 before the first release. */
-export function findPreviousReleaseMs(root: string): number {
-  const earlier = ['--merged=HEAD', '--no-contains=HEAD', 'v[0-9]*.*', '[0-9]*.*'];
-  const seconds = git(root, 'tag', '--list', '--format=%(creatordate:unix)', ...earlier);
-  return 1000 * Math.max(0, ...seconds.map(Number));
 }

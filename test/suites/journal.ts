@@ -19,6 +19,8 @@ export interface Verdict {
 export interface Attempt extends Verdict {
   path: string;
   startedAt: string;
+  /** The version in package.json. The attempt counts for no other version. */
+  version: string;
   commit: string;
   /** Of all files except the journal, so it stays the same if a commit has only the journal. */
   codeHash: string;

@@ -22,11 +22,11 @@ afterEach(() => vi.useRealTimers());
 const advanceClock = () => vi.setSystemTime(Date.now() + 60_000);
 
 function createClone() {
-  const root = createFolder({ [a]: '', [b]: '', 'code.ts': '' });
+  const root = createFolder({ [a]: '', [b]: '', 'code.ts': '', 'package.json': '{"version":"1.0.0"}' });
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], {
       cwd: root,
-      env: { PATH: process.env.PATH, GIT_COMMITTER_DATE: new Date().toISOString() },
+      env: { PATH: process.env.PATH },
       encoding: 'utf8',
       stdio: 'pipe',
     });
@@ -59,7 +59,7 @@ function createClone() {
   const readStates = () => readStatus(root, files).map(({ state }) => state);
   const show = () => formatStatus(root, readStatus(root, files));
   git('init');
-  return { root, first: commit(), git, edit, commit, run, readStates, show };
+  return { root, first: commit(), edit, commit, run, readStates, show };
 }
 
 test('resumes with the interrupted file, even after half a line in the journal', async () => {
@@ -115,14 +115,14 @@ test('the newest attempt decides, wherever a merge has put its line', async () =
   expect(readStates()).toEqual(['failed', 'passed']);
 });
 
-test('passes count for one release only', async () => {
-  const { run, commit, git, readStates } = createClone();
-  await run(pass, pass);
-  commit();
-  git('tag', 'v1.0.0');
-  expect(readStates()).toEqual(['passed', 'passed']);
+test('passes count for one version only, including those of single tests', async () => {
+  const { root, run, commit, readStates } = createClone();
+  await run(() => ({ ...fail(), passedTests: ['first'] }), pass);
   commit('code.ts');
+  expect(readStates()).toEqual(['failed', 'passed']);
+  writeFileSync(join(root, 'package.json'), '{"version":"1.0.1"}');
   expect(readStates()).toEqual(['not run', 'not run']);
+  expect(readStatus(root, files).flatMap(({ doneTests }) => doneTests)).toEqual([]);
 });
 
 test('uncommitted code gets no pass', async () => {

@@ -1,6 +1,6 @@
 /** Which live test files have passed, according to the journal. */
 import { formatLongDuration, pluralize } from '../../src/base/text/words.ts';
-import { countChangedFiles, findPreviousReleaseMs, hashFile } from './checkout.ts';
+import { countChangedFiles, hashFile, readVersion } from './checkout.ts';
 import { type Attempt, readAttempts } from './journal.ts';
 import type { LiveFile } from './suites.ts';
 
@@ -8,7 +8,7 @@ type State = Attempt['outcome'] | 'not run' | 'edited since it passed' | 'passed
 
 export interface FileStatus extends LiveFile {
   state: State;
-  /** Since the previous release, the oldest first. */
+  /** With the present version, the oldest first. */
   attempts: Attempt[];
   /** The tests that the next attempt need not repeat. */
   doneTests: string[];
@@ -18,8 +18,8 @@ export const hasPassed = ({ state }: FileStatus): boolean =>
   state === 'passed' || state === 'passed only on a retry';
 
 export function readStatus(root: string, files: readonly LiveFile[]): FileStatus[] {
-  const sinceMs = findPreviousReleaseMs(root);
-  const recent = readAttempts(root).filter(({ startedAt }) => Date.parse(startedAt) > sinceMs);
+  const version = readVersion(root);
+  const recent = readAttempts(root).filter((attempt) => attempt.version === version);
   return files.map((file) => {
     const attempts = recent.filter(({ path }) => path === file.path);
     const fileHash = hashFile(root, file.path);
@@ -60,7 +60,8 @@ export function formatStatus(root: string, files: readonly FileStatus[]): string
     Map.groupBy(files, ({ state }) => state),
     ([state, { length }]) => `${length} ${state}`,
   );
-  const totals = [...commits, `${pluralize(files.length, 'file')}: ${counts.join(', ')}`];
+  const subject = `${pluralize(files.length, 'file')} of version ${readVersion(root)}`;
+  const totals = [...commits, `${subject}: ${counts.join(', ')}`];
   return [...suites, totals.join('\n')].join('\n\n');
 }
 
