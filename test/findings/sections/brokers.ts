@@ -233,11 +233,7 @@ export const brokerTraces: Traces = {
       stalled,
       ({ produce, faults }) => produce.longestMs! - (faults[0]!.healedAtMs! - faults[0]!.injectedAtMs),
     );
-    const flushes = select('machines', 'slow-disk-leader', {
-      set: ['fault:operations=flushes', 'fault:delayMs=2000'],
-    });
     const controller = select('machines', 'slow-disk-controller', { mode: 'kraft' });
-    const zookeeper = selectDisk('zookeeper-leader', 'stall', 'zk');
     return {
       figures: [
         figure`| delay of each write and flush on the leader's disk | ${cells(delaysMs, formatDuration)} |`,
@@ -249,22 +245,12 @@ export const brokerTraces: Traces = {
         figure`accepted writes again after ${formatSpan(otherPartitions)}`,
         figure`for at least another ${formatDuration(Math.min(...afterStallMs))}`,
         figure`${method(stalled)}`,
-        figure`median write still took only ${median(flushes, latency)}`,
-        figure`${method(flushes)}`,
         figure`elected a new leader after ${range(controller, ({ controllers }) => controllers.electedMs)}`,
         figure`requests were unavailable for ${range(controller, admin)}, and writes for at most ${longest(controller, writes)}`,
         figure`${method(controller)}`,
-        figure`paused for ${median(zookeeper, writes)}`,
-        figure`${method(zookeeper)}`,
       ],
       settings: ['30 s by default'],
-      parameters: [
-        'slow for 20 s',
-        'stalled completely for 20 s',
-        'stall of 60 s',
-        'flushes that took 2 s',
-        'stall of 20 s, admin',
-      ],
+      parameters: ['slow for 20 s', 'stalled completely for 20 s', 'stall of 60 s', 'stall of 20 s, admin'],
     };
   },
 };

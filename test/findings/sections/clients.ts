@@ -147,39 +147,20 @@ export const clientTraces: Traces = {
 
   'Lost and delayed requests'() {
     const selectRequests = (experiment: string) => select('requests', experiment);
-    const consumers = ['kafkajs', 'platformatic', 'java'];
-    const lostAnswer = selectRequests('lost-answer');
-    const groupRuns = [
-      'lost-commit-answer',
-      'late-commit-answer',
-      'not-coordinator',
-      'coordinator-loading',
-    ].map(selectRequests);
-    const [lostCommit, lateCommit, notCoordinator, loading] = groupRuns as [Run[], Run[], Run[], Run[]];
-    const redelivered = (runs: Run[]) =>
-      cells(consumers, (client) => total(runs, ({ groups }) => groups[client]?.safety?.redelivered));
+    const lateCommit = selectRequests('late-commit-answer');
+    const redelivered = (client: string) =>
+      total(lateCommit, ({ groups }) => groups[client]?.safety?.redelivered);
     const [version1, version2] = [selectRequests('end-txn-twice'), selectRequests('end-txn-twice-v2')];
     const visible = (runs: Run[]) => total(runs, ({ safety }) => safety.phantom);
     return {
       figures: [
-        figure`kafkajs wrote ${total(lostAnswer, duplicatedBy('kafkajs'))} duplicates, @platformatic/kafka ${total(lostAnswer, duplicatedBy('platformatic'))}, and the Java client ${total(lostAnswer, duplicatedBy('java'))}.`,
-        figure`${methodWithoutProbe(lostAnswer)}`,
-        figure`| the response to an offset commit is lost | ${redelivered(lostCommit)} |`,
-        figure`| the response arrives after the member's session has expired | ${redelivered(lateCommit)} |`,
-        figure` | ${redelivered(notCoordinator)} |`,
-        figure` | ${redelivered(loading)} |`,
-        figure`${methodWithoutProbe(...groupRuns)}`,
-        figure`The groups skipped ${total(groupRuns.flat(), ({ safety }) => safety.skipped)} of the records, and ${total(groupRuns.flat(), ({ safety }) => safety.offsetRewinds)} of their committed offsets moved back`,
+        figure`kafkajs read ${redelivered('kafkajs')} records again, @platformatic/kafka ${redelivered('platformatic')}, and the Java consumer ${redelivered('java')}.`,
+        figure`${methodWithoutProbe(lateCommit)}`,
         figure`${visible(version1)} records became visible`,
         figure`${visible(version2)} did.`,
         figure`${methodWithoutProbe(version1, version2)}`,
       ],
       versions: ['version 1 of the transaction protocol', 'version 2 (KIP-890)', 'Kafka 4 broker'],
-      parameters: [
-        'ten times in each run',
-        'NOT_COORDINATOR for 10 s',
-        'COORDINATOR_LOAD_IN_PROGRESS for 10 s',
-      ],
     };
   },
 

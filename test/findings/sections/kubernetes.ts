@@ -37,8 +37,6 @@ export const kubernetesTraces: Traces = {
     const deleted = select('kubernetes/clients', 'all-pods-deleted');
     const ofClients = select('kubernetes', 'dns-fails-for-clients');
     const ofBrokers = select('kubernetes', 'dns-fails-for-brokers');
-    const failing = select('kubernetes', 'dns-fails-at-start');
-    const slow = select('kubernetes', 'dns-slow-at-start');
     const [cached, uncached] = ['pods', 'short-dns-cache'].map((folder) =>
       select(`kubernetes/${folder}`, 'roll-when-in-sync'),
     ) as [Run[], Run[]];
@@ -55,12 +53,10 @@ export const kubernetesTraces: Traces = {
         figure`${method(ofClients)}`,
         figure`that partition were unavailable for ${longest(ofBrokers, writes)}`,
         figure`${method(ofBrokers)}`,
-        figure`${longest(failing, writes)} when lookups timed out, and ${longest(slow, writes)} when`,
-        figure`${method(failing, slow)}`,
       ],
       versions: ['librdkafka is version 2.16'],
       settings: ['for up to 30 s', 'a cache time of 1 s', 'a failed lookup for 10 s'],
-      parameters: ['came back 15 s after', 'with three nodes', 'failed for 20 s', 'each response took 1 s'],
+      parameters: ['came back 15 s after', 'with three nodes', 'failed for 20 s'],
     };
   },
 };

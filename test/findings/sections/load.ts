@@ -34,9 +34,7 @@ export const loadTraces: Traces = {
         readAll(runs, (run) => took(run)! / predicted(run)!),
         (ratio) => ratio.toFixed(2),
       );
-    const [tight, over] = [65, 80].map((share) =>
-      select('load/overload', `broker-dies-at-${share}-percent`),
-    ) as [Run[], Run[]];
+    const tight = select('load/overload', 'broker-dies-at-65-percent');
     const unthrottled = select('load/experiments', 'empty-broker-unthrottled');
     const throttled = select('load/throttled', 'empty-broker-throttled');
     const shortLag = select('load/short-lag-time', 'empty-broker-throttled', {
@@ -51,8 +49,7 @@ export const loadTraces: Traces = {
         figure`| measured / predicted | ${cells(loads, ratios)} |`,
         figure`${method(...loads)}`,
         figure`accepted only ${accepted(tight)} of ${requested(tight)}, and the returning broker was still ${behind(tight)} behind`,
-        figure`they accepted ${accepted(over)} of ${requested(over)}`,
-        figure`${method(tight, over)}`,
+        figure`${method(tight)}`,
         figure`| writes of the probe unavailable | ${cells(emptied, (runs) => longest(runs, writes))} |`,
         figure`| writes of the load unavailable | ${cells(emptied, (runs) => longest(runs, loadOutage))} |`,
         figure`| catch-up of the broker | ${cells(emptied, (runs) => longest(runs, took))} |`,
@@ -64,7 +61,6 @@ export const loadTraces: Traces = {
         'down for 25 s',
         'Three brokers have no headroom from two thirds',
         'At 65 % of',
-        'At 80 %,',
         'a load of 1.5 MB/s',
         'a lag time of 10 s',
         'throttled to 3.5 MB/s',

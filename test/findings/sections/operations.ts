@@ -35,20 +35,12 @@ const createTopicsMs: Read = ({ actions }) => actions.find(({ what }) => what ==
 
 export const operationTraces: Traces = {
   'Restarts, backups and replacements'() {
-    const [kraft, zk] = [
-      select('nightly', 'wiped-broker-returns', { mode: 'kraft' }),
-      select('nightly', 'wiped-broker-returns', { mode: 'zk' }),
-    ];
     const restored = select(repeats, 'quorum-lost-for-good');
     const dynamic = select('replacements', 'controller-replaced');
     const fixed = select('replacements', 'controller-replaced-static');
     const zookeeper = select('replacements', 'zookeeper-replaced');
     return {
       figures: [
-        figure`Writes were unavailable for ${range(kraft, writes)}`,
-        figure`the outage lasted ${range(zk, writes)}`,
-        figure`${method(kraft, zk)}`,
-        figure`the outage in KRaft was ${longest(select('night', 'wiped-broker-returns', { mode: 'kraft' }), writes)}`,
         figure`Admin requests were unavailable for ${range(restored, admin)}, and writes for at most ${longest(restored, writes)}`,
         figure`${method(restored)}`,
         figure`| a controller in a dynamic quorum | ${median(dynamic, writes)} | ${median(dynamic, admin)} |`,
@@ -58,7 +50,7 @@ export const operationTraces: Traces = {
         figure`records, ${total([...dynamic, ...fixed, ...zookeeper], lost)} were lost`,
       ],
       versions: ['Kafka 4.3, a controller'],
-      parameters: ['two of three controllers', 'ensemble of three'],
+      parameters: ['two of three controllers'],
     };
   },
 
@@ -124,14 +116,11 @@ export const operationTraces: Traces = {
         ),
       ].join(),
     );
-    const elections = select(repeats, 'first-in-list-leads');
     const settings = select('other-runs', 'settings-exist');
     return {
       figures: [
         figure`every broker reported ${reported} in all ${countRuns(sessions)}`,
         figure`Kafka ${common(settings, ({ kafkaVersion }) => kafkaVersion)} has neither`,
-        figure`${total(elections, ({ replication }) => replication.decisiveElections)} elections where these rules disagreed, the first in the list won ${total(elections, ({ replication }) => replication.electedFirstInList)} times`,
-        figure`${methodWithoutProbe(elections)}`,
       ],
       versions: ['Kafka 3.9.2 accepts'],
       settings: ['2 s by default'],

@@ -7,7 +7,7 @@ import { lostBy } from './clients.ts';
 export const overviewTraces: Traces = {
   'How the figures were measured'() {
     return {
-      versions: ['kafkajs is version 2.2.4', '@platformatic/kafka is version 2.12'],
+      versions: ['kafkajs is version 2.2.4', '@platformatic/kafka is version 2.12', '2.12 or 2.15 elsewhere'],
       parameters: [
         "three brokers with Kafka's default settings",
         'three partitions, three replicas',

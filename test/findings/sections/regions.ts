@@ -1,6 +1,6 @@
 /** The numbers in the sections about MirrorMaker. */
 
-import { formatCount, formatDuration } from '../../../src/base/text/words.ts';
+import { formatCount } from '../../../src/base/text/words.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import {
   cells,
@@ -22,14 +22,13 @@ const ofGroup =
   ({ mirror }) =>
     mirror!.failover!.groups[group][field];
 
-const rows: [experiment: string, label: string, read: Read, format?: typeof formatCount][] = [
+const rows: [experiment: string, label: string, read: Read][] = [
   ['region-lost', 'records never copied', ({ mirror }) => mirror!.lost],
   ['region-lost', 'skipped by the new group', ofGroup('new', 'skipped')],
   ['region-lost', 'read again by the current group', ofGroup('current', 'reread')],
   ['region-lost', 'the same at the worst moment', ({ mirror }) => mirror!.worst.groups.current.reread],
   ['region-lost', 'read again by the lagging group', ofGroup('lagging', 'reread')],
   ['region-lost', 'the same at the worst moment', ({ mirror }) => mirror!.worst.groups.lagging.reread],
-  ['region-lost', 'reads resumed after', ({ mirror }) => mirror!.failover!.readsMs, formatDuration],
   ['region-lost', 'aborted records visible', ({ mirror }) => mirror!.aborted],
   ['region-lost', 'topic settings not copied', ({ mirror }) => mirror!.differentSettings],
   ['region-link-cut', 'records never copied', ({ mirror }) => mirror!.lost],
@@ -45,8 +44,8 @@ export const regionTraces: Traces = {
     return {
       figures: [
         ...rows.map(
-          ([name, label, read, format = formatCount], i) =>
-            figure`| \`${name}\` | ${label} | ${cells(samples[i]!, (runs) => range(runs, read, format))} |`,
+          ([name, label, read], i) =>
+            figure`| \`${name}\` | ${label} | ${cells(samples[i]!, (runs) => range(runs, read, formatCount))} |`,
         ),
         figure`${methodWithoutProbe(...samples.flat())}`,
         figure`MirrorMaker ${common(samples.flat(2), ({ mirror }) => mirror!.version)} copied`,

@@ -80,6 +80,8 @@ export const applicationTraces: Traces = {
     };
   },
 
+  'New partitions': () => ({ versions: ['version 2.15.0'] }),
+
   'Deployments and crashes'() {
     const rows = kindsOfGroups.flatMap(([label, sweep, set]) =>
       [10_000, 45_000].map((ms) => ({
@@ -101,7 +103,7 @@ export const applicationTraces: Traces = {
         figure`Of all inputs, ${total(samples.flat(), lost)} were lost. The ${countRuns(allDeployments)} with a deployment duplicated ${total(allDeployments, duplicated)}`,
       ],
       settings: ['every 3 s', 'every 5 s', 'default of 45 s'],
-      parameters: ['replaces four instances', 'one of two instances', 'such as 10 s'],
+      parameters: ['replaces four instances', 'one of two instances'],
     };
   },
 
@@ -123,32 +125,12 @@ export const applicationTraces: Traces = {
     const totals = (read: (program: string) => Read) =>
       cells(programs, (name) => total(failures.flat(), read(name)));
 
-    const order = select('go-and-spring/order', 'retry-reorders');
-    const reorderedBy =
-      (name: string): Read =>
-      ({ clients }) =>
-        clients[name]?.safety.reordered;
-    const reordering = order.filter((run) => reorderedBy('java')(run)! > 0);
-    const reorderedByPrograms: Read = (run) =>
-      programs.reduce((sum, name) => sum + reorderedBy(name)(run)!, 0);
-
-    const selectService = (folder: string, experiment: string) =>
-      select(`go-and-spring/${folder}`, experiment, { set: [session(10_000)] });
-    const serviceFailures = [
-      'streams-service-dies-before-commit',
-      'service-rolling-deploy',
-      'service-loses-permission',
-      'service-wrong-password',
-    ];
-    const services = serviceFailures.map((experiment) =>
-      ['franz-go', 'sarama', 'kafka-go', 'spring'].map((folder) => selectService(folder, experiment)),
-    );
-    const describeResult = (runs: Run[]) => {
-      const { state, restarts } = runs[0]!.service!;
-      return state === 'stuck' ? 'stuck' : `${total(runs, duplicated)}${restarts > 0 ? ', exited' : ''}`;
-    };
-    const retrying = serviceFailures.slice(2).flatMap((name) => selectService('spring-retry', name));
-    const notStuck = services.flat(2).filter(({ service }) => service!.state !== 'stuck');
+    const [stopping, retrying] = ['spring', 'spring-retry'].map((folder) =>
+      ['service-loses-permission', 'service-wrong-password'].flatMap((experiment) =>
+        select(`go-and-spring/${folder}`, experiment, { set: [session(10_000)] }),
+      ),
+    ) as [Run[], Run[]];
+    const stuck = stopping.filter(({ service }) => service!.state === 'stuck');
     const aborted = select('go-and-spring/aborted-inputs', 'none');
     return {
       figures: [
@@ -164,20 +146,15 @@ export const applicationTraces: Traces = {
         figure`| written twice | ${totals(duplicatedBy)} |`,
         figure`| failed after the last retry | ${totals(failedIn)} |`,
         figure`${method(...failures)}`,
-        figure`in ${reordering.length} of ${countRuns(order)}, and these libraries reordered ${total(order, reorderedByPrograms)}`,
-        figure`${methodWithoutProbe(order)}`,
-        ...services.map(
-          (row, index) => figure`| ${`\`${serviceFailures[index]}\``} | ${cells(row, describeResult)} |`,
-        ),
-        figure`${methodWithoutProbe(...services.flat())}`,
-        figure`The services that caught up lost ${total(notStuck, lost)}`,
+        figure`It was stuck in ${stuck.length} of ${countRuns(stopping)}`,
+        figure`${methodWithoutProbe(stopping, retrying)}`,
         figure`it passed ${retrying.filter(({ outcome }) => outcome === 'passed').length} of these ${countRuns(retrying)}`,
         figure`processed ${total(aborted, ({ service }) => service?.aborted)} inputs of an aborted`,
         figure`${methodWithoutProbe(aborted)}`,
       ],
       versions: ['franz-go 1.22.4, sarama 1.62.0, kafka-go 0.4.51 and Spring Kafka 4.2.1'],
       settings: ['only 3 times, 100 ms apart', 'up to 6 s'],
-      parameters: ['differences below 2 s', 'session timeout of 10 s', 'lasts 10 s'],
+      parameters: ['differences below 2 s', 'lasts 10 s'],
     };
   },
 };
