@@ -8,6 +8,13 @@ services:
     ports: ["127.0.0.1:8083:8083"]
     depends_on: [kafka, db]
 
+  # A task fails when Kafka rejects one of its records, and Connect does not restart it.
+  watchdog:
+    image: ${PYTHON_IMAGE:-python:3.13-slim}
+    command: python3 /watchdog.py
+    volumes: ["./watchdog.py:/watchdog.py:ro"]
+    stop_signal: SIGINT
+
   db:
     image: ${POSTGRES_IMAGE:-postgres:17}
     command: postgres -c wal_level=logical -c listen_addresses=*
