@@ -101,7 +101,7 @@ export const cases: Case[] = [
       consumer: { 'max.poll.interval.ms': '7000' },
       faults: [slowWrites],
     },
-    says: /slower than max\.poll\.interval\.ms.*\nWhat to do: .*two polls, or allow more time between them/,
+    says: /slower than max\.poll\.interval\.ms.*\nWhat to do: .*fewer records at a time, or allow more time/,
     roles: [],
     rewrite: { consumer: { 'max.poll.interval.ms': '60000' } },
   },

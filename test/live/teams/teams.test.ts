@@ -63,7 +63,7 @@ for (const { name, cluster, resources, topics, weakIn } of teams) {
 
   test('recommend', async ({ start }) => {
     const text = await expectStatus(start('recommend'), 0);
-    expect(text).toContain(`--mode ${cluster.mode},`);
+    expect(text).toContain(`--mode ${cluster.mode} with Kafka 3.9.2,`);
     expect(text).toContain('No change is needed');
   });
 
