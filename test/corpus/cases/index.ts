@@ -19,6 +19,5 @@ export const cases: Cases = {
   ...libraries,
   ...everyday,
   ...unseen,
-  // The track record lists only bugs with stored runs, which those of frameworks do not have yet.
   ...Object.fromEntries([...bugs, ...frameworkBugs].flatMap(toCases)),
 };

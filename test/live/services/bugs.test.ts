@@ -1,4 +1,4 @@
-/** Bugs that are planted in the example shop, and the shop without them. */
+/** The example shop with planted bugs that the corpus does not have, and without them. */
 import { globSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
@@ -11,7 +11,6 @@ import { type Running, resultsFolder } from '../program.ts';
 import { copyShop, type Edit, expectExit } from './shop.ts';
 
 const kafkaIsAway = ['kafka-is-away', '--fault-for', '30s'];
-const earlyCommit: Edit = ['worker.py', 'handle(message, invoices)', 'consumer.store_offsets(message); $&'];
 const noKey: Edit = ['worker.py', ' primary key', ''];
 
 const bugs: [name: string, Edit, run: string[], cause: string, printed: string][] = [
@@ -22,23 +21,7 @@ const bugs: [name: string, Edit, run: string[], cause: string, printed: string][
     'early-answer',
     'Message timed out',
   ],
-  ['a commit before the insert', earlyCommit, ['store-is-away'], 'commit-before-store', 'was not stored'],
-  [
-    'a swallowed error',
-    ['worker.py', 'time.sleep(1)', 'return'],
-    ['store-is-away'],
-    'swallowed-error',
-    'was not stored',
-  ],
   ['an insert that is not idempotent', noKey, ['record-arrives-twice'], 'not-idempotent', 'not idempotent'],
-  ['the same insert in a crash', noKey, ['service-dies-before-commit'], 'not-idempotent', 'not idempotent'],
-  [
-    'a crash loop',
-    ['worker.py', '(ValueError, KeyError, TypeError)', 'KeyError'],
-    ['record-is-invalid'],
-    'invalid-record',
-    'DecodeError',
-  ],
 ];
 
 test.each(bugs)('finds %s', async (_, edit, run, cause, printed) => {
@@ -60,7 +43,6 @@ test.each([
   ['a repeated record', ['run', 'record-arrives-twice', '--no-retry']],
   ['an outage of Kafka', ['run', ...kafkaIsAway, '--no-retry']],
   ['an outage of a dependency', ['run', 'dependency-is-away', '--dependency', 'db', '--no-retry']],
-  ['offsets that are out of range', ['run', 'offsets-are-out-of-range', '--no-retry']],
   ['a topic that appears late', ['run', 'topic-appears-late', '--no-retry']],
   ['a frozen instance of two', ['run', 'service-freezes', '--no-retry']],
   ['a crash with TLS', ['run', 'service-dies-before-commit', '--security', 'SASL_SSL:PLAIN', '--no-retry']],
