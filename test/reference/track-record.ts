@@ -1,9 +1,7 @@
 /** The tables of docs/reference/track-record.md. The stored runs decide whether a bug counts as found. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatDuration, pluralize } from '../../src/base/text/words.ts';
 import type { Run } from '../../src/judge/formats/run-json.ts';
-import { serviceLibraries } from '../../src/model/cluster/libraries/index.ts';
 import { readFolder, reference } from '../findings/stored-runs.ts';
 import type { Bug } from '../live/track-record/bug.ts';
 import { frameworks } from '../live/track-record/bugs/frameworks.ts';
@@ -53,8 +51,8 @@ function describeAttempt(bug: Bug): string {
 
 const formatAttempts = (some: readonly Bug[]): string =>
   formatTable(
-    [...heads, 'result'],
-    some.map((bug) => [...describeBug(bug), describeAttempt(bug)]),
+    [...heads, 'kind', 'result'],
+    some.map((bug) => [...describeBug(bug), bug.kind ?? 'defect', describeAttempt(bug)]),
   );
 
 const isFalseCause = (kind: string, { causes, otherCauses = [] }: Bug): boolean =>
@@ -77,7 +75,7 @@ function describeFrameworks(): string[] {
   const failed = firstRuns.filter(({ run }) => run.outcome === 'failed');
   const misled = failed.filter(({ bug, run }) => listCauses(run).some((kind) => isFalseCause(kind, bug)));
   return [
-    '## Bugs in frameworks',
+    '## First tries: frameworks',
     `**At the first try, ${failed.length} of these ${frameworks.length} failed their run, and ${misled.length} of those also got a false cause.** A model chose them without reading how a service is judged. The false causes have been corrected since, and the fixed versions were not run.`,
     formatTable(
       ['id and report', 'symptom', 'experiment', 'broken guarantees; causes'],
@@ -91,59 +89,55 @@ function describeFrameworks(): string[] {
   ];
 }
 
-const ofTimeouts = ['service-crashes', 'broker-hangs', 'broker-is-cut-off'];
+const isDefect = ({ kind }: Bug): boolean => kind === undefined;
 
-function describeOutage({ outcome, service }: Run): string {
-  const mark = { passed: '✓', failed: '✗', inconclusive: '?' }[outcome];
-  return `${mark} ${formatDuration(service!.silenceMs)}`;
-}
-
-function describeLibrary(library: string): string[] {
-  const all = [...readRuns(`current/${library}`), ...readRuns(`continued/${library}`)];
-  const last = new Map(all.map((run) => [run.experiment, run]));
-  const red = [...last.values()].filter(({ outcome }) => outcome !== 'passed');
-  const remedied = readRuns(`remedied/${library}`);
+function describeLibraries(): string[] {
+  const countFound = (some: readonly Bug[]): string =>
+    `${some.filter((bug) => isFound(bug, 1)).length} of ${some.length}`;
   return [
-    library,
-    `${last.size - red.length} of ${last.size}`,
-    ...ofTimeouts.map((name) =>
-      [last.get(name)!, ...remedied.filter(({ experiment }) => experiment === name)]
-        .map(describeOutage)
-        .join(' → '),
-    ),
-    formatNames(red.map(({ experiment }) => experiment).filter((name) => !ofTimeouts.includes(name))),
+    '## First tries: client libraries',
+    `**At the first try, kafka-chaos found ${countFound(further.filter(isDefect))} defects, and ${countFound(further.filter((bug) => !isDefect(bug)))} risky defaults and misuses.** A model chose nine of these reports before it had read the experiments, and one afterwards.`,
+    'The one defect is a race, which most runs miss: it appeared in only one of six further runs, which are not stored. So a single run without a failure does not prove its fix.',
+    formatAttempts(further),
   ];
 }
 
-export function describeTrackRecord(): string[] {
+/** They were written with reports like these in mind. */
+const addedExperiments = [
+  'all-brokers-crash',
+  'coordinator-is-slow',
+  'leaders-move-during-backlog',
+  'offsets-are-out-of-range',
+  'partitions-are-added',
+  'service-starts-without-kafka',
+];
+
+const formatProved = (some: readonly Bug[]): string =>
+  formatTable(
+    [...heads, 'cause', 'fix'],
+    some.map((bug) => [...describeBug(bug), describeCauses(bug), describeFix(bug)]),
+  );
+
+function describeChosen(): string[] {
   const chosen = bugs.filter((bug) => !further.includes(bug));
   const proved = chosen.filter(isProved);
-  const libraries = new Set(proved.map(({ library }) => library)).size;
-  const withRelease = proved.filter(({ fix }) => fix.version).length;
-  const unseen = further.filter((bug) => isFound(bug, 1)).length;
+  const [defects, defaults] = [proved.filter(isDefect), proved.filter(({ kind }) => kind === 'default')];
+  const tailored = proved.filter(({ experiment }) => addedExperiments.includes(experiment));
   return [
-    '## Bugs that kafka-chaos finds',
-    `**kafka-chaos finds ${pluralize(proved.length, 'public bug')} in ${libraries} libraries.** Each failed two of two runs with the cause below, and passed with its fix. A release fixes ${withRelease} of them, and the others are defaults that need a setting. All of their experiments are part of the night.`,
-    formatTable(
-      [...heads, 'cause', 'fix'],
-      proved.map((bug) => [...describeBug(bug), describeCauses(bug), describeFix(bug)]),
-    ),
-    '## Other bugs that we tried',
+    '## Reports that were chosen to fit',
+    `**kafka-chaos reproduces ${defects.length} defects and ${defaults.length} risky defaults of client libraries.** This is not a detection rate: the reports were chosen to fit our faults, and ${tailored.length} of the ${proved.length} need experiments that we added for such bugs. Each failed two of two runs with the cause below, and passed one run with its fix. All of these experiments are part of the night.`,
+    '### Defects',
+    formatProved(defects),
+    '### Risky defaults',
+    formatProved(defaults),
+    '### Missed',
     'These ran once, and without their fix.',
     formatAttempts(chosen.filter((bug) => !proved.includes(bug))),
-    '## Reports that were chosen afterwards',
-    `**The night found ${unseen} of these ${further.length} at the first try.** Those passed with their fixes.`,
-    formatAttempts(further),
-    ...describeFrameworks(),
-    '## Current versions',
-    'Each service had its default timeouts, a limit of 30 s and a patience of 60 s. The table shows its longest stall, and after an arrow the stall with the advised settings. Most nights ran in two parts, and all shared the machine, which made some results inconclusive (?). Three such runs were within the limit, and were repeated.',
-    formatTable(
-      ['library', 'passed', ...ofTimeouts.map((name) => formatNames([name])), 'other misses'],
-      serviceLibraries.map(describeLibrary),
-    ),
-    [
-      '- **Defects of a library:** [`partitions-are-added`](../findings/services.md#new-partitions) with platformatic, and [`broker-is-cut-off`](../findings/services.md#a-silent-bootstrap-server) with kafkajs and kafka-go. That fault accepts connections; a dead network may do less harm.',
-      '- **Settings:** kafka-go needs `WatchPartitionChanges`. All other misses are [default timeouts](../findings/services.md#the-default-timeouts-of-client-libraries).',
-    ].join('\n'),
   ];
 }
+
+export const describeTrackRecord = (): string[] => [
+  ...describeLibraries(),
+  ...describeFrameworks(),
+  ...describeChosen(),
+];

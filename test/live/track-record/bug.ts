@@ -7,6 +7,8 @@ export interface Bug extends Omit<Case, 'truth'> {
   /** The URL of the public report. */
   report: string;
   version: string;
+  /** Only if it is no defect, because the library works as documented. */
+  kind?: 'default' | 'misuse';
   symptom: string;
   /** Where the source of the affected version has the bug. */
   source: string;

@@ -7,6 +7,7 @@ import type { Bug } from '../bug.ts';
 export const further: Bug[] = [
   {
     id: 'franz-go-586',
+    kind: 'default',
     report: 'https://github.com/twmb/franz-go/issues/586',
     library: 'franz-go',
     version: '1.22.5',
@@ -21,6 +22,7 @@ export const further: Bug[] = [
   },
   {
     id: 'kafka-go-119',
+    kind: 'misuse',
     report: 'https://github.com/segmentio/kafka-go/issues/119',
     library: 'kafka-go',
     version: '0.4.51',
@@ -50,6 +52,7 @@ export const further: Bug[] = [
   },
   {
     id: 'librdkafka-1122',
+    kind: 'default',
     report: 'https://github.com/confluentinc/librdkafka/issues/1122',
     library: 'librdkafka',
     version: '2.16.2',
@@ -117,6 +120,7 @@ export const further: Bug[] = [
   },
   {
     id: 'sarama-1498',
+    kind: 'misuse',
     report: 'https://github.com/IBM/sarama/issues/1498',
     library: 'sarama',
     version: '1.62.0',

@@ -17,6 +17,7 @@ export const go: Bug[] = [
   },
   {
     id: 'kafka-go-1262',
+    kind: 'default',
     report: 'https://github.com/segmentio/kafka-go/issues/1262',
     library: 'kafka-go',
     version: '0.4.47',

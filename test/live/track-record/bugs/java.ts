@@ -3,6 +3,7 @@ import type { Bug } from '../bug.ts';
 export const java: Bug[] = [
   {
     id: 'kafka-12478',
+    kind: 'default',
     report: 'https://github.com/apache/kafka/pull/10726',
     library: 'java',
     version: '4.4.0',
@@ -50,6 +51,7 @@ export const java: Bug[] = [
   },
   {
     id: 'spring-kafka-1287',
+    kind: 'default',
     report: 'https://github.com/spring-projects/spring-kafka/issues/1287',
     library: 'spring',
     version: '4.2.1',
