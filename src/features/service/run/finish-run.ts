@@ -71,7 +71,8 @@ async function findEnding(
       : catchUp({ ...service, isChain }, duplicates, () => isInCrashLoop(state)),
   ]);
   const caughtUpAtMs = performance.now();
-  if (ending.state !== 'caught-up' || offsets === undefined) return { ...ending, caughtUpAtMs, isSound: false };
+  if (ending.state !== 'caught-up' || offsets === undefined)
+    return { ...ending, caughtUpAtMs, isSound: false };
   const untilMs = caughtUpAtMs + guarantees.limitMs;
   const isSound = await guarantees.watchAtRest(offsets);
   const waiting = hasCheck ? [] : await findWaitingInputs(service, untilMs);
