@@ -54,6 +54,7 @@ const files: [name: RegExp, content: string][] = [
   [/^new\.properties$/, 'min.insync.replicas=2\nnum.io.threads=4'],
   [/^\w+\.properties$/, 'min.insync.replicas=2'],
   [/^topics\.txt$/, 'Topic: orders\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: retention.ms=86400000'],
+  [/^topics\.yaml$/, '- { name: orders, partitions: 3, replicationFactor: 3 }'],
   [/^shop\.yaml$/, strimzi],
   [/^cluster\.yaml$/, JSON.stringify(cluster)],
   [/^gc\.log$/, '[gc] GC(1) Pause Full 9M->1M(9M) 4200.0ms'],

@@ -2,15 +2,23 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { formatDuration } from '../../src/base/text/words.ts';
+import type { Run } from '../../src/judge/formats/run-json.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { isSingleExperiment } from '../../src/judge/verdicts/outcomes.ts';
+import {
+  addUpErrors,
+  describeLatency,
+  formatErrors,
+  formatRecovery,
+} from '../../src/reports/impact/figures.ts';
 import { answerNight } from '../../src/reports/objectives/answer.ts';
 import { formatAnswer } from '../../src/reports/objectives/text.ts';
 import { formatResults } from '../../src/reports/terminal.ts';
 import { read, root } from './pages.ts';
 
 const readme = read('README.md');
-const tutorial = read('docs/getting-started.md');
+const tutorial = read('docs/tutorials/service.md');
 
 const readStored = (folder: string) => readResults(join(root, 'results/reference', folder));
 
@@ -23,23 +31,39 @@ function expectExcerpt(output: string, excerpt: string): void {
   for (const part of excerpt.split(/^ *…\n/m)) expect(output).toContain(part);
 }
 
-test('the first output in the README is that of the stored runs', () => {
-  const excerpt = readme.split(/^```\n/m)[1]!;
-  expect(excerpt).toContain('✓ kill-leader');
-  expectExcerpt(formatResults(readStored('core').results), excerpt);
+test('the figures of the suite core in the README are those of the stored runs', () => {
+  const findRun = (experiment: string, mode: string) =>
+    readStored('core').results.find((each) => each.experiment === experiment && each.mode === mode)!.run!;
+  const formatOutage = (ms: number | null | undefined) => (ms === 0 ? 'none' : formatDuration(ms!));
+  const formatCells = (run: Run) =>
+    [
+      formatOutage(run.produce.longestMs),
+      formatOutage(run.consume?.longestMs),
+      formatRecovery([run])!.median,
+      formatErrors(addUpErrors([run]).slice(0, 1)).replace(/[A-Z_]+/, '`$&`'),
+      run.safety.lost,
+    ].join(' | ');
+  for (const name of ['kill-leader', 'drop-quorum', 'fill-disk', 'add-latency', 'not-enough-replicas']) {
+    const [zk, kraft] = ['zk', 'kraft'].map((mode) => formatCells(findRun(name, mode)));
+    expect(readme).toContain(`| \`${name}\` | ZooKeeper | ${zk} |\n| | KRaft | ${kraft} |`);
+  }
+  const [zk, kraft] = ['zk', 'kraft'].map((mode) =>
+    formatOutage(findRun('drop-quorum', mode).admin?.longestMs),
+  );
+  expect(readme).toContain(`for ${zk} with ZooKeeper, and for ${kraft} in KRaft`);
+  expect(readme).toContain(describeLatency([findRun('add-latency', 'kraft')])!.replace(/\(.*/, 'in KRaft'));
 });
 
 test('the durations in the README are those of the stored runs', () => {
   const sumMs = (folder: string) => readStored(folder).results.reduce((sum, each) => sum + each.tookMs, 0);
   expect(readme).toContain(`take about ${Math.round(sumMs('kill-leader') / 10_000) * 10} seconds`);
-  expect(readme).toContain(`the suite about ${Math.round(sumMs('core') / 60_000)} minutes`);
+  expect(readme).toContain(`The suite takes about ${Math.round(sumMs('core') / 60_000)} minutes`);
 });
 
 test.each([
-  ['README', 'track-record/platformatic-196/2', findBlock(readme, '✗ service-is-deployed')],
-  ['README', 'teams/shop/red', findBlock(readme, '✗ 5 of')],
+  ['README', 'tutorial', findBlock(readme, '✗ service-dies')],
   ['tutorial', 'tutorial', findBlock(tutorial, '✗ service-dies')],
-  ['tutorial', 'teams/shop/red', findBlock(tutorial, '✗ 5 of')],
+  ['tutorial', 'teams/shop/red', findBlock(tutorial, '  3. Lower')],
 ])('the %s quotes the answer of %s', (_, folder, excerpt) => {
   const stored = readStored(folder);
   const answer = answerNight(stored)!;
@@ -47,15 +71,21 @@ test.each([
   expectExcerpt(summaries + formatAnswer(answer, '', stored.results), excerpt);
 });
 
-test('the README has the figures of the track record', () => {
+test('the README and the summary of the track record have the figures of its tables', () => {
   const record = read('docs/reference/track-record.md');
-  for (const figure of [/finds \d+ public bugs in \d+ libraries/, /found \d+ of these \d+ at the first try/])
-    expect(readme.replaceAll('\n', ' ')).toContain(figure.exec(record)![0]);
+  const [, defects, others] = /found (\d+ of \d+) defects, and (\d+ of \d+) risky/.exec(record)!;
+  const [, failed, all, misled] = /(\d+) of these (\d+) failed their run, and (\d+) of those/.exec(record)!;
+  const [, mistakes] = /(\d+ of \d+) failed a run, and \d+ more/.exec(record)!;
+  expect(readme).toContain(
+    `${mistakes} mistakes in applications, ${failed} of ${all} bugs in frameworks (${misled} with a false cause), and ${defects} defects of client libraries`,
+  );
+  for (const cell of [`${failed} of ${all} failed a run, and ${misled}`, `${defects} was`, `${others} were`])
+    expect(record).toContain(`| ${cell} `);
 });
 
-test("the project file in the README is part of the shop's", () => {
-  const shop = parse(read('docs/examples/teams/shop/kafka-chaos.yaml'));
-  expect(shop).toMatchObject(parse(findBlock(readme, 'kafka:')));
+test("the project file in the README is part of the tutorial's", () => {
+  const project = parse(read('docs/examples/tutorial/kafka-chaos.yaml'));
+  expect(project).toMatchObject(parse(findBlock(readme, 'service-command:')));
 });
 
 test("the project file in the tutorial is the example's", () => {

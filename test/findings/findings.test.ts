@@ -1,7 +1,6 @@
 /**
- * Every number in the findings, including those of the README, is computed from results/reference, or
- * declared as a version, a setting or a parameter. To add a figure, write its sentence in the page, and a
- * template for it in sections/.
+ * Every number in the findings is computed from results/reference, or declared as a version, a setting or a
+ * parameter. To add a figure, write its sentence in the page, and a template for it in sections/.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -11,7 +10,7 @@ import { clientTraces } from './sections/clients.ts';
 import { kubernetesTraces } from './sections/kubernetes.ts';
 import { loadTraces } from './sections/load.ts';
 import { operationTraces } from './sections/operations.ts';
-import { overviewTraces, traceReadme } from './sections/overview.ts';
+import { overviewTraces } from './sections/overview.ts';
 import { regionTraces } from './sections/regions.ts';
 import { applicationTraces } from './sections/services.ts';
 import { timeoutTraces } from './sections/timeouts.ts';
@@ -53,10 +52,6 @@ test.each(Object.keys(traces))('the figures of "%s" are on exactly one page', (t
 
 test.each(findings)('%s begins with what to do', (page) => {
   expect(/^## (.*)/m.exec(read(page))?.[1]).toBe('What to do');
-});
-
-test('the findings in the README agree with the stored runs', () => {
-  expect(findMismatches(splitSections(read('README.md')).get('Findings') ?? '', traceReadme())).toEqual([]);
 });
 
 describe('the trace', () => {

@@ -1,4 +1,4 @@
-/** Follows steps 2 and 3 of docs/getting-started.md. */
+/** Follows steps 1 and 2 of docs/tutorials/service.md. */
 import { spawn } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ test("the example loses orders, and passes with the tutorial's change", async ()
     stdout: expect.stringContaining('1. Wait for each send before its offset is committed'),
   });
 
-  const [, before, after] = /```diff\n-(.*)\n\+(.*)\n/.exec(read('docs/getting-started.md'))!;
+  const [, before, after] = /```diff\n-(.*)\n\+(.*)\n/.exec(read('docs/tutorials/service.md'))!;
   const service = join(folder, 'invoices.mjs');
   writeFileSync(service, readFileSync(service, 'utf8').replace(before!, after!));
   expect(await runExperiment(folder)).toMatchObject({ status: 0 });

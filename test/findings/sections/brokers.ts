@@ -38,7 +38,7 @@ const selectZkSessions = (experiment: string, ms: number): Run[] =>
  * All runs of kill-leader with the default session and a probe timeout of 2 s, except those of services on
  * an overloaded machine.
  */
-export function selectDeadLeaders(): Record<'kraft' | 'zk', Run[]> {
+function selectDeadLeaders(): Record<'kraft' | 'zk', Run[]> {
   const runs = select(['kill-leader', 'unavailable', 'clients'], 'kill-leader');
   return {
     kraft: [...runs.filter(({ mode }) => mode === 'kraft'), ...selectSessions('kill-leader', 9000)],
