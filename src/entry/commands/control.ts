@@ -8,9 +8,10 @@ import { maskData } from '../../base/secrets/mask-data.ts';
 import { repairInterrupted } from '../../drivers/attached/repair.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { findClusterResources } from '../../drivers/docker/engine/leftovers.ts';
-import { ask, type FaultStatus, socketPath } from '../library/background.ts';
+import { ask, socketPath } from '../library/background.ts';
 import { describeLeftovers } from './clusters.ts';
 import type { Command, Request } from './definitions/index.ts';
+import { formatFaults } from './format-faults.ts';
 import { formatStatus } from './format-status.ts';
 import { readInjection } from './read-injection.ts';
 
@@ -54,16 +55,6 @@ export const status: Command<'status'> = async (flags, { say }) => {
   print(flags, clusters, clusters.map(formatStatus).join('\n') || nothing);
   return clusters.length === ids.length ? exitStatus.passed : exitStatus.inconclusive;
 };
-
-const formatFaults = (faults: readonly FaultStatus[], done: string) =>
-  faults.map((fault) => `${done}: ${describeFault(fault)}\n${formatEvidence(fault)}`).join('');
-
-const describeFault = ({ fault, nodes, links }: FaultStatus) => [fault, ...nodes, ...links].join(' ');
-
-const formatEvidence = ({ evidence }: FaultStatus) =>
-  Object.entries(evidence)
-    .map(([fact, value]) => `  ${fact}: ${value}\n`)
-    .join('');
 
 function print({ json }: Request<'status'>, data: unknown, text: string): void {
   process.stdout.write(json ? `${JSON.stringify(data)}\n` : text);
