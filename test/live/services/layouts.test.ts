@@ -54,6 +54,8 @@ ${volumes}`),
     ['worker.py', 'password=', `port=${dbPort}, password=`],
     // The bug: it skips an order that it cannot store.
     ['worker.py', 'time.sleep(1)', 'return'],
+    // With a timeout, it would also skip an order while the store is frozen.
+    ['worker.py', ', timeout=5', ''],
   );
   const out = resultsFolder();
   const run = () => shop.chaos('run', 'store-is-away', 'service-dies-before-output', ...small, '--out', out);
