@@ -13,6 +13,8 @@ test('each service of a chain is blamed for its own bug, whichever service the f
     ['compose.yaml', '  db:\n', '  pricing:\n    <<: *app\n    command: python3 pricing.py\n\n$&'],
     ['worker.py', '["orders"]', '["priced"]'],
     ['worker.py', 'time.sleep(1)', 'return'],
+    // With a timeout, it would also skip an order while the store is frozen.
+    ['worker.py', ', timeout=5', ''],
     ['kafka-chaos.yaml', 'service: worker', 'service: [pricing, worker]'],
   );
   const out = resultsFolder();
