@@ -102,7 +102,7 @@ export const handlerCauses = {
       action: 'Store the result first, and then commit its offset',
       evidence: `offsets are committed before the result is in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
       advice:
-        'An offset must be committed only after the store has confirmed the write. If a framework commits for you, your handler must not return or acknowledge the record before that.',
+        'An offset must be committed only after the store has confirmed the write. If a framework commits for you, your handler must not return or acknowledge the record before that. A write that fails or times out must be retried, because skipping its record has the same effect.',
       remedies: ['commit-after-handling'],
     }),
   },
