@@ -58,5 +58,5 @@ test('the dry run of an upgrade finds what blocks the rehearsal', async () => {
     'broker:num.io.threads=0',
   ]);
   expect(dry.status).toBe(1);
-  for (const { stdout } of [dry, real]) expect(stdout).toContain('no broker starts with Kafka 4.4.0');
+  for (const { stdout } of [dry, real]) expect(stdout).toContain('No broker starts with Kafka 4.4.0');
 });

@@ -16,12 +16,14 @@ const masks: readonly [RegExp, string][] = [
   [/(?<=Node +)\S.*/g, 'VERSION (PATH)'],
   [/(?<=cores +)\S.*/g, 'N'],
   [/(?<=storage +)\S.*/g, 'DRIVER in FOLDER'],
-  [/(?<=^image: +|(Kafka \S+|Toxiproxy) +)[\w./-]+:\d\S+.*$/gm, 'IMAGE'],
+  [/(?<=^image: +|(Kafka \S+|Toxiproxy) +)[\w./-]+:\d.*$/gm, 'IMAGE'],
   [/(?<=^controller +)\S.*/gm, 'CONTROLLER'],
   [/(?<=pid: )\d+/g, 'PID'],
   [/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'TIME'],
   [/(?<=Docker )\d[\w.+~-]*/g, 'VERSION'],
   [/(?<=engine.*, via )\S.*/g, 'ADDRESS'],
+  // Compose is optional.
+  [/^(ok|note) +Compose .*\n( {18}.*\n)*/gm, ''],
 ];
 
 test('a cluster of "up" serves, breaks and heals; "clean" keeps it, and "down" removes it', async () => {
