@@ -1,5 +1,6 @@
 /**
- * The most that kafka-chaos asks of each broker. kafka/requests/budget/ enforces these limits, and results show them.
+ * The most that kafka-chaos asks of each broker. kafka/requests/budget/ enforces these limits, and results
+ * show them.
  */
 export const budgetLimits = {
   /** Open at the same time. */
