@@ -117,6 +117,11 @@ test('the warm-up names the function that describes an application, and that fun
       /^service with output in fans-out-out: .* had several outputs; .* set --results \d-per-input/,
     ),
   ]);
-  for (const { answer } of await Promise.all(described.map((each) => each.result())))
-    expect(answer).toMatch(/^exactly once in this run/);
+  const results = await Promise.all(described.map((each) => each.result()));
+  expect(results.map(({ answer }) => answer)).toEqual([
+    // A function that picks one of several outputs cannot see the loss of the others.
+    expect.stringMatching(/^wrote at least one output for each of \d+ inputs$/),
+    expect.stringMatching(/^exactly once in this run/),
+    expect.stringMatching(/^exactly once in this run/),
+  ]);
 });
