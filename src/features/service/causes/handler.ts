@@ -99,8 +99,9 @@ export const handlerCauses = {
       return found.find((each) => each !== undefined && !each.hasOpenWrite);
     },
     word: (cause) => ({
-      action: 'Store the result first, and then commit its offset',
-      evidence: `offsets are committed before the result is in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
+      // From outside, a commit during a write looks like one after the write has timed out.
+      action: 'Commit an offset only after its write has succeeded',
+      evidence: `offsets are committed although the result is not in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
       advice:
         'An offset must be committed only after the store has confirmed the write. If a framework commits for you, your handler must not return or acknowledge the record before that. A write that fails or times out must be retried, because skipping its record has the same effect.',
       remedies: ['commit-after-handling'],
