@@ -3,6 +3,7 @@
  * of a fault, so a fault cannot declare this itself. Unless a fault is listed here, measures assume that
  * requests can hang until it is healed.
  */
+import type { Evidence } from './entry.ts';
 
 const podRemovals = ['delete-pod', 'evict', 'drain', 'roll-pods'] as const;
 
@@ -32,3 +33,9 @@ export const faultsByEffect = {
 
 export const hasEffect = (fault: string, effect: keyof typeof faultsByEffect): boolean =>
   (faultsByEffect[effect] as readonly string[]).includes(fault);
+
+const targetsOutsideKafka = ['service', 'store', 'input', 'dependencies', 'nothing'];
+
+/** False for a fault that hit only the user's service, or something else that the service uses. */
+export const touchesKafka = (evidence: Evidence): boolean =>
+  !('instance' in evidence) && !targetsOutsideKafka.includes(`${evidence.of}`);

@@ -7,7 +7,7 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import { computeMedianInterval } from '../../judge/numbers/median.ts';
 import { measureRecoveryMs } from '../../judge/numbers/recovery-time.ts';
 import { computeSpread, formatSpreadParts } from '../../judge/numbers/repeats.ts';
-import { hasEffect } from '../../model/history/fault-effects.ts';
+import { hasEffect, touchesKafka } from '../../model/history/fault-effects.ts';
 
 type MeasuredRun = Omit<Run, 'cluster'>;
 
@@ -16,7 +16,7 @@ export const aboutRecovery =
 
 /** Kafka has nothing to recover from if only the user's service was broken. */
 export const hasKafkaFault = ({ faults }: MeasuredRun): boolean =>
-  faults.some(({ evidence }) => !('instance' in evidence) && evidence.of !== 'service');
+  faults.some(({ evidence }) => touchesKafka(evidence));
 
 /** Shorter times say more about the test machine than about Kafka. */
 const resolutionMs = 1_000;

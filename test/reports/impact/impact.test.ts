@@ -1,6 +1,7 @@
 /** Every answer has the outage, the errors and the recovery time, and the latency if a fault slows. */
 import { expect, test } from 'vitest';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
+import { formatRecovery } from '../../../src/reports/impact/figures.ts';
 import { formatImpact } from '../../../src/reports/impact/table.ts';
 import { answerNight } from '../../../src/reports/objectives/answer.ts';
 import { formatAnswer } from '../../../src/reports/objectives/text.ts';
@@ -81,6 +82,14 @@ test('several experiments in both modes share one table', () => {
     "
   `);
 });
+
+test.each(['service', 'store', 'input', 'dependencies'])(
+  'Kafka has no recovery from a fault of the %s',
+  (of) => {
+    const faults = [{ ...fault, evidence: { of } }];
+    expect(formatRecovery([literalRun({ phases, faults, recovery: calm })])).toBeUndefined();
+  },
+);
 
 test('summary.md has the same figures', () => {
   const text = summaryMd(literalResults(results)).replaceAll('\\', '');

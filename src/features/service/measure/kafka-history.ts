@@ -1,6 +1,7 @@
 /** When Kafka could not serve the service, so that only the rest of a stall is blamed on the service. */
 import { isClients } from '../../../model/cluster/topology.ts';
 import type { Entry } from '../../../model/history/entry.ts';
+import { touchesKafka } from '../../../model/history/fault-effects.ts';
 import { collectFaults } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
@@ -21,9 +22,6 @@ export interface KafkaHistory {
 const isFailedProbe = (entry: Entry): boolean =>
   entry.type === 'operation' && entry.outcome !== 'ok' && /^(probe|reader)-/.test(entry.process);
 
-/** What a fault can target without touching the cluster. */
-const otherTargets = ['service', 'store', 'input', 'dependencies', 'nothing'];
-
 export function trackKafkaHistory(): Fold<KafkaHistory> {
   const outages: KafkaHistory['outages'] = [];
   const faults = collectFaults();
@@ -38,7 +36,7 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       faults.add(entry);
       if (entry.kind === 'action' || entry.kind === 'change-began') hasClusterFault = true;
       if (entry.kind === 'fault-injected' && !('instance' in entry.evidence)) {
-        hasClusterFault ||= !otherTargets.includes(`${entry.evidence.of}`);
+        hasClusterFault ||= touchesKafka(entry.evidence);
         hasGroupRequestFault ||= entry.evidence.of === 'service' && entry.evidence.api !== 'Produce';
       }
       if (entry.type === 'operation' && isFailedProbe(entry))
