@@ -8,7 +8,7 @@
  * the worker; kafkajs cannot avoid that.
  */
 import './kafkajs-fixes.ts';
-import { type Consumer, type ISocketFactory, Kafka, logLevel } from 'kafkajs';
+import { type Consumer, type EachBatchPayload, type ISocketFactory, Kafka, logLevel } from 'kafkajs';
 import { unlessAborted } from '../../base/promises.ts';
 import { kafkajsError } from '../requests/client-errors.ts';
 import { decodePayload } from '../requests/payload.ts';
@@ -25,6 +25,11 @@ export interface ConsumerOptions
   log?(line: string): void;
   /** Where a group without offsets starts. Default: true. */
   fromBeginning?: boolean;
+  /**
+   * Starts the consumer again whenever kafkajs gives up, as a process supervisor would. kafkajs also gives up
+   * after temporary errors, for example if no broker answers FindCoordinator (kafkajs issue 1630).
+   */
+  isSupervised?: boolean;
   /** A fetch has ended. */
   onFetch?(): void;
   /** A fetch has ended that waited for records as long as it may. */
@@ -32,6 +37,7 @@ export interface ConsumerOptions
 }
 
 const commitEveryMs = 1_000;
+const restartAfterMs = 1_000;
 
 /** Returns when the consumer has joined its group and begins to fetch. */
 export async function kafkajsConsumer(options: ConsumerOptions): Promise<Reading> {
@@ -67,10 +73,24 @@ export async function kafkajsConsumer(options: ConsumerOptions): Promise<Reading
     if (Math.abs(payload.duration - maxWaitMs) < 0.05 * maxWaitMs) options.onIdleFetch?.();
   });
   consumer.on(consumer.events.REBALANCING, () => onGroup({ what: 'rebalancing', error: null }));
+  const eachBatch = async ({ batch }: EachBatchPayload): Promise<void> => {
+    const { partition, messages } = batch;
+    for (const { offset, value } of messages) {
+      onDelivery({ partition, offset: Number(offset), ...decodePayload(value ?? Buffer.of()) });
+    }
+    reached(partition, batch.lastOffset());
+  };
   let hasExited = false;
+  let isClosed = false;
+  const run = async (): Promise<void> => {
+    if (!isClosed) await consumer.run({ autoCommit: false, eachBatch });
+  };
   consumer.on(consumer.events.CRASH, ({ payload }) => {
-    hasExited = !payload.restart;
     onGroup({ what: 'rebalancing', error: kafkajsError(payload.error).name });
+    if (payload.restart) return;
+    // A restart that fails is reported as another crash.
+    if (options.isSupervised) setTimeout(() => run().catch(() => {}), restartAfterMs).unref();
+    else hasExited = true;
   });
   // kafkajs does not pass on batches that only hold control batches and aborted records.
   consumer.on(consumer.events.END_BATCH_PROCESS, ({ payload }) => {
@@ -79,19 +99,11 @@ export async function kafkajsConsumer(options: ConsumerOptions): Promise<Reading
   const join = async () => {
     await consumer.connect();
     await consumer.subscribe({ topic, fromBeginning: options.fromBeginning ?? true });
-    await consumer.run({
-      autoCommit: false,
-      eachBatch: async ({ batch }) => {
-        const { partition, messages } = batch;
-        for (const { offset, value } of messages) {
-          onDelivery({ partition, offset: Number(offset), ...decodePayload(value ?? Buffer.of()) });
-        }
-        reached(partition, batch.lastOffset());
-      },
-    });
+    await run();
     await joined;
   };
   const close = () => {
+    isClosed = true;
     commits.stop();
     return consumer.disconnect();
   };

@@ -109,7 +109,10 @@ export async function startGroup(clock: RunClock, options: GroupOptions) {
 }
 
 interface RunGroupOptions
-  extends Pick<ConsumerOptions, 'access' | 'topic' | 'readUncommitted' | 'settings' | 'groupId'>,
+  extends Pick<
+      ConsumerOptions,
+      'access' | 'topic' | 'readUncommitted' | 'settings' | 'groupId' | 'isSupervised'
+    >,
     Pick<GroupOptions, 'record' | 'signal'> {
   members?: number | undefined;
 }

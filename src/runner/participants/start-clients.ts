@@ -11,7 +11,7 @@ import type { Probe } from '../../kafka/workloads/probe.ts';
 import { probesAt } from '../../kafka/workloads/probes.ts';
 import { isExisting } from '../../model/cluster/cluster.ts';
 import { probeWorkload } from '../../model/history/measures/workload.ts';
-import { mergeClientSettings } from '../experiment/workload.ts';
+import { listLibraries, mergeClientSettings } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import { asReader, asWriter, type Join } from './participant.ts';
 import { describeProbe } from './targets.ts';
@@ -65,6 +65,8 @@ async function joinGroup(scene: Scene): Promise<RunningConsumer | undefined> {
       access: cluster.clientAccess,
       groupId: group,
       members: workload.members,
+      // Unless kafkajs itself is tested, a defect of kafkajs must not look like records that Kafka withheld.
+      isSupervised: !listLibraries(workload).includes(kafkajs),
       readUncommitted: workload.isolation === 'uncommitted',
       settings: toOwnNames(kafkajs, { ...patience, ...mergeClientSettings(workload, settings).consumer }),
     });

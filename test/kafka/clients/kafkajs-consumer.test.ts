@@ -1,6 +1,6 @@
 import type { Consumer, EachBatchPayload } from 'kafkajs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { kafkajsConsumer } from '../../../src/kafka/clients/kafkajs-consumer.ts';
+import { type ConsumerOptions, kafkajsConsumer } from '../../../src/kafka/clients/kafkajs-consumer.ts';
 import type { GroupChange } from '../../../src/kafka/clients/library.ts';
 import { encodePayload } from '../../../src/kafka/requests/payload.ts';
 
@@ -12,6 +12,7 @@ const client = vi.hoisted(() => ({
   answer: async () => {},
   options: {} as Record<string, unknown>,
   run: {} as Record<string, unknown>,
+  runs: 0,
   joins: true,
   disconnected: 0,
 }));
@@ -32,6 +33,7 @@ vi.mock('kafkajs', async (importActual) => {
         subscribe: async () => {},
         run: async (run) => {
           client.run = run as never;
+          client.runs += 1;
           if (client.joins) client.listeners.get('join')?.({ payload: {} });
         },
         commitOffsets: (offsets) => {
@@ -48,6 +50,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   client.commits = [];
   client.answer = async () => {};
+  client.runs = 0;
   client.joins = true;
   client.disconnected = 0;
 });
@@ -64,7 +67,7 @@ test.each(['before it starts', 'while it waits'])('stops joining if the signal a
   client.joins = false;
   const end = new AbortController();
   if (when === 'before it starts') end.abort(new Error('enough'));
-  const joining = consume(end.signal);
+  const joining = consume({ signal: end.signal });
   const refused = expect(joining).rejects.toThrow('enough');
   await vi.advanceTimersByTimeAsync(60_000);
   end.abort(new Error('enough'));
@@ -72,7 +75,7 @@ test.each(['before it starts', 'while it waits'])('stops joining if the signal a
   expect(client.disconnected).toBe(1);
 });
 
-async function consume(signal?: AbortSignal) {
+async function consume(options: Partial<ConsumerOptions> = {}) {
   const deliveries: string[] = [];
   const positions: string[] = [];
   const changes: GroupChange[] = [];
@@ -81,7 +84,7 @@ async function consume(signal?: AbortSignal) {
     topic: 't',
     groupId: 'g',
     readUncommitted: false,
-    signal,
+    ...options,
     onDelivery: ({ partition, offset, value }) => deliveries.push(`${partition}/${offset} ${value}`),
     onPosition: (partition, offset) => positions.push(`${partition}/${offset}`),
     onGroup: (change) => changes.push(change),
@@ -169,6 +172,25 @@ describe('kafkajsConsumer', () => {
       { what: 'rebalancing', error: 'CONNECTION_CLOSED' },
       { what: 'joined', error: null },
     ]);
+  });
+
+  test.each([
+    { isSupervised: true, restart: false, runs: 2, hasExited: false },
+    { isSupervised: true, restart: true, runs: 1, hasExited: false },
+    { isSupervised: false, restart: false, runs: 1, hasExited: true },
+  ])('is started again only if it is supervised and kafkajs gives up: %o', async (each) => {
+    const { consumer, emit } = await consume({ isSupervised: each.isSupervised });
+    emit('crash', { error: new Error('Failed to find group coordinator'), restart: each.restart });
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect([client.runs, consumer.hasExited!()]).toEqual([each.runs, each.hasExited]);
+  });
+
+  test('is not started again after close', async () => {
+    const { consumer, emit } = await consume({ isSupervised: true });
+    emit('crash', { error: new Error('Failed to find group coordinator'), restart: false });
+    await consumer.close();
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect(client.runs).toBe(1);
   });
 
   test('never commits below a commit that was pending during a rejoin', async () => {
