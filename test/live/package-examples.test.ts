@@ -25,7 +25,7 @@ test('its types and its exports are right', () => {
   run('npx', '--yes', '@arethetypeswrong/cli@0.18', tarball, '--profile', 'esm-only');
 });
 
-test('from git, npm installs the same package', () => {
+test('from git, npm installs the same package, except for the compiled helpers', () => {
   using parent = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-git-'));
   const [clone, user] = ['clone', 'user'].map((name) => join(parent.path, name)) as [string, string];
   run('git', 'clone', '--quiet', root, clone);
@@ -37,7 +37,8 @@ test('from git, npm installs the same package', () => {
   writeFileSync(join(user, 'package.json'), '{}');
   const runAsUser = runIn(user);
   runAsUser('npm', 'install', '--allow-git=root', '--loglevel=error', `git+file://${clone}`);
-  run('diff', '--recursive', 'node_modules/kafka-chaos', join(user, 'node_modules/kafka-chaos'));
+  const installed = 'node_modules/kafka-chaos';
+  run('diff', '--recursive', '--exclude=helpers', installed, join(user, installed));
   expect(runAsUser('npx', 'kafka-chaos', 'list')).toContain('kill-leader');
 });
 
