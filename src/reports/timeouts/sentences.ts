@@ -33,7 +33,7 @@ export function describeRemark(remark: Remark): string {
       return `Not checked: the timeouts of ${remark.libraries.join(' and ')}, which kafka-chaos has no estimates for. As a rule, a request timeout should just outlast the failover of a broker, and a session timeout should outlast the request timeout.`;
     case 'other-cause': {
       const hint = remark.isOfService
-        ? ' Check the timeouts and retries in the code of your service, or try a newer version of its library.'
+        ? ' Not checked: how long your service needs to work off its backlog, and the timeouts and retries in its code.'
         : '';
       return `The known timeouts explain only ${formatDuration(remark.explainedMs)}, so there is another cause.${hint}`;
     }
