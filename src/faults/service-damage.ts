@@ -129,6 +129,6 @@ async function wipeDisk({ wipeVolumes, mayNeedDisk }: ServiceControl): Promise<F
 /** Otherwise the new members could wait for the old sessions, or get the old partitions of static members. */
 async function emptyGroup({ group, otherReader }: ServiceControl, { connections }: Admin): Promise<void> {
   if (group === undefined || otherReader !== undefined) return;
-  // The group protocol of Kafka 4 refuses the request.
+  // The new group protocols of Kafka 4 refuse the request.
   await sendToCoordinator(connections, group, (each) => removeMembers(each, group)).catch(() => {});
 }

@@ -11,6 +11,7 @@ import { listGroupsV1, offsetFetchV3, offsetFetchV5 } from './old-group-requests
 import { rawFetchV4, rawFetchV11, rawFetchV13 } from './raw-fetch.ts';
 import { rawProduceV3, rawProduceV7 } from './raw-produce.ts';
 import { describeShareGroupOffsetsV1 } from './share-offsets.ts';
+import { streamsGroupDescribeV0 } from './streams-groups.ts';
 
 /**
  * The versions that kafka-chaos speaks, the best first. An older version takes the same arguments, and its
@@ -35,6 +36,7 @@ const apis = {
   ListGroups: [kafka.listGroupsV4, listGroupsV1],
   DescribeGroups: [kafka.describeGroupsV5, kafka.describeGroupsV1],
   ConsumerGroupDescribe: [kafka.consumerGroupDescribeV0],
+  StreamsGroupDescribe: [streamsGroupDescribeV0],
   DeleteGroups: [kafka.deleteGroupsV2, kafka.deleteGroupsV0],
   // 1 and 2 take only one member.
   LeaveGroup: [kafka.leaveGroupV5, kafka.leaveGroupV1, kafka.leaveGroupV2],

@@ -1,6 +1,4 @@
-/**
- * The members of consumer groups and their partitions, with the classic protocol and with that of KIP-848.
- */
+/** The members of groups and their partitions, with the group protocols classic, consumer and streams. */
 import type { Connection } from '@platformatic/kafka';
 import kafkajs from 'kafkajs';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
@@ -20,12 +18,14 @@ export interface GroupMembers {
  */
 export async function describeGroups(connection: Connection, ids: string[]): Promise<GroupMembers[]> {
   const classic = await listWithoutErrors(sendRequest(connection, 'DescribeGroups', ids, false));
-  // DescribeGroups reports the groups of KIP-848 as dead.
+  // DescribeGroups reports the groups of the newer protocols as dead.
   const { dead = [], alive = [] } = Object.groupBy(classic, ({ groupState }) =>
     groupState === 'Dead' ? 'dead' : 'alive',
   );
   const others = dead.map(({ groupId }) => groupId);
-  return [...alive.map(readClassicGroup), ...(await describeConsumerGroups(connection, others))];
+  const consumer = await describeConsumerGroups(connection, others);
+  const rest = others.filter((id) => consumer.every((group) => group.id !== id));
+  return [...alive.map(readClassicGroup), ...consumer, ...(await describeStreamsGroups(connection, rest))];
 }
 
 function readClassicGroup(group: ResponseOf<'DescribeGroups'>['groups'][number]): GroupMembers {
@@ -62,6 +62,14 @@ async function describeConsumerGroups(connection: Connection, ids: string[]): Pr
       ),
     })),
   }));
+}
+
+async function describeStreamsGroups(connection: Connection, ids: string[]): Promise<GroupMembers[]> {
+  if (ids.length === 0) return [];
+  const groups = (await ifOffered(sendRequest(connection, 'StreamsGroupDescribe', ids))) ?? [];
+  return groups
+    .filter(({ errorCode }) => errorCode === 0)
+    .map(({ groupId, groupState, members }) => ({ id: groupId, isStable: groupState === 'Stable', members }));
 }
 
 const namePartitions = (topic: string, indexes: readonly number[]): string[] =>

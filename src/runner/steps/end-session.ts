@@ -36,7 +36,7 @@ export const endSession = defineStep({
         emit({ kind: 'note', what: `removed the old consumers from the group ${group}` });
         return true;
       });
-    // The new group protocol of Kafka 4 refuses the request. The sessions then expire by themselves.
+    // The new group protocols of Kafka 4 refuse the request. The sessions then expire by themselves.
     await waitUntil(() => isEnded().catch(() => true), { atMostMs: joinWithinMs, pollMs: 100, signal });
   },
 });

@@ -40,6 +40,7 @@ async function crashService(protocol: string, advice: NightAdvice): Promise<Ende
 test.for(['consumer', 'streams'])('the advice for group.protocol=%s works', async (protocol) => {
   const red = await crashService(protocol, { ofCluster: [], ofClients: [] });
   expect(red.status, red.stderr).toBe(exitStatus.failed);
+  expect(red.stdout).toContain("Shorten the consumer's session timeout");
   const advice = readNightAdvice(red.stdout);
   expect(advice.ofCluster.join()).toContain(`broker:group.${protocol}.session.timeout.ms=`);
 

@@ -22,7 +22,7 @@ export async function addInstance(state: RunState): Promise<AddedInstance> {
   const countRebalances = (): number =>
     currentRun.getProgress().groups.find(({ id }) => id === group)?.rebalancesNs.length ?? 0;
   const rebalancesBefore = countRebalances();
-  // The members of streams groups and share groups are not polled.
+  // The members of share groups are not polled.
   const hasJoined = (): boolean =>
     before.length === 0 ? countRebalances() > rebalancesBefore : countPartitions() > 0;
 

@@ -48,7 +48,7 @@ export async function expectGroups(admin: Admin): Promise<NewGroups> {
 }
 
 /**
- * Requests also show streams groups, share groups, and a group that is rebalancing.
+ * Requests also show share groups, and a group that is rebalancing.
  * @returns the only group that reads these topics, or else the only one that commits there
  */
 export function findJoinedReader(
