@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { EnvironmentError } from '../../../src/base/errors.ts';
 import { resultsFolder } from '../../../src/base/installation.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
 import { describeRepetition, formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
@@ -27,16 +28,12 @@ vi.mock('../../../src/jobs/upgrade/upgrade-configuration.ts', () => ({
   checkConfiguration: async () => ({ configuration: {}, settings: {} }),
 }));
 
+const plannedOnly = 'this test only plans the runs';
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-repeat-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 beforeEach(() => {
   vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
-  vi.mocked(runAndReport).mockImplementation(async ({ about, folder }) => ({
-    suite: { ...about, results: [] },
-    folder,
-    hasReports: true,
-    status: 0,
-  }));
+  vi.mocked(runAndReport).mockRejectedValue(new EnvironmentError(plannedOnly));
   return () => vi.restoreAllMocks();
 });
 
@@ -47,7 +44,7 @@ async function plan(args: readonly string[]) {
     [...args, '--out', mkdtempSync(join(folder, 'out-'))],
     terminalOf((line) => said.push(line)),
   );
-  expect(runAndReport, said.join('\n')).toHaveBeenCalledOnce();
+  expect(said.join('\n')).toContain(plannedOnly);
   return vi.mocked(runAndReport).mock.lastCall![0];
 }
 
