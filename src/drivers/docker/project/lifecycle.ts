@@ -64,7 +64,8 @@ export async function copyInlineFiles(
 ): Promise<void> {
   for (const kind of ['secrets', 'configs'] as const)
     for (const { source, target = source, uid, gid, mode = 0o444 } of model.services[name]![kind] ?? []) {
-      const { environment = '', content = model['x-variables']?.[environment] } = model[kind]?.[source] ?? {};
+      const declared = model[kind]?.[source];
+      const content = declared?.content ?? model['x-variables']?.[declared?.environment ?? ''];
       if (!content) continue;
       const header = {
         name: posix.resolve(kind === 'secrets' ? '/run/secrets' : '/', target).slice(1),
