@@ -3,9 +3,10 @@
  * refer.
  */
 
-import { formatDuration, pluralize } from '../../base/text/words.ts';
+import { formatDuration, joinWithAnd, pluralize } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { type Oddity, oddityNames } from '../../model/cluster/service-control.ts';
+import type { Evidence } from '../../model/history/entry.ts';
 import { type FailedDirectory, listFailedDirectories } from '../../model/history/failed-directories.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { Row } from '../rows.ts';
@@ -20,7 +21,6 @@ const faultVerbs: Record<string, string> = {
   corrupt: 'corrupted a file of',
   'cpu-starve': 'throttled the CPU of',
   cut: 'cut',
-  'add-partitions': 'added partitions to the topics of the service',
   'change-address': 'gave the brokers another IP address',
   'cut-dependencies': 'cut off the dependencies of the service',
   'delete-input-topic': 'deleted the input topic',
@@ -104,6 +104,7 @@ export function describeFault(
     return `silently dropped connections that were idle for ${formatDuration(Number(evidence['idle ms']))}, on ${nameTargets(fault)}`;
   if (evidence.of === 'nothing')
     return `injected no fault, because ${evidence.reason ?? 'there is no store to freeze'}`;
+  if (kind === 'add-partitions') return describeGrowth(evidence);
   if (kind === 'add-instance')
     return 'started a further instance of the service (--instances 1 leaves this out)';
   if ('connection' in evidence)
@@ -128,6 +129,12 @@ export function describeFault(
   return roles.length > 0 && action.includes(',')
     ? `${action} (${roles.join(', ')})`
     : [action, ...roles].join(', ');
+}
+
+/** The evidence has the new size of each topic. It is empty if the topics must not grow. */
+function describeGrowth(evidence: Evidence): string {
+  const topics = Object.keys(evidence).flatMap((key) => /^(\S+) partitions$/.exec(key)?.[1] ?? []);
+  return topics.length === 0 ? 'added no partitions' : `added partitions to ${joinWithAnd(topics)}`;
 }
 
 const describeDirectory = ({ node, folder, offline, online }: FailedDirectory): string =>

@@ -51,6 +51,14 @@ test.each([
 });
 
 test.each([
+  [{ 'orders partitions': 6, 'invoices partitions': 6 }, 'added partitions to orders and invoices'],
+  [{}, 'added no partitions'],
+])('names only the topics that grew: %o', (evidence, text) => {
+  const fault = { ...literalRun().faults[0]!, kind: 'add-partitions', evidence };
+  expect(listFaultRows(literalRun({ faults: [fault] }))).toEqual([['Fault', text]]);
+});
+
+test.each([
   [2, 'KafkaJSNumberOfRetriesExceeded: Closed connection', 1],
   [0, 'KafkaJSNumberOfRetriesExceeded: Closed connection', 0],
   [2, 'TypeError: order is undefined', 0],
