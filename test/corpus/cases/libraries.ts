@@ -36,6 +36,7 @@ export const libraries: Cases = {
     // Longer than the broker stays down.
     keys: { patience: '2m' },
     missesObjective: true,
+    // The library can also crash when the broker is back, as in the recorded history. That is no cause.
     causes: ['needs-broker', 'stale-broker'],
   },
   rewind: {

@@ -109,6 +109,16 @@ describe('a stall', () => {
       { kind: 'crashed', exits: 1, api: 'Produce' },
     ]);
   });
+
+  test('is not blamed on a crash that came when most of it was over', () => {
+    const exitAt = (at: number): Timed => [
+      at,
+      { kind: 'pipeline-restarted', instance: 1, reason: 'status 1' },
+    ];
+    const events = [...dials(10, 40), told(39.5, 'in-0', 'b2'), ...fetchesOfOthers];
+    expect(explain(stalled(10, 43), ...events, exitAt(40)).kinds).toEqual(['stale-broker']);
+    expect(explain(stalled(10, 85), ...events, exitAt(40)).kinds).toContain('crashed');
+  });
 });
 
 describe('a loss', () => {

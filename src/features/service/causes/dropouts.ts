@@ -67,6 +67,8 @@ function findCrashes(evidence: CauseEvidence): Finding | undefined {
   const exits = interruptions.filter(({ by, toNs }) => by === 'exit' && toNs > faultNs);
   if (!hasClusterFault || exits.length === 0 || storeOutages.length > 0) return undefined;
   const exitNs = exits[0]!.toNs;
+  // An exit does not explain the stall before it.
+  if (exitNs >= (traceStall(evidence)?.toNs ?? Infinity)) return undefined;
   // The requests that the service gave up are those that its exit cut short.
   const failed = wire?.requests.filter(
     ({ outcome, toNs }) =>

@@ -44,7 +44,7 @@ export const failoverCauses = {
         attempts === 0
           ? `the service asked which broker had taken over from ${broker} only ${formatDuration(waitedMs)} after the failover`
           : `the service tried ${broker} ${pluralize(attempts, 'time')} in the ${formatDuration(waitedMs)} after the failover, and ${source ? 'only then asked' : 'never asked'} which broker had taken over`,
-      advice: `That is the task of the client library. Try a newer version of ${library}.`,
+      advice: `The client library must find the new leader or coordinator by itself. Try a newer version of ${library}.`,
       remedies: source === 'group' || source === 'transaction' ? [] : ['refresh-metadata'],
     }),
   },

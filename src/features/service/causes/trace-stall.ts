@@ -77,7 +77,15 @@ function findOwnStall(evidence: WireEvidence): Span | undefined {
   ]);
   const ofKafka = outages.filter(({ topic }) => !topic || used.has(topic) || topic.startsWith('__'));
   const own = findUncovered(longest, [...ofKafka, ...storeOutages, ...blockedOutputs]);
-  return getLengthNs(own) > reactionNs ? own : undefined;
+  return getLengthNs(own) > reactionNs ? omitLateRestart(own, evidence) : undefined;
+}
+
+/** If the service first exited when most of the stall was over, the requests before the exit explain it. */
+function omitLateRestart(stall: Span, { interruptions, isStuck }: WireEvidence): Span {
+  const exit = interruptions.find(({ by }) => by === 'exit');
+  if (exit === undefined || isStuck || exit.toNs > stall.toNs) return stall;
+  const before = { fromNs: stall.fromNs, toNs: exit.toNs };
+  return getLengthNs(before) > Math.max(reactionNs, getLengthNs(stall) / 2) ? before : stall;
 }
 
 const isToAbsentBroker = (request: Requests, { absences }: WireEvidence): boolean =>
