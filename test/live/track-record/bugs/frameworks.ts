@@ -110,8 +110,8 @@ export const frameworks: FrameworkBug[] = [
       'The commit of a fast record also covers the slow records before it, which have no output yet.',
     evidence:
       'The lost inputs are among the last four that the log lists as "checking" before the kill. Their neighbors came out.',
-    // The session of the killed consumer lasts 30 s.
-    keys: { 'any-order': true, 'max-outage': '60s', patience: '60s' },
+    // The session of the killed consumer lasts 30 s. With the fix, the service handles only 5 orders a second.
+    keys: { 'any-order': true, 'max-outage': '60s', patience: '60s', 'input-rate': 3 },
     experiment: 'service-crashes',
     broken: ['no-loss'],
     causes: ['early-commit'],
