@@ -37,6 +37,8 @@ export const finding = z.object({
     .optional()
     .describe('The session timeout with which the consumer joined its group, in ms'),
   isOfCommand: z.boolean().optional().describe('Whether the input command sent the inputs'),
+  rate: z.number().optional().describe('How many inputs the service got per second'),
+  capacity: z.number().optional().describe('How many inputs it handled per second, in its fastest 10 s'),
   acks: z.int().optional().describe('The acks with which the service wrote'),
 });
 export type Finding = z.output<typeof finding>;

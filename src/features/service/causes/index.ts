@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod';
+import { backlogCauses } from './backlog.ts';
 import { type CauseDeclaration, finding } from './cause.ts';
 import { dropoutCauses } from './dropouts.ts';
 import { duplicateCauses } from './duplicates.ts';
@@ -24,6 +25,7 @@ const list = {
   ...rewindCauses,
   ...rebalanceCauses,
   ...duplicateCauses,
+  ...backlogCauses,
   ...dropoutCauses,
   ...standstillCauses,
   ...failoverCauses,
