@@ -69,7 +69,15 @@ async function describeStreamsGroups(connection: Connection, ids: string[]): Pro
   const groups = (await ifOffered(sendRequest(connection, 'StreamsGroupDescribe', ids))) ?? [];
   return groups
     .filter(({ errorCode }) => errorCode === 0)
-    .map(({ groupId, groupState, members }) => ({ id: groupId, isStable: groupState === 'Stable', members }));
+    .map(({ groupId, groupState, members }) => ({
+      id: groupId,
+      isStable: groupState === 'Stable',
+      members: members.map(({ memberId, instanceId, assignment }) => ({
+        id: memberId,
+        name: instanceId ?? memberId,
+        partitions: assignment.flatMap(({ topic, partitions }) => namePartitions(topic, partitions)),
+      })),
+    }));
 }
 
 const namePartitions = (topic: string, indexes: readonly number[]): string[] =>

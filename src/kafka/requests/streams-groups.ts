@@ -4,15 +4,24 @@
  * Schema: clients/src/main/resources/common/message/StreamsGroupDescribe*.json in Kafka.
  */
 import { createAPI, type Reader, Writer } from '@platformatic/kafka';
-import type { GroupMember } from '../../model/cluster/group-member.ts';
-import { namePartition } from './partitions.ts';
 
 export interface StreamsGroup {
   errorCode: number;
   groupId: string;
   groupState: string;
-  /** Each has the partitions that its active tasks read. */
-  members: GroupMember[];
+  members: StreamsMember[];
+}
+
+interface StreamsMember {
+  memberId: string;
+  instanceId: string | null;
+  /** What its active tasks read. */
+  assignment: TopicPartitions[];
+}
+
+interface TopicPartitions {
+  topic: string;
+  partitions: number[];
 }
 
 /** The topics that each subtopology reads, by its id. */
@@ -65,8 +74,8 @@ function readInternalTopic(reader: Reader): string {
   return name;
 }
 
-function readMember(reader: Reader, topology: Topology): GroupMember {
-  const id = reader.readString();
+function readMember(reader: Reader, topology: Topology): StreamsMember {
+  const memberId = reader.readString();
   reader.readInt32(); // member_epoch
   const instanceId = reader.readNullableString();
   reader.readNullableString(); // rack_id
@@ -78,18 +87,18 @@ function readMember(reader: Reader, topology: Topology): GroupMember {
   reader.readArray(readKeyValue); // client_tags
   reader.readArray(readTaskOffset); // task_offsets
   reader.readArray(readTaskOffset); // task_end_offsets
-  const partitions = readAssignment(reader, topology);
+  const assignment = readAssignment(reader, topology);
   readAssignment(reader, topology); // target_assignment
   reader.readBoolean(); // is_classic
-  return { id, name: instanceId ?? id, partitions };
+  return { memberId, instanceId, assignment };
 }
 
 /** @returns the partitions of the active tasks. A task reads the same partition of each of its topics */
-function readAssignment(reader: Reader, topology: Topology): string[] {
-  const readTasks = (): string[] => {
+function readAssignment(reader: Reader, topology: Topology): TopicPartitions[] {
+  const readTasks = (): TopicPartitions[] => {
     const topics = topology.get(reader.readString()) ?? [];
-    const indexes = reader.readArray(() => reader.readInt32(), true, false);
-    return topics.flatMap((topic) => indexes.map((index) => namePartition(topic, index)));
+    const partitions = reader.readArray(() => reader.readInt32(), true, false);
+    return topics.map((topic) => ({ topic, partitions }));
   };
   const active = reader.readArray(readTasks).flat();
   reader.readArray(readTasks); // standby_tasks
