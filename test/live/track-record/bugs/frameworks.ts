@@ -110,13 +110,14 @@ export const frameworks: FrameworkBug[] = [
       'The commit of a fast record also covers the slow records before it, which have no output yet.',
     evidence:
       'The lost inputs are among the last four that the log lists as "checking" before the kill. Their neighbors came out.',
-    // The session of the killed consumer lasts 30 s. With the fix, the service handles only 5 orders a second.
-    keys: { 'any-order': true, 'max-outage': '60s', patience: '60s', 'input-rate': 3 },
+    // The session of the killed consumer lasts 30 s. Only losses count here: on two cores, the fixed service
+    // handles half of the input rate and falls minutes behind, but a lower rate can hide the bug.
+    keys: { 'any-order': true, 'max-outage': '5m', patience: '60s' },
     experiment: 'service-crashes',
     broken: ['no-loss'],
     causes: ['early-commit'],
     otherCauses: ['long-session'],
-    fix: { consumer: { CommitInOrder: 'true' }, otherCauses: ['long-session'] },
+    fix: { consumer: { CommitInOrder: 'true' }, otherCauses: ['long-session', 'too-slow'] },
   },
   {
     id: 'micronaut-kafka-372',
