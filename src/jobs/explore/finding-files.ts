@@ -83,6 +83,7 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
         )
       : (findStepKind(step).describe?.(step, topology) ?? []),
   );
+  const logs = readLogs(logFolder, run);
   const at = (ms: number | null) => (ms === null ? 'never' : formatDuration(ms));
   return [
     '# A guarantee was violated',
@@ -104,13 +105,11 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
     [
       `The run started at ${run.startedAt}. The following times are relative to its start:`,
       '',
-      ...faults.map(
-        ({ kind, nodes, links, injectedAtMs, healedAtMs }) =>
-          `- ${at(injectedAtMs)} to ${at(healedAtMs)}: ${kind} ${[...nodes, ...links].join(', ')}`,
+      ...faults.map(({ kind, nodes, links, injectedAtMs, healedAtMs }) =>
+        `- ${at(injectedAtMs)} to ${at(healedAtMs)}: ${kind} ${[...nodes, ...links].join(', ')}`.trimEnd(),
       ),
     ].join('\n'),
-    '## Logs',
-    `\`\`\`text\n${readLogs(logFolder, run).join('\n')}\n\`\`\``,
+    ...(logs.length === 0 ? [] : ['## Logs', ['```text', ...logs, '```'].join('\n')]),
   ].join('\n\n');
 }
 

@@ -37,8 +37,11 @@ const finding = z.object({
   faults,
   /** The fewest that still break the guarantee; missing while this is not known. */
   shortest: schedule.schema.pick({ faults: true, healInOrder: true }).optional(),
-  /** By the positions of some faults: whether they break it, and how they have to be healed for that. */
-  tried: z.record(z.string(), z.enum(['intact', 'broken', 'broken in order'])),
+  /**
+   * By the positions of some faults: whether they break it, and how they have to be healed for that.
+   * `by chance`: they broke it once, but in none of the repetitions.
+   */
+  tried: z.record(z.string(), z.enum(['intact', 'broken', 'broken in order', 'by chance'])),
   /** The repetitions of the shortest schedule. */
   repeats: z.array(judgement),
 });

@@ -1,6 +1,7 @@
 /** Looks for faults that break a guarantee: makes up schedules, runs them, and takes apart those that do. */
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { explainError } from '../../base/defect.ts';
 import { causes, EnvironmentError, isDiskFull, UsageError } from '../../base/errors.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -131,7 +132,7 @@ export async function continueSearch(
     for (const line of finding.cause ?? []) say(`  ${line}`);
     let tests = 0;
     const keyOf = (some: readonly ScheduledFault[]) =>
-      some.map((each) => finding.faults.indexOf(each)).join();
+      some.map((each) => finding.faults.findIndex((fault) => isDeepStrictEqual(fault, each))).join();
     const isBroken = async (some: readonly ScheduledFault[]) => {
       const key = keyOf(some);
       // With fewer faults, nodes may return in another order, and that order may matter.
@@ -144,7 +145,7 @@ export async function continueSearch(
       }
       save();
       say(`${listKinds(some)}: ${finding.tried[key]}`);
-      return finding.tried[key] !== 'intact';
+      return finding.tried[key] !== 'intact' && finding.tried[key] !== 'by chance';
     };
     if (finding.shortest === undefined) {
       const faults = await reduce(finding, hasService ? splitRounds(finding.faults) : [], isBroken);
@@ -160,6 +161,12 @@ export async function continueSearch(
       throw new EnvironmentError(
         `finding ${number} could not be confirmed, because none of the runs that tried to reproduce it could be completed`,
       );
+    if (isMisledByChance(finding, repeated)) {
+      say(`finding ${number} did not happen again with these faults, so the search tries others`);
+      finding.tried[keyOf(finding.shortest.faults)] = 'by chance';
+      delete finding.shortest;
+      return save();
+    }
     finding.repeats = repeated.map(({ judgement }) => judgement);
     // A run with fewer faults has clearer evidence.
     const { cause, what } = repeated.find((each) => isSameGuarantee(finding, each)) ?? {};
@@ -194,6 +201,18 @@ async function reduce(
     if (await isBroken(some)) return await shrink(some, isBroken);
   return faults;
 }
+
+/**
+ * A race can break any run, so the reduction may have kept the wrong faults, and dropped those that always
+ * cause the violation. It starts over only once, because the violation may be nothing but a race.
+ */
+const isMisledByChance = (
+  { faults, shortest, tried }: Counterexample,
+  repeated: readonly Judged[],
+): boolean =>
+  repeated.every(({ judgement }) => judgement === 'intact') &&
+  shortest!.faults.length < faults.length &&
+  !Object.values(tried).includes('by chance');
 
 const listKinds = (faults: readonly ScheduledFault[]): string =>
   faults

@@ -6,7 +6,12 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
 import { listChoices } from '../../../src/jobs/explore/menu.ts';
 import { continueSearch } from '../../../src/jobs/explore/search.ts';
-import { createSearch, readSearch, type Search } from '../../../src/jobs/explore/search-file.ts';
+import {
+  type Counterexample,
+  createSearch,
+  readSearch,
+  type Search,
+} from '../../../src/jobs/explore/search-file.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
@@ -30,11 +35,11 @@ const killsLeader = ({ fault, target }: ScheduledFault) =>
   fault === 'kill' && JSON.stringify(target) === '{"leaderOf":0}';
 
 /** A cluster that loses records if its leader is killed after a follower was damaged. */
-function losesRecords(experiment: Experiment): boolean {
-  const faults = faultsOf(experiment);
+function isFatal(faults: ScheduledFault[]): boolean {
   const follower = faults.findIndex(damagesFollower);
   return follower >= 0 && faults.slice(follower).some(killsLeader);
 }
+const losesRecords = (experiment: Experiment) => isFatal(faultsOf(experiment));
 
 /** The cluster of `literalRun` is healthy after 30 s. */
 function silentApplication(ms: number): Run['produce'] {
@@ -51,6 +56,8 @@ interface World {
   until?: (search: Search) => boolean;
   /** How many repetitions of a finding run. */
   repetitions?: number;
+  /** Whether they violate the guarantee. */
+  repeatsWith?: (faults: ScheduledFault[]) => boolean;
   /** Whether a run loses records. */
   loses?: (experiment: Experiment, number: number) => boolean;
   /** How long the user's application has not answered at the end of a run, since the cluster was healthy. */
@@ -63,12 +70,13 @@ async function explore({
   before,
   until,
   repetitions = 1,
+  repeatsWith = () => true,
   loses = losesRecords,
   silentMs = () => 0,
   forMs = 1e9,
 }: World = {}) {
   const end = new AbortController();
-  let runs = 0;
+  let [runs, confirmations] = [0, 0];
   const isDone = until ?? (({ findings }) => findings.some(({ repeats }) => repeats.length > 0));
   const seeker = {
     say() {
@@ -87,14 +95,18 @@ async function explore({
       } as never);
     },
     saved() {},
-    confirm: async () => Array.from({ length: repetitions }, () => ({ judgement: 'broken' as const })),
+    async confirm({ shortest }: Counterexample) {
+      confirmations++;
+      const judgement = repeatsWith(shortest!.faults) ? ('broken' as const) : ('intact' as const);
+      return Array.from({ length: repetitions }, () => ({ judgement }));
+    },
   };
   const searching = continueSearch(search, { choices, forMs, folder }, seeker, end.signal);
   const error = await searching.then(
     () => undefined,
     (error: Error) => error,
   );
-  return { search, runs, error };
+  return { search, runs, confirmations, error };
 }
 
 describe('a search', () => {
@@ -104,6 +116,30 @@ describe('a search', () => {
     expect(finding).toMatchObject({ guarantee, repeats: ['broken'] });
     expect(finding!.shortest?.faults).toHaveLength(2);
     expect(finding!.shortest?.faults.some(killsLeader)).toBe(true);
+  });
+
+  test('finds the two faults, although a single one has caused the violation by chance', async () => {
+    const search = createSearch(about);
+    let hasRaced = false;
+    const { confirmations } = await explore({
+      search,
+      repeatsWith: isFatal,
+      loses(experiment) {
+        const races = !hasRaced && search.findings.length > 0 && faultsOf(experiment).length === 1;
+        hasRaced ||= races;
+        return races || losesRecords(experiment);
+      },
+    });
+    const [finding] = readSearch(folder).findings;
+    expect(confirmations).toBe(2);
+    expect(finding!.repeats).toEqual(['broken']);
+    expect(finding!.shortest?.faults).toHaveLength(2);
+  });
+
+  test('gives up on a violation that two reductions cannot repeat', async () => {
+    const { search, confirmations } = await explore({ repeatsWith: () => false });
+    expect(confirmations).toBe(2);
+    expect(search.findings[0]!.repeats).toEqual(['intact']);
   });
 
   test('keeps the first run of a finding that never happens again, and does not take it apart', async () => {
