@@ -35,7 +35,7 @@ export function describeRemark(remark: Remark): string {
       const hint = remark.isOfService
         ? ' Not checked: how long your service needs to work off its backlog, and the timeouts and retries in its code.'
         : '';
-      return `The known timeouts explain only ${formatDuration(remark.explainedMs)}, so there is another cause.${hint}`;
+      return `The known timeouts explain only ${formatDuration(remark.explainedMs)} of this outage.${hint}`;
     }
     case 'stricter-limit':
       return `The advice is for max-outage, and allows ${formatDuration(remark.advisedMs)}. For your limit of ${formatDuration(remark.limitMs)}, use "recommend --max-outage ${remark.limitMs / 1_000}s".`;
