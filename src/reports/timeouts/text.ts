@@ -58,7 +58,7 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
     ...estimated.map((advice) => formatOutages(advice, all.length > 1, presentation)),
     ...wrapEach([
       ...explainLongestMiss(all),
-      ...(maxOutageMs === undefined ? [] : explainUntested(estimated)),
+      ...(maxOutageMs === undefined ? [] : [...explainBacklog(estimated), ...explainUntested(estimated)]),
     ]),
     describe([
       ...ofProvider.map(noteKept),
@@ -112,6 +112,11 @@ const explainOnlyClients = (provider: string | undefined): string =>
   provider
     ? `Only clients are changed, because kafka-chaos does not know which broker settings ${provider} allows.`
     : 'Only clients are changed, as on a managed service, or on Strimzi with Kafka 3. If you can change broker settings, specify --advice-for all.';
+
+const explainBacklog = (all: readonly Advice[]): string[] =>
+  all.some(({ situation }) => isService(situation))
+    ? ['Not checked: how long your service needs to work off its backlog. Add this time to the estimates.']
+    : [];
 
 /**
  * `init` and the dry run estimate only the failures of a night, so they can accept what this advice does

@@ -47,7 +47,9 @@ describe('kafka-python', () => {
     expect(listNames(advice).filter((name) => newNames.includes(name))).toEqual([]);
     expect(retries! * 100).toBeGreaterThan(estimateFailoverMs(advice.values, advice.situation));
     expect(request_timeout_ms).toBeGreaterThan(estimateFailoverMs(advice.values, advice.situation));
-    expect(print(advice)).not.toContain('Not checked');
+    expect(print(advice).match(/Not checked: [^.]+/g)).toEqual([
+      'Not checked: how long your service needs to work off its backlog',
+    ]);
   });
 
   test('2.2 keeps its unlimited retries', () => {
@@ -81,7 +83,7 @@ test.each<[ServiceLibrary, string, string, boolean]>([
   const advice = adviseService(library, { software, version });
   const keys = listAdvisedSettings(advice.situation).map(({ key }) => key);
   expect(keys.includes('socket.connection.setup.timeout.ms')).toBe(hasIt);
-  expect(print(advice).includes('Not checked: how long')).toBe(!hasIt);
+  expect(print(advice).includes('waits for a silent broker, because it has no')).toBe(!hasIt);
 });
 
 test('the advice turns off ApiVersionsRequest only if sarama sends the request', () => {
