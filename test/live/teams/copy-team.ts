@@ -46,7 +46,8 @@ export async function linkLibrdkafka(folder: string): Promise<void> {
 
 async function installLibrdkafka(cwd: string): Promise<void> {
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ allowScripts: { [librdkafkaPackage]: true } }));
-  await runCommand('npm', ['install', '--no-audit', '--no-fund', librdkafkaPackage], { cwd });
+  // Under `npm run --silent`, this npm would not say why it failed.
+  await runCommand('npm', ['install', '--no-audit', '--loglevel=error', librdkafkaPackage], { cwd });
 }
 
 /** @returns the prepared folder, which later test runs reuse */
