@@ -44,6 +44,14 @@ export function openAdmin(
   const connections = brokerConnections(access, { clientId, ...limits });
   const metadata = (topics: string[] | null) =>
     connections.sendToAny((connection) => fetchMetadata(connection, topics));
+  const doesAnyBrokerHaveTopics = async () => {
+    const answers = await Promise.allSettled(
+      access.bootstrapServers.map((server) =>
+        connections.send(server, (connection) => fetchMetadata(connection, null)),
+      ),
+    );
+    return answers.some((answer) => answer.status === 'fulfilled' && answer.value.topics.length > 0);
+  };
   return {
     connections,
     createTopic: (topic) => createTopic(connections, topic),
@@ -71,8 +79,13 @@ export function openAdmin(
     },
     async outOfSync(brokers) {
       const response = await metadata(null);
-      // A broker with ZooKeeper serves before a controller has told it of any broker or topic.
-      if (response.brokers.length === 0) return ['a broker has no metadata yet'];
+      // A broker with ZooKeeper serves before a controller has told it of any broker or topic. If it is told
+      // while it writes a response, that response has the brokers, but no topics.
+      if (
+        response.brokers.length === 0 ||
+        (response.topics.length === 0 && (await doesAnyBrokerHaveTopics()))
+      )
+        return ['a broker has no metadata yet'];
       const areMissing = response.brokers.length < brokers;
       return response.topics.flatMap(({ name, partitions }) =>
         partitions

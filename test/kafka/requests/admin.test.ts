@@ -1,8 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 
-async function listOutOfSync(metadata: object) {
-  await using admin = openAdmin({ bootstrapServers: [] }, 'test');
+async function listOutOfSync(metadata: object, ofOtherBroker = metadata) {
+  await using admin = openAdmin({ bootstrapServers: ['down:9092', 'other:9092'] }, 'test');
+  vi.spyOn(admin.connections, 'send').mockRejectedValueOnce(new Error()).mockResolvedValue(ofOtherBroker);
   vi.spyOn(admin.connections, 'sendToAny').mockResolvedValue(metadata);
   return await admin.outOfSync(2);
 }
@@ -22,4 +23,11 @@ test('a partition is out of sync if its ISR is not full, or a broker is missing'
 test('a restarted broker without metadata is not taken for a cluster without topics', async () => {
   expect(await listOutOfSync({ brokers: [], topics: [] })).toEqual(['a broker has no metadata yet']);
   expect(await listOutOfSync({ brokers, topics: [] })).toEqual([]);
+});
+
+test('a response with brokers but no topics counts only if no other broker has topics', async () => {
+  const ofOtherBroker = { brokers, topics: [{ name: 'orders', partitions: [] }] };
+  expect(await listOutOfSync({ brokers, topics: [] }, ofOtherBroker)).toEqual([
+    'a broker has no metadata yet',
+  ]);
 });
