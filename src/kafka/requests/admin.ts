@@ -79,8 +79,8 @@ export function openAdmin(
     },
     async outOfSync(brokers) {
       const response = await metadata(null);
-      // A broker with ZooKeeper serves before a controller has told it of any broker or topic. If it is told
-      // while it writes a response, that response has the brokers, but no topics.
+      // In ZooKeeper mode, a restarted broker accepts requests before the controller has sent it any metadata.
+      // If the metadata arrives while the broker builds a response, the response lists brokers but no topics.
       if (
         response.brokers.length === 0 ||
         (response.topics.length === 0 && (await doesAnyBrokerHaveTopics()))
