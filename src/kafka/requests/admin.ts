@@ -79,8 +79,9 @@ export function openAdmin(
     },
     async outOfSync(brokers) {
       const response = await metadata(null);
-      // In ZooKeeper mode, a restarted broker accepts requests before the controller has sent it any metadata.
-      // If the metadata arrives while the broker builds a response, the response lists brokers but no topics.
+      // In ZooKeeper mode, a restarted broker accepts requests before the controller has sent it any
+      // metadata. If the metadata arrives while the broker builds a response, the response lists brokers but
+      // no topics.
       if (
         response.brokers.length === 0 ||
         (response.topics.length === 0 && (await doesAnyBrokerHaveTopics()))
