@@ -4,7 +4,7 @@
  */
 import type { TestProject } from 'vitest/node';
 import { findLeftovers, removeClusterResources } from '../../src/drivers/docker/engine/leftovers.ts';
-import { docker, findProject, listAllResources } from './engine.ts';
+import { composeProject, docker, findProject, listAllResources, listOwnProjects } from './engine.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -14,7 +14,9 @@ declare module 'vitest' {
 }
 
 export default async function before({ provide }: TestProject): Promise<void> {
-  for (const leftovers of [...(await findLeftovers(docker)), await findProject()]) {
+  const names = [composeProject, ...(await listOwnProjects())];
+  const projects = await Promise.all(names.map((name) => findProject(name)));
+  for (const leftovers of [...(await findLeftovers(docker)), ...projects]) {
     await removeClusterResources(docker, leftovers);
   }
   provide('keptRunning', await listAllResources());

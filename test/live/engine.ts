@@ -38,13 +38,22 @@ export async function listAllResources(): Promise<string[]> {
   ];
 }
 
-/** The resources of Docker Compose, in the order in which they can be removed. */
-export async function findProject(): Promise<{
+/** The names of the Compose projects that were created from files in this folder. */
+export async function listOwnProjects(): Promise<string[]> {
+  const containers = await docker.listContainers({ all: true });
+  const own = containers.filter(({ Labels }) =>
+    Labels['com.docker.compose.project.working_dir']?.startsWith(`${import.meta.dirname}/`),
+  );
+  return [...new Set(own.map(({ Labels }) => Labels['com.docker.compose.project']!))];
+}
+
+/** The resources of a Compose project, in the order in which they can be removed. */
+export async function findProject(name = composeProject): Promise<{
   containers: string[];
   networks: string[];
   volumes: string[];
 }> {
-  const filters = { label: [`com.docker.compose.project=${composeProject}`] };
+  const filters = { label: [`com.docker.compose.project=${name}`] };
   const [containers, networks, volumes] = await Promise.all([
     docker.listContainers({ all: true, filters }),
     docker.listNetworks({ filters }),
