@@ -162,16 +162,25 @@ export const estimateHangMs: Estimate = (values, situation) =>
 export const estimateServiceHangMs: Estimate = (values, situation) =>
   estimateFirstWaitMs(values, situation) + estimateSecondWaitMs(values) + estimateRetryMs(values, situation);
 
+/** The shortest transaction timeout that outlasts both waits for a silent broker. */
+export const estimateSafeTransactionMs: Estimate = (values, situation) =>
+  values.streamsCommit + estimateServiceHangMs(values, situation);
+
 /**
  * The coordinator sends the commit marker with the brokers' own timeouts. A producer that has not refreshed
- * its metadata meanwhile begins the next transaction on the silent broker.
+ * its metadata meanwhile begins the next transaction on the silent broker. If the transaction expires, its
+ * producer has to be replaced, and the new one may choose the silent broker as its bootstrap broker.
  */
 export const estimateTransactionHangMs: Estimate = (values, situation) => {
   const markerMs =
     getSilenceMs(estimateFailoverMs(values, situation), values.brokerRequest) + values.brokerConnection;
   const firstMs = Math.max(markerMs, estimateFirstWaitMs(values, situation));
   const staleMs = values.metadataAge > freshMetadataMs ? values.producerRequest : 0;
-  return firstMs + estimateSecondWaitMs(values) + staleMs + estimateRetryMs(values, situation);
+  const canExpire = values.transaction < estimateSafeTransactionMs(values, situation);
+  const bootstrapMs = canExpire ? values.producerRequest : 0;
+  // A new producer has no stale metadata.
+  const thirdMs = Math.max(staleMs, bootstrapMs);
+  return firstMs + estimateSecondWaitMs(values) + thirdMs + estimateRetryMs(values, situation);
 };
 
 export const estimateSlowFollowerMs: Estimate = (values, situation) =>

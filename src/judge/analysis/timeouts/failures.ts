@@ -11,7 +11,7 @@ import {
   estimateZoneLossMs,
 } from './estimates.ts';
 import type { Situation } from './situation.ts';
-import { getRecovery, hasTransactions, isService, isTestKafkajs, mayHaveTransactions } from './situation.ts';
+import { canHangInTransaction, getRecovery, isService, mayHaveTransactions } from './situation.ts';
 import { findPollInterval } from './timeouts.ts';
 
 export type FailureId =
@@ -116,7 +116,7 @@ export const failures: readonly Failure[] = [
     ...brokerHang,
     id: 'transaction-hang',
     title: 'a broker hangs in a transaction',
-    applies: (situation) => hasTransactions(situation) && !isTestKafkajs(situation),
+    applies: canHangInTransaction,
     estimate: estimateTransactionHangMs,
     limit: 'the transaction coordinator and the producer can each wait for the same silent broker',
     isOfService: true,
@@ -131,7 +131,7 @@ export const failures: readonly Failure[] = [
     applies: mayHaveTransactions,
     estimate: estimateAbortMs,
     cause: { text: 'waiting for an open transaction to be aborted', timeout: 'transaction' },
-    limit: 'a transaction must outlast a pause, and the failover of a broker',
+    limit: 'a transaction must outlast a pause, and its waits for a failed broker',
   },
   {
     ...consumerCrash,

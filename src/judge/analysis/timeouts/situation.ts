@@ -108,6 +108,10 @@ export const isService = ({ owners }: Situation): boolean => owners.includes('se
 export const hasTransactions = ({ transactions }: Situation): boolean =>
   transactions === 'own' || transactions === 'streams';
 
+/** No timeout limits the hang of the kafkajs test client, with or without transactions. */
+export const canHangInTransaction = (situation: Situation): boolean =>
+  hasTransactions(situation) && !isTestKafkajs(situation);
+
 export function mayHaveTransactions(situation: Situation): boolean {
   const { library, transactions } = situation;
   if (transactions !== undefined) return transactions !== 'none';

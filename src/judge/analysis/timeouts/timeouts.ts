@@ -6,6 +6,7 @@ import {
   type Estimate,
   estimateFailoverMs,
   estimateSafeSessionMs,
+  estimateSafeTransactionMs,
   estimateSlowestWriteMs,
   freshMetadataMs,
   getFetchAgeMs,
@@ -14,6 +15,7 @@ import {
 import { findNewGroupProtocol } from './group-protocol.ts';
 import {
   type ClientRole,
+  canHangInTransaction,
   type FindSetting,
   getRecovery,
   getTickMs,
@@ -388,6 +390,8 @@ export const timeouts: readonly Timeout[] = [
     id: 'transaction',
     find: onlyIf(mayHaveTransactions, findTransactionTimeout),
     least: (values, situation) => values.streamsCommit + estimateSlowestWriteMs(values, situation),
+    best: (values, situation) =>
+      canHangInTransaction(situation) ? estimateSafeTransactionMs(values, situation) : 0,
     isKeptIfRaised: () => true,
     findRisk: () =>
       'Kafka aborts a transaction that takes longer, and an application that commits at checkpoints, such as Flink, then loses data.',
@@ -396,7 +400,7 @@ export const timeouts: readonly Timeout[] = [
       cost: 'every transaction that takes longer is aborted, including the time that it waits for a failed broker.',
     },
     raised: {
-      gain: 'A transaction outlasts the failover of a broker.',
+      gain: 'A transaction outlasts its waits for a failed broker.',
       cost: 'the open transaction of a crashed producer blocks read_committed consumers for longer.',
     },
   },

@@ -76,3 +76,28 @@ test("a transaction waits for the brokers' request timeout, and then for that of
     30_000 + 10_000 + 12_000,
   );
 });
+
+describe('a transaction that waits twice for a silent broker', () => {
+  const adviseFor = (transactionMs: number) => {
+    const set = [
+      'producer:request.timeout.ms=16500',
+      'consumer:request.timeout.ms=16500',
+      'broker:request.timeout.ms=10000',
+      'producer:metadata.max.age.ms=5000',
+      `producer:transaction.timeout.ms=${transactionMs}`,
+    ];
+    const { team } = readTeam({ dir: [], expect: 'exactly-once', set }, { say: () => {} });
+    return advise(team, 55_000)[0]!;
+  };
+  const findHang = (transactionMs: number) =>
+    adviseFor(transactionMs).outages.find(({ failure }) => failure.id === 'transaction-hang')!;
+
+  test('is followed by a third wait if it expires', () => {
+    expect(findHang(30_000).currentMs).toBe(findHang(50_000).currentMs + 16_500);
+  });
+
+  test('gets a timeout that outlasts both waits', () => {
+    const { value } = adviseFor(30_000).changes.find(({ key }) => key === 'transaction.timeout.ms')!;
+    expect(value).toBeGreaterThan(2 * 16_500);
+  });
+});
