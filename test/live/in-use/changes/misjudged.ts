@@ -100,7 +100,8 @@ export const misjudged: Change[] = [
     async make({ nodes, kafka }) {
       await nodes.stop(1);
       await nodes.stop(2);
-      await sleep(3_000);
+      // With the restart, which takes 5 s or more, the outage is over 10 s. Without it, it is not.
+      await sleep(7_000);
       await nodes.stop(3);
       await nodes.start(1);
       await nodes.waitForPort(1);
