@@ -9,7 +9,7 @@ import { slowFollower } from './failures.ts';
 import { listGoals } from './goals.ts';
 import { isPermitted, respectMinimum } from './providers.ts';
 import type { Setting, Situation } from './situation.ts';
-import { canChange, getRecovery, isService } from './situation.ts';
+import { canChange, canHangInTransaction, getRecovery, isService } from './situation.ts';
 import type { Timeout } from './timeouts.ts';
 import { isDeliberate, timeouts } from './timeouts.ts';
 
@@ -31,10 +31,30 @@ export const readValues = (situation: Situation): Values =>
   Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
 
 /**
+ * A transaction timeout that outlasts a silent broker prolongs the crash of a consumer. If only a shorter one
+ * keeps that crash within its limit, the advice takes the shorter one.
+ */
+export function searchValues(situations: readonly Situation[], maxOutageMs: number): State {
+  const abortsInTime = (state: State): boolean =>
+    situations.every((each, i) =>
+      listGoals(each, maxOutageMs)
+        .filter(({ failure }) => failure.id === 'transaction-crash')
+        .every(({ estimate, limitMs }) => roundUp(estimate(state[i]!, each)) <= limitMs),
+    );
+  const safe = searchAttempts(situations, maxOutageMs);
+  if (!situations.some(canHangInTransaction) || abortsInTime(safe)) return safe;
+  const short = searchAttempts(
+    situations.map((each) => ({ ...each, letsTransactionsExpire: true })),
+    maxOutageMs,
+  );
+  return abortsInTime(short) ? short : safe;
+}
+
+/**
  * A service can wait for a silent broker several times. If that takes too long, its requests may time out
  * more than once during a failover. That is better than a change of the cluster for the sake of one service.
  */
-export function searchValues(situations: readonly Situation[], maxOutageMs: number): State {
+function searchAttempts(situations: readonly Situation[], maxOutageMs: number): State {
   const search = (attempts: number): State =>
     searchClosest(
       situations.map((each) => ({ ...each, attempts })),

@@ -31,6 +31,8 @@ export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
   seenProtocol?: ServiceClient['groupProtocol'];
   /** How often the advice lets a request time out during one failover. Default: once. */
   attempts?: number;
+  /** Whether a transaction may expire while it waits for a silent broker. */
+  letsTransactionsExpire?: true;
 }
 
 export interface Setting {

@@ -391,7 +391,9 @@ export const timeouts: readonly Timeout[] = [
     find: onlyIf(mayHaveTransactions, findTransactionTimeout),
     least: (values, situation) => values.streamsCommit + estimateSlowestWriteMs(values, situation),
     best: (values, situation) =>
-      canHangInTransaction(situation) ? estimateSafeTransactionMs(values, situation) : 0,
+      canHangInTransaction(situation) && !situation.letsTransactionsExpire
+        ? estimateSafeTransactionMs(values, situation)
+        : 0,
     isKeptIfRaised: () => true,
     findRisk: () =>
       'Kafka aborts a transaction that takes longer, and an application that commits at checkpoints, such as Flink, then loses data.',

@@ -100,4 +100,10 @@ describe('a transaction that waits twice for a silent broker', () => {
     const { value } = adviseFor(30_000).changes.find(({ key }) => key === 'transaction.timeout.ms')!;
     expect(value).toBeGreaterThan(2 * 16_500);
   });
+
+  test('may expire if only that keeps the crash of a consumer within the limit', () => {
+    const { team } = readTeam({ dir: [], expect: 'exactly-once' }, { say: () => {} });
+    const missed = advise(team, 15_000)[0]!.outages.filter(({ advisedMs }) => advisedMs > 15_000);
+    expect(missed.map(({ failure }) => failure.id)).toEqual(['transaction-hang']);
+  });
 });
