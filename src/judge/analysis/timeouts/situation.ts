@@ -110,7 +110,7 @@ export const isService = ({ owners }: Situation): boolean => owners.includes('se
 export const hasTransactions = ({ transactions }: Situation): boolean =>
   transactions === 'own' || transactions === 'streams';
 
-/** No timeout limits the hang of the kafkajs test client, with or without transactions. */
+/** The kafkajs test client is left out, because no timeout limits how long it waits for a silent broker. */
 export const canHangInTransaction = (situation: Situation): boolean =>
   hasTransactions(situation) && !isTestKafkajs(situation);
 

@@ -100,7 +100,8 @@ export const misjudged: Change[] = [
     async make({ nodes, kafka }) {
       await nodes.stop(1);
       await nodes.stop(2);
-      // With the restart, which takes 5 s or more, the outage is over 10 s. Without it, it is not.
+      // Writes are refused for less than 10 s. Only the time without a leader, which lasts 5 s or more, takes
+      // the outage over the limit.
       await sleep(7_000);
       await nodes.stop(3);
       await nodes.start(1);
