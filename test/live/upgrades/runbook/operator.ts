@@ -32,7 +32,7 @@ export async function hireOperator(runbook: string, nodes: Node[]) {
         for (const block of listCode(task)) await executeBlock(block, node, firstBroker);
       };
       if (/^[^*]*all at once/.test(task)) await Promise.all(ofRole.map(execute));
-      else for (const node of ofRole) await execute(node);
+      else await executeInTurn(ofRole, execute, /search the logs .* for "(.+?)"/.exec(task)?.[1]);
     }
   }
 
@@ -59,6 +59,26 @@ export async function hireOperator(runbook: string, nodes: Node[]) {
     },
     goBack: (from: RegExp, to: RegExp) => followWayBack(findStep(from), findStep(to)),
   };
+}
+
+/** @param symptom if replicas stay out of sync, the broker that has logged this text is the next in turn */
+async function executeInTurn(nodes: Node[], execute: (node: Node) => Promise<void>, symptom?: string) {
+  let waiting = [...nodes];
+  while (waiting.length > 0) {
+    try {
+      await execute(waiting.shift()!);
+    } catch (error) {
+      if (symptom === undefined || !`${error}`.includes('All replicas are in sync')) throw error;
+      const stuck = await findNodeThatLogged(waiting, symptom);
+      if (stuck === undefined) throw error;
+      console.log(`${stuck.machine.name} has logged "${symptom}", so it is restarted next`);
+      waiting = [stuck, ...waiting.filter((node) => node !== stuck)];
+    }
+  }
+}
+
+async function findNodeThatLogged(nodes: Node[], text: string) {
+  for (const node of nodes) if ((await node.machine.run('cat logs/*')).includes(text)) return node;
 }
 
 const listCode = (markdown: string) =>
