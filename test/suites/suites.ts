@@ -110,6 +110,7 @@ const resumableFiles = [
   'test/live/{advice,in-use,libraries,mutants,regions,teams,track-record,versions}/*',
   'test/live/engines/{clocks,each-engine,remote}.test.ts',
   'test/live/real-world/old-releases.test.ts',
+  'test/live/upgrades/runbook.test.ts',
 ];
 
 export const listLiveFiles = (): LiveFile[] =>
