@@ -34,6 +34,8 @@ jobs:
           path: nights
           key: nights-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: nights-
+      - name: start a baseline on the first night
+        run: mkdir -p nights
       - name: run
         env:
           SEED: ${{ inputs.seed || github.run_number }}

@@ -1,13 +1,19 @@
 /** `check`: computes the numbers of stored histories again and compares them with their run.json. */
 
-import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { findCauses } from '../../judge/diagnosis/find-causes.ts';
 import { rulesVersion } from '../../judge/formats/run-facts.ts';
 import { type Run, serializeRun } from '../../judge/formats/run-json.ts';
-import { decideEarlierUpgrade, readRunFile } from '../../judge/storage/read-results.ts';
+import {
+  decideEarlierUpgrade,
+  findFoldersWith,
+  findSuites,
+  readResultList,
+  readRunFile,
+} from '../../judge/storage/read-results.ts';
 import { writeAffectedInputs } from '../../judge/storage/write-results.ts';
 import { evaluate } from '../../judge/verdicts/evaluate.ts';
 import { listReasons } from '../../judge/verdicts/reasons.ts';
@@ -18,9 +24,9 @@ import { nameResult } from '../../reports/run/verdict-word.ts';
 import { formatRun } from '../../reports/terminal.ts';
 import type { Command } from './definitions/index.ts';
 
-/** @returns the exit status: that of the worst outcome, or 1 if a run.json has different numbers */
+/** @returns the exit status: that of the worst outcome; 1 if a run.json has different numbers, 2 if a history is missing */
 export const check: Command<'check'> = async ({ dir: folder }) => {
-  const histories = findHistories(folder);
+  const { histories, withoutHistory } = findHistories(folder);
   if (histories.length === 0)
     throw new UsageError(
       `there is no history.ndjson in ${folder} or its subfolders; specify the folder of a run`,
@@ -55,6 +61,10 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
     ];
     process.stdout.write(`${lines.join('\n')}\n\n`);
   }
+  for (const path of withoutHistory) {
+    process.stdout.write(`${path} was not checked, because it has no history.ndjson\n`);
+    outcomes.push('inconclusive');
+  }
   return exitStatus[worstOutcome(outcomes)];
 };
 
@@ -75,18 +85,25 @@ async function evaluateHistory(path: string, isOnly: boolean): Promise<Run | und
   }
 }
 
-/** The histories in a folder and below. */
-function findHistories(folder: string): string[] {
-  if (!existsSync(folder)) throw new UsageError(`there is no folder ${folder}`);
-  if (!statSync(folder).isDirectory()) return [folder];
-  try {
-    return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((name) => /^history\.ndjson(\.gz)?$/.test(basename(name)))
-      .map((name) => join(folder, name))
-      .sort();
-  } catch (error) {
-    throw new UsageError(`${folder} cannot be read: ${(error as Error).message}`);
-  }
+const historyFiles = ['history.ndjson', 'history.ndjson.gz'];
+
+/** The histories in a folder and below, and the folders of the runs that should have one. */
+function findHistories(folder: string): { histories: string[]; withoutHistory: string[] } {
+  if (statSync(folder, { throwIfNoEntry: false })?.isFile())
+    return { histories: [folder], withoutHistory: [] };
+  const listed = findSuites(folder).flatMap((suite) =>
+    readResultList(suite)
+      .results.filter(({ outcome }) => outcome !== 'not run')
+      .map((result) => join(suite, result.folder)),
+  );
+  const found = findFoldersWith([...historyFiles, 'run.json'], folder).map((run) => join(run));
+  const runs = [...new Set([...listed, ...found])].sort();
+  const listHistories = (run: string): string[] =>
+    historyFiles.map((name) => join(run, name)).filter(existsSync);
+  return {
+    histories: runs.flatMap(listHistories),
+    withoutHistory: runs.filter((run) => listHistories(run).length === 0),
+  };
 }
 
 /** A run keeps the verdict of the rules that judged it. */

@@ -27,7 +27,9 @@ export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
     ms: flags.smallestMs ?? defaultThreshold.ms,
   };
   refuseSameRuns(base, head);
-  const compared = compareFolders(readBaseline(base), readResults(head), threshold);
+  const baseline = readBaseline(base);
+  if (baseline.damaged?.length) throw new UsageError(baseline.damaged[0]!);
+  const compared = compareFolders(baseline, readResults(head), threshold);
   const { all = false, out: file } = flags;
   const answer = flags.gate ? [{ notes: listWorsened(compared), heads: [], rows: [] }] : [];
   // The tables show only the runs of the baseline.

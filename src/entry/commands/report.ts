@@ -40,7 +40,7 @@ import type { Command } from './definitions/index.ts';
 
 /**
  * Prints the answer about the objectives, or else the table of all runs, and why some did not pass.
- * @returns the exit status: that of the worst outcome, or of the gate for results of `run --since`
+ * @returns the exit status: that of the worst outcome, and of the gate if there is a baseline
  */
 export const report: Command<'report'> = async ({ dir: folders, out, since, title }, { say }) => {
   if (folders.length > 1 && out === undefined) {
@@ -56,7 +56,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const copies = merged.results.map((each) => ({ ...each, folder: maskFolder(each) }));
   const results = { ...merged, what: title ?? merged.what, ...(out !== undefined && { results: copies }) };
   const stored = results.isGated ? readStoredBaseline(folders.flatMap(findSuites)) : undefined;
-  const previous = since === undefined ? stored : readBaseline(since, folders[0], 'not run');
+  const previous = since === undefined ? stored : readBaseline(since, folders[0]);
   const compared = previous && compareFolders(previous, results);
   using target =
     out === undefined

@@ -26,7 +26,7 @@ import { trendSvg } from '../../reports/trend/svg.ts';
 import { formatLastNights, formatTrend, formatTrends, nameJudgedOutages } from '../../reports/trend/text.ts';
 import type { Command, Request } from './definitions/index.ts';
 
-/** @returns the exit status: always 0, because a trend has no expectations */
+/** @returns the exit status: 2 if some results cannot be read, or else 0, because a trend has no expectations */
 export const trend: Command<'trend'> = async (request, { say, handleSignals }) => {
   const signal = handleSignals();
   const { db, mode, kafka, svg } = request;
@@ -46,9 +46,14 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
 
   const nights = readNights(suites);
   const judged = request.measure === undefined ? findJudgedMeasures(nights) : new Map();
+  let isComplete = true;
+  const reportSkipped = (line: string): void => {
+    isComplete = false;
+    say(line);
+  };
   const { points, label } = await withDatabase(file, async (database) => {
     await prepareSchema(database, file);
-    await ingestSuites(database, suites, say, signal);
+    await ingestSuites(database, suites, reportSkipped, signal);
     return { points: await readPoints(database, measure, judged), label: await readLabel(database, measure) };
   });
   if (points.length === 0) throw nothing;
@@ -72,7 +77,7 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
     worse + (experiment === undefined ? formatTrends : formatTrend)(series, measure, title),
   );
   if (svg !== undefined) writeTextFile(svg, trendSvg(series, measure, ofTeam));
-  return exitStatus.passed;
+  return isComplete ? exitStatus.passed : exitStatus.inconclusive;
 };
 
 /** A single argument can be either. */

@@ -1,13 +1,14 @@
 /** `run --since` and `--accept-worse`. */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
 import { findSuccessor } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
+import { resultsFolder } from '../../base/installation.ts';
 import type { Say } from '../../base/say.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { formatTimestamp, pluralize } from '../../base/text/words.ts';
-import { buildBaseline } from '../../judge/analysis/gate/read-baseline.ts';
+import { buildBaseline, findNights } from '../../judge/analysis/gate/read-baseline.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
-import { findSuites } from '../../judge/storage/read-results.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 
 export interface Gate {
@@ -18,14 +19,15 @@ export interface Gate {
 
 interface GateFlags {
   since?: string | undefined;
+  out?: string | undefined;
   acceptWorse?: readonly string[] | undefined;
   keep?: boolean | undefined;
   explain?: boolean | undefined;
 }
 
-/** @throws UsageError if the options contradict each other, or if the earlier results are damaged */
+/** @throws UsageError if the options contradict each other, or if there are no readable earlier results */
 export function readGate(flags: GateFlags, wholePlan: readonly Planned[], say: Say): Gate | undefined {
-  const { since, acceptWorse = [], keep, explain } = flags;
+  const { since, out = resultsFolder, acceptWorse = [], keep, explain } = flags;
   if (since === undefined) {
     if (acceptWorse.length === 0) return undefined;
     throw new UsageError(
@@ -38,14 +40,28 @@ export function readGate(flags: GateFlags, wholePlan: readonly Planned[], say: S
       `--since cannot be combined with ${keep ? '--keep' : '--explain'}; remove one of them`,
     );
   const accepted = readAccepted(acceptWorse, wholePlan);
-  const baseline = buildBaseline(existsSync(since) ? findSuites(since) : [], say);
-  const { results, startedAt } = baseline;
+  const nights = existsSync(since) ? findNights(since) : [];
+  if (nights.length === 0) requireFirstNight(since, out);
+  const baseline = buildBaseline(nights);
+  const { results, startedAt, damaged = [] } = baseline;
+  for (const error of damaged) say(`this night cannot pass, because its baseline is incomplete: ${error}`);
   say(
     results.length === 0
       ? `there is no baseline in ${since} yet, so no outage can count as worse`
       : `the baseline has ${pluralize(results.length, 'run')}, up to the night of ${formatTimestamp(startedAt)}`,
   );
   return { baseline, accepted };
+}
+
+/** A wrong path must not look like a first night, whose folder is empty, or gets the results of this night. */
+function requireFirstNight(since: string, out: string): void {
+  if (`${resolve(out)}${sep}`.startsWith(`${resolve(since)}${sep}`)) return;
+  const isMissing = !existsSync(since);
+  if (!isMissing && readdirSync(since).length === 0) return;
+  const problem = isMissing ? `there is no folder ${since}` : `${since} contains no results of a suite`;
+  throw new UsageError(
+    `--since: ${problem}; correct the path. To start a new baseline, specify an empty folder, or add --out ${join(since, 'NAME')}`,
+  );
 }
 
 /** An empty value accepts nothing, so that a CI job can pass a variable that is usually empty. */

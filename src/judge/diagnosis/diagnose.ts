@@ -131,7 +131,7 @@ function findVerdict({ results }: Results, compared: ComparedFolders | undefined
   if (ofRuns === 'failed') return 'missed';
   if (compared && isRegression(compared)) return 'worse';
   if (ofRuns === 'inconclusive') return 'unjudged';
-  return compared?.head.isGated && compared.gaps.length > 0 ? 'incomplete' : 'met';
+  return compared && compared.gaps.length > 0 ? 'incomplete' : 'met';
 }
 
 /** @param repeats the worst first */

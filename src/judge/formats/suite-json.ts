@@ -109,6 +109,8 @@ const suite = z.object({
   unpatched: z.array(unpatchedPart).optional(),
   /** Only in a baseline: the newest runs of each experiment that did not join it, with the reason. */
   excluded: z.array(listedRun.extend({ why: z.string() })).optional(),
+  /** Only in a baseline: an error for each earlier run or night that could not be read. */
+  damaged: z.array(z.string()).optional(),
 });
 
 export const suiteSchema = z.object({
@@ -125,6 +127,8 @@ type SuiteJson = z.output<typeof suiteSchema>;
 export interface Result extends Omit<z.output<typeof listedRun>, 'run'> {
   run?: Run | undefined;
   timeline?: Timeline | undefined;
+  /** It counts as `not run`, because its files cannot be read. */
+  isDamaged?: boolean;
 }
 
 /** The results of one suite, or of several that were merged. */

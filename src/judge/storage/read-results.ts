@@ -42,13 +42,9 @@ export function readListedRuns(folder: string, listed: Results, damaged: 'refuse
   const results = listed.results.map((result) =>
     damaged === 'refused' ? readRun(folder, result) : readIntactRun(folder, result),
   );
-  const unreadable = listed.results.find(
-    ({ outcome }, i) => outcome !== 'not run' && results[i]!.outcome === 'not run',
-  );
-  // Reading it again throws the reason.
-  if (unreadable !== undefined && results.every(({ outcome }) => outcome === 'not run')) {
-    readRun(folder, unreadable);
-  }
+  const unreadable = results.find(({ isDamaged }) => isDamaged);
+  if (unreadable !== undefined && results.every(({ outcome }) => outcome === 'not run'))
+    throw new UsageError(unreadable.reason!);
   return { ...listed, results: removeCopies(results) };
 }
 
@@ -68,7 +64,8 @@ export function findSuites(folder: string): string[] {
   return findFoldersWith(suiteFiles, folder);
 }
 
-function findFoldersWith(files: readonly string[], folder: string): string[] {
+/** @throws UsageError if the folder does not exist, or cannot be read */
+export function findFoldersWith(files: readonly string[], folder: string): string[] {
   if (!existsSync(folder)) throw new UsageError(`there is no folder ${folder}`);
   if (!statSync(folder).isDirectory()) {
     throw new UsageError(`${folder} is a file; specify its folder instead: ${dirname(folder)}`);
@@ -184,7 +181,7 @@ function readIntactRun(folder: string, result: Result): Result {
     return readRun(folder, result);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return { ...result, outcome: 'not run', reason: error.message };
+    return { ...result, outcome: 'not run', reason: error.message, isDamaged: true };
   }
 }
 

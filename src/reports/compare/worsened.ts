@@ -69,6 +69,7 @@ export function listWorsened(compared: ComparedFolders, hasCauses = false): stri
     ...describeCells('Known problem: ', listJudged(compared), listKnownFailures),
     ...listUnchecked(compared),
     ...listExclusions(compared),
+    ...compared.damaged.map((error) => `Missing from the baseline: ${error}`),
   ];
 }
 

@@ -36,16 +36,12 @@ interface TestCase {
 const problems = { passed: undefined, failed: 'failure', inconclusive: 'error', 'not run': 'error' } as const;
 
 /**
- * A test case for each run, in a suite for each experiment. The gate of `run --since` is a test case of its
+ * A test case for each run, in a suite for each experiment. The gate of `--since` is a test case of its
  * own.
  * @param compared the results and earlier ones: the output of a run begins with what got worse
  */
 export function junitXml(suite: Results, compared?: ComparedFolders): string {
-  const cases = [
-    ...listRiskCases(suite),
-    ...listGateCases(suite, compared),
-    ...listRunCases(suite, compared),
-  ];
+  const cases = [...listRiskCases(suite), ...listGateCases(compared), ...listRunCases(suite, compared)];
   const suites = Array.from(
     Map.groupBy(cases, (each) => each.suite),
     ([name, own]) =>
@@ -73,8 +69,8 @@ function listRiskCases({ assessment }: Results): TestCase[] {
   );
 }
 
-function listGateCases({ isGated }: Results, compared: ComparedFolders | undefined): TestCase[] {
-  if (!isGated || compared === undefined) return [];
+function listGateCases(compared: ComparedFolders | undefined): TestCase[] {
+  if (compared === undefined) return [];
   const lines = listWorsened(compared);
   const problem = problems[getGateOutcome(compared)];
   return [
@@ -162,7 +158,7 @@ const shownByGithub = 10;
 
 /** The runs that did not pass, in the format that GitHub's runner reads from the output of a job. */
 export function githubAnnotations(suite: Results, compared?: ComparedFolders): string[] {
-  const gate = listGateCases(suite, compared)
+  const gate = listGateCases(compared)
     .filter(({ problem }) => problem === 'failure')
     .map(
       ({ text }) =>

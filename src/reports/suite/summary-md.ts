@@ -88,7 +88,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const retries = results.length - last.length;
   const time = describeTime(results);
 
-  const gate = suite.isGated && compared ? `${nameGateOutcome(compared)}; ` : '';
+  const gate = compared ? `${nameGateOutcome(compared)}; ` : '';
   const showsRuns = answer === undefined || isSingleExperiment(suite);
   const tables = [...(showsRuns ? clientTables(results) : []), ...alertTables(results)];
   // The answer counts an experiment once, however often it was repeated.

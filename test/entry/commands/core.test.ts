@@ -87,7 +87,7 @@ test.each(['--set topic:min.insync.replicas=1', '--acks 1'])(
 
 test('what was accepted for an experiment of one mode is accepted for drop-quorum', async () => {
   const accept = 'accept: { zk-majority-down: { limits: { safety.lost: 5 }, why: a test } }';
-  const since = ['--since', join(createFolder({}), 'nights'), '--accept-worse', 'zk-majority-down'];
+  const since = ['--since', createFolder({}), '--accept-worse', 'zk-majority-down'];
   const { text } = await dryRun('drop-quorum', ...project(['mode: zk', accept]), ...since);
   expect(text).toContain('accepted instead: safety.lost ≤ 5');
 });

@@ -145,7 +145,7 @@ test.each([
 
 test('the command for what failed keeps the setup and the baseline, and names results outside of results/', async () => {
   const config = 'docs/examples/tutorial/kafka-chaos.yaml';
-  const options = ['--config', config, '--repeat', '2', '--since', join(folder, 'no nights')];
+  const options = ['--config', config, '--repeat', '2', '--since', mkdtempSync(join(folder, 'no nights'))];
   const planned = await plan(['run', 'service-crashes', ...options]);
   const command = splitSuggestion(explainHowToContinue(planned.about))[1]!.replace(/^.* -- /, '');
   expect(splitInShell(command)).toEqual(['run', '--last-failed-in', planned.folder, ...options]);

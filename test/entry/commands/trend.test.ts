@@ -48,6 +48,13 @@ const threeNights = () => {
   });
 };
 
+test('is inconclusive if some results cannot be read', async () => {
+  threeNights();
+  writeFileSync(join(results, '23/suite.json'), '');
+  expect(await call()).toBe(2);
+  expect(said.join()).toContain(join(results, '23/suite.json'));
+});
+
 const notWorse = `Nothing got worse in 1 experiment.
   Compared the night of 2026-11-25 02:00 with those up to 2026-11-24 02:00.
 

@@ -6,6 +6,7 @@ import { exitStatus, UsageError } from '../../../src/base/errors.ts';
 import { check } from '../../../src/entry/commands/check.ts';
 import type { RunFacts } from '../../../src/judge/formats/run-facts.ts';
 import { serializeRun } from '../../../src/judge/formats/run-json.ts';
+import { serializeSuite } from '../../../src/judge/formats/suite-json.ts';
 import { writeResults } from '../../../src/judge/storage/write-results.ts';
 import { evaluate } from '../../../src/judge/verdicts/evaluate.ts';
 import type { Entry } from '../../../src/model/history/entry.ts';
@@ -306,6 +307,25 @@ describe('"check"', () => {
     expect(lines.join('')).toMatch(/b.history\.ndjson /);
     // Alone it is refused.
     await expect(check({ dir: join(folder, 'b') }, terminalOf())).rejects.toThrow(UsageError);
+  });
+
+  test('is inconclusive if one run has lost its history, or its whole folder', async () => {
+    const lines = printed();
+    const run = await evaluate(writePassingHistory());
+    const lost = join(folder, 'lost');
+    mkdirSync(lost);
+    writeFileSync(join(lost, 'run.json'), serializeRun(run));
+    expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.inconclusive);
+    expect(lines.at(-1)).toContain(`${lost} was not checked`);
+
+    rmSync(lost, { recursive: true });
+    const { experiment, mode, kafkaVersion, startedAt } = run;
+    const planned = { index: 0, experiment, mode, n: 1 };
+    const head = { what: 'ours', startedAt, seed: 1, parallel: 1, kafkaVersion, planned: [planned] };
+    const listed = { ...planned, kafkaVersion, attempt: 1, tookMs: 1, folder: 'lost' };
+    writeFileSync(join(folder, 'suite.json'), serializeSuite(head, [{ ...listed, outcome: 'passed' }]));
+    expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.inconclusive);
+    expect(lines.at(-1)).toContain(`${lost} was not checked`);
   });
 
   test('refuses a folder without a history', async () => {

@@ -86,7 +86,7 @@ export const experimentCommands = {
       'Nightly runs:': {
         since: text(
           '<dir>',
-          'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 if something got worse, or if a risk or a missed objective is neither fixed nor accepted. On the first night, the folder may be missing',
+          'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 if something got worse, or if a risk or a missed objective is neither fixed nor accepted. On the first night, the folder must be empty, or contain --out',
         ),
         lastFailed: yes(
           'run only the experiments that did not pass, did not run, or got worse in the newest results in results/ or --since. Repeat any other options that you used then',

@@ -14,7 +14,10 @@ export const resultCommands = {
     options: {
       out: text('<dir>', 'new folder for the reports (default: the results folder)'),
       title: text('<text>', 'title of the report'),
-      since: text('<dir>', 'highlight what has changed since the earlier results in this folder'),
+      since: text(
+        '<dir>',
+        'compare with the earlier results in this folder, and exit with status 1 if something got worse',
+      ),
     },
     examples: [
       'report results/nightly',
@@ -185,7 +188,8 @@ export const resultCommands = {
   },
   check: {
     summary: 'Recompute the results of stored runs from their history files.',
-    details: 'It compares the recomputed results with run.json, and exits with status 1 if they differ.',
+    details:
+      'It compares the recomputed results with run.json, and exits with status 1 if they differ, and with 2 if a history is missing.',
     arguments: { '<dir>': 'folder that contains one or more runs' },
     examples: ['check results/nightly', 'check results/nightly/kill-leader'],
   },

@@ -96,6 +96,7 @@ export function compareFolders(base: Results, head: Results, threshold = default
     excluded: (base.excluded ?? []).filter(({ experiment }) =>
       head.results.some((each) => each.experiment === experiment),
     ),
+    damaged: base.damaged ?? [],
     rateChange: findRateChange(both, base, head),
     gaps: listGaps(base, head, { common: both.length, missing: onlyBase.length, suspects }),
   };

@@ -16,7 +16,12 @@ interface Coverage {
 }
 
 /** @returns phrases; none if the results are complete */
-export function listGaps(base: Results, head: Results, { common, missing, suspects }: Coverage): string[] {
+export function listGaps(base: Results, head: Results, coverage: Coverage): string[] {
+  const ofBase = base.damaged?.length ? ['some of the earlier results cannot be read'] : [];
+  return [...listGapsOfHead(base, head, coverage), ...ofBase];
+}
+
+function listGapsOfHead(base: Results, head: Results, { common, missing, suspects }: Coverage): string[] {
   const outcomes = getFinalResults(head.results).map(({ outcome }) => outcome);
   const describe = (wanted: (typeof outcomes)[number], what: string): string[] => {
     const { length } = outcomes.filter((outcome) => outcome === wanted);

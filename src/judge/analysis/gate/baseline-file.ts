@@ -7,10 +7,12 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { writeWholeFile } from '../../../base/write-files.ts';
 import { listResults, type Results, suiteSchema, suiteSchemaVersion } from '../../formats/suite-json.ts';
-import { mergeResults } from '../../storage/read-results.ts';
+import { findFoldersWith, mergeResults } from '../../storage/read-results.ts';
 import { readStored } from '../../storage/stored-file.ts';
 
 const fileName = 'baseline.json.gz';
+
+export const findStoredBaselines = (folder: string): string[] => findFoldersWith([fileName], folder);
 
 /**
  * @param folders the parts of one night. Shards have the same baseline, unless one of them could not fetch
@@ -22,7 +24,8 @@ export function readStoredBaseline(folders: readonly string[]): Results {
     listResults(readStored(join(each, fileName), suiteSchema, suiteSchemaVersion)),
   );
   const filled = all.filter(({ results, excluded = [] }) => results.length + excluded.length > 0);
-  return filled.length === 0 ? all[0]! : mergeResults(filled);
+  const damaged = [...new Set(all.flatMap((each) => each.damaged ?? []))];
+  return { ...(filled.length === 0 ? all[0]! : mergeResults(filled)), damaged };
 }
 
 export function storeBaseline(folder: string, { results: runs, ...about }: Results): void {

@@ -1,8 +1,8 @@
 /**
- * The gate of `run --since` and `compare --gate`: red if something got worse, and undecided if runs are
+ * The gate of `--since` and `compare --gate`: red if something got worse, and undecided if runs are
  * missing.
  */
-import type { Outcome } from '../../../model/history/checkers/checker.ts';
+import { type Outcome, worstOutcome } from '../../../model/history/checkers/checker.ts';
 import { listMissedRisks } from '../../formats/risks.ts';
 import type { Result, Results } from '../../formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome, isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
@@ -14,13 +14,14 @@ export function getGateOutcome(compared: ComparedFolders): Outcome {
   return compared.gaps.length > 0 ? 'inconclusive' : 'passed';
 }
 
-/** Without a missed risk, the gate decides for results of `run --since`, and the worst run for all others. */
+/** The worst of the risks, the gate and the runs. In results of `run --since`, the gate speaks for the runs. */
 export function getNightOutcome(
   { isGated, results, assessment }: Results,
   compared: ComparedFolders | undefined,
 ): Outcome {
   if (listMissedRisks(assessment).length > 0) return 'failed';
-  return isGated && compared ? getGateOutcome(compared) : getSuiteOutcome(results);
+  if (compared === undefined) return getSuiteOutcome(results);
+  return worstOutcome([getGateOutcome(compared), isGated ? 'passed' : getSuiteOutcome(results)]);
 }
 
 /** Whether the newest run of a night looks worse, so that its experiment has to run again. */

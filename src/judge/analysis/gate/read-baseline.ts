@@ -2,9 +2,9 @@
 
 import { resolve } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
-import type { Say } from '../../../base/say.ts';
 import type { Results } from '../../formats/suite-json.ts';
 import {
+  findSuiteFile,
   findSuites,
   mergeResults,
   readListedRuns,
@@ -13,7 +13,7 @@ import {
 } from '../../storage/read-results.ts';
 import { unlessDamaged } from '../../storage/stored-file.ts';
 import { advanceBaseline } from './baseline.ts';
-import { readStoredBaseline } from './baseline-file.ts';
+import { findStoredBaselines, readStoredBaseline } from './baseline-file.ts';
 
 export const emptyBaseline: Results = {
   what: 'no earlier results',
@@ -25,50 +25,77 @@ export const emptyBaseline: Results = {
 
 type StoredSuite = Results & { folder: string };
 
+/** The folders of all nights and shards in a folder, including those that have lost their suite.json. */
+export const findNights = (folder: string): string[] => [
+  ...new Set([...findSuites(folder), ...findStoredBaselines(folder)]),
+];
+
 /**
  * A single night that was not made with `run --since` is returned as it is.
  * @param except the folder of the results that are being judged, which may be among the nights
- * @param damaged as for `readResults`
- * @throws UsageError if the folder has no results, or if they are damaged
+ * @throws UsageError if the folder has no earlier results, or if none of them can be read
  */
-export function readBaseline(folder: string, except?: string, damaged?: 'not run'): Results {
-  const all = findSuites(folder).map((each) => ({ ...readResultList(each), folder: each }));
-  const judged =
-    all.length > 1 ? all.find((each) => except && resolve(each.folder) === resolve(except)) : undefined;
-  const nights = groupIntoNights(all.filter(({ startedAt }) => !judged || startedAt < judged.startedAt));
-  const isPlain = judged === undefined && nights.length <= 1 && !all.some(({ isGated }) => isGated);
-  return isPlain ? readResults(folder, damaged) : replayNights(nights);
+export function readBaseline(folder: string, except?: string): Results {
+  const isJudged = (path: string): boolean => except !== undefined && resolve(path) === resolve(except);
+  const { suites, damaged } = listSuites(findNights(folder));
+  const judged = suites.find((each) => isJudged(each.folder));
+  const nights = groupIntoNights(suites.filter(({ startedAt }) => !judged || startedAt < judged.startedAt));
+  if (isJudged(folder) || (judged && nights.length === 0))
+    throw new UsageError(`${folder} has no earlier results than ${except}; specify another folder`);
+  const isPlain =
+    !judged && nights.length <= 1 && damaged.length === 0 && !suites.some((each) => each.isGated);
+  if (!isPlain) return replayNights(nights, damaged);
+  const night = readResults(folder, 'not run');
+  return { ...night, damaged: listDamage(night) };
 }
 
-/**
- * The same for the suites in these folders. A damaged night is skipped, because it must not block all later
- * ones.
- */
-export function buildBaseline(folders: readonly string[], say: Say = () => {}): Results {
-  const skip = ({ message }: Error) => say(`left out of the baseline: ${message}`);
+/** The same for the suites in these folders. */
+export function buildBaseline(folders: readonly string[]): Results {
+  const { suites, damaged } = listSuites(folders);
+  return replayNights(groupIntoNights(suites), damaged);
+}
+
+/** A damaged night must not block all later ones, so only its error is kept. */
+function listSuites(folders: readonly string[]): { suites: StoredSuite[]; damaged: string[] } {
+  const damaged: string[] = [];
+  const read = (folder: string): StoredSuite => {
+    if (findSuiteFile(folder) === undefined) throw new UsageError(`${folder} has no suite.json`);
+    return { ...readResultList(folder), folder };
+  };
   const suites = folders.flatMap(
-    (folder) => unlessDamaged(() => ({ ...readResultList(folder), folder }), skip) ?? [],
+    (folder) =>
+      unlessDamaged(
+        () => read(folder),
+        ({ message }) => damaged.push(message),
+      ) ?? [],
   );
-  if (folders.length > 0 && suites.length === 0)
+  if (damaged.length > 0 && suites.length === 0)
     throw new UsageError(
-      'none of the earlier results can be read; restore them, or delete them to start a new baseline',
+      `none of the earlier results can be read; restore them, or delete them to start a new baseline: ${damaged[0]}`,
     );
-  return replayNights(groupIntoNights(suites), (night) => unlessDamaged(() => readNight(night), skip));
+  return { suites, damaged };
 }
 
 /** Begins with the newest stored baseline, which stands for all nights before it. */
-function replayNights(
-  nights: readonly StoredSuite[][],
-  read: (night: readonly StoredSuite[]) => Results | undefined = readNight,
-): Results {
+function replayNights(nights: readonly StoredSuite[][], unlisted: readonly string[]): Results {
+  const damaged = [...unlisted];
   const first = nights.findLastIndex(([suite]) => suite!.isGated);
   let baseline = first < 0 ? emptyBaseline : readStoredBaseline(nights[first]!.map(({ folder }) => folder));
   for (const suites of nights.slice(Math.max(0, first))) {
-    const night = read(suites);
-    if (night !== undefined) baseline = advanceBaseline(baseline, night);
+    const night = unlessDamaged(
+      () => readNight(suites),
+      ({ message }) => damaged.push(message),
+    );
+    if (night === undefined) continue;
+    damaged.push(...listDamage(night));
+    const results = night.results.filter(({ isDamaged }) => !isDamaged);
+    baseline = advanceBaseline(baseline, { ...night, results });
   }
-  return baseline;
+  return { ...baseline, damaged };
 }
+
+const listDamage = ({ results }: Results): string[] =>
+  results.filter(({ isDamaged }) => isDamaged).map(({ reason }) => reason!);
 
 /** A night is usually stored either as shards or merged, but a folder can hold both. */
 function readNight(suites: readonly StoredSuite[]): Results {

@@ -1,5 +1,6 @@
 /** What each command gets from the project file. */
 
+import { mkdirSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Terminal } from '../../../../src/entry/commands/definitions/definition.ts';
 import type { CommandName, Request } from '../../../../src/entry/commands/definitions/index.ts';
@@ -17,6 +18,7 @@ afterEach(() => void vi.restoreAllMocks());
 
 async function execute(line: string, yaml = teamYaml, others = {}) {
   enterProject({ ...teamFiles, ...others, 'kafka-chaos.yaml': yaml });
+  mkdirSync('nights');
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const said: string[] = [];
   const status = await runProgram(

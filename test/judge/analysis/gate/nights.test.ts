@@ -1,5 +1,5 @@
 /** A team's nightly job, night after night. Only the runs themselves are made up. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -62,8 +62,9 @@ async function night(runs: (number | Run)[], { acceptWorse, set, shard }: Option
       return run;
     });
   const whole = shard === undefined ? [{ ...plan(0), ...(set && { set }) }] : [plan(0), plan(1)];
-  const gate = readGate({ since: nights, acceptWorse }, whole, quiet);
   const out = join(nights, shard === undefined ? '.' : '..', `${++count}`);
+  if (shard !== undefined) mkdirSync(nights, { recursive: true });
+  const gate = readGate({ since: nights, out, acceptWorse }, whole, quiet);
   await using session = await openSession(
     { what: 'ours', out, seed: 1 },
     quiet,
@@ -238,6 +239,64 @@ test('the baseline survives damaged nights, and a night with another probe timeo
   writeFileSync(join(first.out, 'suite.json'), '');
   rmSync(join(last.out, 'kill-leader'), { recursive: true });
   expect(await night([30, 30])).toMatchObject(red());
+});
+
+test('a damaged run leaves the next night undecided, and is named', async () => {
+  await night([9]);
+  const { out } = await night([30, 9]);
+  const [damaged] = globSync(join(out, '**/run.json'));
+  writeFileSync(damaged!, '{');
+  const next = await night([9]);
+  expect(next).toMatchObject({ status: 2, text: expect.stringContaining(`${damaged} cannot be read`) });
+  expect(await report({ dir: [next.out] }, terminalOf())).toBe(2);
+  expect(await night([9])).toMatchObject(green());
+});
+
+test.each([
+  ['damaged', (path: string) => writeFileSync(path, '')],
+  ['missing', rmSync],
+])('a night whose suite.json is %s is not passed over', async (_, damage) => {
+  await night([9]);
+  const { out } = await night([9]);
+  damage(join(out, 'suite.json'));
+  const next = await night([9]);
+  expect(next).toMatchObject({ status: 2, text: expect.stringContaining(out) });
+  rmSync(out, { recursive: true });
+  expect(await night([9])).toMatchObject(green());
+});
+
+test('a folder without results is a first night only if it is empty, or gets the new results', () => {
+  const read = (out?: string) => readGate({ since: nights, out }, [plan(0)], quiet)!.baseline.results;
+  expect(() => read()).toThrow(`there is no folder ${nights}`);
+  expect(() => read(`${nights}-2/monday`)).toThrow(`there is no folder ${nights}`);
+  expect(read(join(nights, 'monday'))).toEqual([]);
+  mkdirSync(nights);
+  expect(read()).toEqual([]);
+  writeFileSync(join(nights, 'pom.xml'), '');
+  expect(() => read()).toThrow(`${nights} contains no results`);
+});
+
+test('"report --since" and "compare" judge results that were made without a gate', async () => {
+  const store = (name: string, ...seconds: number[]) => {
+    const startedAt = new Date(Date.UTC(2026, 0, ++count)).toISOString();
+    for (const [i, each] of seconds.entries()) {
+      mkdirSync(join(nights, name, `${i}`), { recursive: true });
+      writeFileSync(join(nights, name, `${i}/run.json`), serializeRun(outage(each, { startedAt, seed: i })));
+    }
+    return join(nights, name);
+  };
+  const [since, same, worse] = [store('since', 9, 9), store('same', 9), store('worse', 30)];
+  const judge = (folder: string) => report({ dir: [folder], since }, terminalOf());
+  expect([await judge(same), await judge(worse)]).toEqual([0, 1]);
+  expect(readFileSync(join(worse, 'junit.xml'), 'utf8')).toContain('<failure');
+  await expect(judge(since)).rejects.toThrow('no earlier results');
+});
+
+test('"compare" refuses a baseline of several nights with a damaged run', async () => {
+  const head = await night([9], { shard: 1 });
+  const { out } = await night([30]).then(() => night([90, 30]));
+  writeFileSync(globSync(join(out, '**/run.json'))[0]!, '{');
+  await expect(compare({ base: nights, head: head.out }, terminalOf())).rejects.toThrow('cannot be read');
 });
 
 test.each([
