@@ -18,14 +18,8 @@ export default defineExperiment({
           do: 'inject',
           fault: 'request',
           with: {
-            api: [
-              'Heartbeat',
-              'ConsumerGroupHeartbeat',
-              'ShareGroupHeartbeat',
-              'OffsetCommit',
-              'JoinGroup',
-              'SyncGroup',
-            ],
+            // A coordinator that is loading does not return this error for Heartbeat and SyncGroup.
+            api: ['ConsumerGroupHeartbeat', 'ShareGroupHeartbeat', 'OffsetCommit', 'JoinGroup'],
             do: 'error',
             error: 'COORDINATOR_LOAD_IN_PROGRESS',
             client: 'each-library',

@@ -6,18 +6,17 @@ import { UsageError } from '../base/errors.ts';
 import { fetchMetadata } from '../kafka/requests/request.ts';
 import { encodeMetadata } from '../kafka/requests/stored-metadata.ts';
 import {
-  type Api,
-  apiKeys,
+  type BrokerError,
+  describeRequests,
   errorCodes,
-  type RequestRule,
-  refusableApis,
-  requestActions,
-} from '../model/cluster/requests.ts';
+  errorsByApi,
+} from '../model/cluster/broker-errors.ts';
+import { type Api, apiKeys, type RequestRule, requestActions } from '../model/cluster/requests.ts';
 import type { FaultContext } from './fault.ts';
 
-const namesOf = <Name extends string>(byName: Record<Name, number>) =>
-  z.enum(Object.keys(byName) as [Name, ...Name[]]);
-const api = namesOf(apiKeys);
+const api = z.enum(Object.keys(apiKeys) as [Api, ...Api[]]);
+/** `findImpossibleError` checks the name, because it can list the errors of the API. */
+const errorName = z.string().meta({ enum: Object.keys(errorCodes) }) as z.ZodType<BrokerError, BrokerError>;
 const eachLibrary = 'each-library';
 const withDelay: readonly string[] = ['delay-request', 'delay-answer', 'repeat-request'];
 
@@ -55,9 +54,9 @@ const fields = z.strictObject({
     .max(120_000)
     .optional()
     .describe('how long to delay the request, its repeated copy or the response (depending on `do`), in ms'),
-  error: namesOf(errorCodes)
+  error: errorName
     .optional()
-    .describe("the Kafka error to return, such as NOT_COORDINATOR; only for do: 'error'"),
+    .describe("an error that a broker returns for this API, such as NOT_COORDINATOR; only for do: 'error'"),
   connection: z
     .enum(['closes', 'hangs'])
     .optional()
@@ -106,8 +105,27 @@ function findContradiction({ api, do: action, ...others }: RequestParameters): s
   const apis = [api].flat();
   if (action === 'old-answer' && apis.join() !== 'Metadata')
     return "do: 'old-answer' works only for Metadata requests";
-  if (action !== 'error' || apis.every((each) => refusableApis.includes(each))) return undefined;
-  return `do: 'error' works only for these requests: ${refusableApis.join(', ')}`;
+  return others.error === undefined ? undefined : findImpossibleError(apis, others.error);
+}
+
+function findImpossibleError(apis: readonly Api[], error: string): string | undefined {
+  for (const name of apis) {
+    const errors = errorsByApi[name];
+    if (errors === undefined)
+      return `do: 'error' works only for these requests: ${Object.keys(errorsByApi).join(', ')}`;
+    if (!Object.hasOwn(errors, error))
+      return `a broker never returns ${error} for ${name} requests; choose one of ${Object.keys(errors).sort().join(', ')}`;
+  }
+  return undefined;
+}
+
+/** "a broker returns NOT_ENOUGH_REPLICAS only for Produce requests with acks=all", for each such API. */
+export function listErrorConditions({ api, error }: RequestParameters): string[] {
+  if (error === undefined) return [];
+  return [api].flat().flatMap((name) => {
+    const requests = describeRequests(errorsByApi[name]?.[error] ?? {});
+    return requests === '' ? [] : `a broker returns ${error} only for ${name} requests ${requests}`;
+  });
 }
 
 const verbs: Record<RequestRule['do'], string> = {
@@ -183,6 +201,7 @@ export async function createRule(
     delayMs,
     hangs: connection === 'hangs',
     error: error === undefined ? 0 : errorCodes[error],
+    errorCases: Object.fromEntries(apis.map((name) => [apiKeys[name], error && errorsByApi[name]?.[error]])),
     storedAnswers: {},
   };
   if (action !== 'old-answer') return { rule, clients };

@@ -13,6 +13,7 @@ import {
   createRule,
   describeRule,
   isClientOfRun,
+  listErrorConditions,
   type RequestParameters,
   requestParameters,
 } from './request-rule.ts';
@@ -67,7 +68,11 @@ const fault = defineFault({
     const explainMiss = () => {
       const missed = tallies.filter((tally) => !isHit(tally));
       const counts = missed.map(({ client, done }) => `${done} from ${client}`).join(', ');
-      return `${what} affected too few requests (${counts}); the proxy forwarded these requests: ${listPassed(reports)}`;
+      return [
+        `${what} affected too few requests (${counts})`,
+        ...listErrorConditions(parameters),
+        `the proxy forwarded these requests: ${listPassed(reports)}`,
+      ].join('; ');
     };
 
     // A service that writes in batches sends its next request only with the next batch.

@@ -1,9 +1,18 @@
 import { metadataV9, metadataV12, protocolAPIsByName, protocolErrors, Reader } from '@platformatic/kafka';
 import { expect, expectTypeOf, test } from 'vitest';
+import type { FaultContext } from '../../src/faults/fault.ts';
 import type { ParametersOf } from '../../src/faults/index.ts';
-import { matchClient, requestParameters } from '../../src/faults/request-rule.ts';
+import {
+  createRule,
+  listErrorConditions,
+  matchClient,
+  requestParameters,
+} from '../../src/faults/request-rule.ts';
+import { failed } from '../../src/kafka/requests/attempt.ts';
 import { encodeMetadata } from '../../src/kafka/requests/stored-metadata.ts';
-import { apiKeys, errorCodes } from '../../src/model/cluster/requests.ts';
+import { errorCodes, errorsByApi } from '../../src/model/cluster/broker-errors.ts';
+import { apiKeys } from '../../src/model/cluster/requests.ts';
+import { describeRequestFault } from '../../src/reports/run/request-fault.ts';
 import { useSchema } from '../../src/runner/fault-use.ts';
 
 test("the numbers of APIs and errors are Kafka's", () => {
@@ -39,6 +48,62 @@ test.each([
   [{ api: 'Produce', do: 'old-answer' }, "do: 'old-answer' works only for Metadata"],
 ])('refuses %j', (parameters, message) => {
   expect(requestParameters.safeParse(parameters).error?.issues[0]?.message).toContain(message);
+});
+
+test.each([
+  ['Produce', 'DUPLICATE_SEQUENCE_NUMBER'],
+  ['Produce', 'NETWORK_EXCEPTION'],
+  ['Produce', 'NOT_COORDINATOR'],
+  ['Produce', 'constructor'],
+  ['Fetch', 'NOT_ENOUGH_REPLICAS'],
+  ['Heartbeat', 'COORDINATOR_LOAD_IN_PROGRESS'],
+  ['EndTxn', 'KAFKA_STORAGE_ERROR'],
+])('refuses to answer %s with %s, which no broker does', (api, error) => {
+  const { issues = [] } = requestParameters.safeParse({ api, do: 'error', error }).error ?? {};
+  expect(issues.map(({ message }) => message)).toEqual([
+    expect.stringMatching(
+      `^a broker never returns ${error} for ${api} requests; choose one of .*UNKNOWN_SERVER`,
+    ),
+  ]);
+});
+
+test('an error must be possible for each API of a list', () => {
+  const parameters = { api: ['OffsetCommit', 'Fetch'], do: 'error', error: 'NOT_COORDINATOR' };
+  expect(requestParameters.safeParse(parameters).error?.message).toContain('NOT_COORDINATOR for Fetch');
+});
+
+test.each([
+  ['Produce', 'NOT_ENOUGH_REPLICAS', 19, { only: 'acks-all' }],
+  ['Produce', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND', 20, { only: 'acks-all', effect: 'appended' }],
+  ['Produce', 'REQUEST_TIMED_OUT', 7, { only: 'acks-all', effect: 'appended' }],
+  ['Fetch', 'OFFSET_OUT_OF_RANGE', 1, {}],
+  ['Fetch', 'FENCED_LEADER_EPOCH', 74, { since: 9, only: 'leader-epoch' }],
+  ['Fetch', 'UNKNOWN_TOPIC_ID', 100, { since: 13 }],
+  ['Heartbeat', 'UNKNOWN_MEMBER_ID', 25, { only: 'member', effect: 'member-removed' }],
+] as const)('the proxy learns when a broker answers %s with %s', async (api, error, code, errorCase) => {
+  const { rule } = await createRule({} as FaultContext, requestParameters.parse({ api, do: 'error', error }));
+  expect([rule.error, rule.errorCases]).toEqual([code, { [apiKeys[api]]: errorCase }]);
+});
+
+test('a write that the broker has appended never counts as certainly failed', () => {
+  const appended = Object.entries(errorsByApi.Produce!).filter(([, { effect }]) => effect === 'appended');
+  const outcomes = appended.map(([name]) => failed({ name }, [{ server: 'b1', answer: name }]).outcome);
+  expect(outcomes).toEqual(['unknown', 'unknown']);
+});
+
+test('a fault that affects no request says which requests can get its error', () => {
+  expect(listErrorConditions({ api: ['Produce', 'Fetch'], do: 'error', error: 'CORRUPT_MESSAGE' })).toEqual(
+    [],
+  );
+  expect(listErrorConditions({ api: 'Fetch', do: 'error', error: 'FENCED_LEADER_EPOCH' })).toEqual([
+    'a broker returns FENCED_LEADER_EPOCH only for Fetch requests with a leader epoch in version 9 or newer',
+  ]);
+});
+
+test('a stored run may have an error that cannot be injected', () => {
+  expect(describeRequestFault({ request: 'DUPLICATE_SEQUENCE_NUMBER for Produce' })).toBe(
+    'rejected Produce requests with DUPLICATE_SEQUENCE_NUMBER',
+  );
 });
 
 test('a client is named by its id, or as a library of the run', () => {

@@ -3,7 +3,8 @@
  * feel it.
  */
 import * as kafka from '@platformatic/kafka';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import pRetry from 'p-retry';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../src/base/promises.ts';
 import type { ParametersOf } from '../../src/faults/index.ts';
 import { type ChaosCluster, startCluster } from '../../src/index.ts';
@@ -95,20 +96,22 @@ test('a client gets no answer to the copy of its request', async () => {
   await write(topic, 'next');
 });
 
+const listErrors = async (request: Promise<unknown>) => [
+  ...new Set(await request.then(() => [], errorNamesOf)),
+];
+const commit = (group: string, name: string) => {
+  const partitions = [
+    { partitionIndex: 0, committedOffset: 1n, committedLeaderEpoch: -1, committedMetadata: '' },
+  ];
+  return send((each) => kafka.offsetCommitV8.api.async(each, group, -1, '', null, [{ name, partitions }]));
+};
+
 test('an error keeps the request from the broker, in old and new versions', async () => {
   const topic = await createTopic();
-  const offsets = [
-    {
-      name: topic,
-      partitions: [
-        { partitionIndex: 0, committedOffset: 1n, committedLeaderEpoch: -1, committedMetadata: '' },
-      ],
-    },
-  ];
   const requests: [Api, () => Promise<unknown>][] = [
     ['Produce', () => write(topic, 'refused')],
     ['Produce', () => write(topic, 'refused', kafka.produceV7)],
-    ['OffsetCommit', () => send((each) => kafka.offsetCommitV8.api.async(each, 'g', -1, '', null, offsets))],
+    ['OffsetCommit', () => commit('g', topic)],
     ['FindCoordinator', () => send((each) => kafka.findCoordinatorV4.api.async(each, 0, ['g', 'h']))],
     [
       'JoinGroup',
@@ -124,14 +127,83 @@ test('an error keeps the request from the broker, in old and new versions', asyn
     ['EndTxn', () => send((each) => kafka.endTxnV3.api.async(each, 't', 1n, 0, true))],
   ];
   const api = [...new Set(requests.map(([name]) => name))] as [Api, ...Api[]];
-  await inject({ api, do: 'error', error: 'KAFKA_STORAGE_ERROR' });
-  for (const [name, request] of requests) {
-    expect([name, ...new Set(await request().then(() => [], errorNamesOf))]).toEqual([
-      name,
-      'KAFKA_STORAGE_ERROR',
-    ]);
-  }
+  await inject({ api, do: 'error', error: 'UNKNOWN_SERVER_ERROR' });
+  for (const [name, request] of requests)
+    expect([name, ...(await listErrors(request()))]).toEqual([name, 'UNKNOWN_SERVER_ERROR']);
   expect(await read(topic)).toEqual(['first']);
+});
+
+test.each([
+  ['NOT_ENOUGH_REPLICAS', ['first', 'next']],
+  ['NOT_ENOUGH_REPLICAS_AFTER_APPEND', ['first', 'hit', 'next']],
+  ['REQUEST_TIMED_OUT', ['first', 'hit', 'next']],
+] as const)('after %s, the log has %j', async (error, written) => {
+  const topic = await createTopic();
+  await inject({ api: 'Produce', do: 'error', error, times: 1 });
+  expect(await listErrors(write(topic, 'hit'))).toEqual([error]);
+  await write(topic, 'next');
+  expect(await read(topic)).toEqual(written);
+});
+
+test('an error after the append leaves alone a write that the broker rejects', async () => {
+  const topic = await createTopic();
+  await inject({ api: 'Produce', do: 'error', error: 'REQUEST_TIMED_OUT', times: 1 });
+  expect(await listErrors(write('no-such-topic', 'hit'))).toEqual(['UNKNOWN_TOPIC_OR_PARTITION']);
+  expect(await listErrors(write(topic, 'hit'))).toEqual(['REQUEST_TIMED_OUT']);
+});
+
+test('a write with acks=1 never lacks replicas, and the fault says so', async () => {
+  const topic = await createTopic();
+  const fault = await inject({ api: 'Produce', do: 'error', error: 'NOT_ENOUGH_REPLICAS' });
+  await send((each) =>
+    kafka.produceV9.api.async(each, 1, 1_000, [{ topic, partition: 0, value: Buffer.from('passes') }]),
+  );
+  await expect(fault.heal()).rejects.toThrow('only for Produce requests with acks=all');
+});
+
+test.each(['OFFSET_OUT_OF_RANGE', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'] as const)(
+  'a fetch gets %s',
+  async (error) => {
+    const topic = await createTopic();
+    const { topics } = await send((connection) => fetchMetadata(connection, null));
+    const { topicId } = topics.find(({ name }) => name === topic)!;
+    const partitions = [
+      {
+        partition: 0,
+        currentLeaderEpoch: 0,
+        fetchOffset: 0n,
+        lastFetchedEpoch: -1,
+        partitionMaxBytes: 1_000,
+      },
+    ];
+    const fetch = () =>
+      send((each) =>
+        kafka.fetchV15.api.async(each, 0, 1, 1_000, 0, 0, -1, [{ topicId, partitions }], [], ''),
+      );
+    await inject({ api: 'Fetch', do: 'error', error, times: 1 });
+    expect(await listErrors(fetch())).toEqual([error]);
+    expect(await listErrors(fetch())).toEqual([]);
+  },
+);
+
+test('after UNKNOWN_MEMBER_ID, the coordinator does not know the member either', async () => {
+  await send((each) => kafka.findCoordinatorV4.api.async(each, 0, ['billing'])).catch(() => {});
+  // The first rebalance of a group takes 3 s. Up to version 3, a new member needs no second request for its id.
+  const patient = brokerConnections(cluster.access, { clientId: 'shop', requestTimeoutMs: 10_000 });
+  onTestFinished(() => patient.close());
+  const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
+  const join = () =>
+    patient.send(cluster.bootstrapServers[0]!, (each) =>
+      kafka.joinGroupV3.api.async(each, 'billing', 30_000, 30_000, '', null, 'consumer', protocols),
+    );
+  const { memberId, generationId } = await pRetry(join, { retries: 30, factor: 1 });
+  const sendHeartbeat = () =>
+    send((each) => kafka.heartbeatV4.api.async(each, 'billing', generationId, memberId, null));
+  expect(await listErrors(sendHeartbeat())).toEqual([]);
+  const fault = await inject({ api: 'Heartbeat', do: 'error', error: 'UNKNOWN_MEMBER_ID', times: 1 });
+  expect(await listErrors(sendHeartbeat())).toEqual(['UNKNOWN_MEMBER_ID']);
+  await fault.heal();
+  expect(await listErrors(sendHeartbeat())).toEqual(['UNKNOWN_MEMBER_ID']);
 });
 
 test('old metadata lacks a new topic', async () => {

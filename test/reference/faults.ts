@@ -2,6 +2,7 @@
 
 import type { Fault } from '../../src/faults/fault.ts';
 import { faults } from '../../src/faults/index.ts';
+import { describeRequests, type ErrorCase, errorsByApi } from '../../src/model/cluster/broker-errors.ts';
 import { linkTargetForms } from '../../src/model/cluster/link-targets.ts';
 import { nodeTargetForms } from '../../src/model/cluster/targets.ts';
 import { type Field, formatFieldTable } from './field-table.ts';
@@ -55,12 +56,36 @@ const formatTargets = (forms: readonly { form: string; summary: string }[]): str
     forms.map(({ form, summary }) => [`\`${form}\``, formatPlainText(summary)]),
   );
 
+const effects = { appended: 'the broker has appended the data', 'member-removed': 'the member is removed' };
+
+function describeError([name, errorCase]: [string, ErrorCase]): string {
+  const requests = describeRequests(errorCase);
+  const notes = [
+    requests && `only requests ${requests}`,
+    errorCase.effect && `**${effects[errorCase.effect]}**`,
+  ];
+  const note = notes.filter(Boolean).join('; ');
+  return note === '' ? `\`${name}\`` : `\`${name}\` (${note})`;
+}
+
+const formatErrors = (): string =>
+  formatTable(
+    ['`api`', '`error`'],
+    Object.entries(errorsByApi).map(([api, errors = {}]) => [
+      api,
+      Object.entries(errors).map(describeError).join(', '),
+    ]),
+  );
+
 export const describeFaults = (): string[] => [
   `\`--fault-for\` cannot change the duration of ${formatNames(faults.flatMap(({ kind, isMomentary }) => (isMomentary ? kind : [])))}.`,
   ...[...Map.groupBy(faults, getGroup)].flatMap(([group, members]) => [
     groups[group],
     ...members.flatMap(describeFault),
   ]),
+  '## Errors of requests',
+  'The fault [`request`](#single-requests) can return these errors.',
+  formatErrors(),
   '## Node targets',
   formatTargets(nodeTargetForms),
   '## Link targets',

@@ -1,4 +1,4 @@
-// Error responses. src/model/cluster/requests.ts lists the same APIs.
+// Error responses. src/model/cluster/broker-errors.ts lists the same APIs.
 package main
 
 import "github.com/twmb/franz-go/pkg/kmsg"
@@ -48,6 +48,10 @@ func refuse(q request, code int16) []byte {
 		return nil
 	}
 	response.SetVersion(q.version)
+	return encodeResponse(response)
+}
+
+func encodeResponse(response kmsg.Response) []byte {
 	var headerTags []byte
 	if response.IsFlexible() {
 		headerTags = []byte{0}
@@ -117,4 +121,40 @@ func refuseFindCoordinator(q *kmsg.FindCoordinatorRequest, code int16) kmsg.Resp
 		response.Coordinators[index] = kmsg.FindCoordinatorResponseCoordinator{Key: key, ErrorCode: code, NodeID: -1, Port: -1}
 	}
 	return response
+}
+
+// failAfterAppend puts the error into the broker's own response, for each partition that the broker has appended to.
+// The other partitions keep their errors. It returns nil if the broker has appended nothing.
+func failAfterAppend(api, version int16, content []byte, code int16) []byte {
+	hasAppended := false
+	fail := func(errorCode *int16) {
+		if *errorCode == 0 {
+			*errorCode, hasAppended = code, true
+		}
+	}
+	var response kmsg.Response
+	switch api {
+	case produce:
+		if r := decode[kmsg.ProduceResponse](version, content); r != nil {
+			response = r
+			for _, t := range r.Topics {
+				for index := range t.Partitions {
+					fail(&t.Partitions[index].ErrorCode)
+				}
+			}
+		}
+	case offsetCommit:
+		if r := decode[kmsg.OffsetCommitResponse](version, content); r != nil {
+			response = r
+			for _, t := range r.Topics {
+				for index := range t.Partitions {
+					fail(&t.Partitions[index].ErrorCode)
+				}
+			}
+		}
+	}
+	if !hasAppended {
+		return nil
+	}
+	return encodeResponse(response)
 }

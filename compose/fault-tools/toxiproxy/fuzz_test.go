@@ -25,6 +25,10 @@ func checkBytes(t *testing.T, data []byte, chunkSize uint8) {
 			t.Fatalf("read %+v from %x", q, data)
 		}
 		q.expectsResponse()
+		for _, only := range []string{"idempotent", "leader-epoch", "member"} {
+			errorCase{Only: only}.fits(q)
+		}
+		failAfterAppend(q.api, q.version, q.rest, code)
 		if response := refuse(q, code); len(response) > 100+14*len(data) {
 			t.Fatalf("a response of %d bytes to %x", len(response), data)
 		}
@@ -36,7 +40,7 @@ func checkBytes(t *testing.T, data []byte, chunkSize uint8) {
 	// The rule selects nothing, so every byte must arrive.
 	r, requests, responses := connect(t, `"apis": [], "do": "error"`)
 	// Responses are searched only while one is expected. This id does not have the prefix, so it is never found.
-	expectations.Store(uint32(0), &expected{rule: r})
+	expectations.Store(uint32(0), &expected{hit: &hit{rule: r}})
 	waiting.Add(1)
 	defer takeExpected(0)
 	for _, p := range []*pipe{requests, responses} {

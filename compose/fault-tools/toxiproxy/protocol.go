@@ -42,7 +42,8 @@ const (
 	largestFrame = 100 << 20
 )
 
-// ApiVersions 0, which every broker answers at any time.
+// ApiVersions 0, which every broker answers at any time. It replaces a request that the broker must not execute, so
+// that the response keeps its place among the others.
 var harmlessRequest = []byte{0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, 0xff, 0xff}
 
 // readRequest also returns the header of an incomplete request, as far as it has arrived.

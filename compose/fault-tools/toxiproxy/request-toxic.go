@@ -103,31 +103,30 @@ func (t *requestToxic) forward(stub *toxics.ToxicStub, s *requestState) bool {
 
 func (t *requestToxic) apply(stub *toxics.ToxicStub, s *requestState, q request) bool {
 	r := t.rule
-	var done func()
+	var taken *hit
 	if !isExpected(q.id) {
-		done = r.take(q)
+		taken = r.take(q)
 	}
-	if done == nil {
+	if taken == nil {
 		send(stub, q.frame)
 		return true
 	}
-	answer := &expected{rule: r, id: q.id, done: done}
+	answer := &expected{hit: taken, id: q.id, api: q.api, version: q.version}
 	switch r.Do {
 	case "lose-request":
-		done()
+		taken.done()
 		s.isHung, s.unread = true, nil
 		return r.Hangs
 	case "delay-request":
-		s.late = &delivery{q.frame, time.Now().Add(r.delay()), done}
+		s.late = &delivery{q.frame, time.Now().Add(r.delay()), taken.done}
 	case "repeat-request":
 		send(stub, q.frame)
-		s.copies = append(s.copies, delivery{withID(q.frame, expect(answer)), time.Now().Add(r.delay()), done})
-	case "error", "old-answer":
+		s.copies = append(s.copies, delivery{withID(q.frame, expect(answer)), time.Now().Add(r.delay()), taken.done})
+	case "error":
+		answer.replacement = refuse(q, r.Error)
+		send(stub, withID(r.ErrorCases[q.api].chooseForwarded(q), expect(answer)))
+	case "old-answer":
 		answer.replacement = r.StoredAnswers[q.version]
-		if r.Do == "error" {
-			answer.replacement = refuse(q, r.Error)
-		}
-		// The broker must not execute the request, and the response must keep its place among the others.
 		send(stub, withID(harmlessRequest, expect(answer)))
 	default:
 		send(stub, withID(q.frame, expect(answer)))

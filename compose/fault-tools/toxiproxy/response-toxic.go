@@ -17,11 +17,11 @@ import (
 type responseToxic struct{}
 
 type expected struct {
-	rule *rule
+	*hit
 	// The client's own correlation id.
-	id          uint32
-	replacement []byte
-	done        func()
+	id           uint32
+	api, version int16
+	replacement  []byte
 }
 
 var (
@@ -84,6 +84,8 @@ type responseState struct {
 	unread []byte
 	// How many more bytes of a response must be dropped.
 	skipped int
+	// Set while unread begins with a response that is changed as soon as it is complete.
+	edited *expected
 	// Set while a response is delayed, or the connection hangs.
 	held   *expected
 	until  time.Time
@@ -133,6 +135,15 @@ func (t *responseToxic) forward(stub *toxics.ToxicStub, s *responseState) bool {
 			s.skipped, s.unread = s.skipped-count, s.unread[count:]
 			continue
 		}
+		if s.edited != nil {
+			length := 4 + int(binary.BigEndian.Uint32(s.unread))
+			if len(s.unread) < length {
+				break
+			}
+			sendFailedAppend(stub, s.edited, s.unread[8:length])
+			s.edited, s.unread = nil, s.unread[length:]
+			continue
+		}
 		start, answer := findResponse(s.unread)
 		send(stub, s.unread[:start])
 		s.unread = s.unread[start:]
@@ -160,8 +171,22 @@ func (t *responseToxic) apply(stub *toxics.ToxicStub, s *responseState, answer *
 	case "repeat-request":
 		s.skipped = length
 	default:
+		if r.ErrorCases[answer.api].Effect == "appended" {
+			s.edited = answer
+			return
+		}
 		s.skipped = length
 		send(stub, frameResponse(answer.id, answer.replacement))
 		answer.done()
 	}
+}
+
+func sendFailedAppend(stub *toxics.ToxicStub, answer *expected, content []byte) {
+	if failed := failAfterAppend(answer.api, answer.version, content, answer.rule.Error); failed != nil {
+		content = failed
+		answer.done()
+	} else {
+		answer.cancel()
+	}
+	send(stub, frameResponse(answer.id, content))
 }

@@ -11,17 +11,18 @@ import (
 
 // What a request fault does, and to which requests. src/model/cluster/requests.ts explains the fields.
 type settings struct {
-	Name          string           `json:"name"`
-	APIs          []int16          `json:"apis"`
-	Clients       []string         `json:"clients"`
-	Spared        string           `json:"spared"`
-	Contains      [][][]byte       `json:"contains"`
-	Do            string           `json:"do"`
-	Times         int              `json:"times"`
-	DelayMs       int              `json:"delayMs"`
-	Hangs         bool             `json:"hangs"`
-	Error         int16            `json:"error"`
-	StoredAnswers map[int16][]byte `json:"storedAnswers"`
+	Name          string              `json:"name"`
+	APIs          []int16             `json:"apis"`
+	Clients       []string            `json:"clients"`
+	Spared        string              `json:"spared"`
+	Contains      [][][]byte          `json:"contains"`
+	Do            string              `json:"do"`
+	Times         int                 `json:"times"`
+	DelayMs       int                 `json:"delayMs"`
+	Hangs         bool                `json:"hangs"`
+	Error         int16               `json:"error"`
+	ErrorCases    map[int16]errorCase `json:"errorCases"`
+	StoredAnswers map[int16][]byte    `json:"storedAnswers"`
 }
 
 // What happened to the requests of the clients that match one pattern.
@@ -78,8 +79,30 @@ func findRule(data []byte) (*rule, error) {
 	return known.(*rule), nil
 }
 
-// take counts a request. If the rule selects it, take returns a function to call when the fault has taken effect.
-func (r *rule) take(q request) func() {
+// A hit is a request that a rule has selected.
+type hit struct {
+	rule  *rule
+	tally *tally
+}
+
+// done records that the fault has taken effect.
+func (h *hit) done() {
+	h.rule.lock.Lock()
+	defer h.rule.lock.Unlock()
+	h.tally.Done++
+}
+
+// cancel records that the fault cannot take effect, so that the rule selects another request.
+func (h *hit) cancel() {
+	h.rule.lock.Lock()
+	defer h.rule.lock.Unlock()
+	if h.tally.Matched--; h.tally.Matched == 0 {
+		h.tally.First = nil
+	}
+}
+
+// take counts a request. It returns nil if the rule does not select it.
+func (r *rule) take(q request) *hit {
 	if r.spared.MatchString(q.client) {
 		return nil
 	}
@@ -94,11 +117,7 @@ func (r *rule) take(q request) func() {
 		if t.First == nil {
 			t.First = &sample{q.api, q.version, q.client, time.Now().UnixMilli()}
 		}
-		return func() {
-			r.lock.Lock()
-			defer r.lock.Unlock()
-			t.Done++
-		}
+		return &hit{r, t}
 	}
 	if r.passed[q.client] == nil && len(r.passed) < maxPassedClients {
 		r.passed[q.client] = map[int16]int{}
@@ -124,7 +143,7 @@ func (r *rule) selects(q request) bool {
 	case "old-answer":
 		return isWanted && r.StoredAnswers[q.version] != nil
 	case "error":
-		return isWanted && q.expectsResponse() && refuse(q, r.Error) != nil
+		return isWanted && q.expectsResponse() && r.ErrorCases[q.api].fits(q) && refuse(q, r.Error) != nil
 	}
 	return isWanted && q.expectsResponse()
 }

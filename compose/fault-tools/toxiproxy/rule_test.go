@@ -81,7 +81,7 @@ func TestCountsTimesForEachClientPattern(t *testing.T) {
 
 func TestReportsWhatMatchedAndWhatPassed(t *testing.T) {
 	r := newRule(t, `"clients": ["^a", "^b"]`)
-	r.take(from("a1"))()
+	r.take(from("a1")).done()
 	for _, client := range []string{"a2", "other", "other", "probe"} {
 		r.take(from(client))
 	}

@@ -1,6 +1,7 @@
 /** The faults of a service, of its store and of its requests. A correct service survives any mix of them. */
 import { findEndpoint } from '../../features/service/endpoint.ts';
-import type { Api, errorCodes } from '../../model/cluster/requests.ts';
+import type { BrokerError } from '../../model/cluster/broker-errors.ts';
+import type { Api } from '../../model/cluster/requests.ts';
 import type { Service } from '../../runner/experiment/service.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 
@@ -10,7 +11,7 @@ const delay: Rule = { do: 'delay-answer', delayMs: 2_000 };
 const hang: Rule = { do: 'lose-request', connection: 'hangs' };
 const loseAnswer: Rule = { do: 'lose-answer', times: 1 };
 /** Use only errors that a failover or a rebalance causes: after other errors, a client may give up. */
-const reject = (error: keyof typeof errorCodes): Rule => ({ do: 'error', error });
+const reject = (error: BrokerError): Rule => ({ do: 'error', error });
 
 const aimAt = (api: Api[], ...rules: Rule[]): CheckedUse[] =>
   rules.map((rule) => ({

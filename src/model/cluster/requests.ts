@@ -1,7 +1,5 @@
-/**
- * Faults of single requests, as plain data: Kafka's names for requests and errors, and the rule that a proxy
- * applies.
- */
+/** Faults of single requests, as plain data: Kafka's names for requests, and the rule that a proxy applies. */
+import type { ErrorCase } from './broker-errors.ts';
 
 /** The requests of clients, replicas and controllers that a fault can select, with their API keys. */
 export const apiKeys = {
@@ -46,56 +44,6 @@ export const apiKeys = {
 } as const;
 export type Api = keyof typeof apiKeys;
 
-/** These can be answered with an error (compose/fault-tools/toxiproxy/error-responses.go). */
-export const refusableApis: readonly Api[] = [
-  'Produce',
-  'Fetch',
-  'OffsetCommit',
-  'FindCoordinator',
-  'JoinGroup',
-  'Heartbeat',
-  'SyncGroup',
-  'InitProducerId',
-  'AddOffsetsToTxn',
-  'EndTxn',
-  'ConsumerGroupHeartbeat',
-  'ShareGroupHeartbeat',
-];
-
-/** The errors with which brokers answer these requests. */
-export const errorCodes = {
-  UNKNOWN_SERVER_ERROR: -1,
-  CORRUPT_MESSAGE: 2,
-  UNKNOWN_TOPIC_OR_PARTITION: 3,
-  LEADER_NOT_AVAILABLE: 5,
-  NOT_LEADER_OR_FOLLOWER: 6,
-  REQUEST_TIMED_OUT: 7,
-  MESSAGE_TOO_LARGE: 10,
-  NETWORK_EXCEPTION: 13,
-  COORDINATOR_LOAD_IN_PROGRESS: 14,
-  COORDINATOR_NOT_AVAILABLE: 15,
-  NOT_COORDINATOR: 16,
-  NOT_ENOUGH_REPLICAS: 19,
-  NOT_ENOUGH_REPLICAS_AFTER_APPEND: 20,
-  ILLEGAL_GENERATION: 22,
-  UNKNOWN_MEMBER_ID: 25,
-  REBALANCE_IN_PROGRESS: 27,
-  TOPIC_AUTHORIZATION_FAILED: 29,
-  GROUP_AUTHORIZATION_FAILED: 30,
-  OUT_OF_ORDER_SEQUENCE_NUMBER: 45,
-  DUPLICATE_SEQUENCE_NUMBER: 46,
-  INVALID_PRODUCER_EPOCH: 47,
-  INVALID_TXN_STATE: 48,
-  CONCURRENT_TRANSACTIONS: 51,
-  KAFKA_STORAGE_ERROR: 56,
-  UNKNOWN_PRODUCER_ID: 59,
-  FENCED_INSTANCE_ID: 82,
-  PRODUCER_FENCED: 90,
-  FENCED_MEMBER_EPOCH: 110,
-  STALE_MEMBER_EPOCH: 113,
-  TRANSACTION_ABORTABLE: 120,
-} as const;
-
 export const requestActions = [
   'lose-request',
   'lose-answer',
@@ -122,6 +70,8 @@ export interface RequestRule {
   /** Whether a connection stays open after a loss. */
   hangs: boolean;
   error: number;
+  /** For `error`: by API key, the requests that can get it. */
+  errorCases: Readonly<Record<number, ErrorCase | undefined>>;
   /** For `old-answer`: by version, the answer behind its correlation id. */
   storedAnswers: Readonly<Record<number, string>>;
 }
