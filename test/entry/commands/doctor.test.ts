@@ -12,23 +12,29 @@ it('shows each check in one line, and how to fix a problem', () => {
   );
 });
 
-it('ends with status 2 if no engine answers, and says how to fix it', async () => {
-  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  expect(await doctor({}, terminalOf())).toBe(2);
-  expect(write.mock.calls.join('')).toMatch(/^FIX {2}engine +cannot connect to Docker/m);
-  write.mockRestore();
-});
-
-it('looks for Compose in a folder with a Compose file', async () => {
-  using write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-doctor-'));
+/** No program of this machine is on the path there. */
+function enterEmptyFolder() {
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-doctor-'));
   const before = process.cwd();
   onTestFinished(() => {
     process.chdir(before);
     vi.unstubAllEnvs();
+    folder.remove();
   });
   process.chdir(folder.path);
   vi.stubEnv('PATH', folder.path);
+}
+
+it('ends with status 2 if no engine answers, and says how to fix it', async () => {
+  using write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  enterEmptyFolder();
+  expect(await doctor({}, terminalOf())).toBe(2);
+  expect(write.mock.calls.join('')).toMatch(/^FIX {2}engine +cannot connect to Docker/m);
+});
+
+it('looks for Compose in a folder with a Compose file', async () => {
+  using write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  enterEmptyFolder();
   writeFileSync('compose.yaml', 'services: {}');
   await doctor({}, terminalOf());
   expect(write.mock.calls.join('')).toMatch(
