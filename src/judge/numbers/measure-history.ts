@@ -108,9 +108,11 @@ export async function measureHistory(
   const { beganNs } = measured.injection;
   const firstFaultMs = beganNs === undefined ? null : floorMs(beganNs);
   const { troubles, notes, healed, isComplete } = measured.remarks;
-  const checked = checks
-    .map(({ finding, checker }) => ({ finding, verdict: checker.result() }))
-    .filter(({ finding }) => consumer || finding !== 'undelivered');
+  const results = checks.map(({ finding, checker }) => ({ finding, verdict: checker.result() }));
+  const unread = results.find(({ finding }) => finding === 'undelivered')!.verdict.count;
+  const stop = unread ? findStopOfKafkajs(measured.consumption, notes, options) : undefined;
+  const hasGroup = consumer && stop === undefined;
+  const checked = results.filter(({ finding }) => hasGroup || finding !== 'undelivered');
   const counts = Object.fromEntries(checked.map(({ finding, verdict }) => [finding, verdict.count]));
   const { undelivered = null, skipped = null } = counts;
   const kafkajs = {
@@ -119,7 +121,7 @@ export async function measureHistory(
     safety: { undelivered, skipped, redelivered },
   };
   const { zones, features } = others.result();
-  const felt = { ...ofCluster, ...features, groups: { ...(consumer && { kafkajs }), ...features.groups } };
+  const felt = { ...ofCluster, ...features, groups: { ...(hasGroup && { kafkajs }), ...features.groups } };
   return {
     isComplete,
     durationMs: ceilMs(lastNs),
@@ -141,7 +143,7 @@ export async function measureHistory(
     healed,
     harness: {
       troubles,
-      notes,
+      notes: stop === undefined ? notes : [...notes, stop],
       stalls: measured.stalls,
       processors: measured.processors,
       // The user's application may pause by itself.
@@ -150,6 +152,25 @@ export async function measureHistory(
       ),
     },
   };
+}
+
+type Note = ReturnType<ReturnType<typeof collectRemarks>['result']>['notes'][number];
+
+/**
+ * A defect of a client library that the team did not choose is not Kafka's failure.
+ * @returns a note if the group of the run stopped for good, and no other reader did
+ */
+function findStopOfKafkajs(
+  { partitions }: Availability,
+  notes: readonly Note[],
+  { applications = [] }: MeasureOptions,
+): Note | undefined {
+  const stop = partitions.flatMap(({ windows }) => windows).find(({ ongoing }) => ongoing);
+  const isChosen = applications.some(({ client }) => client === 'kafkajs');
+  if (stop === undefined || isChosen || notes.some((each) => each.confirmsUndelivered)) return undefined;
+  const what =
+    'the built-in kafkajs consumer stopped reading records that another client could read, so its group is not measured';
+  return { atMs: stop.fromMs, what, qualifiesFault: true };
 }
 
 function measureZones({ zones, partitions, nodes, ledger }: MeasureContext) {

@@ -172,6 +172,8 @@ export type EventBody =
       hasProxyError?: true;
       /** It says what a fault or the probe really did, so the summary shows it. */
       qualifiesFault?: true;
+      /** A second consumer group could not read what the group of the run did not receive. */
+      confirmsUndelivered?: true;
       /** A request version that a broker does not support, such as "Produce v2". */
       refusedRequest?: string;
     }

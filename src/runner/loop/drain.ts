@@ -26,6 +26,7 @@ export async function drain(
   if (change !== undefined) emit(await unlessAborted(change.compare(), signal));
   const ends = await unlessAborted(endOffsets(admin, topic, `read_${workload.isolation}`), signal);
   await waitUntil(async () => participants.haveFinishedReading(ends), { atMostMs: catchUpAtMostMs, signal });
+  await participants.explainUnread(ends);
 
   enter('final-read');
   await participants.stopReading();

@@ -65,6 +65,9 @@ export async function prepareParticipants(workload: Workload, say: Say, cleanUp:
     },
     haveFinishedReading: (offsets: ReadonlyMap<number, number>) =>
       joined.every((each) => each.hasFinishedReading?.(offsets) ?? true),
+    async explainUnread(offsets: ReadonlyMap<number, number>) {
+      for (const each of joined) await each.explainUnread?.(offsets);
+    },
     stopReading: () => Promise.all(joined.map((each) => each.stopReading?.())),
   };
 }

@@ -94,6 +94,8 @@ export interface Participant extends AsyncDisposable {
    * will.
    */
   hasFinishedReading?(offsets: ReadonlyMap<number, number>): boolean;
+  /** 8: finds out why it has not received them, if it has not. */
+  explainUnread?(offsets: ReadonlyMap<number, number>): Promise<void>;
   /** 8: leaves its consumer group before the final read. */
   stopReading?(): Promise<void>;
 }

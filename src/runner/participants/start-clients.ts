@@ -13,7 +13,8 @@ import { isExisting } from '../../model/cluster/cluster.ts';
 import { probeWorkload } from '../../model/history/measures/workload.ts';
 import { listLibraries, mergeClientSettings } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import { asReader, asWriter, type Join } from './participant.ts';
+import { asReader, asWriter, type Join, type Participant } from './participant.ts';
+import { readAgain } from './second-reader.ts';
 import { describeProbe } from './targets.ts';
 
 /** After this time the consumer starts anyway; its error says what is wrong. */
@@ -41,7 +42,7 @@ export async function startClients(
   ] as const;
   const [consuming, ...probing] = await Promise.allSettled(starting);
   if (consuming.status === 'fulfilled' && consuming.value !== undefined)
-    join({ ...asReader(consuming.value), controls: { consumerGate: consuming.value.gate } });
+    join(asGroupOfRun(scene, consuming.value));
   for (const each of probing) if (each.status === 'fulfilled') join(asWriter(each.value));
   const [consumer, writer, reader] = await Promise.all(starting);
 
@@ -50,6 +51,21 @@ export async function startClients(
     reader.changeInterval(intervalMs);
   };
   return { consumer, probe: { ...writer, changeInterval } };
+}
+
+const isKafkajsTested = ({ experiment }: Scene): boolean =>
+  listLibraries(experiment.workload).includes(kafkajs);
+
+function asGroupOfRun(scene: Scene, consumer: RunningConsumer): Participant {
+  return {
+    ...asReader(consumer),
+    controls: { consumerGate: consumer.gate },
+    async explainUnread(ends) {
+      // The verdict of a watch does not need this group.
+      if (consumer.hasReached(ends) || isKafkajsTested(scene) || scene.cluster.watched !== undefined) return;
+      await readAgain(scene, ends);
+    },
+  };
 }
 
 async function joinGroup(scene: Scene): Promise<RunningConsumer | undefined> {
@@ -66,7 +82,7 @@ async function joinGroup(scene: Scene): Promise<RunningConsumer | undefined> {
       groupId: group,
       members: workload.members,
       // Unless kafkajs itself is tested, a defect of kafkajs must not look like records that Kafka withheld.
-      isSupervised: !listLibraries(workload).includes(kafkajs),
+      isSupervised: !isKafkajsTested(scene),
       readUncommitted: workload.isolation === 'uncommitted',
       settings: toOwnNames(kafkajs, { ...patience, ...mergeClientSettings(workload, settings).consumer }),
     });

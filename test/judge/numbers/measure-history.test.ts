@@ -106,6 +106,30 @@ describe('measureHistory', () => {
     expect(measured.verdicts.map(({ name }) => name)).not.toContain('no-undelivered');
   });
 
+  describe('a kafkajs consumer that stops for good', () => {
+    const stopped = history.filter((entry) => entry.kind !== 'consume' || entry.completedNs < 2_500e6);
+
+    test('is no failure of Kafka, because the final read found the records', async () => {
+      const { groups, safety, verdicts, harness } = await measureHistory(stopped, { intervalMs: 20 });
+      expect(groups).toEqual({});
+      expect(safety).toMatchObject({ undelivered: null, lost: 0 });
+      expect(verdicts.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
+      expect(harness.notes).toMatchObject([{ what: expect.stringContaining('kafkajs consumer stopped') }]);
+    });
+
+    test('counts if a second group could not read them either', async () => {
+      const note = event(4050, { kind: 'note', what: 'neither', confirmsUndelivered: true });
+      const { safety } = await measureHistory(inTime(stopped, note), { intervalMs: 20 });
+      expect(safety.undelivered).toBe(75);
+    });
+
+    test('counts if the team has chosen kafkajs', async () => {
+      const applications = [{ client: 'kafkajs', intervalMs: 20 }];
+      const { safety } = await measureHistory(stopped, { intervalMs: 20, applications });
+      expect(safety.undelivered).toBe(75);
+    });
+  });
+
   test('reports outages before the first fault', async () => {
     const noisy = history.filter(
       (entry) => entry.type === 'event' || entry.completedNs < 200e6 || entry.completedNs > 600e6,

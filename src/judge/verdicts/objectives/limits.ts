@@ -38,10 +38,12 @@ export function findObjectives({
 }
 
 /** `--max-read-outage` and `--max-group-wait`. */
-function readOptionLimits({ upgrade, groups }: MeasuredRun): Record<string, number> {
+function readOptionLimits({ upgrade, groups, workload }: MeasuredRun): Record<string, number> {
+  // The group of the run has no measures if kafkajs stopped, and its limit is then named as unchecked.
+  const names = [...Object.keys(groups), ...(workload.consumer === false ? [] : ['kafkajs'])];
   const all = [
     ['consume.longestMs', upgrade?.maxReadOutageMs],
-    ...Object.keys(groups).map((client) => [`groups.${client}.longestMs`, upgrade?.maxGroupWaitMs]),
+    ...names.map((client) => [`groups.${client}.longestMs`, upgrade?.maxGroupWaitMs]),
   ];
   return Object.fromEntries(all.filter(([, limitMs]) => limitMs !== undefined));
 }
@@ -126,7 +128,7 @@ export function getLongestAllowedMs(objectives: Objectives): number {
 /** What the objectives ask for, and the run could not check. */
 export function listUncheckedObjectives(run: MeasuredRun): Gap[] {
   const limits = listLimits(run);
-  const unmeasured = Object.keys(run.objectives?.limits ?? {})
+  const unmeasured = Object.keys({ ...run.objectives?.limits, ...readOptionLimits(run) })
     .filter((measure) => !limits.has(measure as Measure))
     .map((measure) => ({ subject: `your limit for ${measure}`, reason: 'this run does not measure it' }));
   return [...listBlindSpots(run), ...unmeasured];

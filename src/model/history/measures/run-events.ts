@@ -156,6 +156,12 @@ const note = remark.extend({
     .describe(
       'The note says what a fault or the probe really did, for example that Kubernetes restarted a killed node',
     ),
+  confirmsUndelivered: z
+    .literal(true)
+    .optional()
+    .describe(
+      'True if a consumer group with another client library could not read the undelivered records either; otherwise missing',
+    ),
   hasProxyError: z
     .literal(true)
     .optional()
