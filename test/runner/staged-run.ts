@@ -64,6 +64,7 @@ vi.mock('../../src/kafka/workloads/new-clients.ts');
 vi.mock('../../src/kafka/workloads/observers/index.ts');
 vi.mock('../../src/features/service/run/service.ts');
 vi.mock('../../src/kafka/workloads/transactions.ts');
+vi.mock('../../src/runner/participants/second-reader.ts');
 
 function createGate(): RunningConsumer['gate'] {
   let connections = 1;

@@ -1,0 +1,37 @@
+/** kafkajs can silently stop fetching one partition. Here it is made to, against a healthy cluster. */
+import ConsumerGroup from 'kafkajs/src/consumer/consumerGroup.js';
+import { expect, test, vi } from 'vitest';
+import { defineExperiment, intact, runExperiments } from '../../../src/index.ts';
+import { platformatic } from '../../../src/kafka/clients/platformatic.ts';
+import { resultsFolder } from '../program.ts';
+
+async function runWithStall() {
+  const { getActiveTopicPartitions } = ConsumerGroup.prototype;
+  using _ = vi.spyOn(ConsumerGroup.prototype, 'getActiveTopicPartitions').mockImplementation(function () {
+    const active = getActiveTopicPartitions.call(this);
+    for (const topic in active) if (this.offsetManager.nextOffset(topic, 0).gt(300)) active[topic].delete(0);
+    return active;
+  });
+  const experiment = defineExperiment({
+    name: 'kafkajs-stalls',
+    shows: 'Nothing happens to the cluster.',
+    workload: { intervalMs: 50 },
+    method: [{ do: 'wait', durationMs: 20_000 }],
+    catchUpAtMostMs: 10_000,
+    expectations: intact,
+  });
+  const options = { mode: 'kraft-combined', retry: false, out: resultsFolder() } as const;
+  return (await runExperiments([experiment], options))[0]!.run!;
+}
+
+test('a second reader gets the records, so none counts as undelivered', async () => {
+  const { safety, harness, outcome } = await runWithStall();
+  expect(harness.notes.map(({ what }) => what).join()).toContain('kafkajs consumer stopped reading');
+  expect(safety).toMatchObject({ undelivered: null, lost: 0 });
+  expect(outcome).toBe('passed');
+});
+
+test('they count if the second reader fails too', async () => {
+  using _ = vi.spyOn(platformatic, 'read').mockRejectedValue(new Error('cannot join'));
+  expect((await runWithStall()).safety.undelivered).toBeGreaterThan(0);
+});
