@@ -2,7 +2,6 @@
  * The abilities of a cluster that runs already: in containers or pods of somebody else, or on machines that
  * commands reach.
  */
-import type Docker from 'dockerode';
 import type { Abilities, AbilityName } from '../../model/cluster/abilities/index.ts';
 import type { Logs, Processes } from '../../model/cluster/abilities/processes.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -29,6 +28,7 @@ import { damagePackets, type PacketAbilities } from './node-networks.ts';
 import { createPings } from './pings.ts';
 import { controlNodes } from './process-control.ts';
 import { type AttachedProxies, attachProxies } from './proxies.ts';
+import { findTemporary } from './temporary-data.ts';
 
 /** The same cluster without any connection to Kafka, to see what it can do. */
 export async function previewCluster(file: ClusterFile): Promise<Cluster> {
@@ -50,19 +50,9 @@ async function previewPods(file: ClusterFile): Promise<ReachedPods | undefined> 
   return await reachPods(kubectl, file, limits, noJournal);
 }
 
-/** @returns the name of a node whose container Docker deletes when its process ends */
-export async function findTemporary(docker: Docker, { nodes }: ClusterFile): Promise<string | undefined> {
-  for (const { name, container } of nodes) {
-    if (container === undefined) continue;
-    const inspection = docker.getContainer(container).inspect();
-    if ((await inspection.catch(() => undefined))?.HostConfig.AutoRemove) return name;
-  }
-  return undefined;
-}
-
 /**
  * @param engine undefined if no node is in a container
- * @param temporary a node that is gone when its process ends
+ * @param temporary why a node would lose its data when its process ends
  */
 export function createAttachedCluster(
   id: string,
@@ -130,7 +120,7 @@ export function createAttachedCluster(
   const reasons: Partial<Record<AbilityName, string>> = {
     processes:
       unkillable === undefined
-        ? `Docker deletes the container of ${temporary} and its data when the process exits; start the container without --rm`
+        ? temporary!
         : `${unkillable} has no container and no "kill" and "start" commands in cluster.yaml`,
     pausing: `${unpausable} has no container and no "pause" and "resume" commands in cluster.yaml`,
     cpus: withoutContainer,

@@ -1,6 +1,6 @@
 /**
- * What is broken in an attached cluster now, in a file. If this process is killed, the next command puts it
- * right: nobody else would.
+ * What is broken in an attached cluster now, in a file. If this process is killed, its watchdog or the next
+ * command heals it.
  */
 import { existsSync, rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';

@@ -9,6 +9,7 @@ import type { Driver } from '../../model/cluster/driver.ts';
 import { completeVersion } from '../../model/cluster/mode.ts';
 import { nameDamaged } from '../../model/cluster/repairs.ts';
 import { newClusterId } from '../docker/boot.ts';
+import { cleanAfterThisProcess } from '../docker/clean-after-this-process.ts';
 import { connectEngine } from '../docker/engine/engine.ts';
 import { findOtherClusters, removeCluster } from '../docker/engine/leftovers.ts';
 import { removeLeftovers } from '../docker/environment.ts';
@@ -16,7 +17,7 @@ import { readDocumentedSettings } from '../docker/image-facts.ts';
 import { findKafkaImage } from '../docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../docker/images/toxiproxy-image.ts';
 import { accessTo } from './access.ts';
-import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
+import { createAttachedCluster } from './attached-cluster.ts';
 import { type ClusterFile, topologyOf } from './cluster-file.ts';
 import type { Engine } from './containers.ts';
 import { openRepairJournal } from './damage-file.ts';
@@ -26,6 +27,7 @@ import { connectKubernetes } from './kubernetes/kubectl.ts';
 import { findLimits } from './kubernetes/limits.ts';
 import { reachPods } from './kubernetes/reach-pods.ts';
 import { findLocalJava } from './local-java.ts';
+import { findTemporary } from './temporary-data.ts';
 
 /** Between runs, replicas have to catch up. Before the first, nothing should be wrong. */
 const healthyWithinMs = { first: 5_000, later: 120_000 };
@@ -53,7 +55,13 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     if (kubectl) await requireOwnNodes(() => checkPods(kubectl, file, access), withinMs, signal);
     const limits = kubectl && (await findLimits(kubectl, file));
     const temporary = engine && (await findTemporary(engine.docker, file));
+    // Every command begins with the repairs in the journals of dead processes.
+    const watchdog = cleanAfterThisProcess();
     const journal = openRepairJournal(id, file);
+    const closeJournal = (): void => {
+      journal.close();
+      if (journal.list().length === 0) watchdog[Symbol.dispose]();
+    };
     const pods = kubectl && (await reachPods(kubectl, file, limits!, journal));
     const cluster = createAttachedCluster(id, file, access, engine, { journal, temporary, pods });
     const removeHelpers = async () => {
@@ -72,7 +80,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
       }
     } catch (error) {
       await removeHelpers();
-      journal.close();
+      closeJournal();
       throw error;
     }
     return {
@@ -86,7 +94,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
           // First, because clients in them could create the topics again.
           await removeHelpers();
           await deleteOwnResources(admin);
-          journal.close();
+          closeJournal();
         } catch (error) {
           say(
             `the cleanup failed, and the next kafka-chaos command will retry it: ${(error as Error).message}`,

@@ -1,6 +1,7 @@
 /** Heals attached clusters that killed processes have left broken. */
 import { renameSync } from 'node:fs';
 import { EnvironmentError } from '../../base/errors.ts';
+import { withLock } from '../../base/lock.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
@@ -13,12 +14,13 @@ import { type KafkaRepair, type NodeRepair, nameDamaged } from '../../model/clus
 import { newClusterId } from '../docker/boot.ts';
 import { removeCluster } from '../docker/engine/leftovers.ts';
 import { accessTo } from './access.ts';
-import { createAttachedCluster, findTemporary } from './attached-cluster.ts';
+import { createAttachedCluster } from './attached-cluster.ts';
 import { findInterrupted, type Interrupted, noJournal } from './damage-file.ts';
 import { findEngine } from './driver.ts';
 import { connectKubernetes } from './kubernetes/kubectl.ts';
 import { noLimits } from './kubernetes/limits.ts';
 import { reachPods } from './kubernetes/reach-pods.ts';
+import { findTemporary } from './temporary-data.ts';
 
 const servesWithinMs = 120_000;
 
@@ -26,7 +28,11 @@ const servesWithinMs = 120_000;
  * @returns how many clusters there were
  * @throws EnvironmentError for the first cluster that could not be healed, after all others
  */
-export async function repairInterrupted(say: Say): Promise<number> {
+export const repairInterrupted = (say: Say): Promise<number> =>
+  // A command that follows a kill -9 waits for the watchdog.
+  withLock('repair', () => repairAll(say));
+
+async function repairAll(say: Say): Promise<number> {
   const interrupted = findInterrupted();
   const failures: Error[] = [];
   for (const { path, entries, close } of interrupted) {

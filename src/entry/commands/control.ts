@@ -15,6 +15,8 @@ import { formatFaults } from './format-faults.ts';
 import { formatStatus } from './format-status.ts';
 import { readInjection } from './read-injection.ts';
 
+const noFaults = 'there are no active faults\n';
+
 /** Injects a fault, and returns when its effect is proved. */
 export const inject: Command<'inject'> = async (
   { fault, target, with: parameters = [], ...flags },
@@ -29,15 +31,15 @@ export const inject: Command<'inject'> = async (
 
 /** Heals the newest fault of a kind, the faults of a node, or all faults, and returns when that is proved. */
 export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
-  const hasRepaired = (await repairInterrupted(say)) > 0;
-  if (hasRepaired && flags.cluster === undefined) {
-    // A machine that breaks only others may have no engine.
-    const clusters = await findClusters(say).catch(() => []);
-    if (clusters.length === 0) return exitStatus.passed;
+  await repairInterrupted(say);
+  // A machine that breaks only attached clusters may have no engine.
+  if ((flags.cluster ?? fault) === undefined && (await findClusters(say).catch(() => [])).length === 0) {
+    print(flags, [], noFaults);
+    return exitStatus.passed;
   }
   const cluster = await chooseCluster(flags.cluster, say);
   const healed = maskData(await ask(cluster, 'heal', fault === undefined ? {} : { fault }));
-  print(flags, healed, healed.length === 0 ? 'there are no active faults\n' : formatFaults(healed, 'healed'));
+  print(flags, healed, healed.length === 0 ? noFaults : formatFaults(healed, 'healed'));
   return exitStatus.passed;
 };
 

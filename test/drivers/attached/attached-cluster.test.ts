@@ -1,8 +1,9 @@
 /** What kafka-chaos may do to the containers of somebody else, and what it has to reach there. */
 import type Docker from 'dockerode';
 import { expect, test, vi } from 'vitest';
-import { createAttachedCluster, findTemporary } from '../../../src/drivers/attached/attached-cluster.ts';
+import { createAttachedCluster } from '../../../src/drivers/attached/attached-cluster.ts';
 import { noJournal } from '../../../src/drivers/attached/damage-file.ts';
+import { findTemporary } from '../../../src/drivers/attached/temporary-data.ts';
 import { startContainer } from '../../../src/drivers/docker/container.ts';
 import { combinedFile } from '../../entry/commands/combined-file.ts';
 
@@ -19,6 +20,7 @@ const file = combinedFile(2, (n) => ({ container: `${n}` }));
 async function attachTo(removed?: string) {
   const inspect = (name: string) => ({
     HostConfig: { AutoRemove: name === removed, NetworkMode: 'shop' },
+    Mounts: [],
     NetworkSettings: {
       Networks: {
         inner: { NetworkID: 'inner', IPAddress: `10.0.0.${name}` },

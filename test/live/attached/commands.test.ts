@@ -1,5 +1,5 @@
 /** Machines without containers: commands kill, pause and start the brokers. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -55,6 +55,11 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
     await admin.close();
   };
 
+  const untilRepaired = () =>
+    expect
+      .poll(() => readdirSync(join(env.XDG_STATE_HOME, 'kafka-chaos/attached')), { timeout: 60_000 })
+      .toEqual([]);
+
   test('a run kills the leader, and starts it again', async () => {
     const out = resultsFolder();
     const { status, stdout, stderr } = await execute(
@@ -89,7 +94,7 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
   });
 
   test.each(['kill', 'pause', 'restart'])(
-    'after a kill -9 in the middle of "%s", the next command heals',
+    'after a kill -9 in the middle of "%s", the watchdog heals',
     async (fault) => {
       const program = start(
         [fault === 'restart' ? withEndlessStop : file, fault, 'node-2'],
@@ -108,14 +113,12 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
       program.process.kill('SIGKILL');
       await program.ended;
 
-      const { status, stderr } = await execute(['heal'], env);
-      expect(stderr).toContain('healed node-2, which an interrupted run had left broken');
-      expect(status, stderr).toBe(0);
+      await untilRepaired();
       await untilHealthy();
     },
   );
 
-  test('after a kill -9, the next command also puts right what Kafka stores', async () => {
+  test('after a kill -9, the watchdog also restores what Kafka stores', async () => {
     const admin = openAdmin({ bootstrapServers: machines.map(({ address }) => address) }, 'machines');
     onTestFinished(() => admin.close());
     await admin.createTopic({ name: 'orders', partitions: 1, replicationFactor: 3, config: {} });
@@ -130,15 +133,11 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
 
     const program = start([file], env, changeAndWait);
     await program.says(/changed/);
+    expect(await readState()).toEqual({ replicas: [3, 1, 2], registered: [1, 3], minIsr: '1' });
     program.process.kill('SIGKILL');
     await program.ended;
-    expect(await readState()).toEqual({ replicas: [3, 1, 2], registered: [1, 3], minIsr: '1' });
 
-    const { status, stderr } = await execute(['heal'], env);
-    expect(stderr).toMatch(
-      /healed node-2.*healed the replicas of orders-0.*healed the configuration of all/s,
-    );
-    expect(status, stderr).toBe(0);
+    await untilRepaired();
     await expect.poll(readState, { timeout: 30_000 }).toEqual(before);
     await untilHealthy();
   });

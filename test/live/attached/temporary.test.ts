@@ -1,4 +1,4 @@
-/** A broker that was started with `docker run --rm`: Docker deletes it as soon as its process ends. */
+/** Brokers whose data is gone as soon as their process ends. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,16 +9,18 @@ import { startBroker } from './single-broker.ts';
 
 const port = 29_392;
 
-test('no fault ends a process whose container would be deleted', async () => {
+test.each([
+  ['--rm', { AutoRemove: true }, /Docker deletes the container of node-1 and its data/],
+  ['--tmpfs', { Tmpfs: { '/run': '', '/tmp': 'exec' } }, /node-1 keeps its data on the tmpfs at \/tmp,/],
+])('no fault ends the process of a container with %s', async (_, config, reason) => {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-temporary-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const container = await startBroker('temporary-broker', port, {
-    AutoRemove: true,
+    ...config,
     PortBindings: { [`${port}/tcp`]: [{ HostIp: '127.0.0.1', HostPort: String(port) }] },
   });
 
   const file = join(folder, 'cluster.yaml');
-  const reason = /Docker deletes the container of node-1 and its data/;
   const plain = (text: string) => text.replaceAll(/\s+/g, ' ');
   const attached = await execute(['attach', `localhost:${port}`, '--out', file]);
   expect(attached.status, attached.stderr).toBe(0);

@@ -44,12 +44,11 @@ async function killDuring(user: User, fault: Step): Promise<void> {
   expect((await running.ended).status).toBe(null);
 }
 
-async function heal(user: User): Promise<string> {
-  const { status, text } = await user.run('heal');
-  expect(status).toBe(0);
+/** The command waits for the watchdog. */
+async function heal(user: User): Promise<void> {
+  expect((await user.run('heal')).status).toBe(0);
   await using admin = openWitness();
   expect(await findOwnTopics(admin)).toEqual([]);
-  return text;
 }
 
 test.each<[string, Step]>([
@@ -78,7 +77,7 @@ test.each<[string, Step]>([
   await heal(user);
 });
 
-test('heal uncordons the Kubernetes node of a drain', async () => {
+test('the watchdog uncordons the Kubernetes node of a drain', async () => {
   const user = createUser();
   const { nodeName } = (await namespace.get('pod', 'kafka-1')).spec;
   const isCordoned = async () => (await kubectl.get('node', nodeName)).spec.unschedulable === true;
@@ -89,8 +88,8 @@ test('heal uncordons the Kubernetes node of a drain', async () => {
     await attach(user, namespace, kafka, '--allow-drain');
     await killDuring(user, { do: 'inject', fault: 'drain', target: victim });
     expect(await isCordoned()).toBe(true);
-    expect(await heal(user)).toContain(`the Kubernetes node ${nodeName}`);
-    expect(await isCordoned()).toBe(false);
+    await expect.poll(isCordoned, { timeout: 60_000 }).toBe(false);
+    await heal(user);
     await kafka.waitUntilHealthy();
   });
   expect(truth).toMatchObject({ isStopped: false, lost: 0 });
