@@ -13,7 +13,7 @@ export default defineExperiment({
         {
           do: 'inject',
           fault: 'request',
-          with: { api: 'EndTxn', do: 'delay-request', delayMs: 3_000, times: 1 },
+          with: { api: 'EndTxn', client: 'transactions', do: 'delay-request', delayMs: 3_000, times: 1 },
         },
         { do: 'heal' },
         { do: 'wait', durationMs: 1_000 },

@@ -8,11 +8,19 @@ export default defineExperiment({
   workload: { transactions: { intervalMs: 1_500, abortEvery: 2 } },
   method: [
     // The first transaction of a cluster can take ten seconds. The others catch up after it.
-    { do: 'inject', fault: 'request', with: { api: 'EndTxn', do: 'delay-answer', delayMs: 1, times: 1 } },
+    {
+      do: 'inject',
+      fault: 'request',
+      with: { api: 'EndTxn', client: 'transactions', do: 'delay-answer', delayMs: 1, times: 1 },
+    },
     { do: 'heal' },
     { do: 'wait', durationMs: 5_000 },
     // Keeps each transaction open for so long that the copy meets it.
-    { do: 'inject', fault: 'request', with: { api: 'EndTxn', do: 'delay-request', delayMs: 900 } },
+    {
+      do: 'inject',
+      fault: 'request',
+      with: { api: 'EndTxn', client: 'transactions', do: 'delay-request', delayMs: 900 },
+    },
     {
       do: 'repeat',
       times: 10,
@@ -20,7 +28,7 @@ export default defineExperiment({
         {
           do: 'inject',
           fault: 'request',
-          with: { api: 'EndTxn', do: 'repeat-request', delayMs: 1_000, times: 1 },
+          with: { api: 'EndTxn', client: 'transactions', do: 'repeat-request', delayMs: 1_000, times: 1 },
         },
         { do: 'heal', only: 'request' },
         // Three transactions later, so that copies of commits and of aborts take turns.

@@ -81,8 +81,11 @@ export interface Fault<
    * service.
    */
   sparesService?(parameters: z.output<Parameters>): boolean;
-  /** Whether it changes the configuration of all brokers, which is not allowed in an attached cluster. */
-  reconfiguresBrokers?(parameters: z.output<Parameters>): boolean;
+  /**
+   * Why no experiment may use it in an attached cluster, which has other users and outlives the run.
+   * @returns the end of a sentence; undefined if it may
+   */
+  explainHarm?(parameters: z.output<Parameters>, hasService: boolean): string | undefined;
   /** The parameters that an experiment can set. Each has a description with its unit. */
   parameters: Parameters;
   /** For a dry run, if a list of the parameters would be hard to read. */

@@ -13,6 +13,7 @@ export const oddRecord = defineFault({
   needs: [],
   needsService: 'input',
   isMomentary: true,
+  explainHarm: () => 'it writes a record that can break the other consumers of your input topic',
   parameters: z.strictObject({
     is: z
       .enum(oddities)

@@ -1,6 +1,5 @@
 import { type Cluster, explainMissing, isExisting } from '../model/cluster/cluster.ts';
 import { faults } from './index.ts';
-import { changesTopics } from './topic-damage.ts';
 
 /** Which faults work in a cluster, and why the others do not, by the reason. */
 export function listPossibleFaults(cluster: Cluster): {
@@ -9,10 +8,10 @@ export function listPossibleFaults(cluster: Cluster): {
 } {
   const byReason = Map.groupBy(
     faults,
-    ({ needs, needsService, validateTopology }) =>
+    ({ needs, explainHarm, validateTopology }) =>
       validateTopology?.(cluster.topology) ??
       explainMissing(cluster, needs) ??
-      (needsService === 'topics' && isExisting(cluster) ? changesTopics : undefined),
+      (isExisting(cluster) ? explainHarm?.({}, false) : undefined),
   );
   const listKinds = (reason: string | undefined) => byReason.get(reason)?.map(({ kind }) => kind) ?? [];
   const reasons = [...byReason.keys()].filter((reason) => reason !== undefined);

@@ -32,6 +32,10 @@ const fault = defineFault({
   parameters: requestParameters,
   describe: describeRule,
   sparesService: ({ client }) => isClientOfRun(client),
+  explainHarm: ({ client, group }) =>
+    client === 'service' && group === undefined
+      ? 'the proxy cannot tell the requests of your service from those of your other clients'
+      : undefined,
   async inject(context, allLinks, parameters) {
     const { cluster, signal, onDamage } = context;
     const { api, do: action, times, delayMs = 0, waits = action !== 'old-answer' } = parameters;

@@ -26,6 +26,8 @@ export const revokeAccess = defineFault({
       .default('ALL')
       .describe('the ACL operation to deny: READ, WRITE or ALL'),
   }),
+  explainHarm: (_, hasService) =>
+    hasService ? 'it denies your topics to every client that has the same login' : undefined,
   async inject(context, _, { operation }) {
     const { cluster, admin, topic, service, signal } = context;
     const { clientAccess, acls } = cluster;

@@ -9,7 +9,6 @@ import { defineFault, type Fault, type FaultContext } from './fault.ts';
 const parameters = z.strictObject({});
 
 /** Why these faults do not work on an existing cluster. */
-export const changesTopics = 'it permanently changes the topics of your service';
 
 export const cannotBeUndone: Pick<Damage, 'undo' | 'proveHealed'> = {
   undo: async () => {},
@@ -31,6 +30,7 @@ export function topicFault<const Kind extends string>(options: {
     target: 'cluster',
     needs: [],
     needsService: 'topics',
+    explainHarm: () => 'it permanently changes the topics of your service',
     parameters,
     async inject(context) {
       const { service, cluster, signal } = context;

@@ -179,14 +179,25 @@ test.each([
 });
 
 test.each([
-  'partitions-are-added',
-  'leaders-move-during-backlog',
-  'offsets-are-out-of-range',
-  'topic-appears-late',
-])('%s is refused on an existing cluster', async (name) => {
+  ['partitions-are-added', 'permanently changes the topics'],
+  ['offsets-are-out-of-range', 'permanently changes the topics'],
+  ['topic-appears-late', 'permanently changes the topics'],
+  ['record-is-invalid', 'other consumers of your input topic'],
+  ['records-are-unusual', 'other consumers of your input topic'],
+  ['record-arrives-twice', 'other consumers of your input topic'],
+  ['send-is-rejected', 'cannot tell the requests of your service'],
+  ['service-freezes', 'cannot tell the requests of your service'],
+  ['service-coordinator-dies', 'cannot tell the transactions of your service'],
+])('%s is refused on an existing cluster', async (name, reason) => {
   const [experiment] = await loadExperiments([name]);
   const cluster = { topology: createTopology('kraft', (await planRun(name, relay)).sizes) };
-  expect(explainUnfit(experiment!, cluster as never)).toContain('permanently changes the topics');
+  expect(explainUnfit(experiment!, cluster as never)).toContain(reason);
+});
+
+test('the inputs for a topic of an existing cluster need a template', async () => {
+  const options = { ...relay, cluster: 'cluster.yaml' };
+  await expect(readWorkloadFlags(options)).rejects.toThrow(/every consumer of .* --record/);
+  await expect(readWorkloadFlags({ ...options, record: '{"order":"{id}"}' })).resolves.toBeDefined();
 });
 
 test.each([

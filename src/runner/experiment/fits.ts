@@ -3,12 +3,11 @@
 import { docsPath } from '../../base/installation.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { findFault } from '../../faults/index.ts';
-import { changesTopics } from '../../faults/topic-damage.ts';
 import { type Cluster, explainMissing } from '../../model/cluster/cluster.ts';
 import { formatSettings } from '../../model/cluster/settings.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { allSteps, findStepKind, listFaultNeeds, listFaults } from '../method.ts';
-import { findRefusal } from '../participants/index.ts';
+import { findRefusal, hasService } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';
 import { describeTopic } from './topic.ts';
 import { validateMode } from './validate-mode.ts';
@@ -47,12 +46,12 @@ function explainIncapable(experiment: Experiment, cluster: Cluster): string | un
   const [setting] = formatSettings(settings);
   if (setting !== undefined) return `it needs nodes with the setting ${setting}`;
   if (workload.requestLog) return 'it changes the logging configuration of all brokers';
-  const changesBrokers = listFaults(method).some(({ fault, with: parameters }) =>
-    findFault(fault).reconfiguresBrokers?.(parameters),
-  );
-  if (changesBrokers) return 'it changes the configuration of all brokers';
-  if (listFaults(method).some(({ fault }) => findFault(fault).needsService === 'topics'))
-    return changesTopics;
+  for (const { fault, target, with: parameters } of listFaults(method)) {
+    if (target === 'service-coordinator')
+      return 'kafka-chaos cannot tell the transactions of your service from those of your other clients';
+    const harm = findFault(fault).explainHarm?.(parameters, hasService(experiment));
+    if (harm !== undefined) return harm;
+  }
   const needs = [
     ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
     ...listFaultNeeds(method),

@@ -152,6 +152,7 @@ describe('what is possible', () => {
       expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss', 'dns']),
     );
     expect(Object.fromEntries(impossible)).toEqual({
+      'it writes a record that can break the other consumers of your input topic': 'odd-record',
       'it permanently changes the topics of your service':
         'add-partitions, move-leaders, expire-inputs, delete-input-topic',
       'there is no standby cluster': 'kill-mirror',
@@ -181,7 +182,6 @@ describe('what is possible', () => {
       'stop-service',
       'pause-service',
       'add-instance',
-      'odd-record',
       'reassign',
       'elect-preferred',
       'reconfigure',

@@ -54,8 +54,9 @@ export async function warmUpService(
   const startMs = Math.max(0, (wire.seen.firstAtMs ?? performance.now()) - launched.startedAtMs);
   const finishTrace = await traceInputs(parts, options);
   await started?.startOthers();
-  const abortedInputs =
-    options.abortedInput && !hasApiOrCommandInput ? countMostPartitions(parts.inputTopics) : 0;
+  // Other consumers of the topic would process the aborted records, or wait for the open transaction.
+  const mayAbort = options.abortedInput && !hasApiOrCommandInput && !isExisting(scene.cluster);
+  const abortedInputs = mayAbort ? countMostPartitions(parts.inputTopics) : 0;
   await unlessAborted(inputs.writeAborted(abortedInputs, signal), signal);
   if (options.instances > 1 || abortedInputs > 0) await requireFlowing(parts);
 

@@ -75,10 +75,12 @@ export async function readWorkloadFlags(
   const { acks, intervalMs: probeIntervalMs, partitions } = flags;
   const service = readTeamService(flags);
   const serviceHealth = readHealthCheck(flags, { mayRunAlready: isWatched });
-  // An open transaction would stop the readers of a topic that others use.
-  const ofWatch = isWatched && flags.input !== undefined && { abortedInput: false };
-  const changeService = readServiceFlags({ ...flags, client, ...ofWatch }, { mayRunAlready: isWatched });
+  const changeService = readServiceFlags({ ...flags, client }, { mayRunAlready: isWatched });
   if (flags.record !== undefined) await loadRecord(flags.record, flags);
+  else if ((isWatched || flags.cluster !== undefined) && flags.input && !findEndpoint(flags.input))
+    throw new UsageError(
+      `every consumer of ${[flags.input].flat().join(', ')} will receive the test inputs, so they must be valid records of that topic; describe such a record with --record`,
+    );
   const changeMirror = readMirrorFlags(flags, say);
   const changeLoad = readLoadFlags(flags);
   const addClients = (experiment: Experiment): Experiment =>
