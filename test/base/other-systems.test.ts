@@ -28,7 +28,7 @@ function loadOwners() {
 }
 
 describe.each([true, false])('with /proc: %s', (hasProc) => {
-  test('stopping a command also stops its grandchildren', async () => {
+  test('a signal for a command also reaches its grandchildren', async () => {
     system.hasProc = hasProc;
     using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-tree-'));
     const FILE = join(folder.path, 'pid');
@@ -37,8 +37,8 @@ describe.each([true, false])('with /proc: %s', (hasProc) => {
     await expect.poll(() => readIfExists(FILE), { timeout: 20_000 }).toMatch(/\n/);
     const isRunning = () => findProcess(Number(readIfExists(FILE)))?.isZombie === false;
     expect(isRunning()).toBe(true);
-    await command.stop();
-    expect(isRunning()).toBe(false);
+    await command.forward('SIGTERM');
+    await expect.poll(isRunning, { timeout: 20_000 }).toBe(false);
   });
 
   test('an owner is dead as soon as it is a zombie, or its pid belongs to another process', async () => {

@@ -39,7 +39,7 @@ export const watch: Command<'watch'> = async (
   const hasCommand = words.length > 0;
   if (hasCommand) requireProgram(words[0]!);
   const { clientConfig, topic, rate, allow: allowed, recoverWithin: recoverWithinMs, out } = flags;
-  const maxOutage = flags.maxOutage ?? (hasCommand || waitForOperator ? defaultPlannedOutageMs : undefined);
+  const { maxOutage = defaultPlannedOutageMs } = flags;
   const request: WatchRequest = {
     ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
     ...{ cluster, namespace, context, kafkaUser, waitForOperator },
@@ -106,18 +106,12 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
   const isDetached = ignoresHangup();
   let lastSignalMs = -Infinity;
 
-  const waitForCommand = async (running: RunningCommand, limit: AbortSignal): Promise<Ending> => {
-    const status = await unlessAborted(running.ended, AbortSignal.any([limit, cutShort.signal])).catch(
-      () => null,
-    );
-    if (status !== null) return { by: stop.signal.aborted ? 'signal' : 'itself', exitStatus: status };
-    if (cutShort.signal.aborted) {
+  const waitForCommand = async (running: RunningCommand): Promise<Ending> => {
+    const exitStatus = await unlessAborted(running.ended, cutShort.signal).catch((reason) => {
       say(`your command is still running as process ${running.pid}`);
-      throw cutShort.signal.reason;
-    }
-    say('the --for time limit was reached; stopping your command');
-    await running.stop();
-    return { by: 'limit', exitStatus: null };
+      throw reason;
+    });
+    return { by: stop.signal.aborted ? 'signal' : 'itself', exitStatus };
   };
   const changer: Changer = {
     command: words.length === 0 ? null : maskCommand(words),
@@ -125,12 +119,16 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
     async act({ marksFile, operator }) {
       phase = 'change';
       const limit = new AbortController();
-      using _ = forMs === undefined ? undefined : setTimeout(() => limit.abort(), forMs);
+      const reachLimit = (): void => {
+        if (command !== undefined) say('the time of --for is over; watching until your command exits');
+        limit.abort();
+      };
+      using _ = forMs === undefined ? undefined : setTimeout(reachLimit, forMs);
       const ended = AbortSignal.any([limit.signal, stop.signal]);
       try {
         if (words.length > 0) {
           command = startCommand(words, { [marksVariable]: marksFile, KAFKA_CHAOS_TOPIC: topic }, say);
-          commandEnding = waitForCommand(command, limit.signal);
+          commandEnding = waitForCommand(command);
           const ending = await commandEnding;
           command = undefined;
           // A command that has failed may still have started a rolling update.

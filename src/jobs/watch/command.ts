@@ -1,14 +1,13 @@
 /**
- * The user's command, as `time` runs it: without a shell, with this terminal and in this process group. It is
- * ended only if the user says so, because half an upgrade is worse than an unmeasured one.
+ * The user's command, as `time` runs it: without a shell, with this terminal and in this process group. It gets
+ * only the user's own signals, because half an upgrade is worse than an unmeasured one.
  */
 import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import { UsageError } from '../../base/errors.ts';
-import { launch, runSync, sendSignal } from '../../base/launch.ts';
-import { findProcess, listTree, signalTree } from '../../base/process-table.ts';
-import { waitUntil } from '../../base/promises.ts';
+import { launch, runSync } from '../../base/launch.ts';
+import { signalTree } from '../../base/process-table.ts';
 
 export interface RunningCommand {
   pid: number | undefined;
@@ -19,8 +18,6 @@ export interface RunningCommand {
    * process.
    */
   forward(signal: NodeJS.Signals): Promise<void>;
-  /** SIGTERM, and SIGKILL for what is left after ten seconds. */
-  stop(): Promise<void>;
 }
 
 /** @throws UsageError if there is no such program */
@@ -55,7 +52,6 @@ function startWitness(): { hasDied(): Promise<boolean> } {
   };
 }
 
-const stopsWithinMs = 10_000;
 const notStarted = 126;
 
 export function startCommand(
@@ -77,15 +73,6 @@ export function startCommand(
       const wasForAll = await witness.hasDied();
       witness = startWitness();
       if (!wasForAll) signalTree(program, signal);
-    },
-    async stop() {
-      let left = signalTree(program, 'SIGTERM');
-      const haveEnded = async () => {
-        left = left.filter((pid) => sendSignal(pid, 0) && !findProcess(pid)?.isZombie);
-        return left.length === 0;
-      };
-      if (!(await waitUntil(haveEnded, { atMostMs: stopsWithinMs })))
-        for (const pid of left.flatMap(listTree)) sendSignal(pid, 'SIGKILL');
     },
   };
 }

@@ -32,8 +32,7 @@ export interface WatchRequest extends WantedTarget {
   topic?: string | undefined;
   /** Records a second, over all partitions. */
   rate?: number | undefined;
-  /** Without it, outages of any length pass. */
-  maxOutageMs?: number | undefined;
+  maxOutageMs: number;
   /** Names or patterns of what may change or stop. */
   allowed?: readonly string[] | undefined;
   /** Whether the watch is inconclusive if Kafka shows no change. */
@@ -131,7 +130,7 @@ const intervalsMs = { shortest: 20, longest: 1_000 };
 /** @throws UsageError if an outage above the limit could stay unnoticed */
 export function chooseInterval(
   partitions: number,
-  { rate, maxOutageMs = Infinity }: Pick<WatchRequest, 'rate' | 'maxOutageMs'>,
+  { rate, maxOutageMs }: Pick<WatchRequest, 'rate' | 'maxOutageMs'>,
 ): number {
   const perSecond = rate ?? Math.max(partitions, Math.min(usualRate.ofAll, usualRate.ofOne * partitions));
   const intervalMs = Math.max(intervalsMs.shortest, Math.floor((1_000 * partitions) / perSecond));

@@ -80,7 +80,7 @@ export async function watchChange(
       emit({
         kind: 'change-began',
         command,
-        maxOutageMs: maxOutageMs ?? null,
+        maxOutageMs,
         allowed: [...allowed],
         ...(isChangeRequired && { isRequired: true }),
       });

@@ -3,7 +3,7 @@ import { assignReplicas, countPlacedByKafka } from '../../../src/jobs/watch/plac
 import { chooseInterval } from '../../../src/jobs/watch/plan.ts';
 
 test('the load stays at 30 records a second, until each partition gets only one', () => {
-  expect([1, 3, 9, 30, 60].map((partitions) => chooseInterval(partitions, {}))).toEqual([
+  expect([1, 3, 9, 30, 60].map((partitions) => chooseInterval(partitions, { maxOutageMs: 10_000 }))).toEqual([
     100, 100, 300, 1_000, 1_000,
   ]);
 });
@@ -16,7 +16,7 @@ test('refuses a limit that the rate could not check, and names a rate that can',
   expect(() => chooseInterval(3, { maxOutageMs: 100, rate: 500 })).toThrow(
     'shorter than 250 ms cannot be measured',
   );
-  expect(() => chooseInterval(9, { rate: 3 })).toThrow('--rate 9 or more');
+  expect(() => chooseInterval(9, { rate: 3, maxOutageMs: 10_000 })).toThrow('--rate 9 or more');
 });
 
 test('every broker leads a partition, and no rack has two replicas while another has none', () => {

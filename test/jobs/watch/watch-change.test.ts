@@ -10,7 +10,7 @@ import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
 import { collectEvidence } from '../../../src/jobs/watch/evidence/index.ts';
 import { rememberHealth } from '../../../src/jobs/watch/health.ts';
 import { createSpreadTopic } from '../../../src/jobs/watch/placement.ts';
-import type { WatchPlan, WatchRequest } from '../../../src/jobs/watch/plan.ts';
+import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { openWatchJournal } from '../../../src/jobs/watch/running-watches.ts';
 import { type Changer, watchChange } from '../../../src/jobs/watch/watch-change.ts';
 import { readAll } from '../../../src/kafka/requests/final-reader.ts';
@@ -83,7 +83,7 @@ function stageWatch(input: Parameters<typeof stageRun>[0] = {}, release = '3.9')
     },
   };
   const surroundings = { say: reporter.say, signal: interruption.signal, begin: vi.fn() };
-  const watch = () => passTime(watchChange(plan, {} as WatchRequest, changer, surroundings));
+  const watch = () => passTime(watchChange(plan, { maxOutageMs: 10_000 }, changer, surroundings));
   const expectCleanedUp = () => {
     expect(stage.running).toEqual([]);
     expect(stage.trace).toContain('delete the topic');

@@ -66,12 +66,17 @@ export function createScenarios(cluster: SmallCluster, cli?: string) {
   return {
     startWatch,
     watchFaults: (...args: string[]) =>
-      watchThrough(startWatch(...args), { idle, frozen, restart: () => restart([brokers[1]!]) }),
+      watchThrough(startWatch('--max-outage', '1m', ...args), {
+        idle,
+        frozen,
+        restart: () => restart([brokers[1]!]),
+      }),
     async watchSlowHandshakes(...args: string[]) {
       relay.delayHandshakes(3_000);
       return await watchThrough(startWatch(...args), { idle }).finally(() => relay.delayHandshakes(0));
     },
-    watchRollingRestart: () => watchThrough(startWatch(), { roll: () => restart(brokers) }),
+    watchRollingRestart: () =>
+      watchThrough(startWatch('--max-outage', '1m'), { roll: () => restart(brokers) }),
     killLeader: async (): Promise<Outcome> => ({
       ...(await startKillLeader().ended),
       counts: { run: relay.takeCounts() },

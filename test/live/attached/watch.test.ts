@@ -29,7 +29,7 @@ describe.skipIf('missing' in compose)('watch', () => {
   });
 
   test('measures a rolling restart and a kill as an independent client feels them', async () => {
-    const watch = startWatch([]);
+    const watch = startWatch(['--max-outage', '1m']);
     await watch.says(/measuring/);
     const client = startImpatientClient(servers, { everyMs: 100, giveUpAfterMs: 2_000 });
     await sleep(2_000);
@@ -103,13 +103,11 @@ describe.skipIf('missing' in compose)('watch', () => {
     await expectNoTopic();
   });
 
-  test('--for stops a command that never ends, with its children', async () => {
-    const watch = startWatch(['--for', '2s', '--', 'sh', '-c', 'sleep 1000 & echo "child $!"; wait']);
+  test('--for leaves a command running, and watches it to its end', async () => {
+    const watch = startWatch(['--for', '1s', '--', 'sh', '-c', 'sleep 4; echo finished']);
     const { status, text } = await watch.ended;
-    expect(text).toMatch(/Inconclusive the command was stopped after 2\.\d s/);
-    expect(status).toBe(2);
-    const child = /^child (\d+)/.exec(text)![1];
-    expect(existsSync(`/proc/${child}/cwd`)).toBe(false);
+    expect(text).toMatch(/^finished /);
+    expect(status).toBe(0);
     await expectNoTopic();
   });
 

@@ -12,7 +12,7 @@ export const watchCommands = {
   watch: {
     summary: 'Measure how your own change to an existing cluster affects clients.',
     details:
-      'It injects no faults and does not need Docker. It writes and reads test records in its own topic. It stops when your command exits, when the --for time limit is reached, or when you press Ctrl-C. If your command fails, watch exits with the same status.',
+      'It injects no faults and does not need Docker. It writes and reads test records in its own topic. It stops when your command exits. Without a command, it stops after the time of --for, or when you press Ctrl-C. If your command fails, watch exits with the same status.',
     arguments: {
       ...attach.arguments,
       '[command...]': 'the command that makes the change, such as your upgrade script; put "--" before it',
@@ -31,12 +31,12 @@ export const watchCommands = {
       'Change:': {
         for: option(
           '<duration>',
-          'stop watching after this time, such as 10m; if your command is still running, it is stopped',
+          'stop watching after this time, such as 10m; a command is always watched until it exits',
           atMostOneDay,
         ),
         maxOutage: option(
           '<duration>',
-          'report No-go if Kafka, a library of --client or your service is unavailable for longer than this time (default: 10s if you specify a command or --wait-for-operator, otherwise no limit)',
+          'report No-go if Kafka, a library of --client or your service is unavailable for longer than this time (default: 10s)',
           duration,
         ),
         allow: list(

@@ -1,0 +1,37 @@
+/** How `watch` treats the user's command and limits. The cluster and the measurement are made up. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import type { Request } from '../../../src/entry/commands/definitions/index.ts';
+import { watch } from '../../../src/entry/commands/watch.ts';
+import type { WatchRequest } from '../../../src/jobs/watch/plan.ts';
+import { type Ending, watchChange } from '../../../src/jobs/watch/watch-change.ts';
+import { createFolder } from '../../jobs/init/folder.ts';
+import { terminalOf } from './quiet-terminal.ts';
+
+vi.mock('../../../src/jobs/watch/watch-change.ts');
+vi.mock('../../../src/jobs/watch/plan.ts', () => ({
+  planWatch: async () => ({ topic: { name: 'watched' } }),
+  announceWatch: () => [],
+}));
+
+async function runWatch(flags: Omit<Request<'watch'>, 'address'>): Promise<WatchRequest & Ending> {
+  let seen: WatchRequest & Ending;
+  vi.mocked(watchChange).mockImplementation(async (_, request, { act }) => {
+    seen = { ...request, ...(await act({ marksFile: '', mark() {} })) };
+    return { suite: { results: [{}] }, status: 0 } as never;
+  });
+  await watch({ address: 'kafka:9092', ...flags }, terminalOf());
+  return seen!;
+}
+
+test('--for lets the command finish, and measures it to its end', async () => {
+  const done = join(createFolder({}), 'done');
+  const command = ['sh', '-c', 'sleep 0.5 && touch "$0"', done];
+  expect(await runWatch({ command, for: 10 })).toMatchObject({ by: 'itself', exitStatus: 0 });
+  expect(existsSync(done)).toBe(true);
+});
+
+test('outages have a limit without a command, too', async () => {
+  expect(await runWatch({ command: [], for: 10 })).toMatchObject({ by: 'limit', maxOutageMs: 10_000 });
+});
