@@ -33,7 +33,7 @@ import {
 import type { Result } from '../../judge/formats/suite-json.ts';
 import type { UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import { writeUpgradeRequest } from '../../judge/storage/upgrade-file.ts';
-import { getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
+import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
 import { listBlockers } from '../../judge/verdicts/upgrade/preflight.ts';
 import { refuseUpgrade } from '../../judge/verdicts/upgrade/rehearsal.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
@@ -135,7 +135,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   // With this file, `report` can write the documents of a rehearsal that was interrupted.
   tryToWrite(() => writeUpgradeRequest(folder, checkedRequest), say);
   const ended = await session.run(seeded, driver, { retry: flags.retry });
-  if (signal.aborted) {
+  if (signal.aborted && getFinalResults(ended.suite.results).some(({ run }) => run === undefined)) {
     printTotals(ended);
     return exitStatus.inconclusive;
   }
