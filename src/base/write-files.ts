@@ -1,5 +1,14 @@
 /** Writes files whole or not at all: into temporary files first, which a rename then puts in place. */
-import { lstatSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import { getSystemErrorMessage } from 'node:util';
 import { EnvironmentError } from './errors.ts';
@@ -41,7 +50,7 @@ export function writeFiles(
   };
   for (const { path, content, mode } of files)
     attempt(path, () => {
-      const newFolder = createsFolders && mkdirSync(dirname(path), { recursive: true });
+      const newFolder = createsFolders && createFolder(dirname(path));
       if (newFolder) newFolders.push(newFolder);
       const existing = lstatSync(path, { throwIfNoEntry: false });
       // A rename would replace a link or a device, such as /dev/stdout, instead of writing to it.
@@ -58,6 +67,19 @@ export function writeWholeFile(path: string, content: Content): void {
   writeFiles([{ path, content }]);
 }
 
+/** Creates a folder and its parents. @returns the first folder that it has created */
+export function createFolder(path: string): string | undefined {
+  try {
+    return mkdirSync(path, { recursive: true });
+  } catch (error) {
+    // On a read-only file system, Node reports ENOENT. The nearest existing parent has the real cause.
+    let parent = path;
+    while (!existsSync(parent) && parent !== dirname(parent)) parent = dirname(parent);
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') accessSync(parent, constants.W_OK);
+    throw error;
+  }
+}
+
 /** Cleans up after an error, which a second error must not hide. */
 export function removeFiles(paths: readonly string[]): void {
   for (const path of paths) {
@@ -70,5 +92,5 @@ export function removeFiles(paths: readonly string[]): void {
 }
 
 /** Node's own message would name the temporary file. */
-const describeCause = ({ errno, code, message }: NodeJS.ErrnoException): string =>
+export const describeCause = ({ errno, code, message }: NodeJS.ErrnoException): string =>
   errno === undefined ? message : `${getSystemErrorMessage(errno)} (${code})`;

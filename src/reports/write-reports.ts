@@ -1,6 +1,7 @@
 /** Writes the reports of a suite: report.html, summary.md and junit.xml. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { UsageError } from '../base/errors.ts';
 import { removeControls } from '../base/text/markup.ts';
 import { writeWholeFile } from '../base/write-files.ts';
 import { type ComparedFolders, compareFolders } from '../judge/analysis/compare/compare.ts';
@@ -22,6 +23,20 @@ export function reserveSpace(folder: string): void {
 
 export function releaseSpace(folder: string): void {
   rmSync(join(folder, reserveFile), { force: true });
+}
+
+/**
+ * For a folder that only has results below it, such as the root of a project.
+ * @throws UsageError if it has a file with the name of a report, but no report of kafka-chaos
+ */
+export function refuseForeignReports(folder: string): void {
+  const paths = ['report.html', 'summary.md', 'junit.xml'].map((name) => join(folder, name));
+  const existing = paths.find(existsSync);
+  if (existing === undefined) return;
+  if (existing === paths[0] && readFileSync(existing, 'utf8').includes('kafka-chaos</title>')) return;
+  throw new UsageError(
+    `${existing} already exists, and is not a report of kafka-chaos; add --out with a new folder for the reports`,
+  );
 }
 
 /** @param folder the folder of the results, which has the folders of the runs */

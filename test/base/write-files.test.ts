@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, readdirSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { addChecksum } from '../../src/base/generated-file.ts';
 import { writeFiles, writeWholeFile } from '../../src/base/write-files.ts';
 import { createFolder, readFolder } from '../jobs/init/folder.ts';
 
@@ -34,10 +35,11 @@ test.each([
 });
 
 test('a file of --out that cannot be written keeps its earlier content', () => {
-  const folder = createFolder({ 'advice.md': 'earlier' });
+  const earlier = addChecksum('earlier', 'xml');
+  const folder = createFolder({ 'advice.md': earlier });
   const { stderr } = runWithSizeLimit(1, folder, 'recommend zookeeper-session-timeout --out advice.md');
   expect(stderr).toContain('cannot write advice.md: file too large');
-  expect(readFolder(folder)).toEqual({ 'advice.md': 'earlier' });
+  expect(readFolder(folder)).toEqual({ 'advice.md': earlier });
 });
 
 test('no file is replaced if a later one cannot be written', () => {

@@ -10,7 +10,7 @@ import { describeRunningCluster } from '../../drivers/attached/attach.ts';
 import { previewCluster } from '../../drivers/attached/attached-cluster.ts';
 import { type ClusterFile, formatClusterFile, hasOwnNetwork } from '../../drivers/attached/cluster-file.ts';
 import { UnreachableError } from '../../drivers/attached/kubernetes/strimzi/choose-listener.ts';
-import { writeTextFile } from '../../jobs/config/options/arguments.ts';
+import { writeOutputFiles } from '../../jobs/config/options/arguments.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
 import { formatRows } from '../../reports/rows.ts';
@@ -42,7 +42,7 @@ export const attach: Command<'attach'> = async (request, { say }) => {
     process.stdout.write(await writeJobs(request, join(dirname(out), jobsFolder)));
     return exitStatus.inconclusive;
   }
-  writeTextFile(out, formatClusterFile(file, dirname(out)));
+  writeOutputFiles([{ path: out, content: formatClusterFile(file, dirname(out)) }]);
   const unreachable = file.nodes.filter((node) => !hasOwnNetwork(node)).map(({ name }) => name);
   const cluster = await previewCluster(file);
   const next = unreachable.length === 0 ? [await recommendNext(cluster, out), ''] : [];

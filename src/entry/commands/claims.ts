@@ -4,6 +4,7 @@
  */
 
 import { exitStatus, UsageError } from '../../base/errors.ts';
+import { refuseForeignFile } from '../../base/generated-file.ts';
 import { programName } from '../../base/program-name.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { readClusterFlags } from '../../jobs/config/options/cluster.ts';
@@ -27,6 +28,8 @@ export const claims: Command<'claims'> = async (
   if (runThem && out === undefined && !dryRun) {
     throw new UsageError('--run needs a folder for the results: add --out FOLDER');
   }
+  // Before the runs, which can take hours.
+  if (file !== undefined) refuseForeignFile(file);
   const isMarkdown = format === 'markdown';
   const { kafkaVersion } = readClusterFlags(flags, defaultModes);
   const given = folders.length > 0 ? folders : [referenceFolder];

@@ -1,6 +1,7 @@
 /** `compose`: writes the cluster as a Docker Compose file that works without kafka-chaos. */
 
 import { EnvironmentError, exitStatus, UsageError } from '../../base/errors.ts';
+import { addChecksum, refuseForeignFile } from '../../base/generated-file.ts';
 import type { Say } from '../../base/say.ts';
 import { composeFile } from '../../drivers/docker/compose-file.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
@@ -37,13 +38,14 @@ export const compose: Command<'compose'> = async (flags, { say }) => {
     const known = await keysOfKafka(request, say);
     for (const topology of topologies) rejectUnknownSettings(topology, settings, kafkaVersion, known);
   }
-  for (const topology of topologies) {
-    const path = flags.out ?? `compose/${topology.mode}-${kafkaVersion}.yaml`;
-    const images = image === undefined ? {} : { images: { kafka: image } };
-    const content = composeFile({ topology, kafkaVersion, settings, ...images });
-    writeOutputFiles([{ path, content }], { createsFolders: true });
-    process.stdout.write(`${path}\n`);
-  }
+  const images = image === undefined ? {} : { images: { kafka: image } };
+  const files = topologies.map((topology) => ({
+    path: flags.out ?? `compose/${topology.mode}-${kafkaVersion}.yaml`,
+    content: addChecksum(composeFile({ topology, kafkaVersion, settings, ...images }), 'yaml'),
+  }));
+  for (const { path } of files) refuseForeignFile(path);
+  writeOutputFiles(files, { createsFolders: true });
+  for (const { path } of files) process.stdout.write(`${path}\n`);
   return exitStatus.passed;
 };
 

@@ -21,7 +21,7 @@ import { maskFolder } from '../../judge/formats/run-folder.ts';
 import { serializeRun } from '../../judge/formats/run-json.ts';
 import { type Result, type Results, serializeSuite } from '../../judge/formats/suite-json.ts';
 import { copyMasked } from '../../judge/storage/copy-masked.ts';
-import { findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
+import { findSuiteFile, findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
 import { readUpgradeRequest } from '../../judge/storage/upgrade-file.ts';
 import { formatOutcomeCounts, getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
@@ -34,7 +34,7 @@ import { githubAnnotations } from '../../reports/suite/ci.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
 import { readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
 import { formatVerdict } from '../../reports/upgrade/terminal.ts';
-import { writeReports } from '../../reports/write-reports.ts';
+import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
 import type { Command } from './definitions/index.ts';
 
@@ -58,6 +58,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const stored = results.isGated ? readStoredBaseline(folders.flatMap(findSuites)) : undefined;
   const previous = since === undefined ? stored : readBaseline(since, folders[0]);
   const compared = previous && compareFolders(previous, results);
+  if (out === undefined && findSuiteFile(folders[0]!) === undefined) refuseForeignReports(folders[0]!);
   using target =
     out === undefined
       ? await lockResultsFolder(resolve(folders[0]!))

@@ -1,12 +1,25 @@
 /** The folder of a suite's results. */
 import { createHash } from 'node:crypto';
-import { accessSync, constants, mkdirSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/installation.ts';
 import { tryLock } from '../../base/lock.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
+import { createFolder, describeCause, removeFiles } from '../../base/write-files.ts';
+import { baselineFileName } from '../../judge/analysis/gate/baseline-file.ts';
 import { shortenName } from '../../judge/formats/run-folder.ts';
+import { upgradeFileName } from '../../judge/storage/upgrade-file.ts';
+import { riskFileNames } from '../risks/risk-files.ts';
 
 /** A locked folder: no other kafka-chaos writes to it until it is disposed, or this process ends. */
 interface ResultsFolder extends Disposable {
@@ -35,6 +48,19 @@ export function refuseUsedFolder(path: string): void {
   if (isFolder && readdirSync(path).length > 0) throw describeUsedFolder(resolve(path));
 }
 
+/** What a command writes before its first run. */
+const preparedFiles = ['suite.json', baselineFileName, upgradeFileName, ...riskFileNames];
+
+/** Empties the folder of a command that has stopped before its first run, so that it can be used again. */
+export function removePreparations(path: string): void {
+  const names = existsSync(path) ? readdirSync(path) : [];
+  const isPrepared = (name: string): boolean => preparedFiles.includes(name) || isEmptyTree(join(path, name));
+  if (names.every(isPrepared)) removeFiles(names.map((name) => join(path, name)));
+}
+
+const isEmptyTree = (path: string): boolean =>
+  lstatSync(path).isDirectory() && readdirSync(path).every((name) => isEmptyTree(join(path, name)));
+
 const describeUsedFolder = (path: string) =>
   new UsageError(`${shortenPath(path)} is not empty; choose a new folder for these results`);
 
@@ -54,17 +80,17 @@ export async function lockResultsFolder(path: string): Promise<ResultsFolder> {
 function createWritable(path: string, isNew: boolean): string {
   try {
     const folder = isNew ? createNew(path) : path;
-    mkdirSync(folder, { recursive: true });
+    createFolder(folder);
     accessSync(folder, constants.W_OK);
     return folder;
   } catch (error) {
-    throw new UsageError(`results cannot be written to ${path}: ${(error as Error).message}`);
+    throw new UsageError(`results cannot be written to ${path}: ${describeCause(error as Error)}`);
   }
 }
 
 /** Adds a number to the name if another suite began in the same second. */
 function createNew(path: string): string {
-  mkdirSync(dirname(path), { recursive: true });
+  createFolder(dirname(path));
   for (let n = 1; ; n++) {
     const name = n === 1 ? path : `${path}-${n}`;
     try {

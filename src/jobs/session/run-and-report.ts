@@ -76,14 +76,13 @@ export async function runAndReport(
     storeResults(request, completed);
     reserveSpace(folder);
   });
-  const ended = await runAndShow(request, begin, say, signal);
+  const ended = await runAndShow(request, begin, say, signal).finally(() => releaseSpace(folder));
   const results = (gate && tryToDiagnose(() => addProvedChecks({ ...about, results: ended }), say)) ?? ended;
   const patch =
     patchSetup && tryToDiagnose(() => tryToPatch(folder, { ...about, results }, patchSetup, say), say);
   const suite = { ...about, ...patch, results };
 
   const hasReports = tryToWrite(() => {
-    releaseSpace(folder);
     storeResults({ ...request, about: { ...about, ...patch } }, results);
     writeReports(folder, suite, { experiments, previous: gate?.baseline });
   }, say);

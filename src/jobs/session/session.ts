@@ -24,7 +24,12 @@ import { checkRuns } from './check-runs.ts';
 import type { Gate } from './gate-options.ts';
 import { prepareWorkers } from './parallel/workers.ts';
 import { type DriverRequest, prepareDriver } from './prepare-driver.ts';
-import { createResultsFolder, lockResultsFolder, refuseUsedFolder } from './results-folder.ts';
+import {
+  createResultsFolder,
+  lockResultsFolder,
+  refuseUsedFolder,
+  removePreparations,
+} from './results-folder.ts';
 import type { EndedSuite } from './run-and-report.ts';
 
 export interface SessionRequest {
@@ -85,6 +90,7 @@ export async function openSession(
       ? await lockResultsFolder(resolve(out))
       : await createResultsFolder(out, request.what.replaceAll(/[^\w.-]+/g, '-'), now),
   );
+  if (!isResumed) cleanUp.defer(() => removePreparations(path));
   return {
     folder: path,
     seed,

@@ -5,7 +5,7 @@ import { writeWholeFile } from '../../base/write-files.ts';
 import { type UpgradeRequest, upgradeRequest } from '../formats/upgrade-json.ts';
 import { readStored } from './stored-file.ts';
 
-const fileName = 'upgrade.json';
+export const upgradeFileName = 'upgrade.json';
 const version = 'kafka-chaos/upgrade/1';
 
 /**
@@ -13,10 +13,13 @@ const version = 'kafka-chaos/upgrade/1';
  * @throws UsageError if the file is damaged, or of a newer version
  */
 export function readUpgradeRequest(folder: string): UpgradeRequest | undefined {
-  const path = join(folder, fileName);
+  const path = join(folder, upgradeFileName);
   return existsSync(path) ? readStored(path, upgradeRequest, version) : undefined;
 }
 
 export function writeUpgradeRequest(folder: string, request: UpgradeRequest): void {
-  writeWholeFile(join(folder, fileName), `${JSON.stringify({ schema: version, ...request }, null, 2)}\n`);
+  writeWholeFile(
+    join(folder, upgradeFileName),
+    `${JSON.stringify({ schema: version, ...request }, null, 2)}\n`,
+  );
 }

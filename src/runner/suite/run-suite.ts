@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { explainError } from '../../base/defect.ts';
 import { causes, isDiskFull, StartError, UsageError } from '../../base/errors.ts';
 import { maskLines, maskText } from '../../base/secrets/mask-text.ts';
-import { writeWholeFile } from '../../base/write-files.ts';
+import { removeFiles, writeWholeFile } from '../../base/write-files.ts';
 import { runFolder } from '../../judge/formats/run-folder.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { type Result, type Results, serializeSuite } from '../../judge/formats/suite-json.ts';
@@ -186,7 +186,11 @@ export async function runSuite(
   // The service in such a cluster can still revise a result.
   await driver.removeIdle?.();
   const hasRun = results.some(({ run }) => run !== undefined);
-  if (usageError !== undefined && !hasRun && stopReason === undefined) throw usageError;
+  if (usageError !== undefined && !hasRun && stopReason === undefined) {
+    // A refused request has no results, and the corrected one needs an empty folder.
+    removeFiles(results.map((each) => join(folder, each.folder)));
+    throw usageError;
+  }
 
   const reached = new Set(results.map(({ index }) => index));
   for (const each of planned.filter(({ index }) => !reached.has(index))) {

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { addChecksum } from '../../../src/base/generated-file.ts';
 import { composeFile } from '../../../src/drivers/docker/compose-file.ts';
 import { nodeProperties } from '../../../src/drivers/docker/configuration.ts';
 import { toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
@@ -202,5 +203,5 @@ test.each<[Mode, string]>([
 ])('the ready-made compose/%s-%s.yaml is up to date', (mode, kafkaVersion) => {
   const path = new URL(`../../../compose/${mode}-${kafkaVersion}.yaml`, import.meta.url);
   const stale = `stale; write it again: npm run chaos -- compose --mode ${mode} --kafka ${kafkaVersion}`;
-  expect(readFileSync(path, 'utf8') === write(mode, kafkaVersion), stale).toBe(true);
+  expect(readFileSync(path, 'utf8') === addChecksum(write(mode, kafkaVersion), 'yaml'), stale).toBe(true);
 });

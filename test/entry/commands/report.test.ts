@@ -24,6 +24,16 @@ test('says in one sentence that a report cannot be written', async () => {
   await expect(written).rejects.toThrow(`cannot write ${place}/summary.md: illegal operation on a directory`);
 });
 
+test('overwrites no report of another program in a folder that only has results below it', async () => {
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  writeResults(join(place, 'monday'), literalResults([literalResult()]));
+  writeFileSync(join(place, 'junit.xml'), 'ours');
+  await expect(report({ dir: [place] }, terminalOf())).rejects.toThrow('junit.xml already exists');
+  expect(readFileSync(join(place, 'junit.xml'), 'utf8')).toBe('ours');
+  rmSync(join(place, 'junit.xml'));
+  for (const _ of ['writes', 'replaces']) expect(await report({ dir: [place] }, terminalOf())).toBe(0);
+});
+
 test('reports the missing shards if only one is combined', async () => {
   vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
   const shard = { ...literalResults([literalResult()]), shard: { index: 1, of: 2 } };

@@ -1,8 +1,9 @@
 /** What a night prints, repeats and leaves for `--last-failed`. Only the runs themselves are made up. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { UsageError } from '../../../src/base/errors.ts';
 import { readGate } from '../../../src/jobs/session/gate-options.ts';
 import { findLastFailed } from '../../../src/jobs/session/last-failed.ts';
 import { trackRepetitions } from '../../../src/jobs/session/repetitions.ts';
@@ -69,6 +70,27 @@ async function night(
   const answer = answerNight(ended.suite, ended.compared);
   return { ...ended, said, answer, wholePlan };
 }
+
+test('a request that the first run refuses leaves its folder empty', async () => {
+  vi.mocked(runExperiment).mockImplementation(async (_, { folder }) => {
+    writeFileSync(join(folder, 'history.ndjson'), '');
+    throw new UsageError('Kafka has no such setting');
+  });
+  const [out, wholePlan] = [join(since, 'night'), [plan('broker-crashes', 0)]];
+  const start = async () => {
+    const gate = readGate({ since, out }, wholePlan, quiet);
+    await using session = await openSession(
+      { what: 'ours', out, seed: 1 },
+      quiet,
+      new AbortController().signal,
+    );
+    const driver = { kafkaVersion: '3.9.2', findOtherClusters: async () => [] };
+    const begin = () => ({ say: quiet, progress: quiet, end: quiet }) as never;
+    await session.run(wholePlan, driver as never, { gate, begin });
+  };
+  await expect(start()).rejects.toThrow('no such setting');
+  expect(readdirSync(out)).toEqual([]);
+});
 
 const [first, second] = ['service-is-deployed', 'disk-is-slow'];
 const used = { earlierFailures: [first] };

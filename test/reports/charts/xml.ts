@@ -6,7 +6,7 @@ export function parsedXml(xml: string): { elements: string[]; texts: string[] } 
   const elements: string[] = [];
   const texts: string[] = [];
   const open: string[] = [];
-  const token = /<\/([\w-]+)>|<([\w-]+)((?:\s+[\w:-]+="[^"<]*")*)\s*(\/?)>|([^<]+)/gy;
+  const token = /<\/([\w-]+)>|<([\w-]+)((?:\s+[\w:-]+="[^"<]*")*)\s*(\/?)>|([^<]+)|<!--[^-]*(?:-[^-]+)*-->/gy;
   let at = 0;
   for (const match of xml.matchAll(token)) {
     at = match.index + match[0].length;

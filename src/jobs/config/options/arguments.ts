@@ -1,5 +1,6 @@
 /** The experiments and files that arguments and options name. */
 import { nameInErrors, UsageError } from '../../../base/errors.ts';
+import { addChecksum, refuseForeignFile } from '../../../base/generated-file.ts';
 import { readTextFile as readText, type TextFileOptions } from '../../../base/text/read-text-file.ts';
 import { writeFiles } from '../../../base/write-files.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
@@ -34,5 +35,11 @@ export function writeOutputFiles(...args: Parameters<typeof writeFiles>): void {
   }
 }
 
-/** @throws UsageError if the file cannot be written */
-export const writeTextFile = (path: string, content: string): void => writeOutputFiles([{ path, content }]);
+/**
+ * Writes Markdown or SVG. It replaces only a file that kafka-chaos has written, and nobody has edited.
+ * @throws UsageError if another file is there, or if the file cannot be written
+ */
+export function writeTextFile(path: string, content: string): void {
+  refuseForeignFile(path);
+  writeOutputFiles([{ path, content: addChecksum(content, 'xml') }]);
+}

@@ -10,9 +10,9 @@ import { listResults, type Results, suiteSchema, suiteSchemaVersion } from '../.
 import { findFoldersWith, mergeResults } from '../../storage/read-results.ts';
 import { readStored } from '../../storage/stored-file.ts';
 
-const fileName = 'baseline.json.gz';
+export const baselineFileName = 'baseline.json.gz';
 
-export const findStoredBaselines = (folder: string): string[] => findFoldersWith([fileName], folder);
+export const findStoredBaselines = (folder: string): string[] => findFoldersWith([baselineFileName], folder);
 
 /**
  * @param folders the parts of one night. Shards have the same baseline, unless one of them could not fetch
@@ -21,7 +21,7 @@ export const findStoredBaselines = (folder: string): string[] => findFoldersWith
  */
 export function readStoredBaseline(folders: readonly string[]): Results {
   const all = folders.map((each) =>
-    listResults(readStored(join(each, fileName), suiteSchema, suiteSchemaVersion)),
+    listResults(readStored(join(each, baselineFileName), suiteSchema, suiteSchemaVersion)),
   );
   const filled = all.filter(({ results, excluded = [] }) => results.length + excluded.length > 0);
   const damaged = [...new Set(all.flatMap((each) => each.damaged ?? []))];
@@ -29,7 +29,7 @@ export function readStoredBaseline(folders: readonly string[]): Results {
 }
 
 export function storeBaseline(folder: string, { results: runs, ...about }: Results): void {
-  const path = join(folder, fileName);
+  const path = join(folder, baselineFileName);
   const suite = { schema: suiteSchemaVersion, ...about, kafkaVersion: '', planned: [], runs };
   writeWholeFile(path, gzipSync(JSON.stringify(suite)));
 }
