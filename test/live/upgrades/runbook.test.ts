@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { resultsFolder, start } from '../program.ts';
+import { listJvms } from './runbook/machines.ts';
+import { isNeighbour, startNeighbours } from './runbook/neighbours.ts';
 import { hireOperator, type Node } from './runbook/operator.ts';
 import { rehearse } from './runbook/rehearse.ts';
 import * as shop from './runbook/shop.ts';
@@ -50,6 +52,8 @@ describe('with SASL, ACLs and two log directories', { timeout }, () => {
     await operator.goBack(/metadata was copied/, /Start the KRaft controllers/);
     expect(await listRunningVersions(nodes)).toEqual({ 'ZooKeeper server': ['3.9.2'], broker: ['3.9.2'] });
     await expectNothingLost();
+    for (const { machine } of nodes.filter(({ role }) => role === 'controller'))
+      expect(await machine.run('ls metadata/*/meta.properties')).toMatch(/^metadata\/rolled-back-\S+\n$/);
     // Only a second copy can bring this topic to KRaft.
     await shop.createDefaultTopic('between-attempts');
     await trade(30);
@@ -92,6 +96,7 @@ async function prepareTeam(team: Team, runbook: string) {
     if (task.result?.state === 'fail') await saveLogs(nodes);
   }, 120_000);
   await expect.poll(shop.countBrokers, { timeout: 120_000, interval: 1_000 }).toBe(3);
+  const expectNeighboursUntouched = await startNeighbours(nodes, team.versions[0]!);
   await shop.openShop(team.overrides);
   const orders: string[] = [];
   let stored: unknown;
@@ -108,6 +113,7 @@ async function prepareTeam(team: Team, runbook: string) {
     expect(await shop.readOrders()).toEqual(orders.toSorted());
     expect(await shop.readOffsetsAndAcls()).toEqual(stored);
     await expect(shop.writeAsShop('salaries', 'forged')).rejects.toThrow(/Topic authorization failed/);
+    await expectNeighboursUntouched();
   }
   await trade(10);
   return { nodes, operator: await hireOperator(runbook, nodes), trade, expectNothingLost };
@@ -120,12 +126,12 @@ async function saveLogs(nodes: Node[]) {
   console.log(`The logs of the machines are in ${logs}`);
 }
 
-/** By role. A role whose machines run no JVM is missing. */
+/** By role. A role whose machines run no JVM of the team is missing. */
 async function listRunningVersions(nodes: Node[]) {
   const versions: Record<string, string[]> = {};
   for (const { machine, role } of nodes) {
-    const commands = await machine.run('cat /proc/[0-9]*/cmdline 2> /dev/null || true');
-    const version = /\/opt\/kafka-([\d.]+)\/\S*libs/.exec(commands)?.[1] ?? 'none';
+    const commands = (await listJvms(machine)).filter((jvm) => !isNeighbour(jvm)).map((jvm) => jvm.command);
+    const version = /\/opt\/kafka-([\d.]+)\/\S*libs/.exec(commands.join(' '))?.[1] ?? 'none';
     versions[role] = [...new Set(versions[role]).add(version)];
   }
   return Object.fromEntries(Object.entries(versions).filter(([, found]) => `${found}` !== 'none'));

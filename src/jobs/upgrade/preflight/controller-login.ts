@@ -25,7 +25,7 @@ export function checkControllerLogin(settings: Properties, { mode }: Upgrade): S
 /** The obvious choice for the new listener is the mechanism that the brokers already use. */
 function warnAgainstScram(settings: Properties): SetupProblem[] {
   if (!settings['sasl.mechanism.inter.broker.protocol']?.startsWith('SCRAM')) return [];
-  const remedy = 'use mutual TLS or PLAIN on the new controller listener';
+  const remedy = 'use mutual TLS, or PLAIN over TLS, on the new controller listener';
   return [
     {
       severity: 'required',

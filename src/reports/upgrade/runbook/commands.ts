@@ -1,4 +1,4 @@
-/** The commands of the runbook, for a POSIX shell. test/live/upgrades/runbook.test.ts executes them. */
+/** The commands of the runbook, for a POSIX shell on Linux. test/live/upgrades/runbook.test.ts executes them. */
 
 import { migrationGates } from '../../../model/cluster/migration.ts';
 import type { Check } from './blocks.ts';
@@ -16,7 +16,13 @@ export const listBrokers = connect('kafka-broker-api-versions.sh');
 
 export const startKafka = (version: string): string => `start_kafka "${getInstallation(version)}"`;
 
-export const stopKafka = 'stop_kafka';
+export const stopKafka = (role: 'broker' | 'controller'): string => `stop_kafka ${role}`;
+
+export const isRunningVersion = (version: string): Check => ({
+  meaning: `This node runs Kafka ${version}.`,
+  command: 'read_version',
+  output: version,
+});
 
 export const areReplicasInSync: Check = {
   meaning: 'All replicas are in sync.',
@@ -52,7 +58,7 @@ export const canUseZooKeeper: Check = {
 
 /** Kafka would accept the placeholder as a password. @returns no check if the lines have none */
 export function hasNoPlaceholders(lines: readonly string[]): Check[] {
-  const pattern = '<(your|a new) ';
+  const pattern = '<(your|a new|the) ';
   if (!lines.some((line) => new RegExp(pattern).test(line))) return [];
   return [
     { meaning: 'All placeholders are replaced.', command: `grep -cE '${pattern}' "$CONFIG"`, output: '0' },

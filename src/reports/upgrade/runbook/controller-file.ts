@@ -13,13 +13,16 @@ import { inFile } from './variables.ts';
 /** By the comment above them. */
 export type SettingGroups = Readonly<Record<string, Properties>>;
 
+/** A subdirectory can be moved aside even if METADATA_DIR is a mount point. Also valid in a shell. */
+export const metadataLog = `${inFile('METADATA_DIR')}/current`;
+
 /** What any connection of a node can need. */
 const securityKeys = /^(ssl|sasl|config\.providers|security\.providers)\b/;
 
 /** @param brokers their file before the migration */
 export function describeControllerFile(
   brokers: Properties,
-  { name, settings, user }: ControllerListener,
+  { name, settings, keyStore, user }: ControllerListener,
   request: UpgradeRequest,
 ): SettingGroups {
   const interBroker = findInterBrokerListener(brokers);
@@ -31,9 +34,10 @@ export function describeControllerFile(
       'process.roles': 'controller',
       'node.id': inFile('NODE_ID'),
       'controller.quorum.voters': inFile('VOTERS'),
-      'log.dirs': inFile('METADATA_DIR'),
+      'log.dirs': metadataLog,
       listeners: `${name}://${inFile('CONTROLLER_ADDRESS')}`,
       ...settings,
+      ...keyStore,
     },
     'ZooKeeper, until the migration is finalized': {
       [migrationKey]: 'true',

@@ -1,25 +1,36 @@
 /**
  * The listener on which brokers reach the new controllers. As in the rehearsal, its login is PLAIN: SCRAM
- * cannot work before there is a quorum, and one known user is all that super.users needs.
+ * cannot work before there is a quorum, and one known user is all that super.users needs. TLS keeps that
+ * login from being weaker than the one between the brokers.
  */
 
 import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { applyEdit, type Edit, type Properties } from '../../../model/cluster/edit.ts';
-import { defaultProtocols, findInterBrokerListener, splitNames } from '../../../model/cluster/listeners.ts';
+import {
+  defaultProtocols,
+  findInterBrokerListener,
+  findListenerProtocol,
+  splitNames,
+} from '../../../model/cluster/listeners.ts';
 import { listFindings } from './outline.ts';
 import { removeKeys, selectKeys, showValue } from './properties.ts';
 import { readBrokerSettings } from './stored-settings.ts';
+import { inFile } from './variables.ts';
 
 export interface ControllerListener {
   name: string;
   /** What brokers and controllers both need for it. */
   settings: Properties;
+  /** What only the controllers need, if the listener cannot use the brokers' own TLS settings. */
+  keyStore?: Properties;
   /** The user that all nodes log in as; missing without a login, or if the team has its own listener. */
   user?: string;
 }
 
 export const newPassword = '<a new password>';
+const storePassword = '<the password of this store>';
 const user = 'kraft-node';
+const mechanismKey = 'sasl.mechanism.controller.protocol';
 const mapKey = 'listener.security.protocol.map';
 
 export const getPrefix = (listener: string): string => `listener.name.${listener.toLowerCase()}.`;
@@ -27,17 +38,18 @@ export const getPrefix = (listener: string): string => `listener.name.${listener
 /** The settings of a controller listener that the user's file already has, apart from its protocol. */
 function selectOwnListener(brokers: Properties): Properties {
   const [name] = splitNames(brokers['controller.listener.names']);
-  const keys = ['controller.listener.names', 'sasl.mechanism.controller.protocol'];
+  const keys = ['controller.listener.names', mechanismKey];
   return name ? selectKeys(brokers, (key) => keys.includes(key) || key.startsWith(getPrefix(name))) : {};
 }
+
+const listOtherProtocols = (map: string, listener: string): string[] =>
+  map.split(',').filter((entry) => entry.split(':')[0]!.trim().toUpperCase() !== listener);
 
 /** A broker that uses ZooKeeper does not start with a controller listener, except in migration mode. */
 export function removeControllerListener(brokers: Properties): Edit {
   const [name] = splitNames(brokers['controller.listener.names']);
   if (!name) return {};
-  const others = brokers[mapKey]
-    ?.split(',')
-    .filter((entry) => entry.split(':')[0]!.trim().toUpperCase() !== name);
+  const others = brokers[mapKey] === undefined ? undefined : listOtherProtocols(brokers[mapKey], name);
   return {
     ...removeKeys(selectOwnListener(brokers), /./),
     ...removeKeys(brokers, /^controller\.quorum\.(voters|bootstrap\.servers)$/),
@@ -51,11 +63,14 @@ export function chooseControllerListener(request: UpgradeRequest): ControllerLis
   );
   const brokers = corrections.reduce<Properties>(applyEdit, readBrokerSettings(request));
   const [own] = splitNames(brokers['controller.listener.names']);
-  if (own)
-    return {
-      name: own,
-      settings: { ...selectKeys(brokers, (key) => key === mapKey), ...selectOwnListener(brokers) },
-    };
+  if (!own) return createListener(brokers);
+  const settings = { ...selectKeys(brokers, (key) => key === mapKey), ...selectOwnListener(brokers) };
+  const isChangedToPlain = corrections.some((edit) => edit[mechanismKey] === 'PLAIN');
+  const isExposed = isChangedToPlain && findListenerProtocol(brokers, own) === 'SASL_PLAINTEXT';
+  return isExposed ? addTls({ name: own, settings }) : { name: own, settings };
+}
+
+function createListener(brokers: Properties): ControllerListener {
   const protocols = brokers[mapKey] ?? defaultProtocols;
   // With ZooKeeper, this name often belongs to the control plane listener.
   const name = splitNames(protocols).some((entry) => /^CONTROLLER\s*:/.test(entry)) ? 'KRAFT' : 'CONTROLLER';
@@ -70,18 +85,48 @@ export function chooseControllerListener(request: UpgradeRequest): ControllerLis
   const prefix = getPrefix(name);
   const settings = {
     ...declare(hasTls ? 'SASL_SSL' : 'SASL_PLAINTEXT'),
-    'sasl.mechanism.controller.protocol': 'PLAIN',
+    [mechanismKey]: 'PLAIN',
     [`${prefix}sasl.enabled.mechanisms`]: 'PLAIN',
     [`${prefix}plain.sasl.jaas.config`]: `org.apache.kafka.common.security.plain.PlainLoginModule required username="${user}" password="${newPassword}" user_${user}="${newPassword}";`,
-    ...(hasTls && copyTlsSettings(brokers, getPrefix(interBroker.name), prefix)),
+    ...(hasTls && copyTlsSettings(brokers, prefix)),
   };
-  return { name, settings, user };
+  const hidesPasswords =
+    interBroker.protocol === 'SASL_PLAINTEXT' && brokers['sasl.mechanism.inter.broker.protocol'] !== 'PLAIN';
+  return hidesPasswords ? addTls({ name, settings, user }) : { name, settings, user };
 }
 
-/** The nodes log in with a password, so the new listener does not ask for their certificates. */
-const copyTlsSettings = (brokers: Properties, from: string, to: string): Properties =>
-  Object.fromEntries(
-    Object.entries(brokers)
-      .filter(([key]) => key.startsWith(`${from}ssl.`) && !key.endsWith('client.auth'))
-      .map(([key, value]) => [key.replace(from, to), showValue(key, value)]),
-  );
+/** Sets every key, because the listener would inherit the others from the stores of the brokers' clients. */
+function addTls(listener: ControllerListener): ControllerListener {
+  const { name, settings } = listener;
+  const ssl = `${getPrefix(name)}ssl`;
+  const describeStore = (kind: string, location: string): Properties => ({
+    [`${ssl}.${kind}.type`]: 'PKCS12',
+    [`${ssl}.${kind}.location`]: location,
+    [`${ssl}.${kind}.password`]: storePassword,
+  });
+  const others = listOtherProtocols(settings[mapKey] ?? defaultProtocols, name);
+  return {
+    ...listener,
+    settings: {
+      ...settings,
+      [mapKey]: [...others, `${name}:SASL_SSL`].join(),
+      ...describeStore('truststore', inFile('CONTROLLER_TRUST_STORE')),
+    },
+    keyStore: {
+      ...describeStore('keystore', inFile('CONTROLLER_KEY_STORE')),
+      [`${ssl}.key.password`]: storePassword,
+    },
+  };
+}
+
+/** If the inter-broker listener asks for certificates, the new listener does too, besides the password. */
+function copyTlsSettings(brokers: Properties, prefix: string): Properties {
+  const { name, protocol } = findInterBrokerListener(brokers);
+  const from = getPrefix(name);
+  // Without the prefix of a listener, this setting does not apply to SASL_SSL.
+  const clientAuth = protocol === 'SSL' ? brokers['ssl.client.auth'] : undefined;
+  const copies = Object.entries(brokers)
+    .filter(([key]) => key.startsWith(`${from}ssl.`))
+    .map(([key, value]) => [key.replace(from, prefix), showValue(key, value)]);
+  return { ...(clientAuth && { [`${prefix}ssl.client.auth`]: clientAuth }), ...Object.fromEntries(copies) };
+}

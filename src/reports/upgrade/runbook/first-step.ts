@@ -2,7 +2,7 @@
 
 import { capitalize } from '../../risks.ts';
 import { type Block, type Check, check, type Instructions, place, text } from './blocks.ts';
-import { areReplicasInSync, canUseZooKeeper, topicsTool } from './commands.ts';
+import { areReplicasInSync, canUseZooKeeper, isRunningVersion, topicsTool } from './commands.ts';
 import { findStepOfFinding, listFindings } from './outline.ts';
 import type { StepContext } from './step-context.ts';
 
@@ -44,6 +44,8 @@ export function checkCluster({ request }: StepContext): Instructions {
       text(
         `Go through "Check in production" in the report.${isMigration ? " Back up ZooKeeper's data directory." : ''}`,
       ),
+      place('each broker'),
+      ...check(isRunningVersion(request.from)),
       place('one broker'),
       ...check(...ofPartitions),
       text(

@@ -2,6 +2,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these placeholders are those of the shell
 
 import type { Properties } from '../../../model/cluster/edit.ts';
+import { processFunctions, stopZooKeeperFunction } from './processes.ts';
 import { isUsed } from './variables.ts';
 
 /** Kafka's script would open the port to the network, without a login. */
@@ -26,15 +27,15 @@ export function declareFunctions(code: string, brokers: Properties): string[] {
   const hasMetrics = isUsed('read_metric', code);
   return [
     '',
-    "# Run these two as Kafka's user. If systemd runs the node, let them call systemctl instead,",
-    '# and give the unit the installation in $1 and the options below.',
+    "# Run these functions as Kafka's user.",
+    ...processFunctions,
+    ...(isUsed('stop_zookeeper', code) ? [stopZooKeeperFunction] : []),
+    '# With systemd, call systemctl instead, and give the unit the installation in $1 and these options.',
     'start_kafka() {',
+    '  require_stopped || return',
     ...(hasMetrics ? openLocalJmx : []),
     `  KAFKA_HEAP_OPTS="$HEAP_OPTS" KAFKA_OPTS="$JVM_OPTS${hasMetrics ? ' $JMX' : ''}" "$1/bin/kafka-server-start.sh" -daemon "$CONFIG"`,
     '}',
-    '# This stops EVERY Kafka process on the machine. Replace it if two nodes share one.',
-    // Its exit status is the same if no process is left, and if it is not allowed to stop one.
-    "stop_kafka() { until kafka-server-stop.sh | grep -q 'No kafka server'; do sleep 1; done; }",
     ...(isUsed('zk', code) ? declareZooKeeperShell(brokers) : []),
     ...(hasMetrics ? readMetric : []),
   ];

@@ -6,7 +6,7 @@ import { areReplicasInSync, passGate, topicsTool } from './commands.ts';
 import { formatDiff, removeKeys } from './properties.ts';
 import { type NodeKind, restartNodes } from './restart.ts';
 import { returnToZooKeeper } from './return-to-zookeeper.ts';
-import { removeControllers, startControllers } from './start-controllers.ts';
+import { moveMetadataAside, startControllers } from './start-controllers.ts';
 import type { StepContext, StepWriter } from './step-context.ts';
 
 export const migrationSteps = {
@@ -41,21 +41,25 @@ function enterMigrationMode(context: StepContext): Instructions {
       text(
         'If replicas stay out of sync, search the logs of the other brokers for "A metric named". Such a broker can no longer change an ISR, so restart it next.',
       ),
-      ...removeControllers(),
+      place('each controller'),
+      ...moveMetadataAside(),
     ],
   };
 }
 
 function checkCopy({ brokers }: StepContext): Instructions {
-  const topic = 'kraft-migration-check';
+  // The option is a regular expression, except with --create.
+  const onlyTopic = '--topic "\\Q$CHECK_TOPIC\\E"';
+  const receipt = '"$CHECK_TOPIC.created"';
+  const deleteTopic = [
+    text('Delete the topic. The command does nothing unless you have created the topic above:'),
+    shell(`[ -e ${receipt} ] &&`, `  ${topicsTool} --delete ${onlyTopic} &&`, `  rm ${receipt}`),
+  ];
   const canDelete = brokers['delete.topic.enable']?.toLowerCase() !== 'false';
   return {
     blocks: [
       text(
         'The controllers now manage the cluster, and write every change to ZooKeeper too (dual write). You can stay in this state until you trust the controllers.',
-      ),
-      text(
-        'If the new topic cannot be created or gets no leader, the controllers cannot send requests to the brokers. Follow the way back at once.',
       ),
       place('one controller'),
       ...check(passGate('copied', 'The metadata was copied.'), {
@@ -64,20 +68,26 @@ function checkCopy({ brokers }: StepContext): Instructions {
         output: '1',
       }),
       text('Create a topic:'),
-      shell(`${topicsTool} --create --if-not-exists --topic ${topic}`),
+      shell(`${topicsTool} --create \\`, `  --topic "$CHECK_TOPIC" $CHECK_TOPIC_OPTIONS && touch ${receipt}`),
+      text(
+        'If Kafka rejects the topic, for example because it violates your topic policy or already exists, the migration has not failed. Change `CHECK_TOPIC` or `CHECK_TOPIC_OPTIONS`, and repeat the command.',
+      ),
       ...check(
         {
           meaning: 'The new topic has reached ZooKeeper.',
-          command: `zk get /brokers/topics/${topic} | grep -c topic_id`,
+          command: 'zk get "/brokers/topics/$CHECK_TOPIC" | grep -c topic_id',
           output: '1',
         },
         {
           meaning: 'It has reached the brokers.',
-          command: `${topicsTool} --describe --topic ${topic} | grep -c 'Partition: 0.*Leader: [0-9]'`,
+          command: `${topicsTool} --describe ${onlyTopic} | grep -c 'Partition: 0.*Leader: [0-9]'`,
           output: '1',
         },
       ),
-      ...(canDelete ? [text('Delete the topic:'), shell(`${topicsTool} --delete --topic ${topic}`)] : []),
+      text(
+        'If the creation timed out, or if the topic was created but has no leader after a minute, the controllers and the brokers cannot reach each other. Only then, follow the way back at once.',
+      ),
+      ...(canDelete ? deleteTopic : []),
     ],
     wayBack: [],
   };
@@ -116,7 +126,7 @@ function shutDownZooKeeper(): Instructions {
         'Kafka no longer needs ZooKeeper. Skip this step if another application or another Kafka cluster still uses it.',
       ),
       place('each ZooKeeper server'),
-      shell('zookeeper-server-stop.sh'),
+      shell('stop_zookeeper'),
       place('one broker'),
       ...check(areReplicasInSync),
     ],

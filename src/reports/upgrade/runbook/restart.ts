@@ -7,6 +7,7 @@ import {
   isBrokerRunning,
   isControllerCaughtUp,
   isInstalled,
+  isRunningVersion,
   startKafka,
   stopKafka,
 } from './commands.ts';
@@ -32,6 +33,9 @@ const checks: Record<NodeKind, Check[]> = {
 
 export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }: Restart): Instructions {
   const copy = `"$CONFIG.before-step-${number}"`;
+  const restoreFile = `cp -p "$CONFIG" "$CONFIG.undone-step-${number}" && mv ${copy} "$CONFIG"`;
+  const restart = (version: string): string =>
+    `${stopKafka(kind === 'controller' ? kind : 'broker')} && ${startKafka(version)}`;
   const edit: Block[] = [
     text('Keep a copy of its file:'),
     // A second attempt must not overwrite the copy.
@@ -51,13 +55,13 @@ export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }:
           ]),
       ...(diff.length === 0 ? [] : edit),
       text(`Restart the ${kind}:`),
-      shell(stopKafka, startKafka(to)),
-      ...check(...checks[kind]),
+      shell(restart(to)),
+      ...check(isRunningVersion(to), ...checks[kind]),
     ],
     wayBack: [
       place(`each ${kind} that you have changed, one at a time`),
-      shell(...(diff.length === 0 ? [] : [`mv ${copy} "$CONFIG"`]), stopKafka, startKafka(from)),
-      ...check(...checks[kind]),
+      shell(...(diff.length === 0 ? [] : [restoreFile]), restart(from)),
+      ...check(isRunningVersion(from), ...checks[kind]),
     ],
   };
 }

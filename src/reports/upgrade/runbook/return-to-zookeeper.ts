@@ -14,10 +14,10 @@ export const returnToZooKeeper = (): Block[] => [
     'If this check does not pass within a minute, go on anyway. The changes that have not reached ZooKeeper are then lost.',
   ),
   text(
-    'From the next command until `/controller` is deleted, the cluster has no controller and cannot elect leaders. Open a shell on a broker now, and have its commands ready.',
+    'From the next command until `/controller` is deleted, the cluster has no controller and cannot elect leaders. Disable the automatic restart of the controllers, open a shell on a broker now, and have its commands ready.',
   ),
   place('each controller, all at once'),
-  shell(stopKafka),
+  shell(stopKafka('controller')),
   place('one broker, immediately'),
   text(
     "Raise ZooKeeper's controller epoch above that of KRaft, or partitions may be left without a leader (KAFKA-20488). Then delete the two znodes, so that a broker becomes the controller:",

@@ -126,7 +126,7 @@ function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Sec
     title: 'Variables',
     blocks: [
       text(
-        'Fill in the variables, and save one `variables.sh` for each node. Load it in every shell, with `. ./variables.sh`. If a node has further environment variables, such as `LOG_DIR` or `JMX_PORT`, add them to `start_kafka`.',
+        'The commands are for Linux. Fill in the variables, and save one `variables.sh` for each node. Load it in every shell, with `. ./variables.sh`. If a node has further environment variables, such as `LOG_DIR` or `JMX_PORT`, add them to `start_kafka`.',
       ),
       shell(...variables, ...functions),
       text(

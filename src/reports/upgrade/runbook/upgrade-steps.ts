@@ -47,7 +47,8 @@ function changeTopics({ request }: StepContext): Instructions {
     blocks: [
       place('one broker'),
       text('Save the present overrides:'),
-      shell(`${describe} > overrides-before.txt`),
+      // A second attempt must not overwrite the file.
+      shell(`[ -s overrides-before.txt ] || ${describe} > overrides-before.txt`),
       text(
         'Change the topics. Leave out a topic if that file shows that it only inherits the setting from the brokers.',
       ),

@@ -13,6 +13,9 @@ const ofCluster = {
   ZOOKEEPER_TLS_FILE: 'a file with your zookeeper.ssl.* settings, without config providers',
   VOTERS: '3 or 5 new controllers, as ID@HOST:PORT,ID@HOST:PORT; no broker may have these ids',
   CONTROLLER_PRINCIPALS: "the controllers' certificates after your mapping rules, as User:NAME;User:NAME",
+  CONTROLLER_TRUST_STORE: "the path of a PKCS12 trust store for the controllers' certificates",
+  CHECK_TOPIC: 'a topic that does not exist yet, with a name that your topic policy accepts',
+  CHECK_TOPIC_OPTIONS: 'the options that your topic policy requires, such as --replication-factor 3',
 };
 
 const ofNode = {
@@ -24,9 +27,12 @@ const ofNode = {
 
 const ofController = {
   CONTROLLER_ADDRESS: "this controller's HOST:PORT in VOTERS",
-  METADATA_DIR: 'a new, empty directory for the metadata log',
+  METADATA_DIR: 'a new directory for the metadata log',
+  CONTROLLER_KEY_STORE: "the path of a PKCS12 key store with this controller's certificate",
   CONTROLLER_JMX_PORT: 'a free port, on which the checks read metrics; only this machine can reach it',
 };
+
+const ofZooKeeper = { ZOOKEEPER_CONFIG: "the path of this server's zookeeper.properties or zoo.cfg" };
 
 type Variable = keyof (typeof ofCluster & typeof ofNode & typeof ofController);
 
@@ -52,8 +58,10 @@ export function declareVariables(code: string, versions: readonly string[], brok
     'The same for all nodes:': { ...Object.fromEntries(installations), ...ofCluster },
     'Different for each node:': ofNode,
     'Only for a controller:': ofController,
+    'Only for a ZooKeeper server:': ofZooKeeper,
   };
   const known: Record<string, string | undefined> = {
+    CHECK_TOPIC: 'kraft-migration-check',
     MIN_ISR: brokers['min.insync.replicas'],
     ZOOKEEPER: brokers['zookeeper.connect'],
     VOTERS: brokers['controller.quorum.voters'],

@@ -37,12 +37,6 @@ exec ${launch} "$class" "$@"`;
 const startDaemon = (main: string) => `mkdir -p "$LOG_DIR"
 LEVEL=INFO nohup ${launch} ${main} "$2" >> "$LOG_DIR/kafkaServer.out" 2>&1 < /dev/null &`;
 
-const stopDaemon = (main: string) => `for process in /proc/[0-9]*; do
-  grep -qzxF ${main} "$process/cmdline" 2> /dev/null && kill "\${process#/proc/}" && exit
-done
-echo No kafka server to stop
-exit 1`;
-
 const zooKeeper = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 
 /** @returns a shell script that writes the launchers */
@@ -51,9 +45,7 @@ export function writeLaunchers(folder: string) {
     ...Object.fromEntries(Object.entries(tools).map(([name, classes]) => [name, launchTool(classes)])),
     'kafka-run-class': runClass,
     'kafka-server-start': startDaemon('kafka.Kafka'),
-    'kafka-server-stop': stopDaemon('kafka.Kafka'),
     'zookeeper-server-start': startDaemon(zooKeeper),
-    'zookeeper-server-stop': stopDaemon(zooKeeper),
     'zookeeper-shell': `exec ${launch} org.apache.zookeeper.ZooKeeperMainWithTlsSupportForKafka -server "$@"`,
   };
   const write = (path: string, content: string) => `cat > ${path} <<'END'\n${content}\nEND`;

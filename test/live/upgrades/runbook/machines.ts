@@ -37,6 +37,16 @@ function openMachine(name: string): Machine {
   };
 }
 
+export async function listJvms(machine: Machine) {
+  const processes = await machine.run(
+    `for each in /proc/[0-9]*; do echo "\${each#/proc/} $(tr '\\0' ' ' < $each/cmdline)"; done 2> /dev/null`,
+  );
+  return Array.from(processes.matchAll(/^(\d+) (\S*java .*)/gm), ([, pid, command]) => ({
+    pid: Number(pid),
+    command: command!,
+  }));
+}
+
 /** @param ports by the name of each machine, the port that it publishes on this computer */
 export async function startMachines(versions: string[], ports: Record<string, number | undefined>) {
   await using stack = new AsyncDisposableStack();

@@ -1,6 +1,7 @@
 /** An operator who knows the machines, and otherwise does exactly what runbook.md says. */
 import { parse, stringify } from 'dot-properties';
 import { expect } from 'vitest';
+import { storePassword } from './certificates.ts';
 import type { Machine } from './machines.ts';
 
 export interface Node {
@@ -126,6 +127,7 @@ async function fillIn(code: string, node: Node, broker: Node) {
   return code
     .replaceAll(/\$\{([A-Z_]+)\}/g, (_, name) => values.get(name)!)
     .replaceAll('<a new password>', 'quorum-secret')
+    .replaceAll('<the password of this store>', storePassword)
     .replaceAll(/<your ([\w.-]+)>/g, (_, key) => ofBroker[key] ?? expect.fail(`no broker has ${key}`));
 }
 

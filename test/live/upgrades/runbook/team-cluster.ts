@@ -1,5 +1,6 @@
 /** A team's cluster with ZooKeeper, SASL, ACLs and two log directories, set up by hand. */
 import { expect } from 'vitest';
+import { installCertificates } from './certificates.ts';
 import { getInstallation, home, type Machine, startMachines } from './machines.ts';
 import type { Node } from './operator.ts';
 
@@ -65,8 +66,6 @@ export interface Team {
   zooKeeperProperties: string;
   /** The settings of its topics. */
   overrides?: Record<string, string>;
-  /** Puts further files on the machines. */
-  install?(machines: Machine[]): Promise<void>;
 }
 
 export const teamWithSasl: Team = {
@@ -90,7 +89,7 @@ export async function startTeamCluster(team: Team) {
     await machine.write(jaasFile, jaas);
     await machine.write('admin.properties', team.adminProperties);
   }
-  await team.install?.(machines);
+  await installCertificates(machines);
   const nodes = machines.map((machine) => describeNode(machine, versions));
   const runTool = (machine: Machine, command: string) =>
     machine.run(`KAFKA_OPTS=${jaasOption} ${getInstallation(versions[0]!)}/bin/${command}`);
@@ -127,11 +126,12 @@ function describeNode(machine: Machine, versions: string[]): Node {
     JVM_OPTS: jaasOption,
     VOTERS: controllerIds.map((each) => `${each}@controller-${each}:9093`).join(),
     CONTROLLER_PRINCIPALS: 'User:CN=controller',
-    NODE_ID: id,
-    CONFIG: config,
+    CONTROLLER_TRUST_STORE: `${home}/trusted.p12`,
+    ...(kind === 'zookeeper' ? { ZOOKEEPER_CONFIG: config } : { NODE_ID: id, CONFIG: config }),
     ...(kind === 'controller' && {
       CONTROLLER_ADDRESS: `${machine.name}:9093`,
       METADATA_DIR: `${home}/metadata`,
+      CONTROLLER_KEY_STORE: `${home}/own.p12`,
       CONTROLLER_JMX_PORT: '9999',
     }),
   };

@@ -1,13 +1,12 @@
 /** A team on an older Kafka, with mutual TLS between the brokers and to ZooKeeper, and a control plane. */
-import { home, type Machine } from './machines.ts';
-import { brokerIds, controllerIds, getClientPort, logDirectories, type Team } from './team-cluster.ts';
-
-const password = 'store-secret';
+import { storePassword } from './certificates.ts';
+import { home } from './machines.ts';
+import { getClientPort, logDirectories, type Team } from './team-cluster.ts';
 
 const useStores = (prefix: string) => `${prefix}ssl.keystore.location=${home}/own.p12
-${prefix}ssl.keystore.password=${password}
+${prefix}ssl.keystore.password=${storePassword}
 ${prefix}ssl.truststore.location=${home}/trusted.p12
-${prefix}ssl.truststore.password=${password}
+${prefix}ssl.truststore.password=${storePassword}
 `;
 
 export const teamWithTls: Team = {
@@ -47,25 +46,4 @@ ssl.clientAuth=want
 admin.enableServer=false
 authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
 ${useStores('').replaceAll('store.', 'Store.')}`,
-  install: installCertificates,
 };
-
-/** The machines of each kind share a certificate, and everybody trusts all three. */
-async function installCertificates(machines: Machine[]) {
-  const hosts = {
-    zookeeper: ['zookeeper'],
-    broker: brokerIds.map((id) => `broker-${id}`),
-    controller: controllerIds.map((id) => `controller-${id}`),
-  };
-  const [first] = machines as [Machine];
-  for (const [kind, names] of Object.entries(hosts)) {
-    const keytool = `keytool -storepass ${password} -alias ${kind}`;
-    await first.run(`${keytool} -keystore ${kind}.p12 -genkeypair -keyalg EC -dname CN=${kind} -ext SAN=${names.map((name) => `dns:${name}`)} &&
-      ${keytool} -keystore ${kind}.p12 -exportcert -rfc | ${keytool} -keystore trusted.p12 -importcert -noprompt`);
-  }
-  for (const machine of machines) {
-    const stores = { own: machine.name.split('-')[0], broker: 'broker', trusted: 'trusted' };
-    for (const [name, source] of Object.entries(stores))
-      await machine.run(`echo '${await first.run(`base64 ${source}.p12`)}' | base64 -d > ${name}.p12`);
-  }
-}

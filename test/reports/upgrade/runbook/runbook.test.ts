@@ -4,48 +4,25 @@ import { execFileSync } from 'node:child_process';
 import { parse } from 'dot-properties';
 import { describe, expect, test } from 'vitest';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
-import {
-  describeForRunbook,
-  listReplacedBySet,
-  maskFinding,
-} from '../../../../src/jobs/upgrade/runbook-input.ts';
-import type { UpgradeRequest } from '../../../../src/judge/formats/upgrade-json.ts';
-import type { Rehearsal } from '../../../../src/judge/verdicts/upgrade/rehearsal.ts';
-import { listControllerSettings } from '../../../../src/kafka/setup/broker-config.ts';
+import { listReplacedBySet } from '../../../../src/jobs/upgrade/runbook-input.ts';
 import { parseBrokerFile } from '../../../../src/kafka/setup/broker-file.ts';
-import { addHiddenSettings } from '../../../../src/kafka/setup/real-state.ts';
 import type { Properties } from '../../../../src/model/cluster/edit.ts';
-import { renderRunbookHtml, renderRunbookMarkdown } from '../../../../src/reports/upgrade/runbook/render.ts';
+import { renderRunbookHtml } from '../../../../src/reports/upgrade/runbook/render.ts';
 import { writeRunbook } from '../../../../src/reports/upgrade/runbook/runbook.ts';
+import {
+  findStep,
+  listCode,
+  migration,
+  rehearse,
+  render,
+  rolling,
+  withZooKeeper,
+  write,
+} from './runbooks.ts';
 
-const migration = { from: '3.9.2', to: '4.4.0', mode: 'zk-to-kraft', maxOutageMs: 1_000 } as const;
-const rolling = { ...migration, mode: 'kraft' } as const;
-const raised = { 'eligible.leader.replicas.version': '1', 'metadata.version': '33' };
-const withZooKeeper = { 'broker.id': '1', 'zookeeper.connect': 'zk:2181', listeners: 'PLAINTEXT://:9092' };
 const aclAuthorizer = { 'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer' };
 
-function rehearse(route: UpgradeRequest, settings: Properties, others = {}) {
-  const files = { brokerConfig: { path: 'server.properties', settings }, settingsAfter: {}, ...others };
-  const configuration = {
-    ...{ file: 'server.properties', kept: 0, replaced: [], leftOut: [], newDefaults: [] },
-    ...describeForRunbook(files),
-    controllerSettings: listControllerSettings(addHiddenSettings(files)),
-    preflight: { findings: inspectFiles(files, route).map(maskFinding), diff: [], notChecked: [] },
-  };
-  const report = { steps: [{ what: 'finalize', raised }] };
-  return { request: { ...route, configuration }, verdict: 'go', report } as unknown as Rehearsal;
-}
-
-const render = (rehearsal: Rehearsal) => renderRunbookMarkdown(writeRunbook(rehearsal));
-const write = (...args: Parameters<typeof rehearse>) => render(rehearse(...args));
 const listTitles = (runbook: string) => runbook.match(/(?<=^## Step \d+: ).*/gm);
-const findStep = (runbook: string, title: string) =>
-  runbook.split(/^## /m).find((step) => step.split('\n')[0]!.includes(title))!;
-const listCode = (markdown: string, language: string) =>
-  Array.from(
-    markdown.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)\\n\`\`\`$`, 'gms')),
-    ([, code]) => code!,
-  );
 const readControllerFile = (runbook: string) => parse(listCode(runbook, 'properties')[0]!);
 const readDiff = (runbook: string, title: string) =>
   listCode(findStep(runbook, title), 'diff')[0]!.split('\n');
@@ -74,6 +51,19 @@ describe('the steps', () => {
     const [first, ...changes] = listTitles(wholeWay)!.map((title) => findStep(wholeWay, title));
     for (const step of [first, ...changes]) expect(step).toMatch(/^# .* Prints /m);
     for (const step of changes) expect(step).toContain('### Way back');
+  });
+
+  test('check the running version after each start, and start a node only after it has stopped', () => {
+    const blocks = listCode(wholeWay, 'sh').slice(1);
+    const starts = blocks.flatMap((code, index) => {
+      const version = /start_kafka "\$KAFKA_(\w+)"/.exec(code)?.[1]?.replaceAll('_', '.');
+      return version ? [{ code, version, check: blocks[index + 1] }] : [];
+    });
+    expect(starts).toHaveLength(13);
+    for (const { code, version, check } of starts) {
+      expect(code).toMatch(/(stop_kafka \w+|format .*) &&\s+start_kafka/);
+      expect(check).toContain(`Prints ${version}.\nread_version`);
+    }
   });
 
   test('keep the old protocol until all brokers have the new version', () => {
@@ -134,7 +124,7 @@ describe('the controllers', () => {
       process.roles=controller
       node.id=\${NODE_ID}
       controller.quorum.voters=\${VOTERS}
-      log.dirs=\${METADATA_DIR}
+      log.dirs=\${METADATA_DIR}/current
       listeners=CONTROLLER://\${CONTROLLER_ADDRESS}
       controller.listener.names=CONTROLLER
       listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT
@@ -183,6 +173,7 @@ describe('the controllers', () => {
     const password = 'listener.name.controller.ssl.key.password';
     expect(readControllerFile(runbook)).toMatchObject({
       'listener.security.protocol.map': 'INTERNAL:SSL,CONTROLLER:SASL_SSL',
+      'listener.name.controller.ssl.client.auth': 'required',
       [password]: '<your listener.name.internal.ssl.key.password>',
     });
     expect(readDiff(runbook, 'migration mode')).toEqual(
@@ -191,6 +182,46 @@ describe('the controllers', () => {
         `+${password}=<your listener.name.internal.ssl.key.password>`,
       ]),
     );
+  });
+
+  const withoutTls = (mechanism: string) => ({
+    ...{ ...withZooKeeper, ...aclAuthorizer },
+    'security.inter.broker.protocol': 'SASL_PLAINTEXT',
+    'sasl.enabled.mechanisms': mechanism,
+    'sasl.mechanism.inter.broker.protocol': mechanism,
+  });
+
+  test.each([
+    ['SCRAM', withoutTls('SCRAM-SHA-512')],
+    ['Kerberos', withoutTls('GSSAPI')],
+    [
+      'SCRAM and a draft of the listener',
+      {
+        ...withoutTls('SCRAM-SHA-512'),
+        'controller.listener.names': 'CONTROLLER',
+        'listener.security.protocol.map': 'CONTROLLER:SASL_PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT',
+        'sasl.mechanism.controller.protocol': 'SCRAM-SHA-512',
+      },
+    ],
+  ])('get their password only over TLS, from brokers with %s', (_, settings) => {
+    const runbook = write(migration, settings);
+    const ofBrokers = parse(readDiff(runbook, 'migration mode').join('\n').replaceAll(/^\+/gm, ''));
+    const ofAllNodes = {
+      'sasl.mechanism.controller.protocol': 'PLAIN',
+      'listener.security.protocol.map': expect.stringMatching(/,CONTROLLER:SASL_SSL$/),
+      'listener.name.controller.ssl.truststore.location': `\${CONTROLLER_TRUST_STORE}`,
+    };
+    const keyStore = 'listener.name.controller.ssl.keystore.location';
+    expect(readControllerFile(runbook)).toMatchObject({
+      ...ofAllNodes,
+      [keyStore]: `\${CONTROLLER_KEY_STORE}`,
+    });
+    expect(ofBrokers).toMatchObject(ofAllNodes);
+    expect(ofBrokers).not.toHaveProperty([keyStore]);
+  });
+
+  test('need no certificates if the brokers already send their passwords without TLS', () => {
+    expect(write(migration, withoutTls('PLAIN'))).not.toMatch(/_STORE|CONTROLLER:SASL_SSL/);
   });
 
   test('do not take the name of the control plane listener, and keep a listener that the team has prepared', () => {
@@ -213,9 +244,9 @@ test('a draft with a controller listener is not taken for the file of the runnin
   );
 });
 
-test('the way back from migration mode erases the controllers, which would otherwise skip the next copy', () => {
+test('the way back from migration mode empties the controllers, which would otherwise skip the next copy', () => {
   expect(findStep(write(migration, withZooKeeper), 'migration mode')).toMatch(
-    /delete \/migration.*rm -r "\$\{METADATA_DIR/s,
+    /delete \/migration.*mv "\$\{METADATA_DIR/s,
   );
 });
 

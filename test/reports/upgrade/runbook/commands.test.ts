@@ -1,0 +1,204 @@
+/** Executes the runbook's commands. Stand-ins that wait for input take the place of the JVMs. */
+
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { findStep, listCode, migration, withZooKeeper, write } from './runbooks.ts';
+
+const runbook = write(migration, withZooKeeper);
+const findCommand = (step: string, part: string) =>
+  listCode(findStep(runbook, step), 'sh').find((code) => code.includes(part))!;
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-runbook-'));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+function save(name: string, content = '') {
+  const path = join(folder, name);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content, { mode: 0o755 });
+  return path;
+}
+
+function run(command: string, variables: Record<string, string>) {
+  const values = Object.entries(variables).map(([name, value]) => `${name}='${value}'`);
+  const script = [findCommand('Variables', 'start_kafka'), ...values, command].join('\n');
+  const env = { PATH: `${folder}/tools:${process.env.PATH}`, COLUMNS: '20' };
+  return new Promise<{ isOk: boolean; output: string }>((resolve) =>
+    execFile('sh', ['-c', script], { cwd: folder, env }, (error, stdout, stderr) =>
+      resolve({ isOk: error === null, output: (stdout + stderr).trim() }),
+    ),
+  );
+}
+
+const refusal = (reason: string) => ({ isOk: false, output: expect.stringContaining(reason) });
+
+/** Like a broker, it keeps its jar open, and does not end at once. */
+const standIn = `#!/bin/sh
+exec 3< "$JAR"
+trap 'sleep 0.3; : > "ended-$$"; exit' TERM
+echo ready
+read -r _`;
+
+async function startJvm(args: string[], { cwd = folder, version = '3.9.2' } = {}) {
+  const java = existsSync(join(folder, 'java')) ? join(folder, 'java') : save('java', standIn);
+  const env = { PATH: process.env.PATH, JAR: save(`libs/kafka_2.13-${version}.jar`) };
+  const jvm = spawn(java, ['-cp', 'a.jar:'.repeat(1_000), ...args], { cwd, env });
+  onTestFinished(() => void jvm.kill('SIGKILL'));
+  await once(jvm.stdout, 'data');
+  return jvm;
+}
+
+/** A stand-in that has got a signal would not end with status 0 and without its file. */
+async function expectUntouched(jvm: ChildProcess) {
+  expect([jvm.exitCode, jvm.signalCode]).toEqual([null, null]);
+  jvm.stdin!.end('\n');
+  expect(await once(jvm, 'exit')).toEqual([0, null]);
+  expect(globSync(`**/ended-${jvm.pid}`, { cwd: folder })).toEqual([]);
+}
+
+const hasEnded = ({ pid }: ChildProcess) => globSync(`**/ended-${pid}`, { cwd: folder }).length === 1;
+
+describe.runIf(process.platform === 'linux')('with several nodes on a machine', () => {
+  const restart = findCommand('brokers with Kafka 4', 'stop_kafka');
+  let broker: { CONFIG: string; NODE_ID: string; KAFKA_4_4_0: string };
+  beforeEach(() => {
+    save('new/bin/kafka-server-start.sh', '#!/bin/sh\nls ended-* > started');
+    const CONFIG = save('our team/server.properties', 'broker.id = 1\r\n');
+    broker = { CONFIG, NODE_ID: '1', KAFKA_4_4_0: join(folder, 'new') };
+  });
+  const hasStarted = () => existsSync(join(folder, 'started'));
+
+  test('a restart stops only its own node, and starts it after it has ended', async () => {
+    const ours = await startJvm(['kafka.Kafka', broker.CONFIG, '--override', 'a=b']);
+    const others = [
+      await startJvm(['kafka.Kafka', save('other/server.properties', 'broker.id=1')]),
+      await startJvm(['kafka.tools.StorageTool', broker.CONFIG]),
+    ];
+    expect(await run(restart, broker)).toEqual({ isOk: true, output: `Process ${ours.pid} has ended.` });
+    expect(readFileSync(join(folder, 'started'), 'utf8')).toBe(`ended-${ours.pid}\n`);
+    for (const other of others) await expectUntouched(other);
+  });
+
+  test('a relative path belongs to the directory of its process', async () => {
+    const startIn = (file: string) => startJvm(['kafka.Kafka', 'server.properties'], { cwd: dirname(file) });
+    const [other, ours] = [await startIn(save('other/server.properties')), await startIn(broker.CONFIG)];
+    expect(await run('stop_kafka broker', broker)).toMatchObject({ isOk: true });
+    expect(hasEnded(ours)).toBe(true);
+    await expectUntouched(other);
+  });
+
+  test.each([
+    ['no process has the file', 'broker.id=1', 0, 'none of your processes'],
+    ['two processes have the file', 'broker.id=1', 2, 'several processes'],
+    ['the file is that of another broker', 'node.id=11', 1, 'not the file of broker 1'],
+    ['the file is that of a controller', 'process.roles=controller', 1, 'not the file of broker 1'],
+  ])('nothing is stopped or started if %s', async (_, content, count, reason) => {
+    writeFileSync(broker.CONFIG, content);
+    const jvms = [await startJvm(['kafka.Kafka', save('other.properties')])];
+    while (jvms.length <= count) jvms.push(await startJvm(['kafka.Kafka', broker.CONFIG]));
+    expect(await run(restart, broker)).toEqual(refusal(reason));
+    expect(hasStarted()).toBe(false);
+    for (const jvm of jvms) await expectUntouched(jvm);
+  });
+
+  test('a stop fails if the signal is not allowed', async () => {
+    await startJvm(['kafka.Kafka', broker.CONFIG]);
+    expect(await run(`kill() { refuse denied; }\n${restart}`, broker)).toEqual(refusal('denied'));
+    expect(hasStarted()).toBe(false);
+  });
+
+  test('a running node is not started a second time', async () => {
+    await startJvm(['kafka.Kafka', broker.CONFIG]);
+    expect(await run('start_kafka "$KAFKA_4_4_0"', broker)).toEqual(refusal('still runs'));
+    expect(hasStarted()).toBe(false);
+  });
+
+  test('the version is that of the running node', async () => {
+    await startJvm(['kafka.Kafka', save('other.properties')], { version: '4.4.0' });
+    expect(await run('read_version', broker)).toMatchObject({ output: '' });
+    await startJvm(['kafka.Kafka', broker.CONFIG], { version: '3.9.2' });
+    expect(await run('read_version', broker)).toMatchObject({ output: '3.9.2' });
+  });
+
+  test('only one ZooKeeper server is stopped', async () => {
+    const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
+    const ZOOKEEPER_CONFIG = save('zoo.cfg');
+    const others = [
+      await startJvm([main, save('other/zoo.cfg')]),
+      await startJvm(['kafka.Kafka', broker.CONFIG]),
+    ];
+    const ours = await startJvm([main, ZOOKEEPER_CONFIG]);
+    const stop = listCode(findStep(runbook, 'Shut down ZooKeeper'), 'sh')[0]!;
+    expect(await run(stop, { ...broker, ZOOKEEPER_CONFIG })).toMatchObject({ isOk: true });
+    expect(hasEnded(ours)).toBe(true);
+    for (const other of others) await expectUntouched(other);
+  });
+
+  describe("a controller's metadata", () => {
+    const moveAside = findCommand('migration mode', 'METADATA_DIR');
+    const prepare = (id: number) => {
+      save('metadata/current/meta.properties', `node.id=${id}\n`);
+      save('metadata/notes.txt');
+      return { CONFIG: save('controller.properties'), NODE_ID: '101', METADATA_DIR: `${folder}/metadata/` };
+    };
+    const listFiles = () => globSync('**/*.*', { cwd: join(folder, 'metadata') }).sort();
+    const unchanged = ['current/meta.properties', 'notes.txt'];
+
+    test('is moved aside', async () => {
+      expect(await run(moveAside, prepare(101))).toMatchObject({ isOk: true });
+      expect(listFiles()).toEqual(['notes.txt', expect.stringMatching(/^rolled-back-.*\/meta.properties$/)]);
+    });
+
+    test('stays if it belongs to another node', async () => {
+      expect(await run(moveAside, prepare(1011))).toEqual(refusal('Nothing was moved'));
+      expect(listFiles()).toEqual(unchanged);
+    });
+
+    test('stays while the controller runs', async () => {
+      const controller = prepare(101);
+      await startJvm(['kafka.Kafka', controller.CONFIG]);
+      expect(await run(moveAside, controller)).toEqual(refusal('still runs'));
+      expect(listFiles()).toEqual(unchanged);
+    });
+  });
+});
+
+describe('the topic that checks the dual write', () => {
+  const [create, remove] = ['--create', '--delete'].map((part) => findCommand('was copied', part));
+  const createAndDelete = (variables: Record<string, string>) =>
+    run(`${create}\n${remove}`, { KAFKA_3_9_2: folder, ...variables });
+  beforeEach(() => {
+    const policy = `shift 4; case "$*" in --delete* | *' shop.'*' --partitions 3') printf '%s\\n' "$*" ;; *) echo violation; exit 1 ;; esac`;
+    save('tools/kafka-topics.sh', `#!/bin/sh\n${policy}`);
+  });
+
+  test('can follow a topic policy', async () => {
+    expect(
+      await createAndDelete({ CHECK_TOPIC: 'shop.check', CHECK_TOPIC_OPTIONS: '--partitions 3' }),
+    ).toEqual({
+      isOk: true,
+      output: '--create --topic shop.check --partitions 3\n--delete --topic \\Qshop.check\\E',
+    });
+  });
+
+  test('is not deleted if Kafka has rejected it, which is no reason for a rollback', async () => {
+    expect(await createAndDelete({})).toEqual({ isOk: false, output: 'violation' });
+    expect(findStep(runbook, 'was copied')).toMatch(/rejects the topic.*the migration has not failed/);
+  });
+});
+
+test('a way back restores the old file, and keeps the changed one', async () => {
+  const CONFIG = save('server.properties', 'old');
+  const [copy, restore] = ['cp -pn', 'undone'].map(
+    (part) => findCommand('migration mode', part).split('\n')[0],
+  );
+  await run(`${copy}\nprintf new > "$CONFIG"\n${restore}`, { CONFIG });
+  const files = globSync(`${CONFIG}*`).sort();
+  expect(files.map((file) => readFileSync(file, 'utf8'))).toEqual(['old', 'new']);
+});
