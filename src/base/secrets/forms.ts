@@ -24,6 +24,14 @@ const changedSetting = raw`: (?<name>[\w-]{1,80}\.[\w.-]{1,200}) is `;
 const plainValue = raw`(?:-?[\d.]+|true|false|missing|hidden|empty)(?![\w-])`;
 /** In Kafka's logs, an API key is the type of a request: `apiKey=FETCH, apiVersion=17`. */
 const requestType = raw`(?:\d{1,3}|[a-z_]{1,40}), ?(?:api_?|min)version=\d{1,2}\b`;
+/** Not a host in a URL, or an image in a registry. */
+const field = raw`(?<![\w./@-])[\w.-]{0,80}${secretEnding}`;
+/** It ends before the brackets and the punctuation of the text around it. */
+const fieldValue = raw`(?<secret>[^\s'"\\]*[^\s'"\\}\]),;.])`;
+/** A host or a listener can have any name: `auth:8080`, `TOKEN://:9092`, `TOKEN:SASL_SSL`. */
+const addressPart = raw`(?<!password:)\d{1,5}(?![\w-])|[/:]|(?:SASL_)?(?:SSL|PLAINTEXT)\b`;
+/** How a sentence goes on after a colon: with a word, a number, or the name of a node or a setting. */
+const proseWord = raw`[(\[{]{0,3}(?:[a-z_.'-]*(?:-\d+)?|[\d.,]+)(?:[\s"=}\]),;:.]|$)`;
 const sameCommand = raw`\b[^\n;|]{0,500}?\s`;
 const user = raw`[A-Za-z_][\w$#-]{0,63}`;
 const loginStart = raw`(?<![^\s='"])${user}`;
@@ -41,20 +49,24 @@ const formsInAnyCase = [
   raw`'[\w.-]{0,80}${secretEnding}=(?<secret>[^\s']+)(?='(?!\\))`,
   raw`${setting}=(?<secret>[^\s'"]+)`,
   // Assignments and options. JAAS has the password of each user in user_NAME.
-  raw`(?:${secretEnding}|[?&;](?:key|sig|pwd|[\w-]{0,20}signature))(?:\[\d+\])?(?:=| = )(?!${requestType})${word}`,
-  raw`-pass(?:in|out) pass:${word}`,
+  raw`(?:${secretEnding}|[?&;](?:key|sig|pwd|[\w-]{0,20}signature))(?:\[\d+\])?(?:=| = )(?!${requestType}|> ?["'*])${word}`,
   raw`\buser_[\w.-]{1,80}=(?=\\?")${word}`,
   raw`${option}[ \t]+(?:\\\n\s*)?(?!--)${word}`,
-  // JSON and HTTP headers. Other names before a colon are too common in sentences.
-  raw`${secretEnding}\\?["']?: ?(?<secret>${quoted})`,
+  // JSON, the maps of other languages, XML and HTTP headers.
+  raw`${secretEnding}\\?["']? ?(?::|=>) ?(?<secret>${quoted})`,
+  raw`${secretEnding}\\?" ?: ?(?<secret>\d{4,})`,
+  raw`<[\w:.-]{0,80}${secretEnding}>(?<secret>[^<]{1,4096})(?=</)`,
   raw`(?:["']|-H )[\w-]{0,80}${secretEnding}: ?(?:(?:Bearer|Basic) )?(?<secret>[^\s'"\\][^\n'"\\]*)`,
   raw`\bAuthorization: ?(?:Bearer|Basic|Token) ${word}`,
   // YAML. Unlike a sentence, the value is a single word.
-  raw`(?:^|[\n{]|[, ] )[\w.-]{0,80}(?:password|_pass|secret): (?<secret>\S{6,200}?)(?=$|[\r\n}]|, )`,
+  raw`(?:^|[\n{]|[, ] )(?:[\w.-]{0,80}(?:password|secret)|(?=\w+:)${field}(?<!auth)): (?<secret>\S{6,200}?)(?=$|[\r\n}]|, )`,
   // URLs with a password, with a token in place of the user, and those of webhooks.
   raw`://[^\s/:@]{0,200}:(?!\d+[/,?])(?<secret>[^\s/"]{1,4096})(?=@)`,
   raw`https?://(?<secret>[^\s/:@]{1,4096})(?=@)`,
   raw`(?:hooks\.slack\.com/services|/api/webhooks)/(?<secret>[\w/-]+)`,
+  // A field within a line, as Go prints a struct: `{User:me Password:X}`.
+  raw`${field}:(?<=\{[^\n}]{0,500})(?!${addressPart}|\s)(?<secret>[^\n{}\]"\\]{1,200}?)(?=,? \w+:|[}\]])`,
+  raw`${field}:(?:(?!${addressPart})| +(?!${proseWord}))${fieldValue}`,
   // A difference between two states of a cluster.
   `${changedSetting}(?<secret>.{1,1000}?)(?=, was )`,
   raw`${changedSetting}.{1,1000}?, was (?!${plainValue})(?<secret>[^;\n]+)`,
@@ -90,7 +102,8 @@ const forms = [
 /** Results repeat the same sentences in every run, and hardly any has a secret. */
 const hasForm = memoize((text) => forms.some((form) => text.search(form) >= 0));
 
-const variable = /^(?:\\?")?\$(?:[({]|[A-Za-z_]\w*(?:\\?")?$)/;
+/** Of a shell, or of the template of a record. */
+const variable = /^(?:\\?")?(?:\$[({]|(?:\$[A-Za-z_]\w*|\{[a-z:]{2,9}\}?)(?:\\?")?$)/;
 /** Kafka logs `[hidden]` in place of a password. */
 const emptyOrMasked = /^['"\\]{0,4}(?:\*{3}\d*|…|null|true|false|\[hidden\])?['"\\,:;.)]{0,8}$/;
 

@@ -43,10 +43,12 @@ export function rememberSecrets(data: unknown): void {
 const settingMaps = new Set(['effectiveConfig', 'clientSettings', 'settings', 'config']);
 /** Fields with lists of `key=value` or `role:key=value`. */
 const settingLists = new Set(['set', 'setAfter', 'defaults', 'lines']);
-/** In other fields, a single word is an id, such as the name of a node or a topic. */
-const freeTexts = new Set(['text', 'command', 'detail', 'line', 'found', 'problems', 'reason']);
-/** Ids that can have spaces. */
-const ids = new Set(['folder', 'group']);
+/** In other fields, a plain name is an id, such as that of a node. It stays, even if a password equals it. */
+const freeTexts = new Set(['text', 'command', 'detail', 'line', 'found', 'problems', 'reason', 'recordKey']);
+/** A plain name, such as `broker-1`, has no other characters, and no digit within a word. */
+const notPlainName = /[^\w./-]|\d[A-Za-z]/;
+/** Ids that need not be plain names. */
+const ids = new Set(['folder', 'group', 'topic', 'source']);
 
 function visit(data: unknown, field: string, visitor: Visitor): unknown {
   if (typeof data === 'string') return visitString(data, field, visitor);
@@ -73,7 +75,7 @@ function visitString(text: string, field: string, visitor: Visitor): string {
   if (field.startsWith('recordHeader')) return visitor.text(`'${text}`, field).slice(1);
   const reconfigured = /^(?:topic|brokers) (\w+\.\S+)/.exec(field)?.[1];
   if (reconfigured !== undefined) return visitor.setting(reconfigured, text);
-  const isText = freeTexts.has(field) || (/[\s=]|:\/\//.test(text) && !ids.has(field));
+  const isText = freeTexts.has(field) || (notPlainName.test(text) && !ids.has(field));
   return isText ? visitor.text(text, field) : text;
 }
 

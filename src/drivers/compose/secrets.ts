@@ -41,15 +41,12 @@ export function rememberProjectSecrets(escaped: ComposeModel, variables: Variabl
   for (const text of [...readAll(secrets), ...readAll(configs)]) rememberSecretsIn(text);
 }
 
-/** Frameworks also have names such as SECRET_KEY_BASE and DB_PASSWORD_PROD. */
-const innerSecretWord = /(password|secret)_(?!.*(file|path|dir|name|topic|group(_id)?|ur[il])$)/i;
-const topicVariable = /topics?_(auth|token|password_\w+)$/i;
+const topicVariable = /topics?_(auth|token)$/i;
 
 function rememberVariables(variables: Record<string, string | null | undefined>): void {
   for (const [name, value] of Object.entries(variables)) {
     if (!value || topicVariable.test(name)) continue;
     rememberNamedSecrets({ [name]: value });
-    if (innerSecretWord.test(name)) rememberSecret(value);
     // NEO4J_AUTH and BASIC_AUTH have the user before the password.
     if (/_auth$/i.test(name)) rememberSecret(/^\w+[:/]([^/].*)/.exec(value)?.[1] ?? '');
   }

@@ -12,10 +12,8 @@ export function copyMasked(from: string, to: string, say: Say): void {
     if (!statSync(source).isFile()) return true;
     const text = readText(source);
     if (text === undefined) {
-      say(
-        `${target} was not masked, because it is damaged or too large; delete it before you share the folder`,
-      );
-      return true;
+      say(`${source} was not copied, because it is damaged or too large to be masked`);
+      return false;
     }
     const masked = maskFile(source, text);
     if (masked !== undefined) writeWholeFile(target, masked);
@@ -45,7 +43,8 @@ function readText(path: string): string | undefined {
 }
 
 /** Nearly all lines are successful operations, which have no text. */
-const maskHistoryLine = (line: string): string => (line.includes('"outcome":"ok"') ? line : maskJson(line));
+const maskHistoryLine = (line: string): string =>
+  line.includes('"outcome":"ok"') && line.includes('"type":"operation"') ? line : maskJson(line);
 
 function maskJson(text: string): string {
   try {

@@ -9,6 +9,9 @@ test.each([
   ['vendor.unlock', 'word', '***'],
   ['ssl.key.password', '123456', '***'],
   ['delegation.token.max.lifetime.ms', '1000', '1000'],
+  ['vendor.password.prod', '123456', '***'],
+  ['password.encoder.key.length', '128', '128'],
+  ['key.serializer', 'com.shop.Keys', 'com.shop.Keys'],
   ['Net.ReadTimeout', '10s', '10s'],
   ['cleanup.policy', 'compact,delete', 'compact,delete'],
   ['topology.optimization', 'merge.repartition.topics', 'merge.repartition.topics'],
@@ -24,6 +27,17 @@ test('a password that equals an id or a field name leaves the results as they ar
     rememberSecret(password);
   const result = literalResult({ outcome: 'inconclusive' });
   expect(maskData(result)).toEqual(result);
+});
+
+test('a secret is masked in any field, also in a text without spaces', () => {
+  rememberSecret('Any0Field');
+  expect(
+    maskData({
+      record: '{"id":"{id}","token":"open-sesame"}',
+      recordKey: 'api_key:open-sesame',
+      evidence: { answer: 'Any0Field' },
+    }),
+  ).toEqual({ record: '{"id":"{id}","token":***}', recordKey: 'api_key:***', evidence: { answer: '***' } });
 });
 
 test('a client can have the name of a field with settings', () => {

@@ -33,6 +33,13 @@ test.each([
   '--set producer:vendor.unlock=§ --set producer:linger.ms=5',
   'all brokers: vendor.unlock is §, was §; topic a: retention.ms is 1, was 2',
   '\tssl.key.password = §',
+  'DB_PASSWORD_PROD=§ SECRET_KEY_BASE=§ API_TOKEN_V2=§ STRIPE_KEY_LIVE=§ PASSWORD2=§ PAT_GITHUB=§ ./app',
+  'API_KEY_SENDGRID=§ TOKEN_SMS=§ DB_PASSWORD_USER=§ API_TOKENS=§ ./app',
+  './app --password-prod § --token-v2=§ -DdbPasswordProd=§',
+  'config {User:me Password:§}',
+  'config &{Token:§ Db:{ApiKeyLive:§}} map[password:§ user:me]',
+  '{"msg":"loaded {Password:§}"}',
+  '<login><password>§</password></login>',
 ])('masks %s', (form) => {
   const masked = form.replaceAll('§', '***');
   for (const secret of ['kafka', 'Zx9-q_7']) expect(maskText(form.replaceAll('§', secret))).toBe(masked);
@@ -46,6 +53,12 @@ test.each([
   ['-e "{db_password: Zx9-q_7, user: me}"', '-e "{db_password: ***, user: me}"'],
   ['me:p@s/s:1@tcp(db)/shop', 'me:***@tcp(db)/shop'],
   ['sqlplus me/"p@s/s"@db', 'sqlplus me/***@db'],
+  ['{"tokenV2" : "a", "pin_code":123456}', '{"tokenV2" : ***, "pin_code":***}'],
+  ['{:password=>"a b", "token" => "c"}', '{:password=>***, "token" => ***}'],
+  ['INFO login with password: hunter2 as me', 'INFO login with password: *** as me'],
+  ['db:\n  API_TOKEN_V2: opensesame', 'db:\n  API_TOKEN_V2: ***'],
+  ["{Password:it's mine Port:5432}", '{Password:*** Port:5432}'],
+  ['{Password:1234 Port:5432}', '{Password:*** Port:5432}'],
   ['amqp://me:p@ss@a.invalid/', 'amqp://me:***@a.invalid/'],
   ["sh -c 'roll --token '\\''a b'\\'' now'", "sh -c 'roll --token *** now'"],
 ])('masks all of the secret in %s', (text, masked) => {
@@ -69,6 +82,15 @@ test.each([
   'controller.quorum.voters=1@node-1:9093,2@node-2:9093',
   'Processing ruok [main:QuorumPeer@1234]',
   'RequestHeader(apiKey=PRODUCE, apiVersion=2) {api_key=3,api_version=9} partition_key=eu',
+  'key.serializer=a.B KAFKA_KEY_DESERIALIZER=a.B password.encoder.iterations=4096 tokenTimeoutMs=5',
+  '-Djava.security.auth.login.config=/etc/jaas.conf SSH_AUTH_SOCK=/run/a AWS_ACCESS_KEY_ID=a',
+  'sasl.oauthbearer.assertion.claim.aud=shop basic.auth.credentials.source=USER_INFO',
+  'listener.security.protocol.map=OAUTH:SASL_SSL,TOKEN:PLAINTEXT listeners=TOKEN://auth-1:9092,auth:9093',
+  `authProvider.1=org.apache.A quorum.auth.learner.saslLoginContext=Quorum password: \${DB_PASSWORD:}`,
+  'docker run shop/token-service:latest passed=3 author:me',
+  'TopicAuthorizationException: [orders2] TOPIC_AUTHORIZATION_FAILED=3',
+  'topic password-resets: 12 records are missing; auth-service: broker-1 is away',
+  '{"order_key":"{uuid}","token":"{id}"}',
   'use the form broker:key=value, such as broker:num.io.threads=16',
 ])('keeps %s', (text) => {
   expect(maskText(text)).toBe(text);
@@ -77,6 +99,13 @@ test.each([
 test('finds the values of variables anywhere, unless they are ordinary words', () => {
   rememberNamedSecrets({ A_TOKEN: 'Qq7/zz+1', B_PASSWORD: 'kafka', C_SECRET: '1', PWD: '/home/me/project' });
   expect(maskText('Qq7/zz+1 Qq7%2Fzz%2B1 kafka 1 /home/me/project')).toBe('*** *** kafka 1 /home/me/project');
+});
+
+test('finds the value of a variable wherever the telling word is in its name', () => {
+  const names = ['DB_PASSWORD_PROD', 'SECRET_KEY_BASE', 'API_TOKEN_V2', 'TOKEN_FOR_CI', 'dbPasswordProd'];
+  const variables = Object.fromEntries(names.map((name, i) => [name, `Inner${i}Word`]));
+  rememberNamedSecrets({ ...variables, TOPIC_PASSWORD_RESET: 'password-resets' });
+  expect(maskText(`${Object.values(variables)} password-resets`)).toBe('***,***,***,***,*** password-resets');
 });
 
 test('keeps the values of variables that only look secret', () => {
@@ -126,6 +155,10 @@ test.each([
   'eyJ',
   '=a:',
   '=a/',
+  'token_',
+  'token:',
+  ' a_key_a: ',
+  '<token>',
 ])('is quick with a long line of %j', (unit) => {
   const before = process.threadCpuUsage();
   maskText(`'--token=${unit.repeat(200_000 / unit.length)}`);

@@ -104,7 +104,7 @@ test('a run stores and prints no secret, and its cluster and application get the
   vi.mocked(describeConfig).mockResolvedValue(
     new Map([['vendor.unlock', { value: plant('Reported'), isOverridden: false }]]),
   );
-  vi.stubEnv('SHOP_TOKEN', plant('Variable'));
+  vi.stubEnv('SHOP_TOKEN_V2', plant('Variable'));
   const file = writeExperimentFile({
     settings: { broker: { 'vendor.a': plant('ExperimentBroker') } },
     topic: { config: { 'vendor.b': plant('ExperimentTopic') } },
@@ -127,6 +127,15 @@ test('a run stores and prints no secret, and its cluster and application get the
   );
   expect(provide.mock.calls[0]![0].settings.broker).toMatchObject({ 'vendor.d': `a ${plant('broker')}` });
   expect(vi.mocked(startHealthCheck).mock.calls[0]![1]).toMatchObject({ command, health });
+});
+
+test('the template of a record is stored without its token', async () => {
+  simulateCluster();
+  const record = `{"id":"{id}","kind":"harmless-marker","token":"${plant('Record')}"}`;
+  const service = ['--service-command', 'true', '--input', 'a', '--output', 'b', '--record', record];
+  await passTime(runProgram(['run', writeExperimentFile(), ...service, '--out', out], terminalOf(print)));
+  expect(await findAllLeaks()).toEqual([]);
+  expect(findFilesWith(await unpackFolder(out), 'harmless-marker')).toContain('history.ndjson.gz');
 });
 
 test('a service without its program is refused before a boot, and without its arguments', async () => {
