@@ -4,6 +4,8 @@ import { type LiveSuite, liveSuites, liveTimeoutMs } from './test/suites/suites.
 /** Built-in experiments import the package by its name. */
 const alias = { 'kafka-chaos': `${import.meta.dirname}/src/index.ts` };
 
+const plainEnvironment = 'test/plain-environment.ts';
+
 const toProject = ({ name, include, exclude, globalSetup, timeoutMs }: LiveSuite) => ({
   test: {
     name,
@@ -11,6 +13,7 @@ const toProject = ({ name, include, exclude, globalSetup, timeoutMs }: LiveSuite
     include,
     exclude,
     globalSetup,
+    setupFiles: [plainEnvironment],
     // A cluster needs the machine to itself, and numbers are only worth something without a neighbour.
     fileParallelism: false,
     testTimeout: timeoutMs,
@@ -43,14 +46,18 @@ export default defineConfig({
           alias,
           include: ['test/**/*.test.ts'],
           exclude: ['test/live/**', 'test/browser/**'],
-          // The results do not depend on the machine: nothing listens there, and the output is that of a
-          // plain terminal.
-          env: { DOCKER_HOST: 'tcp://127.0.0.1:1', GITHUB_ACTIONS: '', GITLAB_CI: '', FORCE_COLOR: '0' },
+          // Nothing listens there, so the results do not depend on the engine of this machine.
+          env: { DOCKER_HOST: 'tcp://127.0.0.1:1' },
           // On a busy machine, a test that needs one second of processor time takes ten.
           testTimeout: 30_000,
           isolate: false,
           server: { deps: { external: loadedOnce } },
-          setupFiles: ['test/fresh-modules.ts', 'test/fresh-state.ts', 'test/fixed-seed.ts'],
+          setupFiles: [
+            plainEnvironment,
+            'test/fresh-modules.ts',
+            'test/fresh-state.ts',
+            'test/fixed-seed.ts',
+          ],
         },
       },
       // The report in Chromium.
@@ -59,6 +66,7 @@ export default defineConfig({
           name: 'browser',
           alias,
           include: ['test/browser/*.test.ts'],
+          setupFiles: [plainEnvironment],
           testTimeout: 60_000,
           hookTimeout: 300_000,
           // They share the processors with the unit tests.

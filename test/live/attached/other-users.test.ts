@@ -21,7 +21,7 @@ describe.skipIf('missing' in compose)('beside another consumer of the input topi
   const options = [
     ...['--cluster', file, '--yes', '--input', 'payments', '--output', 'receipts'],
     ...['--service-command', `${process.execPath} ${service} 10000 commit-on-shutdown`],
-    ...['--record', '{"payment":"{id}"}', '--mode', 'kraft-combined'],
+    ...['--record', '{"payment":"{id}"}'],
   ];
   const admin = openAdmin({ bootstrapServers: servers }, 'other-users');
   let project: Project;
