@@ -1,10 +1,12 @@
 /** What must be true before anything is changed. */
 
+import type { Properties } from '../../../model/cluster/edit.ts';
 import { capitalize } from '../../risks.ts';
 import { type Block, type Check, check, type Instructions, place, text } from './blocks.ts';
 import { areReplicasInSync, canUseZooKeeper, isRunningVersion, topicsTool } from './commands.ts';
 import { findStepOfFinding, listFindings } from './outline.ts';
 import type { StepContext } from './step-context.ts';
+import { readBrokerSettings } from './stored-settings.ts';
 
 const listPartitions = (meaning: string, filter: string): Check => ({
   meaning,
@@ -32,6 +34,28 @@ const ofZooKeeper: Block[] = [
   ),
 ];
 
+/** The security of the new controller listener follows from these settings. */
+const securityKeys = [
+  'inter.broker.listener.name',
+  'security.inter.broker.protocol',
+  'listener.security.protocol.map',
+  'authorizer.class.name',
+];
+
+/** Without the brokers' complete file, a secured cluster would get controllers that admit everybody. */
+function checkAssumedListener(brokers: Properties): Block[] {
+  const assumed = securityKeys.filter((key) => !(key in brokers));
+  if (brokers.listeners || brokers['advertised.listeners'] || assumed.length === 0) return [];
+  return [
+    ...check({
+      meaning: "This broker has Kafka's default listener and security, as the files below assume.",
+      command: `grep -cE '^[[:space:]]*(${assumed.join('|')})' "$CONFIG"`,
+      output: '0',
+    }),
+    text('If it does not, stop here, and rehearse again with your complete file in `--broker-config`.'),
+  ];
+}
+
 export function checkCluster({ request }: StepContext): Instructions {
   const isMigration = request.mode === 'zk-to-kraft';
   const items = listFindings(request)
@@ -46,6 +70,7 @@ export function checkCluster({ request }: StepContext): Instructions {
       ),
       place('each broker'),
       ...check(isRunningVersion(request.from)),
+      ...(isMigration ? checkAssumedListener(readBrokerSettings(request)) : []),
       place('one broker'),
       ...check(...ofPartitions),
       text(

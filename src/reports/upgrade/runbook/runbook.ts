@@ -46,7 +46,7 @@ export function writeRunbook({ request, verdict, report }: Rehearsal): Runbook {
   const steps = writeSteps(request, raised);
   return {
     title,
-    introduction: [status, ...describeUse(request)].map(text),
+    introduction: [status, ...describeUse()].map(text),
     sections: [writeVariables(request, steps), ...steps],
   };
 }
@@ -60,17 +60,9 @@ function describeManager(manager: string, { mode }: UpgradeRequest): string[] {
   return [how, `To measure what clients notice, run \`kafka-chaos watch\` during the change.`];
 }
 
-function describeUse(request: UpgradeRequest): string[] {
-  const { mode, configuration } = request;
-  const { listeners, 'advertised.listeners': advertised } = configuration?.settings?.brokers ?? {};
-  const isGuessed = mode === 'zk-to-kraft' && (listeners ?? advertised) === undefined;
+function describeUse(): string[] {
   return [
     `The rehearsal had the same steps, but other addresses and logins. Try this runbook on a staging cluster first. To measure what clients notice, run \`kafka-chaos watch\` at the same time.`,
-    ...(isGuessed
-      ? [
-          "The results do not show your brokers' `listeners`, so the files below assume Kafka's default, one PLAINTEXT listener. If you have others, rehearse again with your complete file in `--broker-config`.",
-        ]
-      : []),
     'Go on to the next node or step only when each check prints what its comment says. Repeat a check until it does. In each rolling restart, restart the active controller last: it is the node whose metric `ActiveControllerCount` is 1.',
   ];
 }

@@ -202,3 +202,14 @@ test('a way back restores the old file, and keeps the changed one', async () => 
   const files = globSync(`${CONFIG}*`).sort();
   expect(files.map((file) => readFileSync(file, 'utf8'))).toEqual(['old', 'new']);
 });
+
+test("without the brokers' file, the first step stops a secured cluster from getting open controllers", async () => {
+  const check = listCode(findStep(write(migration, {}), 'Check the cluster'), 'sh').find((code) =>
+    /assume/.test(code),
+  )!;
+  const countSettings = async (content: string) =>
+    (await run(check, { CONFIG: save('server.properties', content) })).output;
+  expect(check).toContain('Prints 0.');
+  expect(await countSettings('#listener.security.protocol.map=SSL:SSL\nbroker.id=1\n')).toBe('0');
+  expect(await countSettings('security.inter.broker.protocol=SASL_SSL\n')).toBe('1');
+});

@@ -356,6 +356,6 @@ test('of an earlier rehearsal has the settings that it stored, and says what it 
   const rehearsal = rehearse(migration, { ...withZooKeeper, 'num.partitions': '8' });
   delete rehearsal.request.configuration!.settings;
   expect(readControllerFile(render(rehearsal))).toMatchObject({ 'num.partitions': '8' });
-  expect(render(rehearsal)).toContain("assume Kafka's default, one PLAINTEXT listener");
+  expect(render(rehearsal)).toContain('as the files below assume');
   expect(write(migration, withZooKeeper)).not.toContain('assume');
 });
