@@ -29,6 +29,11 @@ export const toVariables = ({ uri, certificates }: EngineAddress): Record<string
   ...(certificates && { DOCKER_CERT_PATH: certificates, DOCKER_TLS_VERIFY: '1' }),
 });
 
+const systemSocket = '/var/run/docker.sock';
+
+/** Whether it is the address of the Docker that Linux distributions install. */
+export const isSystemAddress = ({ uri }: EngineAddress): boolean => uri === `unix://${systemSocket}`;
+
 export const getConfigFolder = (): string => process.env.DOCKER_CONFIG || join(homedir(), '.docker');
 
 /**
@@ -50,7 +55,8 @@ export function findEngineAddresses(): EngineAddress[] {
   }
   const rootless = XDG_RUNTIME_DIR || `/run/user/${process.getuid!()}`;
   const sockets = [
-    { path: '/var/run/docker.sock', how: 'the system socket' },
+    { path: systemSocket, how: 'the system socket' },
+    ...(process.getuid!() === 0 ? [{ path: '/run/podman/podman.sock', how: "Podman's system socket" }] : []),
     { path: join(homedir(), '.docker/run/docker.sock'), how: "Docker Desktop's socket" },
     { path: join(homedir(), '.docker/desktop/docker.sock'), how: "Docker Desktop's socket" },
     { path: join(rootless, 'docker.sock'), how: 'the rootless Docker socket' },

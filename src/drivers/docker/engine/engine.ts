@@ -7,9 +7,22 @@ import { EnvironmentError } from '../../../base/errors.ts';
 import { withLock } from '../../../base/lock.ts';
 import { findProgram } from '../../../base/run-command.ts';
 import type { Say } from '../../../base/say.ts';
-import { type EngineAddress, findEngineAddresses, toVariables, useAddress } from './address.ts';
+import {
+  type EngineAddress,
+  findEngineAddresses,
+  isSystemAddress,
+  toVariables,
+  useAddress,
+} from './address.ts';
 import { startDaemon } from './daemon.ts';
-import { ensurePrograms, findInstallObstacle, thisMachine } from './install.ts';
+import {
+  ensurePrograms,
+  findInstallObstacle,
+  findStartObstacle,
+  type Machine,
+  PackageConflictError,
+  thisMachine,
+} from './install.ts';
 
 const answerTimeoutMs = 10_000;
 
@@ -73,35 +86,51 @@ export async function reachEngine(): Promise<EngineConnection | undefined> {
 export function adviseInstall(machine = thisMachine()): string {
   if (machine.platform !== 'linux') return 'install Docker Desktop and start it';
   if (findProgram('dockerd') !== undefined) {
-    return machine.isRoot
+    const reason = findStartObstacle(machine);
+    return reason === undefined
       ? 'Docker is installed but not running; "kafka-chaos setup" or "kafka-chaos run" will start it'
-      : 'Docker is installed but not running; start it (systemctl start docker), or run kafka-chaos as root';
+      : `Docker is installed but not running; start it with "systemctl start docker" (${reason})`;
   }
   const reason = findInstallObstacle(machine);
   return reason === undefined
     ? '"kafka-chaos setup" or "kafka-chaos run" will install and start Docker'
-    : `install Docker Engine and start it (${reason})`;
+    : `${adviseOwnEngine(machine)} (${reason})`;
+}
+
+function adviseOwnEngine({ isRoot }: Machine): string {
+  if (findProgram('podman') === undefined) return 'install Docker Engine and start it, or set DOCKER_HOST';
+  return `start Podman's service with "systemctl ${isRoot ? '' : '--user '}start podman.socket", or install Docker Engine`;
 }
 
 async function provideEngine(say: Say, onInstall?: () => void): Promise<EngineConnection> {
   const machine = thisMachine();
   const isInstalled = findProgram('dockerd') !== undefined;
-  const canProvide = isInstalled
-    ? machine.platform === 'linux' && machine.isRoot
-    : findInstallObstacle(machine) === undefined;
-  if (!canProvide) throw new EnvironmentError(`cannot connect to Docker; ${adviseInstall(machine)}`);
+  if ((isInstalled ? findStartObstacle : findInstallObstacle)(machine) !== undefined)
+    throw new EnvironmentError(`cannot connect to Docker; ${adviseInstall(machine)}`);
+  const address = findEngineAddresses()[0]!;
+  // This process has used another engine so far, such as Podman.
+  if (!isSystemAddress(address))
+    throw new EnvironmentError(`the engine at ${address.how} no longer answers; start it again`);
   if (!isInstalled) {
     onInstall?.();
-    const packages = [
-      { program: 'dockerd', package: 'docker.io' },
-      { program: 'iptables', package: 'iptables' },
-    ];
-    await ensurePrograms(packages, 'to run a Docker engine', say);
+    await installDocker(machine, say);
   }
-  const address = findEngineAddresses()[0]!;
   const docker = await dockerAt(address);
   await startDaemon(() => ping(docker), say);
   return { docker, address };
+}
+
+async function installDocker(machine: Machine, say: Say): Promise<void> {
+  const packages = [
+    { program: 'dockerd', package: 'docker.io' },
+    { program: 'iptables', package: 'iptables' },
+  ];
+  try {
+    await ensurePrograms(packages, 'to run a Docker engine', say);
+  } catch (error) {
+    if (!(error instanceof PackageConflictError)) throw error;
+    throw new EnvironmentError(`${error.message}; ${adviseOwnEngine(machine)}`, { cause: error });
+  }
 }
 
 async function ping(docker: Docker): Promise<void> {

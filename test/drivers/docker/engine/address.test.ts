@@ -13,6 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
+  vi.restoreAllMocks();
   rmSync(home, { recursive: true });
 });
 
@@ -63,6 +64,14 @@ describe.skipIf(process.platform === 'win32')('findEngineAddresses', () => {
     expect(found[0]?.uri).toBe('unix:///var/run/docker.sock');
     expect(found.map(({ uri }) => uri)).toContain('unix:///run/user/7/docker.sock');
     expect(found.some(({ chosen }) => chosen)).toBe(false);
+  });
+
+  it.each([
+    [0, true],
+    [1000, false],
+  ])("tries Podman's system socket only as root (user %i)", (user, isTried) => {
+    vi.spyOn(process, 'getuid').mockReturnValue(user);
+    expect(findEngineAddresses().some(({ uri }) => uri === 'unix:///run/podman/podman.sock')).toBe(isTried);
   });
 
   it.each(['', 'default'])('ignores the context "%s"', (name) => {
