@@ -16,6 +16,8 @@ interface Owner {
   recordedBoot: string;
   /** The namespace of its pid. Each container has its own, even with the name and the network of the host. */
   pids: string;
+  /** The id of the user, or of the user who ran sudo. Earlier versions do not have it. */
+  user?: string;
   pid: number;
   startedAt: string;
   /** The same for all processes of a parallel suite. */
@@ -37,6 +39,13 @@ export function isOwnerDead(label: string): boolean {
 export function isOwnerVisible(label: string): boolean {
   const owner = parseOwner(label);
   return owner?.host === hostname() && owner.recordedBoot === readBootId() && owner.pids === pidNamespace();
+}
+
+/** Whether the user of this process started the owner, on this machine and in this container. */
+export function isOwnUser(label: string): boolean {
+  const owner = parseOwner(label);
+  const { host, pids, user } = getSelf();
+  return owner?.host === host && owner.pids === pids && owner.user === user;
 }
 
 /** The owner label of this process. */
@@ -64,6 +73,7 @@ function getSelf(): Owner {
     boot: readLinuxBootId(),
     recordedBoot: readBootId(),
     pids: pidNamespace(),
+    user: process.env.SUDO_UID || String(process.getuid?.() ?? process.env.USERNAME),
     pid: process.pid,
     startedAt: findProcess(process.pid)?.startedAt ?? '',
   };

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { getOwnLabel, isOwnerDead, isOwnerVisible } from '../../src/base/process-owner.ts';
+import { getOwnLabel, isOwnerDead, isOwnerVisible, isOwnUser } from '../../src/base/process-owner.ts';
 
 /** The label of this process, with changes. */
 const label = (changes: object = {}) => JSON.stringify({ ...JSON.parse(getOwnLabel()), ...changes });
@@ -15,6 +15,13 @@ test('a cluster belongs to a process that still runs', () => {
   // Earlier versions did not store the namespace of the pid.
   expect(isOwnerDead(label({ startedAt: 'earlier', pids: undefined }))).toBe(true);
   expect(isOwnerDead(label({ boot: 'before the last boot', recordedBoot: undefined }))).toBe(true);
+});
+
+test('a cluster belongs to one user of one machine or container', () => {
+  expect(isOwnUser(label({ pid: 1, startedAt: 'earlier', recordedBoot: 'the previous boot' }))).toBe(true);
+  for (const change of [{ user: 'another' }, { user: undefined }, { host: 'another' }, { pids: 'another' }])
+    expect([change, isOwnUser(label(change))]).toEqual([change, false]);
+  expect(isOwnUser('')).toBe(false);
 });
 
 test.runIf(process.platform === 'linux')(

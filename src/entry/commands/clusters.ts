@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
-import { isOwnerDead, isOwnerVisible } from '../../base/process-owner.ts';
+import { isOwnerDead, isOwnerVisible, isOwnUser } from '../../base/process-owner.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
@@ -71,11 +71,11 @@ function describeBoot({
   ].join('\n');
 }
 
-/** Removes a cluster that `up` or `--keep` left running, or all of them. */
+/** Removes a cluster that `up` or `--keep` left running, or all such clusters of this user. */
 export const down: Command<'down'> = async ({ cluster: id, json }, { say }) => {
   const docker = await connectEngine({ install: false, say });
   const kept = (await findClusterResources(docker)).filter((each) => each.kept);
-  const wanted = id === undefined ? kept : kept.filter((each) => each.cluster === id);
+  const wanted = kept.filter(({ cluster, owner }) => (id === undefined ? isOwnUser(owner) : cluster === id));
   if (id !== undefined && wanted.length === 0) {
     const there =
       kept.length === 0 ? 'none is running' : `running: ${kept.map((each) => each.cluster).join(', ')}`;
@@ -83,20 +83,27 @@ export const down: Command<'down'> = async ({ cluster: id, json }, { say }) => {
   }
   const { stuck } = await removeKept(docker, wanted, say);
   if (json) process.stdout.write(`${JSON.stringify(wanted.map(({ cluster }) => cluster))}\n`);
-  if (wanted.length === 0) say(`nothing to remove: no cluster is running${await describeLeftovers(docker)}`);
+  if (wanted.length === 0) say(`nothing to remove: ${await describeNoCluster(docker)}`);
+  if (id === undefined) for (const each of kept) if (!wanted.includes(each)) say(describeForeign(each));
   return stuck > 0 ? exitStatus.inconclusive : exitStatus.passed;
 };
 
+const describeForeign = (resources: ClusterResources): string =>
+  `did not remove ${describeCluster(resources)}, because it may belong to another user; "${programName} down ${resources.cluster}" removes it`;
+
 /**
- * What a killed run left, as the end of a sentence: people who look for it with "down" or "status" would miss
- * it.
+ * Says that the user has no cluster, and what a killed run left: people who look for that with "down" or
+ * "status" would miss it.
  */
-export async function describeLeftovers(docker: EngineConnection['docker']): Promise<string> {
-  const left = (await findClusterResources(docker)).filter(({ kept, owner }) => !kept && isOwnerDead(owner));
+export async function describeNoCluster(docker: EngineConnection['docker']): Promise<string> {
+  const all = await findClusterResources(docker);
+  const hasForeign = all.some(({ kept, owner }) => kept && !isOwnUser(owner));
+  const none = hasForeign ? 'none of your clusters is running' : 'no cluster is running';
+  const left = all.filter(({ kept, owner }) => !kept && isOwnerDead(owner));
   const containers = left.reduce((sum, each) => sum + each.containers.length, 0);
   return left.length === 0
-    ? ''
-    : `, but an interrupted run left ${pluralize(containers, 'container')}; run "${programName} clean" to clean up`;
+    ? none
+    : `${none}, but an interrupted run left ${pluralize(containers, 'container')}; run "${programName} clean" to clean up`;
 }
 
 async function removeKept(
@@ -111,17 +118,19 @@ async function removeKept(
 }
 
 /**
- * Removes leftovers of interrupted runs; with `all` also the clusters of `up`, of `--keep` and of other
- * containers.
+ * Removes leftovers of interrupted runs; with `all` also this user's clusters of `up` and `--keep`, and the
+ * leftovers of other machines and containers.
  */
 export const clean: Command<'clean'> = async ({ all = false }, { say }) => {
   const docker = await connectEngine({ install: false, say });
   const leftovers = await removeLeftovers(docker, say);
   const alive = (await findClusterResources(docker)).filter((each) => each.kept || !isOwnerDead(each.owner));
-  const isRemovable = ({ kept, owner }: ClusterResources) => kept || !isOwnerVisible(owner);
+  const isRemovable = ({ kept, owner }: ClusterResources) =>
+    kept ? isOwnUser(owner) : !isOwnerVisible(owner);
   for (const each of alive) {
     const cluster = describeCluster(each);
-    if (!isRemovable(each)) say(`did not remove ${cluster}, because a run is still using it`);
+    if (each.kept && !isRemovable(each)) say(describeForeign(each));
+    else if (!isRemovable(each)) say(`did not remove ${cluster}, because a run is still using it`);
     else if (!all && each.kept) say(`kept ${cluster}; "down" removes it`);
     else if (!all)
       say(

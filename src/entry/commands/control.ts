@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { EnvironmentError, exitStatus, UsageError } from '../../base/errors.ts';
+import { isOwnUser } from '../../base/process-owner.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
@@ -9,7 +10,7 @@ import { repairInterrupted } from '../../drivers/attached/repair.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { findClusterResources } from '../../drivers/docker/engine/leftovers.ts';
 import { ask, socketPath } from '../library/background.ts';
-import { describeLeftovers } from './clusters.ts';
+import { describeNoCluster } from './clusters.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { formatFaults } from './format-faults.ts';
 import { formatStatus } from './format-status.ts';
@@ -52,8 +53,8 @@ export const status: Command<'status'> = async (flags, { say }) => {
   const clusters = answers
     .flatMap((each) => (each.status === 'fulfilled' ? each.value : []))
     .map((cluster) => ({ ...cluster, faults: maskData(cluster.faults) }));
-  const left = ids.length === 0 ? await describeLeftovers(await connectEngine({ install: false, say })) : '';
-  const nothing = ids.length === 0 ? `no cluster is running${left}; start one: ${programName} up\n` : '';
+  const none = ids.length === 0 && (await describeNoCluster(await connectEngine({ install: false, say })));
+  const nothing = none ? `${none}; start one: ${programName} up\n` : '';
   print(flags, clusters, clusters.map(formatStatus).join('\n') || nothing);
   return clusters.length === ids.length ? exitStatus.passed : exitStatus.inconclusive;
 };
@@ -62,15 +63,18 @@ function print({ json }: Request<'status'>, data: unknown, text: string): void {
   process.stdout.write(json ? `${JSON.stringify(data)}\n` : text);
 }
 
-async function findClusters(say: Say): Promise<string[]> {
+/** Finds the clusters of this user. A cluster of another user is found only by its name. */
+async function findClusters(say: Say, name?: string): Promise<string[]> {
   const docker = await connectEngine({ install: false, say });
-  const kept = (await findClusterResources(docker)).filter((each) => each.kept);
+  const kept = (await findClusterResources(docker)).filter(
+    ({ kept, owner, cluster }) => kept && (cluster === name || isOwnUser(owner)),
+  );
   // Clusters of --keep have no process that can break them.
   return kept.map(({ cluster }) => cluster).filter((cluster) => existsSync(socketPath(cluster)));
 }
 
 async function chooseCluster(wanted: string | undefined, say: Say): Promise<string> {
-  const clusters = await findClusters(say);
+  const clusters = await findClusters(say, wanted);
   if (wanted !== undefined && clusters.includes(wanted)) return wanted;
   if (wanted !== undefined) {
     const running = clusters.length === 0 ? 'none is running' : `running: ${clusters.join(', ')}`;
@@ -79,7 +83,7 @@ async function chooseCluster(wanted: string | undefined, say: Say): Promise<stri
   const [cluster, ...others] = clusters;
   if (cluster === undefined)
     throw new EnvironmentError(
-      `no cluster that was started with "up" is running; start one: ${programName} up`,
+      `you have no running cluster that was started with "up"; start one: ${programName} up`,
     );
   if (others.length === 0) return cluster;
   throw new UsageError(

@@ -7,7 +7,7 @@ import {
   removeClusterResources,
 } from '../../../src/drivers/docker/engine/leftovers.ts';
 import { clean, down } from '../../../src/entry/commands/clusters.ts';
-import { status } from '../../../src/entry/commands/control.ts';
+import { inject, status } from '../../../src/entry/commands/control.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 const resources = (cluster: string, owner: string, kept = false): ClusterResources => {
@@ -15,6 +15,7 @@ const resources = (cluster: string, owner: string, kept = false): ClusterResourc
 };
 const all = [
   resources('of-up', 'dead', true),
+  resources('of-colleague', 'colleague', true),
   resources('interrupted', 'dead'),
   resources('running', 'alive'),
   resources('elsewhere', 'invisible'),
@@ -22,7 +23,10 @@ const all = [
 
 vi.mock('../../../src/drivers/docker/engine/engine.ts', () => ({ connectEngine: async () => ({}) }));
 vi.mock('../../../src/drivers/docker/images/build.ts', () => ({ removeUnfinishedBuilds: async () => 1 }));
-vi.mock('../../../src/entry/library/background.ts', () => ({ ask: async () => null }));
+vi.mock('../../../src/entry/library/background.ts', () => ({
+  ask: async () => null,
+  socketPath: () => import.meta.filename,
+}));
 vi.mock('../../../src/drivers/docker/engine/leftovers.ts', () => ({
   findClusterResources: vi.fn(),
   findLeftovers: async () => all.filter(({ owner, kept }) => owner === 'dead' && !kept),
@@ -30,6 +34,7 @@ vi.mock('../../../src/drivers/docker/engine/leftovers.ts', () => ({
 }));
 vi.mock('../../../src/base/process-owner.ts', () => ({
   isOwnerDead: (owner: string) => owner === 'dead',
+  isOwnUser: (owner: string) => !['colleague', 'invisible'].includes(owner),
   isOwnerVisible: (owner: string) => owner !== 'invisible',
 }));
 
@@ -56,11 +61,27 @@ test('"clean --all" also removes kept clusters and those of other containers, bu
   expect(removed()).toEqual(['interrupted', 'of-up', 'elsewhere']);
 });
 
-test('"down" removes the clusters of "up", or the named one', async () => {
+test('"down" removes the clusters that this user started with "up"', async () => {
   await down({ cluster: undefined }, terminalOf(say));
   expect(removed()).toEqual(['of-up']);
+  expect(said).toMatch(/did not remove cluster of-colleague.*"[^"]* down of-colleague" removes it/);
+});
+
+test('"down" removes a named cluster, whoever started it', async () => {
+  await down({ cluster: 'of-colleague' }, terminalOf(say));
+  expect(removed()).toEqual(['of-colleague']);
   await expect(down({ cluster: 'running' }, terminalOf(say))).rejects.toThrow(
-    'there is no cluster "running"; running: of-up',
+    'there is no cluster "running"; running: of-up, of-colleague',
+  );
+});
+
+test('"down" and "inject" find nothing if only other users have clusters', async () => {
+  vi.mocked(findClusterResources).mockResolvedValue([resources('of-colleague', 'colleague', true)]);
+  expect(await down({ cluster: undefined }, terminalOf(say))).toBe(0);
+  expect(removed()).toEqual([]);
+  expect(said).toContain('nothing to remove: none of your clusters is running');
+  await expect(inject({ fault: 'kill', target: 'broker-1' }, terminalOf(say))).rejects.toThrow(
+    'you have no running cluster that was started with "up"',
   );
 });
 

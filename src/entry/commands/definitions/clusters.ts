@@ -72,7 +72,7 @@ export const clusterCommands = {
     setup: { system: 'nodes' },
   },
   down: {
-    summary: 'Remove the clusters that "up" or "run --keep" left running.',
+    summary: 'Remove your clusters that "up" or "run --keep" left running.',
     arguments: { '[cluster]': 'remove only this cluster; "up" prints its name' },
     options: {
       cluster: text('<cluster>', 'remove only this cluster; same as the [cluster] argument'),
@@ -141,7 +141,11 @@ export const clusterCommands = {
   },
   clean: {
     summary: 'Remove the Docker resources that interrupted runs left behind.',
-    options: { all: yes('also remove the clusters that "up" or "run --keep" left running') },
+    options: {
+      all: yes(
+        'also remove your clusters of "up" and "run --keep", and the clusters of runs on other machines and in other containers, even if these runs are still active',
+      ),
+    },
     examples: ['clean', 'clean --all'],
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;
