@@ -188,7 +188,7 @@ test.each(['OFFSET_OUT_OF_RANGE', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'] as 
 
 test('after UNKNOWN_MEMBER_ID, the coordinator does not know the member either', async () => {
   await send((each) => kafka.findCoordinatorV4.api.async(each, 0, ['billing'])).catch(() => {});
-  // The first rebalance of a group takes 3 s. Up to version 3, a new member needs no second request for its id.
+  // The first rebalance of a group takes 3 s. Up to version 3, one request is enough to join.
   const patient = brokerConnections(cluster.access, { clientId: 'shop', requestTimeoutMs: 10_000 });
   onTestFinished(() => patient.close());
   const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
@@ -204,6 +204,13 @@ test('after UNKNOWN_MEMBER_ID, the coordinator does not know the member either',
   expect(await listErrors(sendHeartbeat())).toEqual(['UNKNOWN_MEMBER_ID']);
   await fault.heal();
   expect(await listErrors(sendHeartbeat())).toEqual(['UNKNOWN_MEMBER_ID']);
+});
+
+test('an error reaches a client whose responses are cut into pieces', async () => {
+  const topic = await createTopic();
+  await cluster.inject('slice', { from: 'clients', to: { allOf: 'broker' } }, { bytes: 4, delayMs: 2 });
+  await inject({ api: 'Produce', do: 'error', error: 'REQUEST_TIMED_OUT', times: 1 });
+  expect(await listErrors(write(topic, 'hit'))).toEqual(['REQUEST_TIMED_OUT']);
 });
 
 test('old metadata lacks a new topic', async () => {

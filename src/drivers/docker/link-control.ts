@@ -21,6 +21,14 @@ export interface ToxicServers extends Pick<Proxies, 'addToxic' | 'removeToxic' |
   nameServer?(link: Link): string;
 }
 
+async function addAnswersToxic(proxies: ToxicServers, link: string): Promise<void> {
+  const toxic = { name: answersToxic, type: answersToxic, stream: 'downstream', toxicity: 1, attributes: {} };
+  await proxies.addToxic(link, toxic as unknown as ToxicBody).catch((error: Error) => {
+    // An earlier fault has added it.
+    if (!/status code 409/.test(error.message)) throw error;
+  });
+}
+
 export function controlToxics(proxies: ToxicServers, address: string): Toxics {
   const add = (links: readonly Link[], toxic: Toxic, direction: Direction): Switches => {
     const name = uniqueName();
@@ -30,6 +38,9 @@ export function controlToxics(proxies: ToxicServers, address: string): Toxics {
     ];
     return {
       on: forEachLink(links, async (link) => {
+        // Toxics run in the order in which they were added. A later fault of requests must see the header
+        // of a response before it is cut into pieces.
+        if (toxic.type === 'slicer') await addAnswersToxic(proxies, link);
         for (const stream of streams) {
           const body = { ...toxic, name: `${name}-${stream}`, stream, toxicity: 1 };
           await proxies.addToxic(link, body as ToxicBody);
@@ -45,13 +56,6 @@ export function controlToxics(proxies: ToxicServers, address: string): Toxics {
 
 /** compose/fault-tools/toxiproxy/ has the two toxics. */
 export function controlRequests(proxies: ToxicServers): Requests {
-  const answers = {
-    name: answersToxic,
-    type: answersToxic,
-    stream: 'downstream',
-    toxicity: 1,
-    attributes: {},
-  };
   return {
     add(links, rule) {
       const name = uniqueName();
@@ -65,10 +69,7 @@ export function controlRequests(proxies: ToxicServers): Requests {
       const onePerServer = new Map(links.map((link) => [proxies.nameServer?.(link), link.name]));
       return {
         on: forEachLink(links, async (link) => {
-          await proxies.addToxic(link, answers as unknown as ToxicBody).catch((error: Error) => {
-            // An earlier fault has added it.
-            if (!/status code 409/.test(error.message)) throw error;
-          });
+          await addAnswersToxic(proxies, link);
           await proxies.addToxic(link, request as unknown as ToxicBody);
         }),
         off: forEachLink(links, (link) => proxies.removeToxic(link, name)),

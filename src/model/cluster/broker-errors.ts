@@ -57,8 +57,8 @@ export interface ErrorCase {
   until?: number;
   only?: keyof typeof conditions;
   /**
-   * What the broker has done when it returns the error: it has appended the records or the offsets to its log,
-   * or removed the member from its group. By default, it has not applied the request.
+   * What the broker has done when it returns the error: it has appended the records or the offsets to its
+   * log, or removed the member from its group. By default, it has not applied the request.
    */
   effect?: 'appended' | 'member-removed';
 }
@@ -138,7 +138,7 @@ export const errorsByApi: Readonly<Partial<Record<string, ErrorCases>>> = {
     UNKNOWN_SERVER_ERROR: {},
   },
   JoinGroup: { ...ofClassicGroup, ...whileLoading },
-  // A coordinator that is loading answers SyncGroup with REBALANCE_IN_PROGRESS, and Heartbeat without an error.
+  // A loading coordinator answers SyncGroup with REBALANCE_IN_PROGRESS, and Heartbeat without an error.
   SyncGroup: { ...ofClassicGroup, ILLEGAL_GENERATION: {} },
   Heartbeat: { ...ofClassicGroup, ILLEGAL_GENERATION: {} },
   ConsumerGroupHeartbeat: ofGroupHeartbeat,

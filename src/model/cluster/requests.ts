@@ -1,4 +1,4 @@
-/** Faults of single requests, as plain data: Kafka's names for requests, and the rule that a proxy applies. */
+/** Faults of single requests, as plain data: Kafka's names for requests, and the rule of a proxy. */
 import type { ErrorCase } from './broker-errors.ts';
 
 /** The requests of clients, replicas and controllers that a fault can select, with their API keys. */
