@@ -1,19 +1,23 @@
 #!/usr/bin/env bash
 # Runs a Job of kafka-chaos, shows its output, copies its results to results/TIME-JOB, and exits with the status of kafka-chaos.
-# Without a result, the status is 2. See docs/guides/kubernetes-jobs.md.
+# It asks first, unless you pass --yes. Without a result, the status is 2. See docs/guides/kubernetes-jobs.md.
 #
-#     run-job.sh MANIFEST [OPTION…]     the options are those of kubectl, such as --namespace and --context
+#     run-job.sh MANIFEST [--yes] [OPTION…]     the other options are those of kubectl, such as --namespace and --context
 set -u
 
 say() { echo "$*" >&2; }
 fail() { say "$*"; exit 2; }
 kube() { kubectl "${options[@]}" "$@"; }
 
-[[ -f ${1:-} ]] || fail 'usage: run-job.sh MANIFEST [--namespace NAMESPACE] [--context CONTEXT]'
+[[ -f ${1:-} ]] || fail 'usage: run-job.sh MANIFEST [--yes] [--namespace NAMESPACE] [--context CONTEXT]'
 manifest=$1
 shift
 # The current context can change during a long run. A --context of the user comes later, and wins.
-options=(--context="$(kubectl config current-context 2>/dev/null)" "$@")
+options=(--context="$(kubectl config current-context 2>/dev/null)")
+is_confirmed=
+for option in "$@"; do
+  if [[ $option == --yes ]]; then is_confirmed=1; else options+=("$option"); fi
+done
 start_seconds=${START_WITHIN_SECONDS:-300}
 
 job=$(kube create --filename="$manifest" --dry-run=client --output=name | grep '^job\.batch/')
@@ -24,6 +28,14 @@ existing=$(kube get "$job" --ignore-not-found --output=name) || exit 2
 [[ -z $existing ]] || fail "the Job $name already exists; wait until it has ended, and delete it with \"kubectl delete job $name\""
 
 kube auth can-i create pods --subresource=exec --quiet || fail 'the permission to create pods/exec is missing; it is needed to fetch the results'
+
+if [[ ! $is_confirmed ]]; then
+  say "The Job $name can restart or kill brokers. With ${options[*]}, it will run:"
+  say "$(kube create --filename="$manifest" --dry-run=client --output='jsonpath={.spec.template.spec.containers[*].args[*]}')"
+  [[ -t 0 ]] || fail 'cannot ask for confirmation without a terminal; add --yes to confirm'
+  read -r -p 'Continue? [y/N] ' answer
+  [[ $answer =~ ^[Yy](es)?$ ]] || fail 'cancelled; nothing was changed'
+fi
 
 # In the foreground, so that the Job exists until its pod has healed the cluster, and no second Job starts before then.
 delete_job() { kube delete "$job" --cascade=foreground --ignore-not-found "$@" >/dev/null; }
@@ -36,6 +48,7 @@ give_up() {
 
 trap 'give_up "interrupted before the Job had started"' INT TERM
 kube apply --filename="$manifest" >&2 || give_up "$manifest could not be applied"
+kube patch "$job" --type=merge --patch='{"spec":{"suspend":false}}' >/dev/null || give_up "the Job $name could not be started"
 uid=$(kube get "$job" --output='jsonpath={.metadata.uid}') || give_up "the Job $name cannot be read"
 
 # Prints the name of the pod, its phase, and why its container is waiting.

@@ -1,4 +1,4 @@
-# Injects faults into the Kafka of a namespace, without asking. Copy this file, and edit the lines that say CHANGE. Then:
+# Injects faults into the Kafka of a namespace. Copy this file, and edit the lines that say CHANGE. Then:
 #
 #     run-job.sh run.yaml --namespace kafka
 #
@@ -68,6 +68,8 @@ kind: Job
 metadata:
   name: kafka-chaos-run
 spec:
+  # So that "kubectl apply" alone starts nothing. run-job.sh resumes the Job after you have confirmed.
+  suspend: true
   # A second attempt would inject the faults again.
   backoffLimit: 0
   template:

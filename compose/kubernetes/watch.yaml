@@ -32,6 +32,8 @@ kind: Job
 metadata:
   name: kafka-chaos-watch
 spec:
+  # So that "kubectl apply" alone starts nothing. run-job.sh resumes the Job after you have confirmed.
+  suspend: true
   # A second attempt would restart your brokers again.
   backoffLimit: 0
   template:

@@ -40,7 +40,7 @@ export function startJob(
 
 /** The paths are relative to the user's folder. */
 export function startJobScript(user: User, namespace: Namespace, script: string, manifest: string) {
-  const args = [manifest, '--namespace', namespace.name];
+  const args = [manifest, '--yes', '--namespace', namespace.name];
   // A process group of its own, like a command in a terminal.
   const child = spawn(script, args, { cwd: user.folder, env: user.env, detached: true });
   const signal = (name: NodeJS.Signals) => void (child.exitCode ?? process.kill(-child.pid!, name));

@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { packageFolder } from '../../../../src/base/installation.ts';
 import { goImage } from '../../../../src/drivers/docker/images/go.ts';
 import { newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
@@ -42,4 +42,33 @@ test.each([
   const [shell, ...args] = parse(patch).spec.template.spec.containers[0].startupProbe.exec.command;
   const { status } = spawnSync(shell, args, { env: { PATH: `${data.path}:${process.env.PATH}` } });
   expect(status).toBe(isStarted ? 0 : 1);
+});
+
+test.each(['watch.yaml', 'run.yaml'])('applying %s alone starts nothing', (name) => {
+  const job = parseAllDocuments(read(name)).find((each) => each.get('kind') === 'Job')!;
+  expect(job.getIn(['spec', 'suspend'])).toBe(true);
+});
+
+test.each([
+  [[], [], 'add --yes'],
+  [['--yes'], ['apply', 'patch', 'delete'], 'could not be started'],
+])('without a terminal, run-job.sh with %j changes the cluster with %j', (options, changes, message) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-job-'));
+  // It refuses the patch, so that the script ends there.
+  const kubectl = `#!/bin/sh
+echo "$*" >> calls
+case "$*" in *--yes* | *' patch '*) exit 1 ;; *--dry-run*) echo job.batch/watch ;; esac`;
+  writeFileSync(join(folder.path, 'kubectl'), kubectl, { mode: 0o755 });
+  const [script, manifest] = ['run-job.sh', 'watch.yaml'].map((name) =>
+    join(packageFolder, 'compose/kubernetes', name),
+  );
+  const { status, stderr } = spawnSync('bash', [script!, manifest!, ...options, '--namespace', 'kafka'], {
+    cwd: folder.path,
+    env: { PATH: `${folder.path}:${process.env.PATH}` },
+    encoding: 'utf8',
+  });
+  expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
+  expect(
+    readFileSync(join(folder.path, 'calls'), 'utf8').match(/(?<=kafka )(apply|patch|delete)/g) ?? [],
+  ).toEqual(changes);
 });

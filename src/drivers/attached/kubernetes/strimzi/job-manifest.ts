@@ -16,7 +16,7 @@ export const templateFolder = join(import.meta.dirname, '../../../../../compose/
 
 export const jobPurposes: Record<JobKind, string> = {
   watch: "Asks Strimzi's operator to restart all brokers, and gives a verdict.",
-  run: 'Kills a broker without asking. Do not use it in production.',
+  run: 'Kills a broker. Do not use it in production.',
 };
 
 const scaleDownComment = `\
