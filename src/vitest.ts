@@ -6,10 +6,15 @@
 
 import { test as base, expect, vi } from 'vitest';
 import type { ChaosCluster, TopicRecord } from './entry/library/cluster.ts';
-import { describeAvailability, describeGuarantee, describeLosses } from './entry/library/matchers.ts';
+import {
+  describeAvailability,
+  describeGuarantee,
+  describeLosses,
+  describeLossesOfWatch,
+} from './entry/library/matchers.ts';
 import type { ServiceTest } from './entry/library/service.ts';
 import { type ClusterOptions, startCluster } from './entry/library/start-cluster.ts';
-import type { Watch } from './entry/library/watch.ts';
+import type { FaultAwareWatch, Watch } from './entry/library/watch.ts';
 
 // Booting a cluster takes longer than vitest's five seconds. This applies to the file that imports the
 // fixture.
@@ -54,10 +59,12 @@ expect.extend({
   toProcessAtLeastOnce: async (service: ServiceTest) =>
     describeGuarantee(await service.result('at-least-once')),
   toLoseNothing(
-    acknowledged: Watch | readonly string[],
+    acknowledged: FaultAwareWatch | readonly string[],
     found: Iterable<string | Pick<TopicRecord, 'key' | 'value'>>,
   ) {
-    return describeLosses('acknowledged' in acknowledged ? acknowledged.acknowledged : acknowledged, found);
+    return 'acknowledged' in acknowledged
+      ? describeLossesOfWatch(acknowledged, found)
+      : describeLosses(acknowledged, found);
   },
 });
 
@@ -73,7 +80,7 @@ declare module 'vitest' {
     /** Like `toProcessExactlyOnce`, but duplicates in the output are allowed. */
     toProcessAtLeastOnce(): Promise<void>;
     /**
-     * Passes if every string that the watch acknowledged is in `found`: as an element, as a record's key, or
+     * Passes if every string that the watch acknowledged before the read is in `found`: as an element, as a record's key, or
      * as a whole word in its value. Fails if nothing was acknowledged.
      * @param found such as `await cluster.records('orders')`, or the rows of a database
      */

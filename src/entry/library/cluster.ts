@@ -15,6 +15,7 @@ import type { Mode } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { createRandom } from '../../runner/random.ts';
 import { type FaultScene, healAll, type InjectedFault, injectFault } from './inject.ts';
+import { acknowledgedBeforeRead } from './matchers.ts';
 import {
   type FaultAwareService,
   type ServiceTest,
@@ -221,6 +222,10 @@ export function operateCluster(
     },
     async records(topic) {
       const records: TopicRecord[] = [];
+      acknowledgedBeforeRead.set(
+        records,
+        new Map([...watches].map((each) => [each, each.acknowledged.length])),
+      );
       const partitions = await readAll(
         admin,
         topic,

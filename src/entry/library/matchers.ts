@@ -4,7 +4,7 @@ import { formatDuration } from '../../base/text/words.ts';
 import { explainCause } from '../../features/service/causes/explain-cause.ts';
 import type { TopicRecord } from './cluster.ts';
 import type { ServiceResult } from './service.ts';
-import type { WatchResult } from './watch.ts';
+import type { FaultAwareWatch, Watch, WatchResult } from './watch.ts';
 
 export interface MatcherResult {
   pass: boolean;
@@ -48,14 +48,29 @@ export function describeAvailability(result: WatchResult, limitMs: number): Matc
   return { pass: true, message: () => `${name} ${took}, which is within the limit of ${limit}` };
 }
 
+type Found = Iterable<string | Pick<TopicRecord, 'key' | 'value'>>;
+
+/** For each result of `cluster.records`: how many items each watch had acknowledged when the read began. */
+export const acknowledgedBeforeRead = new WeakMap<Found, ReadonlyMap<Watch, number>>();
+
+/**
+ * Like `describeLosses`. An item that was acknowledged after the read began need not be among what was found.
+ * @throws Error if such items cannot be told from lost ones
+ */
+export function describeLossesOfWatch(watch: FaultAwareWatch, found: Found): MatcherResult {
+  const count = acknowledgedBeforeRead.get(found)?.get(watch);
+  const result = describeLosses(watch.acknowledged.slice(0, count), found);
+  if (result.pass || count !== undefined || !watch.isRunning()) return result;
+  throw new Error(
+    `inconclusive: some items were not found, but ${watch.name} is still running, so they may be newer than your read; call "await stop()" on the watch before you read`,
+  );
+}
+
 /**
  * Whether every acknowledged string is among what was found.
  * @throws Error if nothing was acknowledged
  */
-export function describeLosses(
-  acknowledged: readonly string[],
-  found: Iterable<string | Pick<TopicRecord, 'key' | 'value'>>,
-): MatcherResult {
+export function describeLosses(acknowledged: readonly string[], found: Found): MatcherResult {
   if (acknowledged.length === 0) {
     throw new Error(
       'nothing was acknowledged, so data loss cannot be checked; the watched function must return the id of the item that it wrote',

@@ -67,6 +67,8 @@ export interface Watch extends AsyncDisposable {
 /** A watch that also hears of faults: a busy machine explains a pause only before the first one. */
 export interface FaultAwareWatch extends Watch {
   faultBegins(): void;
+  /** Whether it can still acknowledge items. */
+  isRunning(): boolean;
 }
 
 const defaults = { intervalMs: 100, timeoutMs: 10_000 };
@@ -125,6 +127,7 @@ export function startWatch(
       await stop();
       return await result();
     },
+    isRunning: () => !end.signal.aborted,
     faultBegins: () => entries.push({ type: 'event', timeNs: clock.now(), kind: 'phase', name: 'fault' }),
     async untilAvailable({ timeoutMs: atMostMs = recoveryTimeoutMs } = {}) {
       const pulse = { intervalMs: () => intervalMs, status: () => [{ lastOkNs, lastOkSentNs }] };
