@@ -24,10 +24,13 @@ const nameRun = ({ experiment, mode, kafkaVersion }: Pick<Run, 'experiment' | 'm
 const isNoticed = ({ state }: Alert) => state === 'fired' || state === 'pending';
 
 /** Says why `--gate` is inconclusive. */
-export const explainInconclusiveGate = ({ unevaluated }: AlertGate): string =>
-  unevaluated.length === 0
-    ? `no failure made writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, so --gate is inconclusive; use --suite extended to test more failures`
-    : `the alerts could not be evaluated for ${unevaluated.map(nameRun).join(', ')}, so --gate is inconclusive`;
+export function explainInconclusiveGate({ unevaluated, uncertain }: AlertGate): string {
+  if (unevaluated.length > 0)
+    return `the alerts could not be evaluated for ${unevaluated.map(nameRun).join(', ')}, so --gate is inconclusive`;
+  if (uncertain.length > 0)
+    return `only alerts that may never fire reacted in time to ${uncertain.map(nameRun).join(', ')}, so --gate is inconclusive`;
+  return `no failure made writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, so --gate is inconclusive; use --suite extended to test more failures`;
+}
 
 /** Failures, each with its repeats and the alerts that noticed it, the longest outage first. */
 function groupByFailure(results: readonly Result[]) {
@@ -84,7 +87,7 @@ function describeSilence(run: RunWithAlerts): string {
   const loss = lost ? ` and ${pluralize(lost, 'record')} lost` : '';
   const first =
     firstMs === undefined
-      ? 'no alert'
+      ? `no alert${getFirstAlertMs(run, 'uncertain') === undefined ? '' : ' is certain to fire'}`
       : `the first alert would have fired after ${formatLongDuration(firstMs)}`;
   return `${formatLongDuration(run.produce.longestMs!)}${loss}; ${first}`;
 }
@@ -115,6 +118,17 @@ function listProblems(results: readonly Result[]): Table[] {
       rows: alerts.flatMap(([name, rules]) => {
         const found = new Set(rules.filter(({ state }) => state === 'false alarm').map(({ run }) => run));
         return found.size === 0 ? [] : [[name, `in ${pluralize(found.size, 'run')}`]];
+      }),
+    },
+    {
+      title: 'Alerts that may never fire',
+      notes: [
+        'These alerts react to a change, which leaves the range of their query before "for" is over. They fire only if the change keeps happening. Make "for" shorter than the range.',
+      ],
+      heads: ['alert', 'for'],
+      rows: alerts.flatMap(([name, rules]) => {
+        const uncertain = rules.find(({ state }) => state === 'uncertain');
+        return uncertain === undefined ? [] : [[name, formatLongDuration(uncertain.forMs)]];
       }),
     },
     {

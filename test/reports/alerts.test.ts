@@ -64,6 +64,15 @@ test('a failure that stops writes for 10 s and fires no alert is unnoticed', () 
   expect(decideAlertGate(results).outcome).toBe('failed');
 });
 
+test('an alert that may never fire does not pass the gate', () => {
+  const shrinks = alert('Shrinks', 'uncertain', 120_000);
+  const decide = (...rules: Alert[]) => decideAlertGate([result('long', 30_000, rules)]).outcome;
+  expect(decide(shrinks)).toBe('inconclusive');
+  expect(decide(shrinks, alert('Down', 'pending', 61_000))).toBe('passed');
+  expect(decide({ ...shrinks, afterMs: 600_000 })).toBe('failed');
+  expect(formatAlerts([result('long', 30_000, [shrinks])])).toMatch(/may never fire\n.*Shrinks/s);
+});
+
 test('the terminal lists false alarms, and alerts without data', () => {
   const text = formatAlerts(results);
   expect(text).toMatch(/long kraft 3\.9\.2 {4}Down \(61\.0 s\)\n {2}silent kraft 3\.9\.2 {2}–\n/);

@@ -9,6 +9,8 @@ export type AlertEventBody =
       severity?: string;
       /** How long the condition must be true before the alert fires. */
       forMs: number;
+      /** If the condition describes a change: how long a single change keeps it true. */
+      windowMs?: number;
       /** When the condition was true, and when the alert began to fire. */
       active: { fromNs: number; toNs: number; firingNs: number | null }[];
       /** Series that the rule needs and that do not exist. */

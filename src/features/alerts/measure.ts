@@ -6,17 +6,17 @@ import { combineFolds, type Fold, listEvents, mapResult } from '../../model/hist
 import { count, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { ceilMs, floorMs } from '../../model/history/measures/time.ts';
 
-const state = z.enum(['fired', 'pending', 'false alarm', 'silent', 'no data']);
+const state = z.enum(['fired', 'pending', 'uncertain', 'false alarm', 'silent', 'no data']);
 
 const alert = z.object({
   name: z.string(),
   severity: z.string().optional(),
   forMs: ms('How long the condition must be true before the alert fires'),
   state: state.describe(
-    'How the alert reacted. fired: it fired because of a fault; pending: it would have fired if the fault had lasted longer; false alarm: its condition was true without a fault; silent: it did not react; no data: it cannot fire, or it fires only because a Prometheus time series does not exist',
+    'How the alert reacted. fired: it fired because of a fault; pending: it would have fired if the fault had lasted longer; uncertain: its condition was true, but describes a change and can end before the alert fires, even if the fault lasts; false alarm: its condition was true without a fault; silent: it did not react; no data: it cannot fire, or it fires only because a Prometheus time series does not exist',
   ),
   afterMs: msOrNull(
-    'Time from the first fault until the alert fired (for a pending alert: until it would have fired if the fault had lasted longer); null if never',
+    'Time from the first fault until the alert fired (for a pending or uncertain alert: until it would have fired if its condition had stayed true); null if never',
   ),
   active: z
     .array(z.object({ fromMs: ms('Start'), toMs: ms('End'), firingMs: msOrNull('When it fired') }))
@@ -91,7 +91,7 @@ interface Times {
 }
 
 function judge(
-  { alert: name, severity, forMs, active, missing, error }: EventOf<'alert'>,
+  { alert: name, severity, forMs, windowMs = Infinity, active, missing, error }: EventOf<'alert'>,
   { steadyNs, stepNs, faultNs, healings, startedNs, recoveredNs }: Times,
 ): Alert {
   const judged = active.filter(({ toNs }) => toNs >= steadyNs);
@@ -118,7 +118,8 @@ function judge(
     // `absent(x)` is always true if x does not exist here.
     if (isIndependent) return [missing.length > 0 ? 'no data' : 'false alarm', null];
     if (firingNs < Infinity) return ['fired', sinceFault(firingNs)];
-    if (pending !== undefined) return ['pending', sinceFault(pending.fromNs) + forMs];
+    if (pending !== undefined)
+      return [forMs < windowMs ? 'pending' : 'uncertain', sinceFault(pending.fromNs) + forMs];
     return [problems.length > 0 ? 'no data' : 'silent', null];
   })();
   return {

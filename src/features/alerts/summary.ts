@@ -13,6 +13,10 @@ export function describeAlerts(alerts: Alerts, { faults }: Pick<RunContext, 'fau
   const parts = [
     ['fired', select('fired').map(formatAfter)],
     ['would fire if the fault lasted', select('pending').map(formatAfter)],
+    [
+      'may never fire, because "for" outlasts the range of the query',
+      select('uncertain').map(({ name }) => name),
+    ],
     ['false alarm', select('false alarm').map(({ name }) => name)],
   ] as const;
   const texts = parts

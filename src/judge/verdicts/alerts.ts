@@ -13,23 +13,29 @@ const inTimeMs = 5 * 60_000;
 
 export type RunWithAlerts = Run & { alerts: NonNullable<Run['alerts']> };
 
+type PredictedState = 'pending' | 'uncertain';
+
 export interface AlertGate {
   outcome: Outcome;
   /** The runs with a noticeable outage in which the alerts could not be evaluated. */
   unevaluated: Run[];
+  /** The runs in which only an alert that may never fire would be in time. */
+  uncertain: Run[];
 }
 
 export function decideAlertGate(results: readonly Result[]): AlertGate {
   const noticeable = listRuns(results).filter(isNoticeable);
   const unevaluated = noticeable.filter(({ alerts }) => alerts === null);
-  if (listSilentRuns(results).some(isUnnoticed)) return { outcome: 'failed', unevaluated };
-  const isProved = noticeable.length > 0 && unevaluated.length === 0;
-  return { outcome: isProved ? 'passed' : 'inconclusive', unevaluated };
+  const unnoticed = listSilentRuns(results).filter((run) => !isInTime(run, 'pending'));
+  const uncertain = unnoticed.filter((run) => isInTime(run, 'uncertain'));
+  if (unnoticed.length > uncertain.length) return { outcome: 'failed', unevaluated, uncertain };
+  const isProved = noticeable.length > 0 && unevaluated.length + uncertain.length === 0;
+  return { outcome: isProved ? 'passed' : 'inconclusive', unevaluated, uncertain };
 }
 
-/** A pending alert is enough only if no record was lost: records do not come back by themselves. */
-const isUnnoticed = (run: RunWithAlerts): boolean =>
-  (getFirstAlertMs(run) ?? Infinity) > inTimeMs || (run.safety.lost ?? 0) > 0;
+/** A predicted alert is enough only if no record was lost: records do not come back by themselves. */
+const isInTime = (run: RunWithAlerts, state: PredictedState): boolean =>
+  (getFirstAlertMs(run, state) ?? Infinity) <= inTimeMs && !run.safety.lost;
 
 const listRuns = (results: readonly Result[]): Run[] =>
   getFinalResults(results).flatMap(({ run }) => run ?? []);
@@ -51,7 +57,10 @@ export const hasFired = ({ alerts }: RunWithAlerts): boolean =>
   alerts.rules.some(({ state }) => state === 'fired');
 
 /** After which time an alert would have fired if the failure had lasted; undefined if none would. */
-export function getFirstAlertMs({ alerts }: RunWithAlerts): number | undefined {
-  const pending = alerts.rules.filter(({ state }) => state === 'pending');
+export function getFirstAlertMs(
+  { alerts }: RunWithAlerts,
+  wanted: PredictedState = 'pending',
+): number | undefined {
+  const pending = alerts.rules.filter(({ state }) => state === wanted);
   return pending.length === 0 ? undefined : Math.min(...pending.map(({ afterMs }) => afterMs ?? Infinity));
 }

@@ -31,6 +31,16 @@ const active = (fromS: number, toS: number, firingS: number | null = null) => ({
 test.each([
   ['fires after the fault', active(12, 50, 42), { state: 'fired', afterMs: 32_000 }],
   ['would fire if the fault lasted', active(12, 41), { state: 'pending', afterMs: 32_000 }],
+  [
+    'reacts to a change that outlasts "for"',
+    { ...active(12, 41), windowMs: 60_000 },
+    { state: 'pending', afterMs: 32_000 },
+  ],
+  [
+    'reacts to a change that passes too soon',
+    { ...active(12, 41), windowMs: 30_000 },
+    { state: 'uncertain', afterMs: 32_000 },
+  ],
   ['would fire, and was noticed late', active(44, 50), { state: 'pending', afterMs: 64_000 }],
   ['becomes true when a broker restarts', active(47, 50), { state: 'silent', afterMs: null }],
   ['fires when a broker restarts', active(47, 50, 47), { state: 'silent', afterMs: null }],

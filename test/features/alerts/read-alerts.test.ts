@@ -40,6 +40,7 @@ test('alerts of one name are distinguished by their labels, and a recording rule
     rule('Down', 'up == 0', { severity: 'critical' }),
     rule('Shrunk', 'kafka:isr:sum < 3 or absent_metric > 0'),
     rule('kafka:isr:sum', 'sum(kafka_isr_typo)', {}, 'recording'),
+    rule('Flaps', 'changes(up[1m]) > 0'),
   ];
   const answer = (resource: string, selector = '') => {
     if (resource === 'rules') return { groups: [{ rules }] };
@@ -58,7 +59,9 @@ test('alerts of one name are distinguished by their labels, and a recording rule
     ['Down', 'warning', 0],
     ['Down', 'critical', 1],
     ['Shrunk', undefined, 0],
+    ['Flaps', undefined, 0],
   ]);
+  expect(events.map(({ windowMs }) => windowMs)).toEqual([undefined, undefined, undefined, 60_000]);
   expect(events[2]!.missing).toEqual([
     'there is no metric kafka_isr_typo',
     'there is no metric absent_metric',

@@ -4,6 +4,7 @@ import { suggestNames } from '../../../base/text/suggest.ts';
 import type { Prometheus, Series } from '../../../model/cluster/abilities/prometheus.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
+import { findEventWindowMs } from './event-window.ts';
 import { getMetricName, listNeededSelectors } from './selectors.ts';
 
 type AlertEvent = BodyOf<'alert'>;
@@ -56,10 +57,12 @@ export async function readAlerts({ request, query }: Prometheus, clock: RunClock
     const own = series.filter(({ metric }) => isOfRule(metric, rule));
     const active = findActiveTimes(own, clock);
     const missing = await findMissing(rule.query, recordings);
+    const windowMs = findEventWindowMs(rule.query, recordings);
     events.push({
       kind: 'alert',
       alert: rule.name,
       forMs: rule.duration * 1_000,
+      ...(windowMs < Infinity && { windowMs }),
       active,
       missing: missing.map((selector) => explainMissing(selector, names)),
       ...(rule.labels?.severity !== undefined && { severity: rule.labels.severity }),

@@ -1,7 +1,7 @@
 /** Finds the series that an alert needs: without them it can never fire. */
 import { parser } from '@prometheus-io/lezer-promql';
 
-type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
+export type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
 
 /**
  * Returns the selectors of an expression that need series, in alternatives: `a / b or c` needs either `a` and
@@ -19,7 +19,7 @@ export function listNeededSelectors(expression: string): string[][] {
   return needs(parser.parse(expression).topNode);
 }
 
-function listChildren(node: SyntaxNode): SyntaxNode[] {
+export function listChildren(node: SyntaxNode): SyntaxNode[] {
   const children: SyntaxNode[] = [];
   for (let child = node.firstChild; child !== null; child = child.nextSibling) children.push(child);
   return children;

@@ -133,6 +133,7 @@ const alertStates = {
   fired: 'fired',
   pending: 'would fire if the fault lasted longer',
   'false alarm': 'false alarm',
+  uncertain: 'may never fire',
   'no data': 'no data',
   silent: 'did not fire',
 };
