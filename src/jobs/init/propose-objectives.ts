@@ -43,7 +43,8 @@ export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluste
   const hang = outages.find(({ failure }) => isHang(failure));
   return {
     maxOutage: `${explain(crash, 'To see which timeouts a lower objective needs, change it and run "kafka-chaos recommend".')}\nmax-outage: ${chooseLimitSeconds(crash)}s`,
-    accept: hang && chooseLimitSeconds(hang) > chooseLimitSeconds(crash) ? acceptOutage(hang) : exampleAccept,
+    accept:
+      hang && chooseLimitSeconds(hang) > chooseLimitSeconds(crash) ? proposeAcceptance(hang) : exampleAccept,
   };
 }
 
@@ -59,11 +60,15 @@ function explain(outage: CurrentOutage, advice: string): string {
     .join('\n');
 }
 
-function acceptOutage(outage: CurrentOutage): string {
+/** Only a comment, because an acceptance raises a limit, and that is the team's decision. */
+function proposeAcceptance(outage: CurrentOutage): string {
   const entry = `{ max-outage: ${chooseLimitSeconds(outage)}s, of: [clients], why: our clients have ${nameSetting(outage)} }`;
   return [
-    explain(outage, 'If that is too long, remove these entries and run "kafka-chaos recommend".'),
-    'accept:',
-    ...outage.failure.essentials.map((experiment) => `  ${experiment}: ${entry}`),
+    explain(
+      outage,
+      'To shorten it, run "kafka-chaos recommend". To accept it instead, uncomment these lines.',
+    ),
+    '# accept:',
+    ...outage.failure.essentials.map((experiment) => `#   ${experiment}: ${entry}`),
   ].join('\n');
 }

@@ -83,7 +83,7 @@ function chooseMode(original: Original, hints: Hints): Choice<StandingMode> {
     return { value: mode };
   return {
     value: 'kraft',
-    note: 'Only some of your nodes are both broker and controller, so the test cluster separates the roles.',
+    note: `Your setup needs ${pluralize(brokers, 'broker')}, but your quorum has ${pluralize(voters, 'controller')}, so the test cluster separates the roles.`,
   };
 }
 

@@ -47,7 +47,6 @@ test("the project file refers to the team's files", async () => {
     'client-config': 'client.properties',
     'max-outage': '30s',
     'max-planned-outage': '5s',
-    accept: expect.objectContaining({ 'broker-hangs': expect.objectContaining({ of: ['clients'] }) }),
   });
   expect(printed).toMatch(/3\.6\.2 is a guess.*ZooKeeper itself were not read.* run $/);
 });
@@ -72,7 +71,6 @@ test('from a cluster, it copies the client settings without the login', async ()
     client: 'librdkafka',
     'max-outage': '20s',
     'max-planned-outage': '5s',
-    accept: expect.objectContaining({ 'broker-hangs': expect.objectContaining({ of: ['clients'] }) }),
   });
   expect(files['kafka-chaos/client.properties']).toBe('request.timeout.ms=5000\n');
   expect(files[parse(files['.gitlab-ci.yml']!).include[0]]).toContain('kafka-chaos run');

@@ -14,7 +14,11 @@ test.each<[Partial<Original>, object, RegExp]>([
   [{ version: undefined, mode: 'zk' }, { kafka: '3.9.2' }, /version is unknown/],
   [{ brokers: 12, voters: 5 }, { brokers: 3, controllers: 3 }, /12 brokers.*5 controllers/],
   [{ brokers: 2, voters: 1 }, { brokers: 2, controllers: 1 }, /^$/],
-  [{ mode: 'kraft-combined', voters: 1 }, { mode: 'kraft', controllers: 1 }, /separates the roles/],
+  [
+    { mode: 'kraft-combined', voters: 1 },
+    { mode: 'kraft', controllers: 1 },
+    /needs 3 brokers, but your quorum has 1 controller/,
+  ],
   [inRacks('xyz'), { zones: 3 }, /^$/],
   [inRacks('xxyyz'), { brokers: 3, zones: 3 }, /5 brokers/],
   [inRacks('vwxyz'), { zones: 3 }, /5 racks/],

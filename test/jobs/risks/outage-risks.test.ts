@@ -154,16 +154,23 @@ test.each([
   [`${kraft}broker.session.timeout.ms=3000`, undefined, '10s', undefined],
   [kraft, 'acks=all', '15s', '45s'],
   [kraft, 'session.timeout.ms=10000\nrequest.timeout.ms=60000', '25s', '75s'],
-])('for %j and %j, init proposes %s, which the dry run accepts', async (broker, client, limit, ofHang) => {
-  enterFolder({ 'server.properties': broker, 'client.properties': client ?? '' });
-  const ofClients = client === undefined ? '' : ' --client-config client.properties';
-  expect(await read(`init --broker-config server.properties${ofClients}`)).not.toMatch(notice);
-  const text = readFileSync('kafka-chaos.yaml', 'utf8');
-  const { 'max-outage': proposed, accept } = parse(text);
-  expect([proposed, accept?.['broker-hangs']['max-outage']]).toEqual([limit, ofHang]);
-  expect(text).toMatch(/# With \S*session\.timeout\.ms=\d+, an outage can last/);
-  expect(await read('run --dry-run')).not.toMatch(notice);
-});
+])(
+  'for %j and %j, init proposes %s, and accepts no longer outage itself',
+  async (broker, client, limit, ofHang) => {
+    enterFolder({ 'server.properties': broker, 'client.properties': client ?? '' });
+    const ofClients = client === undefined ? '' : ' --client-config client.properties';
+    const printed = await read(`init --broker-config server.properties${ofClients}`);
+    expect(notice.test(printed)).toBe(ofHang !== undefined);
+    const text = readFileSync('kafka-chaos.yaml', 'utf8');
+    expect(parse(text)).not.toHaveProperty('accept');
+    const uncommented = text.replaceAll(/^# (?=accept:$| {2}\S)/gm, '');
+    writeFileSync('kafka-chaos.yaml', uncommented);
+    const { 'max-outage': proposed, accept } = parse(uncommented);
+    expect([proposed, accept?.['broker-hangs']['max-outage']]).toEqual([limit, ofHang]);
+    expect(text).toMatch(/# With \S*session\.timeout\.ms=\d+, an outage can last/);
+    expect(await read('run --dry-run')).not.toMatch(notice);
+  },
+);
 
 function createNight(outageMs: number): Results {
   const settings = { 'zookeeper.session.timeout.ms': '30000' };
