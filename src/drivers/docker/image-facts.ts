@@ -8,6 +8,7 @@ import type Docker from 'dockerode';
 import { cachedForImage } from '../../base/cache.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Login } from '../../model/cluster/access.ts';
+import { addInternalSettings } from '../../model/cluster/internal-settings.ts';
 import { compareVersions } from '../../model/cluster/mode.ts';
 import {
   type DocumentedSettings,
@@ -102,7 +103,7 @@ export async function readDocumentedSettings(
       `could not read the list of Kafka's settings from the image ${image.reference}`,
     );
   }
-  return settings;
+  return of === 'nodes' ? addInternalSettings(settings, image.kafkaVersion) : settings;
 }
 
 /**

@@ -135,6 +135,7 @@ export function findNewDefaults(
 ): { key: string; before: string | null; after: string | null }[] {
   return [...before]
     .filter(([key]) => after.has(key) && !(key in written) && !reservedKafkaKeys.has(key))
+    .filter(([key, { isInternal }]) => !isInternal && !after.get(key)?.isInternal)
     .map(([key, setting]) => ({ key, before: setting.default, after: after.get(key)?.default ?? null }))
     .filter((setting) => (setting.before ?? '""') !== (setting.after ?? '""'));
 }

@@ -40,6 +40,11 @@ export function parseSettings(arguments_: readonly string[]): Settings {
   return settings;
 }
 
+/** Leaves out the arguments that a later one overrides, because a command line takes each setting only once. */
+export const omitOverridden = (arguments_: readonly string[]): string[] => [
+  ...new Map(arguments_.map((argument) => [argument.split('=')[0], argument])).values(),
+];
+
 export function formatSettings(settings: Settings): string[] {
   return Object.entries(settings).flatMap(([role, values]) =>
     Object.entries(values).map(([key, value]) => `${role}:${key}=${value}`),
@@ -198,6 +203,8 @@ export interface DocumentedSetting {
   /** Such as `[1,...]`; empty if the type allows all values. */
   validValues: string;
   isDeprecated?: true;
+  /** Kafka does not document it, so its default is unknown. */
+  isInternal?: true;
 }
 
 /** Each has its own list in Kafka's documentation. The clients are those of Java. */
