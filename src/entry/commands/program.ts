@@ -23,6 +23,7 @@ import { deferValidators } from '../../kafka/clients/defer-validators.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from './definitions/definition.ts';
 import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
 import { findHint } from './hints.ts';
+import { refuseIgnoredOptions } from './ignored-options.ts';
 import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from './layout.ts';
 import { loadCommand } from './load-command.ts';
 import { formatShortHelp, formatShortOverview } from './short-help.ts';
@@ -152,6 +153,7 @@ export function createProgram(
       const getTyped = recordTyped(command);
       command.action((...given) => {
         rejectOptionsOfNpm(command);
+        refuseIgnoredOptions(command, definition, getTyped());
         const args = command.registeredArguments.map((argument, i) => [argument.name(), given[i]]);
         const [twice] = args.find(([key, value]) => value !== undefined && key in command.opts()) ?? [];
         if (twice !== undefined)

@@ -16,6 +16,7 @@ import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { isOpenRisk, listMissedRisks } from '../../judge/formats/risks.ts';
 import { ofClassicGroups } from '../../kafka/clients/java-overrides.ts';
 import { readsClientFile } from '../../model/cluster/libraries/index.ts';
+import { omitOverridden } from '../../model/cluster/settings.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { describeRemark } from '../../reports/timeouts/sentences.ts';
 import { describeSetting, formatAdvice } from '../../reports/timeouts/text.ts';
@@ -158,7 +159,6 @@ const setupOptions = [
   '--broker-config',
   '--client-config',
   '--topics',
-  '--set',
   '--advice-for',
 ];
 
@@ -184,6 +184,7 @@ function listProofs(advice: Advice, maxOutageMs: number, startsService: boolean)
 function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, project }: Terminal): string[] {
   // --service-client names the library of a service, but does not start one.
   const startsService = project?.service !== undefined;
+  const typedSettings = typed?.options.flatMap(([flag, value]) => (flag === '--set' ? value! : [])) ?? [];
   const commands = all.flatMap((advice) => {
     const { mode, pauseMs, library, owners } = advice.situation;
     const experiments = listProofs(advice, maxOutageMs, startsService);
@@ -196,7 +197,7 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
       ...['--mode', mode, ...(readsClientFile(library) ? ['--client', client] : [])],
       ...['--max-outage', `${maxOutageMs / 1_000}s`, '--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`],
       ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),
-      ...listTestedSettings(advice).flatMap((setting) => ['--set', setting]),
+      ...omitOverridden([...typedSettings, ...listTestedSettings(advice)]).flatMap((each) => ['--set', each]),
     ].filter((word) => word !== undefined);
     return formatCommandLine(`${programName} ${maskCommand(words)}`, 100);
   });

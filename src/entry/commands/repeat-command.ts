@@ -9,6 +9,7 @@ import { maskCommand } from '../../base/secrets/mask-text.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import { type Results, unknownFolder } from '../../judge/formats/suite-json.ts';
+import { omitOverridden } from '../../model/cluster/settings.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import { loadExperiment } from '../../runner/experiment/load.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
@@ -124,7 +125,7 @@ export async function addRepeatCommands(
       // The default version depends on the other runs, and changes with each release.
       ...((cluster ?? image) === undefined && { '--kafka': [kafkaVersion] }),
       // The second run of --explain has a setting that was not typed.
-      '--set': set.filter((setting, i) => setting !== setInFile[i]),
+      '--set': omitOverridden(set.filter((setting, i) => setting !== setInFile[i])),
       '--seed': [String(seed)],
     };
     const { experiment } = splitAttackName(name);

@@ -20,6 +20,7 @@ import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/
 import type { Syntax } from '../../reports/timeouts/lines.ts';
 import { plainSyntax } from '../../reports/timeouts/lines.ts';
 import type { Request } from './definitions/index.ts';
+import { refuseMisspeltSettings } from './misspelt-settings.ts';
 
 /** @throws UsageError if a file cannot be read, or there is no advice for the libraries or the mode */
 export function readTeam(
@@ -56,11 +57,20 @@ export function readTeam(
     ? findServiceClients(project.service, ofClients, flags.since, serviceClient ? () => {} : say)
     : undefined;
   const settings = { ...mergeSettings(spreadOverRoles(brokerConfig?.settings, mode), typed), ...ofClients };
+  const team: Team = {
+    ...traits,
+    mode,
+    kafkaVersion: cluster.kafkaVersion,
+    settings,
+    clients,
+    serviceClients: seen,
+  };
+  refuseMisspeltSettings(typed, team);
   const isSpring = [...clients, serviceClient, file?.format].includes('spring');
   return {
     files,
     hasUnreadStreams: file?.hasUnreadStreams ?? false,
-    team: { ...traits, mode, kafkaVersion: cluster.kafkaVersion, settings, clients, serviceClients: seen },
+    team,
     syntax: {
       ...(file === undefined ? plainSyntax : findClientTraits(file, isSpring)),
       isSpring,

@@ -1,6 +1,8 @@
 /** What a run refuses before its cluster boots, although its plan is valid. */
 
 import { UsageError } from '../../base/errors.ts';
+import { suggestNames } from '../../base/text/suggest.ts';
+import { findClientSetting } from '../../features/mirror/run/setting-names.ts';
 import { checkClientSettings } from '../../kafka/clients/check-settings.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
@@ -44,11 +46,31 @@ export async function refuseRun(
   const { kafkaVersion, access, topology = createTopology(run.mode, run.sizes) } = facts;
   if (access !== undefined) refuseTokenlessClients(experiment, access);
   await refuseUnknownClientSettings(facts, run);
+  await refuseUnknownKeys(facts, run);
   if (facts.topology !== undefined) return;
   // The mistakes that need no image are found without waiting for one.
   rejectUnknownSettings(topology, settings, kafkaVersion, undefined);
   if (hasKafkaSettings(settings))
     rejectUnknownSettings(topology, settings, kafkaVersion, await facts.readSettings(kafkaVersion, 'nodes'));
+}
+
+/** The keys of `--set topic:…`, and those that `--set mirror:…` passes on to MirrorMaker's clients. */
+async function refuseUnknownKeys(facts: ClusterFacts, { experiment, settings }: Request): Promise<void> {
+  const { kafkaVersion } = facts;
+  const refuseUnknown = async (argument: string, of: SettingsOwner, name: string): Promise<void> => {
+    const known = await facts.readSettings(kafkaVersion, of);
+    if (known === undefined || known.has(name)) return;
+    const problem = `--set ${argument}: Kafka ${kafkaVersion} has no ${of.replace(/s$/, '')} setting "${name}"`;
+    throw new UsageError([problem, suggestNames(name, [...known.keys()])].filter(Boolean).join('; '));
+  };
+  // An existing cluster may have the settings of its vendor. It refuses an unknown one itself.
+  for (const key of facts.topology === undefined ? Object.keys(settings.topic ?? {}) : [])
+    await refuseUnknown(`topic:${key}`, 'topics', key);
+  const { mirror } = experiment.workload;
+  for (const key of Object.keys(settings.mirror ?? {})) {
+    const ofClient = mirror && findClientSetting(key, mirror);
+    if (ofClient) await refuseUnknown(`mirror:${key}`, ofClient.role, ofClient.name);
+  }
 }
 
 const listSettingUsers = (experiment: Experiment): ClientLibrary[] => [

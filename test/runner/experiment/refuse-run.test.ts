@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import type { Settings } from '../../../src/model/cluster/settings.ts';
-import { refuseUnknownClientSettings } from '../../../src/runner/experiment/refuse-run.ts';
+import { loadExperiment } from '../../../src/runner/experiment/load.ts';
+import { refuseRun, refuseUnknownClientSettings } from '../../../src/runner/experiment/refuse-run.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 
 const driver = {
@@ -40,4 +42,18 @@ describe('a setting of clients', () => {
       /producer:socket.timeout.ms: none of the selected clients/,
     );
   });
+});
+
+test("the keys of topics and of MirrorMaker's clients are those of the Kafka version", async () => {
+  const experiment = await loadExperiment('region-lost');
+  const refuse = (settings: Settings) =>
+    refuseRun({ experiment, settings, mode: 'kraft', sizes: defaultSizes }, driver);
+  await expect(refuse({ topic: { 'lingr.ms': '1' } })).rejects.toThrow(
+    '--set topic:lingr.ms: Kafka 4.4.0 has no topic setting "lingr.ms"; did you mean linger.ms?',
+  );
+  await expect(refuse({ mirror: { 'standby.producer.lingr.ms': '1' } })).rejects.toThrow(
+    'has no producer setting "lingr.ms"',
+  );
+  const mirror = { 'producer.override.linger.ms': '1', 'consumer.poll.timeout.ms': '1', 'tasks.max': '2' };
+  await expect(refuse({ mirror })).resolves.toBeUndefined();
 });

@@ -4,8 +4,8 @@ import { UsageError } from '../../../base/errors.ts';
 import { javaSecurity } from '../../../kafka/access/client-files.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { type EffectiveSettings, getSyncIntervals, knownSettings } from '../model.ts';
-import { explainMisspelling } from '../spelling.ts';
 import type { MirrorOptions } from './options.ts';
+import { refuseUnknownName } from './setting-names.ts';
 
 export type Properties = Record<string, string>;
 
@@ -41,13 +41,12 @@ export function mergeMirrorSettings(options: MirrorOptions, overrides: Propertie
       throw new UsageError(
         `--set mirror:${key}: kafka-chaos manages addresses and logins; remove the setting`,
       );
-    const misspelling = explainMisspelling(key);
-    if (misspelling !== undefined) throw new UsageError(misspelling);
     const hasPrefix = prefixes.some((prefix) => key.startsWith(prefix));
     if (key.includes('->') && !hasPrefix)
       throw new UsageError(
         `--set mirror:${key}: the run tests the flow ${source}->${target}; remove the prefix`,
       );
+    refuseUnknownName(key, options);
     for (const prefix of hasPrefix ? [''] : ['', ...prefixes]) merged[prefix + key] = value;
   }
   for (const [key, written] of Object.entries(merged)) {
