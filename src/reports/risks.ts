@@ -61,7 +61,7 @@ export function answerRisks(assessment: Assessment, { hasReport, isBrief }: Risk
     headline:
       open === 0 && outageRisks.length > 0
         ? createOutageHeadline(outageRisks)
-        : createHeadline(risks, otherService, hasUnreadValues),
+        : createHeadline(assessment, hasUnreadValues),
     items,
     notes: [
       ...describeReassignment(assessment),
@@ -100,11 +100,7 @@ export function listRiskNotes(assessment: Assessment): string[] {
   ];
 }
 
-function createHeadline(
-  risks: readonly Risk[],
-  otherService: string | undefined,
-  hasUnreadValues: boolean,
-): string {
+function createHeadline({ risks, otherService, notChecked }: Assessment, hasUnreadValues: boolean): string {
   const { length: open } = risks.filter(isOpenRisk);
   const listed = risks.filter(({ accepted }) => accepted === undefined);
   if (open > 0) return `Your cluster has ${pluralize(open, 'risk')} that a single failure triggers`;
@@ -114,7 +110,8 @@ function createHeadline(
     return `Your cluster has ${pluralize(listed.length, 'risk')} that only several failures together trigger`;
   if (otherService) return `The risks of ${otherService} were not checked`;
   if (hasUnreadValues) return 'Some of your settings could not be checked for risks';
-  return `No risk was found in your cluster${risks.length > 0 ? ', except for what you accept' : ''}`;
+  const subject = notChecked.some(({ needs }) => needs === 'cluster-copy') ? 'files' : 'cluster';
+  return `No risk was found in your ${subject}${risks.length > 0 ? ', except for what you accept' : ''}`;
 }
 
 function describeRisk(risk: Risk): RiskItem {

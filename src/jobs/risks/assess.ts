@@ -18,7 +18,7 @@ import { inspectBasis } from './basis.ts';
 import { measurePlan } from './plan/plan-files.ts';
 import { type Assessor, createPlan, type Plan } from './plan/prove-plan.ts';
 import { addRemedies } from './plan/remedies.ts';
-import { listRealTopics } from './real-topics.ts';
+import { findTopicDefaults, listRealTopics } from './real-topics.ts';
 import type { FoundRisk, RealSetup } from './rule.ts';
 import { type RiskName, riskNames, rules } from './rules/index.ts';
 import { listUnknowns } from './unknowns.ts';
@@ -69,6 +69,7 @@ export function assessRisks(
   const setup: RealSetup = {
     nodes,
     topics: listRealTopics(files, { ...controller, ...broker }, hasTransactions),
+    defaults: findTopicDefaults(files, { ...controller, ...broker }),
     clients,
     flows: flows.map((flow) => ({ ...flow, version: mirrorVersion ?? flow.version ?? nodes.version })),
   };

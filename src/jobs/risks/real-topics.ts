@@ -20,6 +20,13 @@ export interface RealTopic extends Replication {
   partitions: readonly DescribedPartition[];
 }
 
+/** What a topic without settings of its own gets. A value is missing if the files do not tell. */
+export interface TopicDefaults {
+  replicationFactor: number | undefined;
+  minIsr: number | undefined;
+  allowsUncleanElection: boolean;
+}
+
 export const defaultMaxMessageBytes = 1_048_588;
 
 /** @param added the settings of brokers and controllers that only the project file has */
@@ -65,6 +72,22 @@ export function listRealTopics(
       .filter(({ name }) => internalTopics.every((listed) => listed.name !== name))
       .map(({ isAssumed, ...topic }) => ({ ...resolve(topic, true), isAssumed })),
   ];
+}
+
+/** @param added as in `listRealTopics` */
+export function findTopicDefaults(
+  { brokerConfig }: SetupFiles,
+  added: Readonly<Record<string, string>>,
+): TopicDefaults | undefined {
+  if (brokerConfig === undefined) return undefined;
+  const written = { ...brokerConfig.settings, ...added };
+  const readCount = (key: string): number | undefined =>
+    Number(written[key] ?? (brokerConfig.unread ? undefined : 1)) || undefined;
+  return {
+    replicationFactor: readCount('default.replication.factor'),
+    minIsr: readCount('min.insync.replicas'),
+    allowsUncleanElection: written['unclean.leader.election.enable']?.trim().toLowerCase() === 'true',
+  };
 }
 
 /** As Kafka would create them today. */

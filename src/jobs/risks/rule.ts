@@ -6,12 +6,14 @@ import type { Risk } from '../../judge/formats/risks.ts';
 import type { ClientFile } from '../../kafka/access/client-settings.ts';
 import type { DescribedPartition } from '../../kafka/setup/described-partitions.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
-import type { RealTopic } from './real-topics.ts';
+import type { RealTopic, TopicDefaults } from './real-topics.ts';
 
 /** The team's setup as it is, before anything is fitted to a test cluster. */
 export interface RealSetup {
   nodes: RealNodes;
   topics: readonly RealTopic[];
+  /** Missing without a broker configuration. */
+  defaults?: TopicDefaults | undefined;
   clients?: ClientFile | undefined;
   /** The first flow begins at this cluster. Empty without a mirror. */
   flows: readonly MirrorFile[];

@@ -29,7 +29,7 @@ async function init(changes: Partial<ReadCluster>, ...options: string[]) {
     release: '3.9',
     topology: createTopology('kraft', { brokers: 6, controllers: 3, zookeepers: 0, zones: 3 }),
     access: { bootstrapServers: [] },
-    brokerSettings: [{ 'min.insync.replicas': '2' }],
+    brokerSettings: [{ 'default.replication.factor': '3', 'min.insync.replicas': '2' }],
     topics: first,
     canSeeAllTopics: true,
     ...changes,

@@ -29,7 +29,12 @@ export const printBrokers = (racks: string, settings: Record<string, string> = {
         ? []
         : [
             `All configs for broker ${i + 1} are:`,
-            ...Object.entries({ 'broker.rack': rack, 'min.insync.replicas': '2', ...settings }).map(
+            ...Object.entries({
+              'broker.rack': rack,
+              'default.replication.factor': '3',
+              'min.insync.replicas': '2',
+              ...settings,
+            }).map(
               ([key, value]) =>
                 `  ${key}=${value} sensitive=false synonyms={STATIC_BROKER_CONFIG:${key}=${value}}`,
             ),

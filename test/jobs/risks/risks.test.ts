@@ -161,7 +161,7 @@ describe('lost records', () => {
 
   test('risks that need several failures are listed with their commands, and are not red', async () => {
     const { risks, text } = await assess(weak);
-    expect(risks).toEqual(['! unclean-election', '! low-min-isr']);
+    expect(risks).toEqual(['! unclean-election', '! low-min-isr', '! unsafe-defaults']);
     expect(text).toMatch(/run in-sync-replicas-crash.*run lone-leader-is-lost/);
     expect((await print('recommend')).status).toBe(0);
   });
@@ -172,7 +172,7 @@ describe('lost records', () => {
       topics: orders([[1, 2, 3]], { inSync: [[1]] }),
       'client-config': 'acks=1',
     });
-    expect(risks).toEqual(['✗ weak-acks', '✗ unclean-election', '! low-min-isr']);
+    expect(risks).toEqual(['✗ weak-acks', '✗ unclean-election', '! low-min-isr', '! unsafe-defaults']);
   });
 
   test.each([

@@ -16,7 +16,7 @@ import { printBrokers, printPools, printTopics } from './files.ts';
 beforeEach(() => enterProject({}));
 
 const safe = {
-  brokerConfig: 'process.roles=broker\nmin.insync.replicas=2\n',
+  brokerConfig: 'process.roles=broker\ndefault.replication.factor=3\nmin.insync.replicas=2\n',
   topics: '- { name: orders, partitions: 1, replicationFactor: 3 }\n',
   clientConfig: 'group.id=billing\n',
   mirrorConfig: 'clusters=a,b\na->b.enabled=true\nsync.group.offsets.enabled=true\n',
@@ -122,12 +122,7 @@ test.each<[string, Option, string, string]>([
     'module "kafka" {\n  ids = [\n    var.subnet\n  ]\n}',
     'this is a Terraform file',
   ],
-  [
-    "a client's file",
-    'brokerConfig',
-    'bootstrap.servers=a:9092',
-    'this is not the configuration of a broker',
-  ],
+  ["a client's file", 'brokerConfig', 'bootstrap.servers=a:9092', 'this is the configuration of a client'],
 ])('refuses with the place: %s', (_, option, text, message) => {
   expect(() => assess({ [option]: text })).toThrow(`${option}: ${message}`);
 });
@@ -154,7 +149,7 @@ test.each(['min.insync.replicas', 'controller.quorum.voters'])(
     expect(assess({ brokerConfig: `${safe.brokerConfig}${key}=${reference}` })).toEqual({
       state: 'listed',
       risks: [],
-      unread: [`${key} (brokerConfig, line 3)`],
+      unread: [`${key} (brokerConfig, line 4)`],
     });
   },
 );

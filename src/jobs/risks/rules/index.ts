@@ -1,5 +1,6 @@
 /** All rules, by the name of their risk. The names are also keys under `accept` in the project file. */
 
+import { unsafeDefaults } from './defaults.ts';
 import { lowMinIsr, uncleanElection, weakAcks } from './durability.ts';
 import {
   mirrorLoop,
@@ -23,6 +24,7 @@ export const rules = {
   'too-few-replicas': tooFewReplicas,
   'rack-placement': rackPlacement,
   'replicas-out-of-sync': replicasOutOfSync,
+  'unsafe-defaults': unsafeDefaults,
   'topics-not-mirrored': topicsNotMirrored,
   'mirror-loop': mirrorLoop,
   'mirror-replicas': mirrorReplicas,

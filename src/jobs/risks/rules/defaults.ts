@@ -1,0 +1,56 @@
+/** The brokers' defaults, which every topic gets that is created without settings of its own. */
+
+import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
+import type { TopicDefaults } from '../real-topics.ts';
+import { formatTopics, type RealSetup, type Rule } from '../rule.ts';
+import { selectWeakPartitions } from './replicas.ts';
+
+export const unsafeDefaults: Rule = {
+  isAboutBrokers: true,
+  find(setup) {
+    const { defaults } = setup;
+    if (defaults === undefined) return [];
+    const { replicationFactor, minIsr, allowsUncleanElection } = defaults;
+    const isFragile =
+      replicationFactor !== undefined && needsAllReplicas({ replicationFactor, minIsr: minIsr ?? 1 });
+    const hasLowMinIsr = minIsr === 1 && replicationFactor !== 1;
+    const effects = [
+      isFragile &&
+        `refuses writes while one broker is down (${describeReplication({ replicationFactor, minIsr: minIsr ?? 1 })})`,
+      hasLowMinIsr && 'acknowledges records that only its leader has (min.insync.replicas=1)',
+      allowsUncleanElection && 'can lose records in an unclean leader election',
+    ].filter((effect) => effect !== false);
+    if (effects.length === 0) return [];
+    return [
+      {
+        failure: isFragile ? 'broker' : 'several',
+        ...(isFragile && { isAssumed: true }),
+        problem: `a new topic with your brokers' defaults ${effects.join(', and ')}`,
+        remedy: describeRemedy(defaults, setup, isFragile || hasLowMinIsr),
+      },
+    ];
+  },
+};
+
+function describeRemedy(defaults: TopicDefaults, setup: RealSetup, isReplicationWeak: boolean): string {
+  const { replicationFactor = Infinity, minIsr = 1, allowsUncleanElection } = defaults;
+  const needed = Math.max(3, minIsr + 1);
+  const isTooSmall = isReplicationWeak && (setup.nodes.brokers ?? needed) < needed;
+  const settings = [
+    allowsUncleanElection && 'unclean.leader.election.enable=false',
+    isReplicationWeak && replicationFactor < needed && `default.replication.factor=${needed}`,
+  ].filter((setting) => setting !== false);
+  const steps = [
+    isTooSmall && `run ${needed} brokers`,
+    settings.length > 0 && `set ${settings.join(' and ')}`,
+    ...(defaults.minIsr === 1 ? [describePrecondition(setup), 'set min.insync.replicas=2'] : []),
+  ];
+  return steps.filter(Boolean).join(', then ');
+}
+
+/** Existing topics inherit the new minimum at once. With fewer than three replicas, they would need all of them. */
+function describePrecondition({ topics }: RealSetup): string | false {
+  const weak = topics.map((topic) => selectWeakPartitions({ ...topic, minIsr: 2 })).filter(needsAllReplicas);
+  if (topics.every(({ isInternal }) => isInternal)) return 'make sure that each topic has 3 replicas';
+  return weak.length > 0 && `give ${formatTopics(weak)} 3 replicas`;
+}
