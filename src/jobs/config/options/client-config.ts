@@ -8,11 +8,10 @@ import {
   readClientFile,
 } from '../../../kafka/access/client-settings.ts';
 import { describeIgnored, formatSettingName } from '../../../kafka/clients/ignored-settings.ts';
-import { findLibrary, isInstalled, listInstalledLibraries } from '../../../kafka/clients/index.ts';
+import { findLibrary, listInstalledLibraries } from '../../../kafka/clients/index.ts';
 import type { ClientLibrary, ClientSettings } from '../../../kafka/clients/library.ts';
 import { librdkafkaPrefix } from '../../../kafka/clients/library-settings.ts';
 import { librdkafka } from '../../../kafka/clients/librdkafka.ts';
-import { findLibrdkafkaProblem } from '../../../kafka/clients/librdkafka-installation.ts';
 import { programLibrary } from '../../../kafka/clients/program.ts';
 import {
   type Application,
@@ -23,7 +22,7 @@ import {
 import { oneOf } from './values.ts';
 
 export interface TeamClients {
-  /** The value of `--client`, or else the library of the file if it is installed. */
+  /** The value of `--client`, or else the library of the file. */
   client: string | undefined;
   /** Gives the settings of the file to a workload that already has its applications. */
   configure(workload: Workload): Workload;
@@ -38,25 +37,19 @@ export function readTeamClients(
   const { clientConfig: path } = flags;
   if (path === undefined) return { client: flags.client, configure: (workload) => workload, notChecked: [] };
   const file = readClientFile(path, say);
-  const isMissing =
-    flags.client === undefined && file.library?.name === 'librdkafka' && !isInstalled(librdkafka);
-  const client = isMissing ? undefined : (flags.client ?? chooseLibrary(file, say));
-  const libraries = listSelected(client ?? librdkafka.name);
+  const client = flags.client ?? chooseLibrary(file, say);
+  const libraries = listSelected(client);
   const { ofProducers, clientSettings } = splitSettings(markHomonyms(file, libraries));
 
-  const ofFile = isMissing
-    ? [explainMissingLibrary(path)]
-    : listNotChecked(
-        file.applicationOnly,
-        'the test clients do not use the ids, racks and classes of your service',
-      );
-  for (const { subject, reason } of ofFile) say(`not checked: ${subject}, because ${reason}`);
-  const ofLibraries = listIgnoredSettings(isMissing ? [] : libraries, { clientSettings }).map(
-    ({ client, names, reason }) => ({
-      subject: `${names.map(formatSettingName).join(', ')} with ${client}`,
-      reason,
-    }),
+  const ofFile = listNotChecked(
+    file.applicationOnly,
+    'the test clients do not use the ids, racks and classes of your service',
   );
+  for (const { subject, reason } of ofFile) say(`not checked: ${subject}, because ${reason}`);
+  const ofLibraries = listIgnoredSettings(libraries, { clientSettings }).map(({ client, names, reason }) => ({
+    subject: `${names.map(formatSettingName).join(', ')} with ${client}`,
+    reason,
+  }));
   const reported = new Set<string>();
   return {
     client,
@@ -93,11 +86,6 @@ export function chooseLibrary(file: ClientFile | undefined, say: Say): string {
 
 const listNotChecked = (names: readonly string[], reason: string): Gap[] =>
   names.length === 0 ? [] : [{ subject: names.join(', '), reason }];
-
-const explainMissingLibrary = (path: string): Gap => ({
-  subject: `the client settings of ${path}`,
-  reason: `they are for librdkafka, which ${findLibrdkafkaProblem()}`,
-});
 
 const listSelected = (client: string): ClientLibrary[] =>
   client === 'all'

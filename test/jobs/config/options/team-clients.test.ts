@@ -89,12 +89,11 @@ test.each([
   expect(toOwnNames(findLibrary({ client: library })!, producer)).toEqual(own);
 });
 
-test('without librdkafka, its file still runs, and no other library takes its place', async () => {
+test('without librdkafka, its file does not pass untested', async () => {
   vi.mocked(findLibrdkafka).mockReturnValue(undefined);
-  const { status, prose, stderr } = await plan(save('message.timeout.ms=9000'));
-  expect(status).toBe(0);
-  expect(prose).not.toMatch(/run a test client|configure the/);
-  expect(stderr).toMatch(/not checked: the client settings .* "npm install .*kafka-javascript"/);
+  const { status, stderr } = await plan(save('message.timeout.ms=9000'));
+  expect(stderr).toMatch(/librdkafka needs a package: run "npm install .*kafka-javascript"/);
+  expect(status).not.toBe(0);
 });
 
 const quarkus = `quarkus.http.port=8081
