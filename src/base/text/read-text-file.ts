@@ -17,6 +17,7 @@ const otherKinds: readonly (readonly [beginnings: readonly string[], advice: str
 const controlCharacter = /(?![\t-\r])\p{Cc}/u;
 /** The same without those from 0x80 on: other encodings have letters there, for example in a comment. */
 const controlCharacterInLatin1 = /(?![\t-\r\u0080-\u009f])\p{Cc}/u;
+const conflictMarker = /^(<{7}|>{7})( |$)/m;
 
 export interface TextFileOptions {
   /** Begins each error message; by default the path. */
@@ -33,7 +34,7 @@ export interface TextFileOptions {
 /**
  * Reads UTF-8 and UTF-16, with and without a byte-order mark. Lines end with \n, and the colours of a
  * terminal are left out.
- * @throws UsageError with one sentence if the file cannot be read, is empty, too large, or no text
+ * @throws UsageError with one sentence if the file cannot be read, is empty, too large, no text, or has a merge conflict
  */
 export const readTextFile = (file: string, options?: TextFileOptions): string =>
   readEncodedText(file, options).text;
@@ -73,6 +74,11 @@ export function readEncodedText(
   const binary = allowLatin1 ? controlCharacterInLatin1 : controlCharacter;
   if (content === undefined || binary.test(content)) throw refuse('this is not a text file');
   if (content.trim() === '' && !allowEmpty) throw refuse('the file is empty');
+  const conflict = isLog ? -1 : content.search(conflictMarker);
+  if (conflict !== -1)
+    throw refuse(
+      `line ${content.slice(0, conflict).split('\n').length} marks a merge conflict; resolve it first`,
+    );
   const isMarked = start.startsWith('\xef\xbb\xbf');
   return { text: content, isUnmarkedUtf8: isUtf8(bytes) && !bytes.includes(0) && !isMarked };
 }

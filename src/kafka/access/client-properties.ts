@@ -1,7 +1,7 @@
 /** Parses the properties files of Java clients, Kafka Connect and librdkafka. */
-import { parse } from 'dot-properties';
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
+import { parseProperties } from './property-lines.ts';
 
 /**
  * A value that cannot be resolved is an error only for a command that needs it: `clients` needs no password.
@@ -61,16 +61,12 @@ export function parseClientProperties(text: string): SettingValues {
   const escaped = isOfLibrdkafka
     ? text.replaceAll(securityLine, (line) => line.replaceAll('\\', '\\\\'))
     : text;
-  // The headings and comments of an INI file are no settings.
-  const entries = Object.entries(parse(escaped) as Record<string, string>).filter(
-    ([name]) => !/^[[;]/.test(name),
-  );
+  const entries = parseProperties(escaped).map(({ key, value }) => [key, value] as const);
   const overrides = entries.filter(([name]) => overridePrefix.test(name));
   return Object.fromEntries(
     [...entries, ...overrides].map(([written, value]) => {
       const name = written.replace(overridePrefix, '$1.');
-      // Kafka trims values, too.
-      return [name, reference.test(value) ? refuseReference(name) : value.trim()];
+      return [name, reference.test(value) ? refuseReference(name) : value];
     }),
   );
 }

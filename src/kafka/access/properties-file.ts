@@ -5,9 +5,9 @@ import { basename, dirname, join, win32 } from 'node:path';
 import { nameInErrors, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { rememberNamedSecrets } from '../../base/secrets/known-secrets.ts';
+import { explainOtherFormatInErrors, isTerraform } from '../../base/text/other-formats.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';
 import { type EncodedText, readEncodedText } from '../../base/text/read-text-file.ts';
-import { explainTerraform, isTerraform } from '../../base/text/terraform.ts';
 import {
   type ClientValues,
   type FileLibrary,
@@ -17,7 +17,9 @@ import {
   type UnreadPart,
 } from './client-properties.ts';
 import type { SourceFile } from './locate-setting.ts';
+import { refuseStrayLines } from './property-lines.ts';
 import { isOfQuarkus, readQuarkusFile } from './quarkus.ts';
+import { describeOwner, findSettingsOwner } from './settings-owner.ts';
 import { parseSpringFile } from './spring/config-files.ts';
 import { isOfSecurity, listUnreadParts, readKafkaSettings } from './spring/kafka-settings.ts';
 import { mergeProfiles } from './spring/profiles.ts';
@@ -74,11 +76,8 @@ export function readPropertiesFile(
   const read = (decode: Decode, say: Say): ClientValues => {
     const text = decode(file, path);
     if (format === 'plain') return { values: parseClientProperties(text) };
-    const own = nameInErrors(
-      path,
-      (): ClientValues =>
-        format === 'spring' ? readSpringFiles(path, file, decode, say) : readQuarkusFile(text, path, say),
-    );
+    const own =
+      format === 'spring' ? readSpringFiles(path, file, decode, say) : readQuarkusFile(text, path, say);
     // One properties file can serve both the application and Kafka's command-line tools.
     const ofTools = isYaml(file.text, path) ? [] : Object.entries(parseClientProperties(text));
     return {
@@ -91,13 +90,19 @@ export function readPropertiesFile(
     texts.set(each, text);
     return text;
   };
-  const { values, ...layout } = read(keepText, (line) => say(`${path}: ${line}`));
-  const valuesOfJava = read(decodeAsJava, () => {}).values;
+  const remark: Say = (line) => say(`${path}: ${line}`);
+  const { values, ...layout } = nameInErrors(path, () =>
+    explainOtherFormatInErrors({ text: file.text, path }, clientFormats, () => {
+      const found = read(keepText, remark);
+      refuseOtherContent(Object.keys(found.values), format, file.text);
+      return found;
+    }),
+  );
+  const valuesOfJava = nameInErrors(path, () => read(decodeAsJava, () => {}).values);
   rememberNamedSecrets(values);
   rememberNamedSecrets(valuesOfJava);
   // Quarkus has defaults for everything, and attributes of its own with dashes.
-  const misnamed =
-    format === 'quarkus' ? [] : checkNames(Object.keys(values), format === 'spring', file.text, path, say);
+  const misnamed = format === 'quarkus' ? [] : listMisnamed(Object.keys(values), remark);
   const find = (name: string, among: SettingValues) => {
     // A client that only writes or only reads has its login under its own prefix.
     const value = among[name] ?? among[`consumer.${name}`] ?? among[`producer.${name}`];
@@ -132,29 +137,30 @@ export function readPropertiesFile(
   };
 }
 
-/**
- * @returns the settings that are written in a way that only the application understands
- * @throws UsageError if none of the names is a client setting
- */
-function checkNames(
-  names: readonly string[],
-  isOfSpring: boolean,
-  text: string,
-  path: string,
-  say: Say,
-): UnreadPart[] {
-  if (!names.some((key) => /^([a-z]+(\.[a-z\d]+)+|acks|retries)$/.test(key) || isOfSpring)) {
-    if (isTerraform(text)) throw new UsageError(`${path}: ${explainTerraform('a client.properties file')}`);
-    throw new UsageError(
-      isOfSpring
-        ? `${path}: the file has no Kafka client settings under spring.kafka; pass a client.properties file, or the application.yml of a Spring Boot application`
-        : `${path}: the file contains no Kafka client settings, such as security.protocol=SSL`,
-    );
-  }
+const clientFormats = 'a client.properties file, or the application.yml of a Spring Boot application';
+
+/** @throws UsageError if the file is damaged, or does not configure a client */
+function refuseOtherContent(names: readonly string[], format: Format, text: string): void {
+  if (format === 'spring' && names.length === 0)
+    throw new UsageError(`the file has no Kafka client settings under spring.kafka; pass ${clientFormats}`);
+  if (format !== 'plain') return;
+  const found = findSettingsOwner(names);
+  // Kafka's tools can log in with the file of a broker that also has the settings of a client.
+  const isOfServer = found?.sign !== undefined && !['a client', 'Kafka Connect'].includes(found.owner);
+  if (isOfServer && !names.some((name) => findSettingsOwner([name])?.owner === 'a client'))
+    throw new UsageError(`${describeOwner(found)}; pass ${clientFormats}`);
+  if (!names.some((key) => /^([a-z]+(\.[a-z\d]+)+|acks|retries)$/.test(key)))
+    throw new UsageError('the file contains no Kafka client settings, such as security.protocol=SSL');
+  // Applications keep settings of their own in the same file.
+  refuseStrayLines(text, /^[A-Za-z][\w.-]*$/);
+}
+
+/** @returns the settings that are written in a way that only the application understands */
+function listMisnamed(names: readonly string[], say: Say): UnreadPart[] {
   const misnamed = names.find((name) => misnamedSetting.test(name));
   if (misnamed === undefined) return [];
   say(
-    `${path}: Kafka's clients do not know names such as ${misnamed}; use Kafka's own names, with dots and without a prefix`,
+    `Kafka's clients do not know names such as ${misnamed}; use Kafka's own names, with dots and without a prefix`,
   );
   return [
     { subject: `client settings such as ${misnamed}`, reason: "Kafka's clients do not know these names" },

@@ -14,6 +14,8 @@ interface Section {
   entity: string;
   values: Values;
   dynamic: string[];
+  /** Also those that have their default. */
+  names: string[];
 }
 
 export const describeCommand = 'kafka-configs.sh --describe --all --entity-type brokers';
@@ -36,6 +38,7 @@ export function readBrokerDescription(text: string): BrokerSettings {
     throw new UsageError(
       `this output of kafka-configs.sh contains no broker; pass the output of ${describeCommand}`,
     );
+  for (const section of sections) refuseCutOff(section);
   const defaults = sections.findLast(({ scope }) => scope === 'Default')?.values ?? {};
   const brokers = new Map<string, Values>();
   for (const { scope, entity, values } of sections)
@@ -75,12 +78,39 @@ export function readBrokerDescription(text: string): BrokerSettings {
   };
 }
 
+/** Every broker reports these among its hundreds of settings, in no particular order. */
+const alwaysReported = [
+  ...[
+    'default.replication.factor',
+    'min.insync.replicas',
+    'unclean.leader.election.enable',
+    'message.max.bytes',
+  ],
+  ...[
+    'offsets.topic.replication.factor',
+    'transaction.state.log.replication.factor',
+    'transaction.state.log.min.isr',
+  ],
+];
+
+/** A list with fewer defaults was filtered on purpose. */
+const leastDefaults = 10;
+
+function refuseCutOff({ entity, values, names }: Section): void {
+  const missing = alwaysReported.find((key) => !names.includes(key));
+  const hasDefaults = names.length - Object.keys(values).length >= leastDefaults;
+  if (missing !== undefined && hasDefaults)
+    throw new UsageError(
+      `the list is incomplete: ${entity} lacks ${missing}; pass the whole output of ${describeCommand}`,
+    );
+}
+
 function readSections(text: string): Section[] {
   const sections: Section[] = [];
   for (const [index, untrimmed] of text.split('\n').entries()) {
     const line = untrimmed.trim();
     const [, scope, entity] = heading.exec(line) ?? [];
-    if (scope !== undefined) sections.push({ scope, entity: entity!, values: {}, dynamic: [] });
+    if (scope !== undefined) sections.push({ scope, entity: entity!, values: {}, dynamic: [], names: [] });
     if (scope !== undefined || !partOfEntry.test(line)) continue;
     const [, key, value, sensitive, synonyms = ''] = entry.exec(line) ?? [];
     if (key === undefined || synonyms.includes(' synonyms={'))
@@ -90,10 +120,11 @@ function readSections(text: string): Section[] {
       );
     // grep removes the heading.
     if (sections.length === 0)
-      sections.push({ scope: 'All', entity: 'broker without an id', values: {}, dynamic: [] });
+      sections.push({ scope: 'All', entity: 'broker without an id', values: {}, dynamic: [], names: [] });
+    const section = sections.at(-1)!;
+    section.names.push(key);
     // Synonyms are in the order of precedence, so the first one is the source of the value.
     if (/^\w+_BROKER_CONFIG:([^=]+)/.exec(synonyms)?.[1] !== key) continue;
-    const section = sections.at(-1)!;
     section.values[key] = sensitive === 'true' || value === 'null' ? null : value!;
     if (synonyms.startsWith('DYNAMIC_')) section.dynamic.push(key);
   }

@@ -1,8 +1,8 @@
 /** Recognizes the format of the user's broker configuration, and reads it. */
 
 import { UsageError } from '../../base/errors.ts';
+import { isTerraform } from '../../base/text/other-formats.ts';
 import { isYaml, parseYaml } from '../../base/text/parse-yaml.ts';
-import { isTerraform } from '../../base/text/terraform.ts';
 import { isBrokerDescription, readBrokerDescription } from './broker-description.ts';
 import { isBrokerEnvironment, readBrokerEnvironment } from './broker-environment.ts';
 import { type BrokerSettings, readBrokerProperties } from './broker-properties.ts';

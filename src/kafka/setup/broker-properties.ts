@@ -1,11 +1,17 @@
 /** Reads server.properties, and refuses the values that no broker could use as they are written. */
-import { type Pair, parseLines } from 'dot-properties';
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';
 import type { StandingMode } from '../../model/cluster/mode.ts';
 import type { Provider } from '../../model/cluster/provider.ts';
 import { reservedKafkaKeys } from '../../model/cluster/settings.ts';
+import {
+  findLine,
+  parseProperties,
+  refuseStrayLines,
+  type WrittenSetting,
+} from '../access/property-lines.ts';
+import { describeOwner, findSettingsOwner } from '../access/settings-owner.ts';
 import { securitySettings } from './broker-security.ts';
 
 export interface ManagedCluster {
@@ -36,16 +42,11 @@ export interface BrokerSettings {
   notes?: string[];
 }
 
-export interface WrittenSetting {
-  key: string;
-  value: string;
-  /** Where it begins in the text. */
-  offset: number;
-}
-
 /** Of Jinja, Helm, ERB, Terraform, shells and Maven. Kafka itself resolves `${provider:…}`. */
 const placeholder = /\{[{%]|<%|%\{|\$\{(?![\w-]+:)|\$\(|(?<!\w)\$[A-Za-z_]|^@[\w.-]+@$/;
 const trailingComment = /\s(#|\/\/)|^(-?[\d.]+|true|false)\s*[#;!]/;
+/** Start scripts often leave their variables in the file. */
+const plainName = /^(listeners|port|[A-Z]+(_[A-Z\d]+)+)$/;
 const decidesSecurity = /^listeners$|^listener\.security\.protocol\.map$|sasl\.enabled\.mechanisms$/;
 
 /** Whether a config provider or a template supplies the real value. */
@@ -57,12 +58,31 @@ export const isSiteSpecific = (key: string): boolean =>
   securitySettings.test(key) ||
   /\.(ssl|sasl)\.|password|secret|\.(id|rack|dir|url|servers)$/.test(key);
 
+/** @throws UsageError for the file of another program, and for a line that Kafka would misread */
 export function readBrokerProperties(text: string): BrokerSettings {
-  const pairs = parseLines(text, true).filter((node): node is Required<Pair> => node.type === 'PAIR');
-  // Kafka trims values, too.
-  const written = pairs.map(({ key, value, range }) => ({ key, value: value.trim(), offset: range[0] }));
-  return collectSettings(written, text);
+  const written = parseProperties(text);
+  if (written.length > 0) refuseOtherOwner(written.map(({ key }) => key));
+  const file = collectSettings(written, text);
+  refuseStrayLines(text, plainName);
+  return file;
 }
+
+/** The file of any other program would describe a broker with Kafka's defaults. */
+export function refuseOtherOwner(names: readonly string[]): void {
+  const found = findSettingsOwner(names);
+  if (found?.owner === 'a broker') return;
+  if (found === undefined)
+    throw new UsageError('the file contains no Kafka settings, such as num.io.threads=16');
+  const option = optionsOfOwners[found.owner];
+  throw new UsageError(
+    `${describeOwner(found)}; pass ${option ? `it as ${option}, and ` : ''}a server.properties file here`,
+  );
+}
+
+const optionsOfOwners: Record<string, string> = {
+  'a client': '--client-config',
+  MirrorMaker: '--mirror-config',
+};
 
 /**
  * The last value of a key wins. No message has a value, because it could be a password.
@@ -75,7 +95,7 @@ export function collectSettings(written: readonly WrittenSetting[], text: string
   const commented = used.filter(({ value }) => trailingComment.test(value));
   // A line such as {% if … %} decides which of the other lines count.
   const template = unrendered[0] ?? written.find(({ key }) => /^(\{[{%]|<%|%\{)/.test(key));
-  const locate = ({ offset }: WrittenSetting): string => `line ${text.slice(0, offset).split('\n').length}`;
+  const locate = ({ offset }: WrittenSetting): string => `line ${findLine(text, offset)}`;
   const problems: string[] = [];
   if (template !== undefined) {
     const places = unrendered.length === 0 ? '' : ` with placeholders in ${listKeys(unrendered)}`;

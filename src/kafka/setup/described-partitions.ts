@@ -1,5 +1,7 @@
 /** Reads the state of each partition from the output of `kafka-topics.sh --describe`. */
 import { z } from 'zod';
+import { UsageError } from '../../base/errors.ts';
+import type { TopicSpec } from '../requests/topics.ts';
 
 export interface DescribedPartition {
   topic: string;
@@ -28,6 +30,7 @@ const partitionLine =
   /\bTopic: *(\S+)\s+Partition: *(\d+)\s+Leader: *(\S+)\s+Replicas: *([\d,]+)\s+Isr: *([\d,]*)(.*)/g;
 const optionalColumn = /\b(Adding Replicas|Removing Replicas|Observers|Offline): *([\d,]+)/g;
 const constrainedTopic = /^[ \t]*Topic: *(\S+)\s.*\bconfluent\.placement\.constraints=(\{.*\})/gm;
+const deletedTopic = /^[ \t]*Topic: *(\S+)\s.*\bMarkedForDeletion: *true/gm;
 
 /** @returns nothing for the other formats of `--topics` */
 export function readDescribedPartitions(description: string): DescribedPartition[] {
@@ -46,6 +49,29 @@ export function readDescribedPartitions(description: string): DescribedPartition
     const isPlain = !/\d/.test(rest!) && !constraints.has(topic);
     return isPlain ? partition : addColumns(partition, rest!, constraints.get(topic));
   });
+}
+
+/**
+ * A list without any partition is complete in its own way: `grep Configs` leaves only the topics.
+ * @throws UsageError if the beginning, the end or another part of the output is missing
+ */
+export function refuseIncompleteListing(
+  topics: readonly TopicSpec[],
+  partitions: readonly DescribedPartition[],
+  description: string,
+): void {
+  if (partitions.length === 0) return;
+  const refuse = (problem: string): UsageError =>
+    new UsageError(`the list is incomplete: ${problem}; pass the whole output of kafka-topics.sh --describe`);
+  const byTopic = Map.groupBy(partitions, ({ topic }) => topic);
+  for (const { name, partitions: count } of topics) {
+    const { size } = new Set(byTopic.get(name)?.map(({ index }) => index));
+    if (size < count) throw refuse(`it has ${size} of the ${count} partitions of ${name}`);
+    byTopic.delete(name);
+  }
+  for (const [, name] of description.matchAll(deletedTopic)) byTopic.delete(name!);
+  const [unlisted] = byTopic.keys();
+  if (unlisted !== undefined) throw refuse(`it has partitions of ${unlisted}, but not the topic's own line`);
 }
 
 function addColumns(

@@ -1,17 +1,19 @@
 /** Reads the files of `--broker-config` and `--topics`. */
 
-import { nameInErrors, UsageError } from '../../base/errors.ts';
+import { nameInErrors } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { explainOtherFormatInErrors } from '../../base/text/other-formats.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
-import { explainTerraformInErrors } from '../../base/text/terraform.ts';
 import { completeVersion, explainUnsupported, type StandingMode } from '../../model/cluster/mode.ts';
-import { brokerRiskForms, brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.ts';
-import { reservedKafkaKeys } from '../../model/cluster/settings.ts';
+import { brokerRiskForms, brokerTimeoutForms } from '../../model/cluster/setting-forms.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { fitBrokerConfig } from './broker-config.ts';
+import { describeCommand } from './broker-description.ts';
 import { type BrokerFile, parseBrokerFile } from './broker-file.ts';
+import { refuseOtherOwner } from './broker-properties.ts';
 import { checkValues } from './check-values.ts';
-import { readDescribedPartitions } from './described-partitions.ts';
+import { readDescribedPartitions, refuseIncompleteListing } from './described-partitions.ts';
+import { refuseFailedCommand } from './failed-command.ts';
 import { findOrigin } from './origin.ts';
 import { findProvider } from './provider.ts';
 import { findCoordination } from './real-nodes.ts';
@@ -26,6 +28,9 @@ export interface SetupPaths {
   /** Only its addresses and its login are read, because they can show the provider. */
   clientConfig?: string | undefined;
 }
+
+const brokerFormats = `a server.properties file, Strimzi's Kafka resource, or the output of ${describeCommand}`;
+const topicFormats = "the output of kafka-topics.sh --describe, or Strimzi's KafkaTopic resources";
 
 /** @throws UsageError that names the option, the file and the cause */
 export function readSetup(paths: SetupPaths, say: Say): SetupFiles {
@@ -48,23 +53,13 @@ export function readBrokerConfigFile(path: string): BrokerConfigFile {
   const name = `--broker-config ${path}`;
   const text = readTextFile(path, { name, allowLatin1: true });
   return nameInErrors(name, () => {
-    const file = explainTerraformInErrors(text, 'a server.properties file', () =>
-      parseBrokerFile(text, path),
-    );
+    refuseFailedCommand(text);
+    const file = explainOtherFormatInErrors({ text, path }, brokerFormats, () => parseBrokerFile(text, path));
+    refuseOtherOwner(Object.keys(file.settings).filter((key) => file.settings[key] !== ''));
     const { security } = fitBrokerConfig(file.settings);
-    if (!isOfBroker(file.settings))
-      throw new UsageError('this is not the configuration of a broker; pass a server.properties file');
     const unresolved = checkValues([...brokerRiskForms, ...brokerTimeoutForms], file.settings, text);
     return { path, ...file, unresolved, ...(security !== undefined && { security }) };
   });
-}
-
-/** Any other file would describe a broker with Kafka's defaults. */
-function isOfBroker(settings: Readonly<Record<string, string>>): boolean {
-  const keys = Object.keys(settings).filter((key) => settings[key] !== '');
-  if (keys.some((key) => reservedKafkaKeys.has(key) || findForm(brokerRiskForms, key))) return true;
-  const ofOthers = /^(acks|bootstrap\.servers|clusters|dataDir)$|^(spring|quarkus|log4j)\./;
-  return keys.some((key) => key.includes('.')) && !keys.some((key) => ofOthers.test(key));
 }
 
 function readTopicsFile(path: string, brokers: BrokerFile | undefined, say: Say): SetupFiles {
@@ -76,12 +71,15 @@ function readTopicsFile(path: string, brokers: BrokerFile | undefined, say: Say)
     cluster: brokers?.cluster?.name,
     say: (line: string) => say(`${path}: ${line}`),
   };
-  const topics = nameInErrors(name, () =>
-    explainTerraformInErrors(text, 'the output of kafka-topics.sh --describe', () =>
+  return nameInErrors(name, () => {
+    refuseFailedCommand(text);
+    const topics = explainOtherFormatInErrors({ text, path }, topicFormats, () =>
       readTopics(text, brokers?.settings, context),
-    ),
-  );
-  return { topics, internalTopics, partitions: readDescribedPartitions(text) };
+    );
+    const partitions = readDescribedPartitions(text);
+    refuseIncompleteListing([...topics, ...internalTopics], partitions, text);
+    return { topics, internalTopics, partitions };
+  });
 }
 
 /** The version for a test cluster. @returns undefined if the file names none, or one that is too old */

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
-import { explainTerraform } from '../../base/text/terraform.ts';
+import { terraformFile } from '../../base/text/other-formats.ts';
 import { describeCommand } from './broker-description.ts';
 import { type BrokerSettings, type ManagedCluster, readBrokerProperties } from './broker-properties.ts';
 import { mskDefaults } from './msk-revision.ts';
@@ -21,7 +21,7 @@ export function readTerraformFile(text: string): BrokerSettings {
   // The rest of the file also has names with dots, such as `module.vpc.id`, which are no settings.
   const [block, ...others] = text.matchAll(heredoc).filter((each) => /^[ \t]*\w+\.[\w.]+ *=/m.test(each[2]!));
   if (block === undefined || others.length > 0)
-    throw new UsageError(explainTerraform('a server.properties file'));
+    throw new UsageError(`${terraformFile}; pass a server.properties file`);
   const file = readBrokerProperties(block[2]!);
   const code = text.replaceAll(heredoc, '').replaceAll(comment, '');
   if (!ofMsk.test(code)) return { ...file, unread: otherSettings };

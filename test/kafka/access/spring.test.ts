@@ -81,7 +81,7 @@ test.each([
 });
 
 test.each([
-  ['services:\n  kafka:\n    security.protocol: SSL', /no Kafka client settings under spring.kafka/],
+  ['services:\n  kafka:\n    security.protocol: SSL', /this is a Compose file/],
   ['security.protocol: SSL\nacks: all', /no Kafka client settings under spring.kafka/],
   ['spring.kafka.consumer.fetch-max-wait: soon', /fetch-max-wait must be a duration/],
   ['spring.kafka.producer.acks: {{ .Values.acks }}', /service.yml: line 1: this is a template/],

@@ -72,6 +72,10 @@ describe('the output of kafka-configs.sh', () => {
     [broker(1, entry('num.io.threads=4').replace('syn', 'syn\n')), /^line 3: this line is not one complete/],
     [broker(1) + entry('num.io.threads=4'), /^line 2: this line is not one complete/],
     ['All configs for topic orders are:', /contains no broker/],
+    [
+      broker(1, ...Array.from({ length: 40 }, (_, i) => entry(`log.setting${i}=1`, 'DEFAULT'))),
+      /incomplete: broker 1 lacks default.replication.factor/,
+    ],
   ])('is refused: %#', (text, message) => {
     expect(() => read(text)).toThrow(message);
   });

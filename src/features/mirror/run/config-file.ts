@@ -1,17 +1,17 @@
 /** Reads `--mirror-config`: an mm2.properties, or Strimzi's KafkaMirrorMaker2. */
 
-import { parse } from 'dot-properties';
 import { nameInErrors, UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
 import { isYaml } from '../../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../../base/text/read-text-file.ts';
 import { shortenList } from '../../../base/text/words.ts';
+import { parseProperties, refuseStrayLines } from '../../../kafka/access/property-lines.ts';
 import { checkValues } from '../../../kafka/setup/check-values.ts';
 import { mirrorForms } from '../../../model/cluster/setting-forms.ts';
 import { knownSettings, type SettingName } from '../model.ts';
 import { explainMisspelling, spellSetting } from '../spelling.ts';
 import type { MirrorOptions } from './options.ts';
-import { isForeign, type Properties, readEffectiveSettings } from './properties.ts';
+import { isForeign, readEffectiveSettings } from './properties.ts';
 import { readStrimziMirrors } from './strimzi.ts';
 
 export type MirrorFile = Omit<MirrorOptions, 'version'> & { version?: string | undefined };
@@ -72,14 +72,16 @@ function listMisplaced(file: MirrorFile): string[] {
 }
 
 function readProperties(text: string, say: Say): MirrorFile[] {
-  const entries = Object.entries(parse(text) as Properties).map(
-    ([key, value]) => [key, value.trim()] as const,
+  const entries = Object.entries(
+    Object.fromEntries(parseProperties(text).map(({ key, value }) => [key, value])),
   );
   const aliases = Object.fromEntries(entries).clusters?.split(/\s*,\s*/);
   if (aliases === undefined)
     throw new UsageError(
       'the file has no line such as "clusters = primary, standby"; pass the mm2.properties of a dedicated MirrorMaker, or a KafkaMirrorMaker2 of Strimzi',
     );
+  // The alias of a cluster can have any name.
+  refuseStrayLines(text, /^[a-z]+$|^[\w>-]+\./);
   const unresolved = checkValues(mirrorForms, Object.fromEntries(entries), text);
   const unclear = unresolved.find(({ key }) => /^clusters$|->[^.]+\.enabled$/.test(key));
   if (unclear !== undefined)

@@ -56,7 +56,7 @@ export async function loadProjectFile(path: string, commands: Commands): Promise
 
 /** @throws UsageError with the file and the line */
 export function readProjectFile(path: string, commands: Commands): ProjectFile {
-  const text = readTextFile(path, { allowEmpty: true, maxMegabytes: 1 });
+  const text = readTextFile(path, { maxMegabytes: 1 });
   const folder = dirname(path);
   const readEntry = (field: Field, section?: string): Entry => {
     const { line } = field;
@@ -75,7 +75,10 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
   };
   return nameInErrors(path, () => {
     const file: ProjectFile = { path, suites: {}, limits: {}, accept: {}, entries: [] };
-    for (const field of readMap(parseFields(text))) {
+    const fields = readMap(parseFields(text));
+    if (fields.length === 0)
+      throw new UsageError('the file has no keys; describe your setup in it, or remove it');
+    for (const field of fields) {
       const { key, line, data } = field;
       // `alerts` is also an option.
       const isSection = listSections(commands).includes(key) && (isMap(data) || data === '');

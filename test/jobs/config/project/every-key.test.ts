@@ -192,7 +192,8 @@ test.each(entrances)(
     });
     const plans = interceptPlans();
     const observe = async (key: string, file: object) => {
-      writeFileSync(config, stringify(file));
+      // A file without keys is refused.
+      writeFileSync(config, stringify({ suites: {}, ...file }));
       const lines: string[] = [];
       await start(key, (line) => lines.push(line)).catch((error) => lines.push(error.message));
       const [using = '', ...output] = lines;

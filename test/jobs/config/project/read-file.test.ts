@@ -43,7 +43,6 @@ test.each([
 });
 
 test.each([
-  ['# only a comment', {}],
   ['kafka: 4.0', { kafka: '4.0.2' }],
   ['kafka: 3.10', { kafka: '3.10' }],
   ['input: [no, 010]', { input: 'no,010' }],
@@ -59,6 +58,10 @@ test.each([
   ['bisect: { good: 3.9, bad: new.properties }', { good: '3.9', bad: 'our team/new.properties' }],
 ])('reads %j', (text, values) => {
   expect(read(text).values).toEqual(values);
+});
+
+test.each(['', '# only a comment', '{}'])('%j does not stand for the defaults', (text) => {
+  expect(() => read(text)).toThrow(/chaos\.yaml: the file (is empty|has no keys)/);
 });
 
 test("every program of the application starts in the file's folder", () => {
