@@ -208,7 +208,7 @@ const strimzi = (kind: string, spec: object): string =>
   JSON.stringify({ apiVersion: 'kafka.strimzi.io/v1beta2', kind, metadata: { name: 'shop' }, spec });
 
 /** The dry run lists only the values that a client gets, and a program gets all. */
-const withProgram = clients.toSpliced(-1, 0, '--client', 'java,java-local');
+const withProgram = clients.with(-2, 'java,java-local');
 
 test.each<[string, string[], string]>([
   [
@@ -221,7 +221,11 @@ test.each<[string, string[], string]>([
     withProgram,
     `spring:\n  kafka:\n    properties:\n      vendor.unlock: ${plant('Spring')}`,
   ],
-  ['server.properties', [...upgrade, '--broker-config'], `vendor.unlock=${plant('BrokerFile')}`],
+  [
+    'server.properties',
+    [...upgrade, '--broker-config'],
+    `vendor.unlock=${plant('BrokerFile')}\nnum.io.threads=4`,
+  ],
   [
     'kafka.yaml',
     [...upgrade, '--broker-config'],
@@ -281,7 +285,11 @@ test('the files of an upgrade have no secret', async () => {
   vi.mocked(readDocumentedSettings).mockResolvedValue(documented);
   vi.mocked(readJavaOutput).mockResolvedValue('Found problem:');
   const args = [
-    ...[...upgrade, '--broker-config', write('server.properties', `vendor.unlock=${plant('Before')}`)],
+    ...[
+      ...upgrade,
+      '--broker-config',
+      write('server.properties', `vendor.unlock=${plant('Before')}\nnum.io.threads=4`),
+    ],
     ...['--set-after', `broker:vendor.unlock=${plant('After')}`],
   ];
   // The simulated cluster rolls its nodes, but cannot finish the upgrade.

@@ -19,7 +19,8 @@ max-outage: 25s
 max-planned-outage: 4s
 accept: { broker-hangs: { max-outage: 55s, why: the meters retry } }
 `,
-  'server.properties': 'process.roles=broker\nnum.io.threads=6\nmin.insync.replicas=2\n',
+  'server.properties':
+    'process.roles=broker\ndefault.replication.factor=3\nnum.io.threads=6\nmin.insync.replicas=2\n',
   'topics.yaml': `- { name: readings, partitions: 3, replicationFactor: 3 }
 - { name: bills, partitions: 3, replicationFactor: 3 }
 `,
