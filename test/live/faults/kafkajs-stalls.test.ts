@@ -1,13 +1,17 @@
 /** kafkajs can silently stop fetching one partition. Here it is made to, against a healthy cluster. */
-import ConsumerGroup from 'kafkajs/src/consumer/consumerGroup.js';
+import { createRequire } from 'node:module';
 import { expect, test, vi } from 'vitest';
 import { defineExperiment, intact, runExperiments } from '../../../src/index.ts';
 import { platformatic } from '../../../src/kafka/clients/platformatic.ts';
 import { resultsFolder } from '../program.ts';
 
+const ConsumerGroup = createRequire(import.meta.url)('kafkajs/src/consumer/consumerGroup.js');
+
 async function runWithStall() {
   const { getActiveTopicPartitions } = ConsumerGroup.prototype;
-  using _ = vi.spyOn(ConsumerGroup.prototype, 'getActiveTopicPartitions').mockImplementation(function () {
+  using _ = vi.spyOn(ConsumerGroup.prototype, 'getActiveTopicPartitions').mockImplementation(function (
+    this: typeof ConsumerGroup.prototype,
+  ) {
     const active = getActiveTopicPartitions.call(this);
     for (const topic in active) if (this.offsetManager.nextOffset(topic, 0).gt(300)) active[topic].delete(0);
     return active;
