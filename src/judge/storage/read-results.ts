@@ -72,7 +72,7 @@ export function findFoldersWith(files: readonly string[], folder: string): strin
   }
   try {
     return readdirSync(folder, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile() && files.includes(entry.name))
+      .filter((entry) => !entry.isDirectory() && files.includes(entry.name))
       .map((entry) => entry.parentPath)
       .sort();
   } catch (error) {
