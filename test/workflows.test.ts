@@ -4,7 +4,6 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { scheduleVariable } from '../src/jobs/init/gitlab/conditions.ts';
 import { createFolder, readFolder } from './jobs/init/folder.ts';
 import { listLiveFiles, root, slowSuites } from './suites/suites.ts';
 
@@ -69,20 +68,32 @@ test.each(['docs/examples/github-nightly.yml', '.github/workflows/nightly.yml'])
   },
 );
 
-test("GitLab's job has an image, and keeps its results after a red night", () => {
-  expect(gitlab).toMatchObject({
-    image: 'node:24',
-    cache: { when: 'always' },
-    artifacts: { when: 'always' },
-  });
+/** The first major version of each action that runs on Node 24. */
+const firstOnNode24: Record<string, number> = {
+  'actions/cache': 5,
+  'actions/checkout': 5,
+  'actions/download-artifact': 7,
+  'actions/setup-go': 6,
+  'actions/setup-java': 5,
+  'actions/setup-node': 5,
+  'actions/setup-python': 6,
+  'actions/upload-artifact': 6,
+  'docker/setup-compose-action': 2,
+};
+
+test('no action runs on the retired Node 20', () => {
+  const files = globSync(['.github/workflows/*.yml', 'docs/examples/github-*.yml'], { cwd: root });
+  const actions = files.flatMap((file) => [...read(file).matchAll(/uses: ([\w-]+\/[\w-]+)\S*@v(\d+)/g)]);
+  expect(actions).not.toEqual([]);
+  for (const [line, name, major] of actions)
+    expect(Number(major), line).toBeGreaterThanOrEqual(firstOnNode24[name!]!);
 });
 
-test("GitLab's file has only the job, which is independent of the team's jobs and schedules", () => {
-  expect(Object.keys(parse(read('docs/examples/gitlab-ci.yml')))).toEqual(['kafka-chaos']);
+test("GitLab's job publishes its report after a red night, and after a timeout", () => {
   expect(gitlab).toMatchObject({
-    needs: [],
-    inherit: { default: false, variables: false },
-    rules: [{ if: `$${scheduleVariable} == "true"` }],
+    timeout: '2h',
+    variables: { RUNNER_SCRIPT_TIMEOUT: '110m' },
+    artifacts: { when: 'always' },
   });
 });
 
@@ -94,25 +105,26 @@ test("the lines for docker:dind keep the variables of GitLab's job", () => {
   });
 });
 
-describe.each([
-  [
-    'GitHub',
-    github.find(({ run }) => run?.startsWith('kafka-chaos run'))!.run!,
-    github.find(({ id }) => id === 'trim')!.run!,
-  ],
-  ['GitLab', gitlab.script.at(-1), gitlab.after_script.join('\n')],
-])('the job for %s', (_, run: string, trim: string) => {
+describe("GitHub's job", () => {
+  const findStep = (text: string): Step => github.find(({ run }) => run?.includes(text))!;
   const accepted = 'broker-hangs, "$(echo x)" *';
-  const execute = (script: string, cwd: string) =>
-    spawnSync('bash', ['-eo', 'pipefail', '-c', script], {
+  const execute = ({ run }: Step, cwd: string) =>
+    spawnSync('bash', ['-eo', 'pipefail', '-c', `timeout() { printf '%s|' "$@"; }\n${run}`], {
       cwd,
       env: { ...process.env, NIGHT: 'nights/12', ACCEPT_WORSE: accepted },
       encoding: 'utf8',
     });
 
-  test("passes the user's text as one argument", () => {
-    const { stdout } = execute(`kafka-chaos() { printf '%s|' "$@"; }\n${run}`, createFolder());
-    expect(stdout).toBe(`run|--since|nights|--out|nights/12|--accept-worse|${accepted}|`);
+  test("has a timeout that leaves a report, and passes the user's text as one argument", () => {
+    expect(execute(findStep('kafka-chaos run'), createFolder()).stdout).toBe(
+      `--foreground|--kill-after=5m|2h|kafka-chaos|run|--since|nights|--out|nights/12|--accept-worse|${accepted}|`,
+    );
+  });
+
+  test('fails if a later night finds no baseline', () => {
+    const step = findStep('no earlier night');
+    expect(step.if).toContain("steps.nights.outputs.cache-matched-key == '' && github.run_number > 1");
+    expect(execute(step, createFolder()).status).toBe(1);
   });
 
   test.each([[[12]], [[4, 5, 6, 7, 8, 9, 10, 11, 12]]])('keeps what the gate needs of %j', (nights) => {
@@ -121,7 +133,7 @@ describe.each([
       numbers.flatMap((night) => files.map((file) => `${night}/${file}`));
     const all = [...list(nights, [...needed, 'report.html']), '13/did-not-start.log'];
     const folder = createFolder(Object.fromEntries(all.map((file) => [`nights/${file}`, 'x'])));
-    expect(execute(trim, folder).status).toBe(0);
+    expect(execute(findStep('-delete'), folder).status).toBe(0);
     const kept = Object.keys(readFolder(join(folder, 'nights')));
     expect(kept.sort()).toEqual(list(nights.slice(-7), needed).sort());
   });

@@ -11,8 +11,8 @@ jobs:
     outputs:
       suites: ${{ steps.list.outputs.suites }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 24 }
       - id: list
         run: >-
@@ -31,19 +31,19 @@ jobs:
           - suite: engines
           - suite: guest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 24 }
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 17 }
       - if: matrix.suite == 'faults' || matrix.suite == 'libraries' || matrix.suite == 'track-record'
-        uses: actions/setup-go@v5
+        uses: actions/setup-go@v7
         with:
           go-version-file: docs/examples/go/go.mod
           cache-dependency-path: docs/examples/go/go.sum
       # Old versions of confluent-kafka have no wheels for a newer Python.
       - if: matrix.suite == 'track-record'
-        uses: actions/setup-python@v5
+        uses: actions/setup-python@v7
         with: { python-version: "3.11" }
       - if: matrix.suite == 'real-world'
         run: sudo apt-get update && sudo apt-get install --yes haproxy
@@ -54,7 +54,7 @@ jobs:
           sudo apt-get update
           kind create cluster --config test/live/kubernetes/provide/kind.yaml --wait 3m
           echo KAFKA_CHAOS_TEST_CONTEXT=kind-kafka-chaos >> "$GITHUB_ENV"
-      - uses: docker/setup-compose-action@v1
+      - uses: docker/setup-compose-action@v2
         with: { version: latest }
       - run: npm run test:${{ matrix.suite }}
 
@@ -62,10 +62,10 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 24 }
-      - uses: docker/setup-compose-action@v1
+      - uses: docker/setup-compose-action@v2
         with: { version: v2.26.1 }
       - run: npm run test:services -- test/live/services/{files,instances,machine}.test.ts
         env: { KAFKA_CHAOS_TEST_COMPOSE: "2" }
@@ -78,7 +78,7 @@ jobs:
       image: node:24-bookworm
       options: --privileged --init --cgroupns host --volume /tmp --volume /var/lib/docker
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: npm run test:engines
 
   # These tests build a virtual machine from Debian's packages. QEMU emulates it, so the runner needs no KVM.
@@ -89,5 +89,5 @@ jobs:
       image: node:24-bookworm
       options: --privileged --init --cgroupns host --volume /tmp --volume /var/lib/docker
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: npm run test:guest

@@ -25,11 +25,11 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 24 }
       - run: npm run chaos -- setup
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v5
         with:
           path: nights
           key: nights-${{ github.run_id }}-${{ github.run_attempt }}
@@ -43,7 +43,7 @@ jobs:
         run: >-
           npm run chaos -- run --suite extended --shard ${{ matrix.shard }}/4 --seed "$SEED"
           --since nights --accept-worse "$ACCEPT_WORSE" --out results/shard
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: shard-${{ matrix.shard }}
@@ -54,10 +54,10 @@ jobs:
     if: always()
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 24 }
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: shard-*
           path: shards
@@ -66,7 +66,7 @@ jobs:
       - name: write the summary of the job
         if: always()
         run: cat results/nightly/summary.md >> "$GITHUB_STEP_SUMMARY"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: nightly
@@ -80,7 +80,7 @@ jobs:
         run: |
           mv results/nightly nights
           find nights -type f ! -name suite.json ! -name run.json ! -name baseline.json.gz -delete
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v5
         if: always() && steps.trim.outcome == 'success'
         with:
           path: nights

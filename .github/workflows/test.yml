@@ -10,14 +10,14 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with: { node-version: 24 }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.26"
           cache-dependency-path: compose/fault-tools/go.sum
-      - uses: docker/setup-compose-action@v1
+      - uses: docker/setup-compose-action@v2
         with: { version: latest }
       - run: bash .ci/run
         # Empty allows every source, so the official images are pulled.

@@ -23,9 +23,9 @@ jobs:
     env:
       NIGHT: nights/${{ github.run_id }}-${{ github.run_attempt }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version: 24 }
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 24, package-manager-cache: false }
       - name: Install kafka-chaos
         run: |
           npm install --global ./kafka-chaos-*.tgz
@@ -36,17 +36,16 @@ jobs:
 
       - name: Restore the images
         id: images
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v5
         with:
           path: ${{ runner.temp }}/images.tar
           key: kafka-chaos-images-${{ hashFiles('kafka-chaos-*.tgz', 'kafka-chaos.yaml') }}
       - name: Load the images
         if: steps.images.outputs.cache-hit == 'true'
         run: docker load --input "$RUNNER_TEMP/images.tar"
-      # GitHub deletes a cache that was not used for seven days. The next night then starts a new baseline.
       - name: Restore the earlier nights
         id: nights
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v5
         with:
           path: nights
           key: kafka-chaos-${{ env.NIGHT }}
@@ -63,18 +62,26 @@ jobs:
           printf '%s\n' "$LOGIN" > "$RUNNER_TEMP/ci-login.properties"
           kafka-chaos init --refresh "$ADDRESS" --client-config "$RUNNER_TEMP/ci-login.properties"
 
+      # Unlike "timeout-minutes", this timeout leaves time to remove the clusters and write the reports.
       - name: Run the experiments
-        timeout-minutes: 120
         env:
           ACCEPT_WORSE: ${{ inputs.accept-worse }}
-        run: kafka-chaos run --since nights --out "$NIGHT" --accept-worse "$ACCEPT_WORSE"
+        run: |
+          timeout --foreground --kill-after=5m 2h \
+            kafka-chaos run --since nights --out "$NIGHT" --accept-worse "$ACCEPT_WORSE"
+      # GitHub deletes a cache after seven days without use, or when the caches of the repository are full.
+      - name: Fail if the baseline was lost
+        if: always() && steps.nights.outcome == 'success' && steps.nights.outputs.cache-matched-key == '' && github.run_number > 1
+        run: |
+          echo "::error::The cache has no earlier night, so nothing was compared. This night starts a new baseline."
+          exit 1
 
       - name: Publish the summary
         if: always() && hashFiles(format('{0}/summary.md', env.NIGHT)) != ''
         run: cat "$NIGHT/summary.md" >> "$GITHUB_STEP_SUMMARY"
       - name: Publish report.html, junit.xml and the logs
         if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: kafka-chaos-${{ github.run_attempt }}
           path: ${{ env.NIGHT }}
@@ -89,7 +96,7 @@ jobs:
           find nights -type d -empty -delete
       - name: Save the nights
         if: always() && steps.trim.outcome == 'success'
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v5
         with:
           path: nights
           key: ${{ steps.nights.outputs.cache-primary-key }}
@@ -101,7 +108,7 @@ jobs:
             --format '{{.Repository}}:{{.Tag}}' | xargs docker save --output "$RUNNER_TEMP/images.tar"
       - name: Save the images
         if: always() && steps.export.outcome == 'success'
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v5
         with:
           path: ${{ runner.temp }}/images.tar
           key: ${{ steps.images.outputs.cache-primary-key }}

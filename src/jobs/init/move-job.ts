@@ -1,6 +1,6 @@
 /**
  * The example jobs are written for a project in the root of a repository. These functions move them to a
- * subfolder. A repository can have several projects, so each job also gets its own name and cache.
+ * subfolder. A repository can have several projects, so each job also gets its own name and baseline.
  */
 import { UsageError } from '../../base/errors.ts';
 
@@ -28,10 +28,9 @@ export const moveGithubJob = (text: string, folder: string): string =>
     .replaceAll(/(?<=path: )(?=nights|\$\{\{ env\.NIGHT)/g, `${folder}/`)
     .replaceAll(/hashFiles\(.*?\)/g, (call) => call.replaceAll(/'([^']+)'/g, `'${folder}/$1'`));
 
-/** GitLab starts both scripts at the root, and looks for caches and artifacts from there. */
+/** GitLab starts both scripts at the root, and looks for artifacts from there. */
 export const moveGitlabJob = (text: string, folder: string): string =>
   text
     .replace(/^kafka-chaos:/m, `${nameJob(folder)}:`)
-    .replace('key: kafka-chaos', `key: ${nameJob(folder)}`)
     .replaceAll(/^ {2}(after_)?script:\n/gm, `$&    - cd "./${folder}"\n`)
     .replaceAll(/paths: \[|junit: /g, `$&${folder}/`);

@@ -8,7 +8,7 @@ import { nameFiles } from '../../drivers/compose/files.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import type { ComposeFiles } from '../../model/cluster/compose-project.ts';
 import { type NewFile, refuseExisting, type Task } from './draft.ts';
-import { fitGitlabJob, scheduleTask } from './gitlab/fit-job.ts';
+import { draftGitlabPipeline, scheduleTask } from './gitlab-pipeline.ts';
 import { moveGithubJob, moveGitlabJob, nameJob } from './move-job.ts';
 import { projectPath } from './project-file.ts';
 import { findRepository, isOutsideRepository } from './repository.ts';
@@ -35,7 +35,7 @@ export type JobOptions = {
 
 export interface Workflow {
   files: NewFile[];
-  /** What is left to do, in a safe order: the schedule comes after the edits that keep other jobs off it. */
+  /** What is left to do, in a safe order: the schedule comes after the step that keeps other jobs off it. */
   listTasks(options: JobOptions): Task[];
 }
 
@@ -56,9 +56,9 @@ export function draftWorkflow(service: CiService, clients: JobOptions): Workflow
   const template = readFileSync(join(packageFolder, 'docs/examples', example), 'utf8');
   const text = impliesLibrdkafka(clients) ? template.replace(librdkafkaCondition, '$1$2') : template;
   const job: NewFile = { path, text: folder === '' ? text : move(text, folder), summary: 'the nightly job' };
-  const { files, tasks } = service === 'gitlab' ? fitGitlabJob(job, root) : { files: [job], tasks: [] };
+  const { files, tasks } = service === 'gitlab' ? draftGitlabPipeline(root) : { files: [], tasks: [] };
   return {
-    files,
+    files: [job, ...files],
     listTasks: (options) => [
       ...listPreparations(service, path, options).map((text) => ({ text })),
       ...tasks,
@@ -76,6 +76,7 @@ function listPreparations(service: CiService, path: string, options: JobOptions)
     ...listMissingFiles(
       [brokerConfig, topics, clientConfig, mirrorConfig].filter((each) => each !== undefined),
     ),
+    service === 'gitlab' && `Provide a runner with Docker and the tag docker-host: see ${path}.`,
     serviceCommand !== undefined &&
       `The job does not build your service yet. At the comment about "service-command" in ${path}, install and build everything that "${serviceCommand}" needs.`,
     compose !== undefined &&

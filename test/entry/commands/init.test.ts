@@ -73,16 +73,17 @@ test('from a cluster, it copies the client settings without the login', async ()
     'max-planned-outage': '5s',
   });
   expect(files['kafka-chaos/client.properties']).toBe('request.timeout.ms=5000\n');
-  expect(files[parse(files['.gitlab-ci.yml']!).include[0]]).toContain('kafka-chaos run');
+  expect(files['.gitlab/kafka-chaos.yml']).toContain('kafka-chaos run');
 });
 
 test.each([
   ['github', '.github/workflows/kafka-chaos.yml', '"npm pack"'],
-  ['gitlab', '.gitlab/kafka-chaos.yml', 'to "include" in your .gitlab-ci.yml'],
+  ['gitlab', '.gitlab/kafka-chaos.yml', 'git mv .gitlab-ci.yml'],
 ])('--ci %s adds only the workflow to an existing project', async (service, path, advice) => {
   const before = { ...project, '.gitlab-ci.yml': 'ours' };
   const { files, printed } = await init(`--ci ${service}`, before);
-  expect(files).toEqual({ ...before, [path]: expect.stringContaining('--since nights') });
+  const { '.gitlab-ci.new.yml': _, ...others } = files;
+  expect(others).toEqual({ ...before, [path]: expect.stringContaining('--since nights') });
   expect(printed).toContain(advice);
 });
 

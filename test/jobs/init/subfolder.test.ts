@@ -1,10 +1,10 @@
 /** What `init` writes must work in another checkout, also if the project is not at its root. */
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { execute } from '../../entry/commands/execute.ts';
 import { createFolder, readFolder } from './folder.ts';
+import { runGitlabJob } from './gitlab-runner.ts';
 
 const project = 'services/order desk';
 const name = 'kafka-chaos-services-order-desk';
@@ -38,32 +38,19 @@ test("GitHub's workflow is at the root, and all its paths lead to the project", 
   expect(printed).not.toMatch(/will not find|is outside|not in a Git repository/);
 });
 
-test("GitLab's job is included at the root, and leaves its results where it declares them", async () => {
+test("GitLab's job is at the root, and leaves its results where it declares them", async () => {
   const { root, files } = await init('gitlab');
-  const job = parse(files[parse(files['.gitlab-ci.yml']!).include[0]]!)[name];
-  const standIns = `npm() { :; }
-    kafka-chaos() { test -f kafka-chaos.yaml; mkdir -p "$NIGHT"; touch "$NIGHT"/{suite.json,junit.xml}; }`;
-  for (const script of [job.script, job.after_script]) {
-    const options = { cwd: root, env: { PATH: process.env.PATH, NIGHT: 'nights/1' } };
-    expect(spawnSync('bash', ['-ec', [standIns, ...script].join('\n')], options).status).toBe(0);
-  }
+  expect(files).toHaveProperty(['.gitlab-ci.yml']);
+  const job = parse(files[`.gitlab/${name}.yml`]!)[name];
+  runGitlabJob(job, root, { registry: createFolder() });
   expect(Object.keys(readFolder(root))).toEqual(
-    expect.arrayContaining([
-      job.artifacts.reports.junit,
-      `${job.artifacts.paths[0]}/suite.json`,
-      `${job.cache.paths[0]}/1/suite.json`,
-    ]),
+    expect.arrayContaining([job.artifacts.reports.junit, `${job.artifacts.paths[0]}/suite.json`]),
   );
-  expect(job.cache.key).toContain(name);
 });
 
-test("GitLab's pipeline and its includes are read from the root", async () => {
-  const { printed } = await init('gitlab', {
-    '.gitlab-ci.yml': 'include: ci/*.yml',
-    'ci/ship.yml': 'ship-it: { script: x }',
-  });
-  expect(printed).toContain(`- local: .gitlab/${name}.yml`);
-  expect(printed).toContain('ship-it');
+test("GitLab's pipeline is moved at the root", async () => {
+  const { printed } = await init('gitlab', { '.gitlab-ci.yml': 'ship-it: { script: x }' });
+  expect(printed).toContain('git mv ../../.gitlab-ci.yml ../../.gitlab-ci.main.yml');
 });
 
 test('a folder that a job cannot refer to is refused', async () => {

@@ -57,12 +57,13 @@ test.each([
 test('the commands of the GitLab example run a night, and keep its results', async () => {
   const example = readFileSync(new URL('../../../docs/examples/gitlab-ci.yml', import.meta.url), 'utf8');
   const { script, after_script: afterScript } = parse(example)['kafka-chaos'];
-  const user = overTls({ NIGHT: 'nights/1', ACCEPT_WORSE: '' });
+  const user = overTls({ NIGHT: 'nights/1', ACCEPT_WORSE: '', CI_JOB_TIMEOUT: '7200' });
   const project =
     'mode: kraft\nmax-outage: 60s\nsuites: { short: [broker-crashes] }\nrun: { suite: short }\n';
   writeFileSync(join(user.home, 'kafka-chaos.yaml'), project);
-  // The other lines install the tarball, which needs a way to the outside.
-  await expectExit(user.execute('bash', '-ec', [script.at(-1), ...afterScript].join('\n')));
+  // The other lines install the tarball and call GitLab, which needs a way to the outside.
+  const run = script.find((line: string) => line.includes('kafka-chaos run'));
+  await expectExit(user.execute('bash', '-ec', [run, ...afterScript, 'exit "$status"'].join('\n')));
   for (const file of ['chaos-report/junit.xml', 'nights/1/suite.json'])
     expect(existsSync(join(user.home, file)), file).toBe(true);
 });
