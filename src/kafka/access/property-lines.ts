@@ -12,6 +12,7 @@ export interface WrittenSetting {
 /** The comments and headings of INI files, and what surrounds text that was copied from a page or a terminal. */
 const decoration = /^(;|\/\/|\[.*\]$|```|~~~|---|\$ |\S+@\S+[$#] )/;
 const dottedName = /^%?[a-z][\w-]*\.\S/;
+const ownPlainName = /^(acks|retries|listeners|port|clusters|topics|groups)$/;
 
 export const findLine = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
@@ -28,20 +29,20 @@ export function parseProperties(text: string): WrittenSetting[] {
 
 /**
  * The message has no part of the line, because it could be a password.
- * @param plainName matches the names without a dot that this kind of file can have
+ * @param plainName matches the names without a dot that this kind of file can have besides Kafka's own
  * @throws UsageError with the first line that is no setting
  */
 export function refuseStrayLines(text: string, plainName: RegExp): void {
-  const stray = parseProperties(text).find(({ key, value, offset }, index, all) => {
-    const hasSeparator = /^[ \t]*[=:]/.test(text.slice(offset + key.length, offset + key.length + 100));
-    if (!hasSeparator && !/^\S+$/.test(value)) return true;
-    if (dottedName.test(key)) return false;
-    // Base64 ends with equals signs.
-    const isPadded = /^=*$/.test(value) && /[A-Z\d]/.test(key) && !key.includes('_');
-    const before = all[index - 1];
-    const followsEmptySecret = before?.value === '' && /password|secret|jaas/i.test(before.key);
-    return !plainName.test(key) || isPadded || (followsEmptySecret && /[A-Z\d]/.test(key));
-  });
+  const isSetting = ({ key, value, offset }: WrittenSetting, before: WrittenSetting | undefined): boolean => {
+    const hasSeparator = /^[ \t]*[=:]/.test(text.slice(offset + key.length));
+    // A space is a valid separator too, but it cannot tell a setting from prose.
+    if (dottedName.test(key) || ownPlainName.test(key)) return hasSeparator || /^\S+$/.test(value);
+    const isBase64 = /^=*$/.test(value) && /^(?=.*[A-Z\d])[^_]+$/.test(key);
+    const isMissingSecret =
+      before?.value === '' && /password|secret|jaas/i.test(before.key) && /[A-Z\d]/.test(key);
+    return hasSeparator && plainName.test(key) && !isBase64 && !isMissingSecret;
+  };
+  const stray = parseProperties(text).find((each, index, all) => !isSetting(each, all[index - 1]));
   if (stray !== undefined)
     throw lineError(
       findLine(text, stray.offset),

@@ -46,7 +46,7 @@ export interface BrokerSettings {
 const placeholder = /\{[{%]|<%|%\{|\$\{(?![\w-]+:)|\$\(|(?<!\w)\$[A-Za-z_]|^@[\w.-]+@$/;
 const trailingComment = /\s(#|\/\/)|^(-?[\d.]+|true|false)\s*[#;!]/;
 /** Start scripts often leave their variables in the file. */
-const plainName = /^(listeners|port|[A-Z]+(_[A-Z\d]+)+)$/;
+const variableName = /^[A-Z]+(_[A-Z\d]+)+$/;
 const decidesSecurity = /^listeners$|^listener\.security\.protocol\.map$|sasl\.enabled\.mechanisms$/;
 
 /** Whether a config provider or a template supplies the real value. */
@@ -63,7 +63,7 @@ export function readBrokerProperties(text: string): BrokerSettings {
   const written = parseProperties(text);
   if (written.length > 0) refuseOtherOwner(written.map(({ key }) => key));
   const file = collectSettings(written, text);
-  refuseStrayLines(text, plainName);
+  refuseStrayLines(text, variableName);
   return file;
 }
 

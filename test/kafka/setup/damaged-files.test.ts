@@ -44,9 +44,16 @@ test.each(kinds)('a merge conflict in the file of %s', (kind) => {
 
 test.each(
   (['brokers', 'clients', 'mirror'] as const).flatMap((kind) =>
-    ['Tiger42', 'my-tiger-pass', 'my.tiger', 'VGlnZXI0Mg==', 'Tiger=42', 'Tiger42 of mine', 'Ti!ger:42'].map(
-      (secret) => [kind, secret] as const,
-    ),
+    [
+      'Tiger42',
+      'my-tiger-pass',
+      'my.tiger',
+      'VGlnZXI0Mg==',
+      'Tiger=42',
+      'Tiger42 of mine',
+      'tiger cub',
+      'Ti!ger:42',
+    ].map((secret) => [kind, secret] as const),
   ),
 )('in the file of %s, the wrapped password %s is refused and not shown', (kind, secret) => {
   expect(() => read(kind, `ssl.key.password=\n${secret}\n${intact[kind]}`)).toThrow(
