@@ -19,7 +19,8 @@ const describingWord = `(?:${[
   'bytes|size|length|count|iterations|retries|rate|total|min|max',
   'enabled?|required|type|mode|method|mechanisms?|schemes?|protocols?|algorithm|format|policy|strategy',
   'source|version|class|provider|handler|(?:de)?serializer|serde|converter|separator',
-  'file|path|dir|location|sock|stdin|command|login.config|ur[il]|endpoint|host|port|domain|listeners?',
+  'file|path|dir|location|key.store|sock|stdin|command|login.config',
+  'ur[il]|endpoint|host|port|domain|listeners?',
   'id|(?:user)?name|ref|prefix|header|topics?|group|issuer|audience|scopes?|realm',
   // Kafka's errors, such as TOPIC_AUTHORIZATION_FAILED.
   'exception|errors?|failed|disabled|expired|found|allowed|mismatch',

@@ -83,7 +83,7 @@ test.each([
   'Processing ruok [main:QuorumPeer@1234]',
   'RequestHeader(apiKey=PRODUCE, apiVersion=2) {api_key=3,api_version=9} partition_key=eu',
   'key.serializer=a.B KAFKA_KEY_DESERIALIZER=a.B password.encoder.iterations=4096 tokenTimeoutMs=5',
-  '-Djava.security.auth.login.config=/etc/jaas.conf SSH_AUTH_SOCK=/run/a AWS_ACCESS_KEY_ID=a',
+  '-Djava.security.auth.login.config=/etc/jaas.conf SSH_AUTH_SOCK=/run/a TLS_KEY_STORE=/a.p12 AWS_ACCESS_KEY_ID=a',
   'sasl.oauthbearer.assertion.claim.aud=shop basic.auth.credentials.source=USER_INFO',
   'listener.security.protocol.map=OAUTH:SASL_SSL,TOKEN:PLAINTEXT listeners=TOKEN://auth-1:9092,auth:9093',
   `authProvider.1=org.apache.A quorum.auth.learner.saslLoginContext=Quorum password: \${DB_PASSWORD:}`,
