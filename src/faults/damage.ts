@@ -9,7 +9,7 @@ import { allSettledOrThrow, waitUntil } from '../base/promises.ts';
 import type { AbilityName } from '../model/cluster/abilities/index.ts';
 import type { Node, Topology } from '../model/cluster/topology.ts';
 import type { Evidence } from '../model/history/entry.ts';
-import { type ActiveFault, defineFault, type Fault, type FaultContext } from './fault.ts';
+import { type ActiveFault, defineFault, type Fault, type FaultContext, NoEffectError } from './fault.ts';
 
 /** Evidence, in which facts that the cluster cannot tell are undefined. */
 export type Facts = Record<string, Evidence[string] | undefined>;
@@ -22,6 +22,8 @@ export interface Damage {
   proveEffect(): Promise<Facts | undefined>;
   /** Says more about an effect that did not come, instead of `effect`. */
   explainMiss?(): string;
+  /** Is called before the damage is undone. Returns the reason if the effect has not lasted until then. */
+  explainEarlyEnd?(): Promise<string | undefined>;
   /** Undoes the damage. Must also work after `apply` has failed. */
   undo(): Promise<unknown>;
   /** Returns facts that prove the healing, or undefined if the target is not healed yet. */
@@ -87,10 +89,27 @@ export async function applyDamage(signal: AbortSignal, damage: Damage): Promise<
         `the fault had no effect within ${timeoutMs / 1000} s; ${damage.explainMiss?.() ?? `expected: ${effect}`}`,
       signal,
     });
-    return { evidence, undo, awaitHealed };
+    return requireLasting(damage, { evidence, undo, awaitHealed });
   } catch (error) {
     throw await undoAfterFailure(error as Error, { undo, awaitHealed });
   }
+}
+
+/** A fault that ended by itself was weaker than the one that the experiment describes. */
+function requireLasting({ explainEarlyEnd }: Damage, fault: ActiveFault): ActiveFault {
+  if (explainEarlyEnd === undefined) return fault;
+  // No error may prevent the healing.
+  const findReason = once(() => explainEarlyEnd().catch(() => undefined));
+  return {
+    evidence: fault.evidence,
+    undo: () => findReason().then(fault.undo),
+    async awaitHealed() {
+      const evidence = await fault.awaitHealed();
+      const reason = await findReason();
+      if (reason !== undefined) throw new NoEffectError(reason);
+      return evidence;
+    },
+  };
 }
 
 /**

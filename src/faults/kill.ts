@@ -4,13 +4,18 @@
  */
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import { proveServing, requireRunning, sigkillExitCode } from '../model/cluster/process-life.ts';
+import {
+  explainEarlyReturn,
+  proveServing,
+  requireRunning,
+  sigkillExitCode,
+} from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const kill = nodeFault({
   kind: 'kill',
   summary: 'kills the process with SIGKILL; healed by starting it again',
-  needs: ['processes'],
+  needs: ['processes', 'downtime'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {
     const { processes } = cluster;
@@ -27,6 +32,7 @@ export const kill = nodeFault({
         const wasKilled = !running && (exitCode ?? sigkillExitCode) === sigkillExitCode;
         return wasKilled ? { pid, exitCode, finishedAt } : undefined;
       },
+      explainEarlyEnd: () => explainEarlyReturn(cluster, node, startedAt),
       undo: () => processes.start(node),
       proveHealed: () => proveServing(cluster, node),
     };

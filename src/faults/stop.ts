@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import { RefusedError } from '../model/cluster/abilities/processes.ts';
 import {
+  explainEarlyReturn,
   forceRestart,
   proveServing,
   requireRunning,
@@ -16,12 +17,12 @@ import { nodeFault } from './damage.ts';
 export const stop = nodeFault({
   kind: 'stop',
   summary: 'shuts the process down cleanly with SIGTERM; healed by starting it again',
-  needs: ['processes'],
+  needs: ['processes', 'downtime'],
   parameters: z.strictObject({
     withinMs: z.int().positive().default(180_000).describe('maximum duration of the shutdown, in ms'),
   }),
   async damage({ cluster }, node, { withinMs }) {
-    const { pid } = await requireRunning(cluster, node, 'stopped');
+    const { pid, startedAt } = await requireRunning(cluster, node, 'stopped');
     const startMs = performance.now();
     let wasSignalled = false;
     return {
@@ -41,6 +42,7 @@ export const stop = nodeFault({
           throw new EnvironmentError(`${node.name} was killed before it could shut down cleanly`);
         return { pid, exitCode, finishedAt, shutdownMs: Math.round(performance.now() - startMs) };
       },
+      explainEarlyEnd: () => explainEarlyReturn(cluster, node, startedAt),
       // The process may still be shutting down.
       undo: async () => wasSignalled && forceRestart(cluster, node),
       proveHealed: () => proveServing(cluster, node),

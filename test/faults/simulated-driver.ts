@@ -85,6 +85,7 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
         }),
       watch: async () => {},
     },
+    downtime: true,
     pausing: {
       pause: (node) =>
         simulation.act('pause', node.name, () => {

@@ -98,7 +98,7 @@ export function createAttachedCluster(
     pings,
     ...(access.login !== undefined && { acls: { user: access.login.username, tried: new Map() } }),
     // Many faults end a process, and some only when they are healed.
-    ...((unkillable ?? temporary) === undefined && { processes }),
+    ...((unkillable ?? temporary) === undefined && { processes, downtime: true }),
     ...(unpausable === undefined && { pausing: control.pausing }),
     ...(uncontained === undefined && {
       cpus: control.cpus,

@@ -19,7 +19,7 @@ export interface AttachOptions {
   context?: string;
   /** Strimzi's KafkaUser to log in as. */
   kafkaUser?: string;
-  /** The image of the helper container, which network faults in pods need. */
+  /** The image of the helper container, which kills and network faults in pods need. */
   helperImage?: string;
   /** Allows faults that drain a Kubernetes node, which evicts other applications, too. */
   allowDrain?: boolean;

@@ -34,6 +34,21 @@ export async function requireRunning(
   throw new EnvironmentError(`${node.name} cannot be ${action}: ${reason}`);
 }
 
+/**
+ * Whether a supervisor such as systemd has restarted a process that was seen dead.
+ * @param startedAt of the process that has ended
+ * @returns the reason why the node did not stay down; undefined if it did
+ */
+export async function explainEarlyReturn(
+  { processes }: ClusterWith<'processes'>,
+  node: Node,
+  startedAt: string,
+): Promise<string | undefined> {
+  const now = await processes.state(node);
+  if (!now.running || now.paused || now.startedAt !== startedAt) return undefined;
+  return `${node.name} was restarted by something other than this run before its fault was healed; let its command in cluster.yaml also prevent the automatic restart, or use the fault "restart"`;
+}
+
 /** For drivers that can only ask for the state of a process. */
 export const waitForExitBy =
   (state: Processes['state']): Processes['waitForExit'] =>

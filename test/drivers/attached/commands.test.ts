@@ -3,11 +3,14 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { ask } from '../../../src/drivers/attached/ask.ts';
 import type { AttachedNode } from '../../../src/drivers/attached/cluster-file.ts';
 import { commandPausing, commandProcesses, followCommand } from '../../../src/drivers/attached/commands.ts';
+import { NoEffectError } from '../../../src/faults/fault.ts';
+import { kill } from '../../../src/faults/kill.ts';
+import { stop } from '../../../src/faults/stop.ts';
 import { RefusedError } from '../../../src/model/cluster/abilities/processes.ts';
 import { type PingResult, pingRequest } from '../../../src/model/cluster/ping.ts';
 import type { Node } from '../../../src/model/cluster/topology.ts';
@@ -64,6 +67,34 @@ test('a process that does not listen yet is not started again', async () => {
   const { startedAt } = await processes.state(node);
   await processes.start(node);
   expect(await becomes({ running: true, startedAt })).toBe(true);
+});
+
+describe.each([kill, stop])('the fault $kind', (fault) => {
+  async function inject() {
+    const { attached, processes, serves } = await service();
+    await processes.start(node);
+    await serves();
+    const context = {
+      cluster: { processes, downtime: true, isMember: () => true },
+      signal: AbortSignal.any([]),
+    };
+    const active = await fault.inject(context as never, [node], fault.parameters.parse({}) as never);
+    return { active, attached, serves };
+  }
+
+  test('is healed if the node has stayed down', async () => {
+    const { active } = await inject();
+    await active.undo();
+    expect(await active.awaitHealed()).toMatchObject({ 'broker-1 serves': true });
+  });
+
+  test('does not count if a supervisor has restarted the node', async () => {
+    const { active, attached, serves } = await inject();
+    spawn(attached.start!, { shell: true, stdio: 'ignore' });
+    await serves();
+    await active.undo();
+    await expect(active.awaitHealed()).rejects.toThrow(NoEffectError);
+  });
 });
 
 test('commands start, pause, resume, stop and kill a process, as its port shows', async () => {

@@ -71,9 +71,13 @@ test('a login with a certificate works in the library', async () => {
   ]);
 });
 
-test('kill-leader without a helper measures a quick restart, and says so', async () => {
-  const { text } = await compareOutages(await prepare(asChaos), 'kill-leader', 1_000);
-  expect(text).toContain('this run measured a crash with a quick restart');
+test('drop-quorum is refused without a helper, because Kubernetes would restart the nodes', async () => {
+  const user = createUser();
+  await attach(user, ...asChaos);
+  expect(await user.run('run', 'drop-quorum', ...onCluster)).toEqual({
+    status: 64,
+    text: expect.stringContaining('Kubernetes restarts a node at once'),
+  });
 });
 
 test('a latency between the clients and a leader', async () => {
@@ -81,8 +85,7 @@ test('a latency between the clients and a leader', async () => {
 });
 
 test.each(['kill-leader', 'frozen-leader', 'isolated-leader'])('%s with a helper', async (experiment) => {
-  const { text } = await compareOutages(await prepare(withHelper), experiment, 5_000);
-  expect(text).not.toContain('quick restart');
+  await compareOutages(await prepare(withHelper), experiment, 5_000);
 });
 
 test('heal can log in after a kill -9, although the operator has emptied the status', async () => {

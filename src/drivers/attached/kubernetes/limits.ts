@@ -95,6 +95,9 @@ export function decideLimits(examined: readonly Examined[], refusals: Refusals):
   return {
     missing: {
       processes: ofProcesses,
+      downtime:
+        ofProcesses ??
+        (ofNetwork && `Kubernetes restarts a node at once unless a helper keeps it down, but ${ofNetwork}`),
       pausing: explain(({ inspection }) => inspection.isFirstProcess, withoutTracer),
       links: ofNetwork,
       packets: ofNetwork,

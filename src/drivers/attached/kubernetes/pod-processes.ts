@@ -1,10 +1,9 @@
 /**
  * The processes of Kafka in pods. Faults expect a node that they have ended to stay down until they start it,
  * but Kubernetes restarts it at once. So the network of the pod refuses Kafka's connections until then, and
- * the node counts as down. Without a helper container the node does return early, and the results say so.
+ * the node counts as down. Without a helper container, a node can only be restarted.
  */
 
-import { formatDuration } from '../../../base/text/words.ts';
 import {
   NotRunningError,
   type ProcessChange,
@@ -124,9 +123,11 @@ export function controlPodProcesses(
       const absence = absences.get(name);
       if (absence === undefined) return;
       absences.delete(name);
-      const { endedAtMs = getSteadyMs(), restartedAtMs = getSteadyMs() } = absence;
-      if (getSteadyMs() - restartedAtMs > intendedRestartMs)
-        remark(describeRestart(name, restartedAtMs - endedAtMs, canKeepDown));
+      const { restartedAtMs = getSteadyMs() } = absence;
+      if (canKeepDown && getSteadyMs() - restartedAtMs > intendedRestartMs)
+        remark(
+          `${name} stayed away until it was healed: Kubernetes restarted it, but kafka-chaos refused its connections`,
+        );
       await (await absence.rules)?.release();
       update(name);
     },
@@ -172,11 +173,6 @@ function refuseKafka(topology: Topology, node: string): string[] {
   });
   return [...new Set(rules)];
 }
-
-const describeRestart = (node: string, afterMs: number, wasKeptDown: boolean) =>
-  wasKeptDown
-    ? `${node} stayed away until it was healed: Kubernetes restarted it, but kafka-chaos refused its connections`
-    : `this run measured a crash with a quick restart: Kubernetes restarted ${node} after ${formatDuration(Math.max(0, afterMs))}, and only a helper container can keep it away`;
 
 /** Reads the state of a process from the status of its container. */
 function readProcessState(status: ContainerStatus | undefined): ProcessState {

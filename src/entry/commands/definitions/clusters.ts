@@ -40,7 +40,10 @@ export const clusterCommands = {
       namespace: text('<namespace>', 'Kubernetes namespace in which to find the pods of the nodes'),
       context: text('<context>', 'context of your kubeconfig (default: the current context)'),
       kafkaUser: text('<name>', "Strimzi's KafkaUser to log in as; kafka-chaos reads its secret"),
-      helperImage: text('<image>', 'image of the helper container, which network faults in pods need'),
+      helperImage: text(
+        '<image>',
+        'image of the helper container, which kills and network faults in pods need',
+      ),
       jobImage: text(
         '<image>',
         'for Strimzi brokers that only pods can reach: write Jobs that run this image of kafka-chaos, instead of a cluster file',

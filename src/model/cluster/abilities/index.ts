@@ -28,6 +28,8 @@ import type { Engine, Helpers, Relay, Standby } from './surroundings.ts';
 
 export interface Abilities {
   processes: Processes;
+  /** A process that has ended can be kept down until `processes.start`. */
+  downtime: true;
   pausing: Pausing;
   pings: Pings;
   links: Links;

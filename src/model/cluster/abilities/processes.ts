@@ -10,7 +10,7 @@ export interface ProcessState {
   paused: boolean;
   pid?: number;
   exitCode?: number;
-  /** Different for each start of the process. */
+  /** Different for each start of the process. With `isFromPing`, only the starts by kafka-chaos count. */
   startedAt: string;
   finishedAt?: string;
   /** Whether the kernel's out-of-memory killer ended the process. */

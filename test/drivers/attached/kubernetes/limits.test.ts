@@ -3,6 +3,7 @@ import type { Inspection } from '../../../../src/drivers/attached/kubernetes/ins
 import { decideLimits } from '../../../../src/drivers/attached/kubernetes/limits.ts';
 import type { Refusals } from '../../../../src/drivers/attached/kubernetes/permissions.ts';
 import type { Pod } from '../../../../src/drivers/attached/kubernetes/pod.ts';
+import { faults } from '../../../../src/faults/index.ts';
 import { createInspection, createPod } from './pods.ts';
 
 /** The second of two pods differs. */
@@ -40,20 +41,42 @@ test('a pod with its data in an emptyDir or a hostPath may be killed, but not re
 
 test('a pod whose data is beside its volume is not even killed', () => {
   const limits = decide({}, { directories: ['/data/log', '/data2/log'] });
-  expect(listMissing(limits)).toEqual(['processes', 'podDeletion', 'evictions', 'drains']);
+  expect(listMissing(limits)).toEqual(['processes', 'downtime', 'podDeletion', 'evictions', 'drains']);
 });
 
 test('the network of a Kubernetes node is never changed', () => {
   const limits = decide({ hostNetwork: true });
-  expect(listMissing(limits)).toEqual(['links', 'packets', 'network', 'dns', 'toxics', 'requests']);
+  expect(listMissing(limits)).toEqual([
+    'downtime',
+    'links',
+    'packets',
+    'network',
+    'dns',
+    'toxics',
+    'requests',
+  ]);
   expect(limits.helpers).toEqual([]);
 });
 
 test('process 1 needs the helper for a pause, and the helper or prlimit for a kill', () => {
   const refused = { process: 'there is no helper' };
   expect(decide({}, { isFirstProcess: true }).helpers).toEqual(['network', 'process']);
-  expect(listMissing(decide({}, { isFirstProcess: true }, refused))).toEqual(['processes', 'pausing']);
+  expect(listMissing(decide({}, { isFirstProcess: true }, refused))).toEqual([
+    'processes',
+    'downtime',
+    'pausing',
+  ]);
   expect(listMissing(decide({}, { isFirstProcess: true, hasPrlimit: true }, refused))).toEqual(['pausing']);
+});
+
+test('without a helper, no fault may promise that a node stays down', () => {
+  const { missing } = decide({}, {}, { network: 'cluster.yaml has no helper image' });
+  expect([missing.processes, missing.downtime]).toEqual([
+    undefined,
+    'Kubernetes restarts a node at once unless a helper keeps it down, but cluster.yaml has no helper image',
+  ]);
+  const needing = faults.filter(({ needs }) => needs.includes('downtime'));
+  expect(needing.map(({ kind }) => kind)).toEqual(['kill', 'stop']);
 });
 
 test('a missing permission takes away only its own ability', () => {

@@ -85,14 +85,14 @@ test('with a helper, a killed node stays down until it is started, although its 
   expect(remarks).toEqual([expect.stringContaining('stayed away until it was healed')]);
 });
 
-test('without a helper, the restart is reported when it happens, and the results say what was measured', async () => {
+test('without a helper, the restart is reported when it happens', async () => {
   const { processes, report, remarks, listChanges } = setUp([]);
   await processes.signal(node, 'SIGKILL');
   await report(restarted, 1_500);
   expect(listChanges()).toEqual(['runs', 'exit 137', 'runs']);
   await vi.advanceTimersByTimeAsync(9_000);
   await processes.start(node);
-  expect(remarks).toEqual([expect.stringMatching(/a crash with a quick restart.* after 1.5 s/)]);
+  expect(remarks).toEqual([]);
 });
 
 test('a controlled shutdown keeps its network until the process has ended', async () => {
