@@ -10,7 +10,7 @@ import { readAll } from '../../kafka/requests/final-reader.ts';
 import { decodeText } from '../../kafka/requests/partition-reader.ts';
 import { startProgram } from '../../kafka/workloads/program.ts';
 import type { Access } from '../../model/cluster/access.ts';
-import type { Cluster } from '../../model/cluster/cluster.ts';
+import { type Cluster, isExisting } from '../../model/cluster/cluster.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { createRandom } from '../../runner/random.ts';
@@ -198,13 +198,18 @@ export function operateCluster(
       return watch;
     },
     async startProgram(command, health, logFile) {
+      const killed = new AbortController();
+      const onOtherCluster = isExisting(cluster) ? undefined : (error: Error) => killed.abort(error);
+      const surroundings = { access: cluster.clientAccess, signal: end.signal, onOtherCluster };
       const program = await guardCall([command, health], () =>
-        startProgram({ command, health, logFile, access: cluster.clientAccess, signal: end.signal }),
+        startProgram({ command, health, logFile, ...surroundings }),
       );
       programs.add(program);
       return {
         async [Symbol.asyncDispose]() {
-          if (programs.delete(program)) await program.stop();
+          if (!programs.delete(program)) return;
+          await program.stop();
+          killed.signal.throwIfAborted();
         },
       };
     },

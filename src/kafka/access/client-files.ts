@@ -52,6 +52,22 @@ export const formatProperties = (properties: Readonly<Record<string, string>>): 
     (character) => `\\u00${character.charCodeAt(0).toString(16)}`,
   );
 
+/** These variables override the addresses in the files of a service, which are those of its real cluster. */
+const serverVariables = [
+  // Quarkus and Micronaut read this one, too.
+  'KAFKA_BOOTSTRAP_SERVERS',
+  // In Spring Boot, the address of one kind of client wins over the general one, and so do `properties`.
+  ...['', 'PRODUCER_', 'CONSUMER_', 'STREAMS_'].map((client) => `SPRING_KAFKA_${client}BOOTSTRAP_SERVERS`),
+  ...['', 'PRODUCER_', 'CONSUMER_', 'STREAMS_', 'ADMIN_'].map(
+    (client) => `SPRING_KAFKA_${client}PROPERTIES_BOOTSTRAP_SERVERS`,
+  ),
+  'SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS',
+  'SPRING_CLOUD_STREAM_KAFKA_STREAMS_BINDER_BROKERS',
+  'QUARKUS_KAFKA_STREAMS_BOOTSTRAP_SERVERS',
+  'MP_MESSAGING_CONNECTOR_SMALLRYE_KAFKA_BOOTSTRAP_SERVERS',
+  'CAMEL_COMPONENT_KAFKA_BROKERS',
+];
+
 export interface ClientFiles extends Disposable {
   /** For programs that find the cluster through their environment. */
   environment: Record<string, string>;
@@ -78,7 +94,7 @@ export function removeClientFiles(cluster: string): void {
  */
 export function writeClientFiles(access: Access, keptCluster?: string): ClientFiles {
   const { bootstrapServers, tls, login, tokenLogin } = access;
-  const servers = { KAFKA_BOOTSTRAP_SERVERS: bootstrapServers.join(',') };
+  const servers = Object.fromEntries(serverVariables.map((name) => [name, bootstrapServers.join(',')]));
   if (getProtocol(access) === 'PLAINTEXT') {
     return { environment: servers, properties: null, [Symbol.dispose]() {} };
   }

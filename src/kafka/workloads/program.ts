@@ -6,6 +6,7 @@ import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import { writeClientFiles } from '../access/client-files.ts';
 import { fetchHealth } from './fetch-health.ts';
+import { guardAgainstOtherClusters } from './other-clusters.ts';
 import { explainFailedStart } from './start-failure.ts';
 import { supervise } from './supervise.ts';
 
@@ -21,6 +22,8 @@ export interface ProgramOptions {
   onLine?(line: string): void;
   /** Is called with the reason when the program has ended, and is started again. */
   onRestart?(reason: string): void;
+  /** With it, the program is killed if it connects to another cluster. During the start, the error is thrown. */
+  onOtherCluster?: ((error: Error) => void) | undefined;
   signal: AbortSignal;
 }
 
@@ -36,7 +39,7 @@ const maxStarts = 3;
  *   respond within a minute
  */
 export async function startProgram(options: ProgramOptions): Promise<{ stop(): Promise<void> }> {
-  const { command, health, access, logFile, onLine, onRestart, signal } = options;
+  const { command, health, access, logFile, onLine, onRestart, onOtherCluster, signal } = options;
   if (!/^https?:$/.test(URL.parse(health)?.protocol ?? ''))
     throw new UsageError(`"${health}" is not a valid URL; use a URL such as http://127.0.0.1:3000/health`);
   const { host } = new URL(health);
@@ -62,12 +65,20 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
     },
   });
   cleanUp.defer(program.close);
+  let refusal: Error | undefined;
+  const onFound = (error: Error): void => {
+    refusal = error;
+    if (isReady) onOtherCluster!(error);
+  };
+  cleanUp.use(onOtherCluster && guardAgainstOtherClusters(program, access, onFound));
 
   const findState = async () => {
+    if (refusal !== undefined) return 'failed';
     if (await answers(health, signal)) return 'ready';
     return failedStarts.length === maxStarts && 'failed';
   };
   const state = await waitUntil(findState, { atMostMs: readyWithinMs, pollMs: readyPollMs, signal });
+  if (refusal !== undefined) throw refusal;
   if (state !== 'ready') {
     const explain = (what: string) =>
       explainFailedStart({

@@ -1,8 +1,10 @@
 /** The health check of the user's service. */
+
 import { join as joinPath } from 'node:path';
 import { startHealthCheck } from '../../features/service/run/health-check.ts';
 import { recordWire } from '../../features/service/run/record-wire.ts';
 import { listForeignTopics } from '../../kafka/requests/foreign-clients.ts';
+import { isExisting } from '../../model/cluster/cluster.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
 
@@ -32,6 +34,9 @@ export const serviceHealth: ParticipantKind = {
       logFile,
       record,
       signal,
+      onOtherCluster: isExisting(cluster)
+        ? undefined
+        : ({ message }) => emit({ kind: 'trouble', what: message }),
     });
     join({
       ...asWriter(running),

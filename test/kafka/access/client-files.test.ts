@@ -13,7 +13,17 @@ test('an open cluster needs only its addresses', () => {
     environment: { KAFKA_BOOTSTRAP_SERVERS: '127.0.0.1:9101,127.0.0.1:9102' },
     properties: null,
   });
-  expect(Object.keys(files.environment)).toHaveLength(1);
+  expect(new Set(Object.values(files.environment))).toEqual(new Set(['127.0.0.1:9101,127.0.0.1:9102']));
+});
+
+test("Spring gets the cluster's addresses in the variables that override its own files", () => {
+  using files = writeClientFiles({ bootstrapServers: ['127.0.0.1:9101'] });
+  expect(files.environment).toMatchObject({
+    SPRING_KAFKA_BOOTSTRAP_SERVERS: '127.0.0.1:9101',
+    SPRING_KAFKA_CONSUMER_BOOTSTRAP_SERVERS: '127.0.0.1:9101',
+    SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS: '127.0.0.1:9101',
+    SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS: '127.0.0.1:9101',
+  });
   expect(javaSecurity({ bootstrapServers })).toEqual({});
 });
 

@@ -3,7 +3,6 @@
 import { StartError } from '../../../base/errors.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
 import { localReach } from '../../../model/cluster/service-control.ts';
-import type { Emit } from '../../../model/history/clock.ts';
 import { findEndpoint } from '../endpoint.ts';
 import { minStepLimitMs, prepareRenewal, runStep } from './after-start.ts';
 import { openCommandSender } from './command-sender.ts';
@@ -138,7 +137,7 @@ async function runStepsAfterStart(
 
 /** @returns undefined for a service that runs already */
 async function openRuntime(
-  scene: ServiceScene & { emit: Emit },
+  scene: ServiceScene & Pick<CurrentRun, 'emit' | 'fail'>,
   { project, command, containers, input, output = [] }: ServiceOptions,
 ): Promise<Runtime | undefined> {
   const { cluster, clientSettings } = scene;
@@ -151,6 +150,8 @@ async function openRuntime(
     KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(clientSettings?.producer ?? {}),
   };
   const access = cluster.wire?.access ?? cluster.clientAccess;
-  const processes = runAsProcesses(command, access, variables, scene, containers);
+  // An existing cluster can have further listeners.
+  const onOtherCluster = isExisting(cluster) ? undefined : scene.fail;
+  const processes = runAsProcesses(command, access, variables, { ...scene, onOtherCluster }, containers);
   return containersOfProject ? runBesideProject(processes, containersOfProject) : processes;
 }

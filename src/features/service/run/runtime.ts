@@ -5,6 +5,7 @@ import { readGroupUsage } from '../../../base/process-usage.ts';
 import type { Say } from '../../../base/say.ts';
 import { writeClientFiles } from '../../../kafka/access/client-files.ts';
 import { openLogFile } from '../../../kafka/workloads/log-file.ts';
+import { guardAgainstOtherClusters } from '../../../kafka/workloads/other-clusters.ts';
 import { holdsKafkaClients } from '../../../kafka/workloads/signal-reach.ts';
 import { explainFailedStart, findCause } from '../../../kafka/workloads/start-failure.ts';
 import { type Supervised, superviseIn } from '../../../kafka/workloads/supervise.ts';
@@ -39,15 +40,25 @@ export interface RuntimeScene {
   signal: AbortSignal;
 }
 
+interface ProcessScene extends Pick<RuntimeScene, 'logFileOf' | 'emit' | 'onServiceLine'> {
+  /** With it, an instance is killed if it connects to another cluster. */
+  onOtherCluster?: ((error: Error) => void) | undefined;
+}
+
 export function runAsProcesses(
   command: string,
   access: Access,
   variables: Readonly<Record<string, string>>,
-  { logFileOf, emit, onServiceLine }: Pick<RuntimeScene, 'logFileOf' | 'emit' | 'onServiceLine'>,
+  { logFileOf, emit, onServiceLine, onOtherCluster }: ProcessScene,
   containers?: ProgramContainers,
 ): Runtime {
   const files = writeClientFiles(access);
   const processes: Supervised[] = [];
+  const all = {
+    listGroups: () => processes.flatMap((instance) => instance.listGroups()),
+    end: (signal: 'SIGKILL') => Promise.all(processes.map((instance) => instance.end(signal))),
+  };
+  const guard = onOtherCluster && guardAgainstOtherClusters(all, access, onOtherCluster);
   const recordError = recordErrors('the service', emit);
   const onLine = (line: string): void => {
     recordError(line);
@@ -86,6 +97,7 @@ export function runAsProcesses(
       explainFailedStart({ problem, output: processes[0]!.lastOutput(), logFile: logFileOf?.(1), access }),
     async [Symbol.asyncDispose]() {
       await Promise.all(processes.map((instance) => instance.close()));
+      guard?.[Symbol.dispose]();
       files[Symbol.dispose]();
     },
   };
