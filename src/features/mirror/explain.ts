@@ -117,25 +117,32 @@ function explainAborted(mirror: Mirror): MirrorCause | undefined {
 const neverCopied =
   /^(min\.insync\.replicas|unclean\.leader\.election\.enable|message\.timestamp\.(type|difference\.max\.ms))$|throttled\.replicas$/;
 
-/** For most settings of a topic, the brokers' default has another name. */
-const alsoOfBrokers = ['min.insync.replicas', 'unclean.leader.election.enable'];
-
 function explainDifferences(mirror: Mirror): MirrorCause[] {
   return mirror.differences.map(({ name, primary, standby }): MirrorCause => {
     if (name === 'replication.factor') {
       const text = `the copy has a replication factor of ${standby} instead of ${primary} (${cite(mirror, name)})`;
-      return { id: name, about: 'copy', text, changes: { [name]: primary } };
+      const changes = Number(primary) > Number(standby) ? { [name]: primary } : {};
+      return { id: name, about: 'copy', text, changes };
     }
     const suspects = neverCopied.test(name)
       ? 'config.properties.exclude'
       : 'config.properties.exclude or sync.topic.configs.enabled';
-    return {
-      id: name,
-      about: 'copy',
-      text: `the copy has ${name}=${standby} instead of ${primary} (${suspects})`,
-      advice: `Set ${name}=${primary} on ${alsoOfBrokers.includes(name) ? 'the standby brokers' : 'the topic in the standby cluster'}.`,
-    };
+    const text = `the copy has ${name}=${standby} instead of ${primary} (${suspects})`;
+    const advice = adviseTopicSetting(name, primary, standby);
+    return { id: name, about: 'copy', text, ...(advice !== undefined && { advice }) };
   });
+}
+
+/** @returns undefined if the value of the primary cluster would make the copy less durable */
+function adviseTopicSetting(name: string, primary: string, standby: string): string | undefined {
+  if (name === 'unclean.leader.election.enable')
+    return primary === 'false' ? `Set ${name}=false on the standby brokers.` : undefined;
+  // For most settings of a topic, the brokers' default has another name.
+  if (name !== 'min.insync.replicas') return `Set ${name}=${primary} on the topic in the standby cluster.`;
+  // MirrorMaker creates topics with two replicas by default, and these could then spare no broker.
+  return Number(primary) > Number(standby)
+    ? `Give all standby topics at least ${Number(primary) + 1} replicas, and then set ${name}=${primary} on the standby brokers.`
+    : undefined;
 }
 
 /** The advised settings, as the user's file or the command line needs them. */

@@ -130,3 +130,17 @@ test('a setting that only topics have is not advised for brokers', () => {
     'Set message.timestamp.type=LogAppendTime on the topic in the standby cluster.',
   );
 });
+
+test('no advice makes the copy less durable or less available', () => {
+  const advise = (name: string, primary: string, standby: string) => {
+    const mirror = lostRegion({ differences: [{ name, primary, standby }] }).end();
+    const cause = listCauses(mirror).find(({ id }) => id === name)!;
+    return cause.advice ?? spellChanges(mirror, [cause])[0];
+  };
+  expect(advise('min.insync.replicas', '2', '1')).toMatch(
+    /^Give all standby topics at least 3 replicas, and then/,
+  );
+  expect(advise('min.insync.replicas', '1', '2')).toBeUndefined();
+  expect(advise('unclean.leader.election.enable', 'true', 'false')).toBeUndefined();
+  expect(advise('replication.factor', '1', '2')).toBeUndefined();
+});

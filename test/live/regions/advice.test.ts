@@ -43,7 +43,7 @@ replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPo
 
   const advice = first.stdout.slice(first.stdout.indexOf('What to do'));
   appendFileSync(file, advice.match(/(east|west)\S+=\S+/g)!.join('\n'));
-  const [, ofBrokers] = /Set (\S+) on the standby brokers/.exec(advice)!;
+  const [, ofBrokers] = /set\s+(\S+)\s+on\s+the\s+standby\s+brokers/.exec(advice)!;
   const second = await run(`${out}-advised`, '--set', `broker:${ofBrokers}`);
   console.log(second.stdout);
   expect(second.status, second.stderr).toBe(0);
