@@ -10,7 +10,7 @@ import { chooseSeed } from '../../jobs/config/options/values.ts';
 import { createExperiment } from '../../jobs/explore/create-experiment.ts';
 import { listChoices } from '../../jobs/explore/menu.ts';
 import { continueSearch, makeUpFirst } from '../../jobs/explore/search.ts';
-import { createSearch, hasSearch, readSearch } from '../../jobs/explore/search-file.ts';
+import { createSearch, hasResult, hasSearch, readSearch } from '../../jobs/explore/search-file.ts';
 import { listServiceChoices } from '../../jobs/explore/service-menu.ts';
 import { summarizeSearch } from '../../jobs/explore/summary.ts';
 import {
@@ -100,5 +100,5 @@ export const explore: Command<'explore'> = async (given, { say, handleSignals, p
     process.stdout.write(`\n${summarizeSearch(search, choices)}\n\n`);
   }
   if (search.findings.length > 0) return exitStatus.failed;
-  return signal.aborted ? exitStatus.inconclusive : exitStatus.passed;
+  return signal.aborted || !hasResult(search) ? exitStatus.inconclusive : exitStatus.passed;
 };

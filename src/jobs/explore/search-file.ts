@@ -72,6 +72,9 @@ const search = z.object({
 });
 export type Search = z.output<typeof search>;
 
+/** Whether the guarantees were checked for at least one schedule. */
+export const hasResult = ({ runs }: Search): boolean => runs.some(({ judgement }) => judgement !== 'unknown');
+
 const fileOf = (folder: string) => join(folder, 'search.json');
 
 export const hasSearch = (folder: string): boolean => existsSync(fileOf(folder));

@@ -3,7 +3,7 @@
 import { formatCount, formatLongDuration, pluralize } from '../../base/text/words.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { createCoverage, nameFault } from './coverage.ts';
-import type { Counterexample, Search } from './search-file.ts';
+import { type Counterexample, hasResult, type Search } from './search-file.ts';
 
 /** @param choices everything that a schedule can have */
 export function summarizeSearch(search: Search, choices: readonly CheckedUse[]): string {
@@ -27,9 +27,13 @@ export function summarizeSearch(search: Search, choices: readonly CheckedUse[]):
   ].join('\n\n');
 }
 
-function describeFindings({ runs, findings }: Search): string {
+function describeFindings(search: Search): string {
+  const { runs, findings } = search;
   if (findings.length > 0) return findings.map(describeFinding).join('\n\n');
-  return runs.length === 0 ? 'No schedule has run yet.' : 'No guarantee was violated.';
+  if (runs.length === 0) return 'No schedule has run yet.';
+  return hasResult(search)
+    ? 'No guarantee was violated.'
+    : 'No guarantee was checked, because every run was disturbed.';
 }
 
 function describeFinding(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Counterexample, createSearch } from '../../../src/jobs/explore/search-file.ts';
+import { type Counterexample, createSearch, hasResult } from '../../../src/jobs/explore/search-file.ts';
 import { summarizeSearch } from '../../../src/jobs/explore/summary.ts';
 
 const kill = { fault: 'kill', target: { leaderOf: 0 }, with: {}, atMs: 0, forMs: 6_000 } as const;
@@ -19,4 +19,11 @@ test.each<[Counterexample['repeats'], string]>([
   ],
 ])('a finding whose repetitions were %j', (repeats, how) => {
   expect(summarize(repeats)).toBe(`   kill {"leaderOf":0}: ${how}`);
+});
+
+test('a search whose runs were all disturbed has checked nothing', () => {
+  const search = createSearch({ seed: 5, kafkaVersion: '4.4.0', request: '{}' });
+  search.runs.push({ faults: [kill], judgement: 'unknown', situations: [] });
+  expect(hasResult(search)).toBe(false);
+  expect(summarizeSearch(search, [kill])).toMatch(/^No guarantee was checked/);
 });
