@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { explainLackOfSpace } from '../../../src/features/load/run/disk-space.ts';
 import type { SendToLeader } from '../../../src/features/load/run/leader-client.ts';
+import { requireSpace } from '../../../src/features/load/run/load.ts';
 import { createPace, listWaits } from '../../../src/features/load/run/pace.ts';
 import { LoadProducer } from '../../../src/features/load/run/producer.ts';
 import { describeBrokers } from '../../../src/features/load/run/replicas.ts';
@@ -173,4 +174,12 @@ describe('the warm-up', () => {
   ])('names the limit: %o %o', (sample, changes, sentence) => {
     expect(judgeWarmUp(repeat(15, { ...slow, ...sample }), { ...shape, ...changes })).toMatch(sentence);
   });
+});
+
+test('an existing cluster gets no load if its free disk space is unknown', async () => {
+  const admin = { topicState: async () => ({ brokers: [], partitions: [] }) };
+  const context = { cluster: { journal: {} }, admin, emit() {} };
+  await expect(requireSpace(context as never, 'load', { shape, expectedMs: 1 } as never)).rejects.toThrow(
+    /^the load could fill the disks/,
+  );
 });

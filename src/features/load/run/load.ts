@@ -152,16 +152,19 @@ export async function startLoad(context: LoadContext, request: LoadRequest): Pro
   };
 }
 
-async function requireSpace(
+/** @throws StartError if the load could fill a disk */
+export async function requireSpace(
   { cluster, admin, emit }: LoadContext,
   topic: string,
   { shape, expectedMs }: LoadRequest,
 ): Promise<void> {
   const { disks } = await sampleReplicas(admin, topic);
   if (disks.length === 0) {
-    const what =
-      'the free disk space is not checked: that needs Kafka 3.3 or newer, and the permission to describe the cluster';
-    return emit({ kind: 'note', what });
+    if (isExisting(cluster))
+      throw new StartError(
+        'the load could fill the disks, because the brokers do not report their free space; give your login the permission to describe the cluster, or run without --load and --data',
+      );
+    return emit({ kind: 'note', what: 'the free disk space is not checked, because no broker reported it' });
   }
   const bytes = shape.dataBytes + (shape.bytesPerSecond * expectedMs) / 1_000;
   const lack = explainLackOfSpace(disks, bytes, isExisting(cluster));
