@@ -100,6 +100,15 @@ describe('clients', () => {
       expect.stringContaining(trouble),
     ]);
   });
+
+  test('a healthy application that never uses the test cluster is trouble', async () => {
+    const stage = stageRun({ workload: { serviceHealth } });
+    stage.cluster.wire = { take: async () => ({ nowNs: 0, events: [] }) };
+    await stage.run();
+    expect(stage.trace.filter((line) => line.startsWith('trouble'))).toEqual([
+      expect.stringContaining('your service sent no request to the test cluster'),
+    ]);
+  });
 });
 
 describe('a service', () => {

@@ -49,6 +49,12 @@ export const serviceHealth: ParticipantKind = {
       checkRecovery() {
         const what = 'your service is still unavailable one minute after the cluster recovered';
         if (!wasEverServed() || !isServed()) emit({ kind: 'trouble', what });
+        // It would look healthy under every fault.
+        if (wire !== undefined && recorder.seen.firstAtMs === undefined)
+          emit({
+            kind: 'trouble',
+            what: 'your service sent no request to the test cluster; let it take its brokers from $KAFKA_BOOTSTRAP_SERVERS, and let its health check use Kafka',
+          });
       },
     });
   },

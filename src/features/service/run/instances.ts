@@ -76,7 +76,8 @@ export async function startInstances(runtime: Runtime, options: InstancesOptions
     };
     const what =
       'no consumer group gained a member when an instance of the service started, so that instance may have been idle';
-    if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 }))) emit({ kind: 'note', what });
+    if (!(await waitUntil(hasJoined, { atMostMs: joinWithinMs, pollMs: 250 })))
+      emit({ kind: 'note', what, qualifiesFault: true });
   };
   const seenConnected = new Set<ServiceInstance>();
   const canSignal = async (instance: ServiceInstance): Promise<boolean> => {
