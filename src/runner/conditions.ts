@@ -66,6 +66,16 @@ export function waitForFullIsr(
   return waitUntil(isFull, { atMostMs, signal });
 }
 
+/** Like `waitForFullIsr`, for all topics of the cluster. */
+export function waitForAllReplicas(
+  { cluster, admin, signal }: Pick<FaultContext, 'cluster' | 'admin' | 'signal'>,
+  atMostMs: number,
+): Promise<boolean> {
+  const brokers = findNodes(cluster.topology, 'broker').length;
+  const areInSync = async () => (await admin.outOfSync(brokers).catch(() => undefined))?.length === 0;
+  return waitUntil(areInSync, { atMostMs, signal });
+}
+
 /** A topic without partitions does not exist, so it is not in sync. */
 function isInSync({ partitions }: TopicState): boolean {
   const isComplete = ({ leader, isr, replicas }: PartitionState) =>

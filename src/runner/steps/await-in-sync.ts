@@ -1,5 +1,7 @@
 import { z } from 'zod';
-import { waitForFullIsr } from '../conditions.ts';
+import { EnvironmentError } from '../../base/errors.ts';
+import { isExisting } from '../../model/cluster/cluster.ts';
+import { waitForAllReplicas, waitForFullIsr } from '../conditions.ts';
 import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 
@@ -8,10 +10,19 @@ export const awaitInSync = defineStep({
   summary: 'waits until every replica is in sync',
   schema: z.strictObject({
     do: z.literal('await-in-sync'),
-    atMostMs: milliseconds.describe('after this time, the next step begins anyway'),
+    atMostMs: milliseconds.describe(
+      'after this time, the next step begins anyway; in an existing cluster, the run ends instead',
+    ),
   }),
   describe: ({ atMostMs }) => `wait until every replica is in sync, at most ${atMostMs / 1000} s`,
-  async execute({ atMostMs }, { admin, topic, load, signal }) {
+  async execute({ atMostMs }, { cluster, admin, topic, load, signal }) {
+    if (isExisting(cluster)) {
+      // The team's topics need much longer than the test topic, and the next fault would take them offline.
+      if (await waitForAllReplicas({ cluster, admin, signal }, atMostMs)) return;
+      throw new EnvironmentError(
+        `the replicas of the cluster were not in sync within ${atMostMs / 1000} s, so no further fault was injected`,
+      );
+    }
     const topics = load === undefined ? [topic] : [topic, load.topic];
     await Promise.all(topics.map((each) => waitForFullIsr(admin, each, atMostMs, signal)));
   },

@@ -1,10 +1,10 @@
 /** A careful rolling restart, for any number of brokers. */
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
-import { waitUntil } from '../../base/promises.ts';
 import { restart } from '../../faults/restart.ts';
 import type { NodeTarget } from '../../model/cluster/targets.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
+import { waitForAllReplicas } from '../conditions.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import { waitForClients } from './await-clients.ts';
 import { injectFault } from './inject.ts';
@@ -25,13 +25,10 @@ export const restartBrokers = defineStep({
   describe: () => 'restart the brokers one at a time, and wait for all replicas and clients after each',
   faults: () => [useRestart({ allOf: 'broker' })],
   async execute(_, context) {
-    const { cluster, admin, signal } = context;
-    const brokers = findNodes(cluster.topology, 'broker');
-    const isInSync = async () => (await admin.outOfSync(brokers.length).catch(() => undefined))?.length === 0;
-    for (const { name } of brokers) {
+    for (const { name } of findNodes(context.cluster.topology, 'broker')) {
       await injectFault(useRestart({ node: name }), context, { optional: false });
       await waitForClients(atMostMs, context, true);
-      if (!(await waitUntil(isInSync, { atMostMs, signal })))
+      if (!(await waitForAllReplicas(context, atMostMs)))
         throw new EnvironmentError(
           `the replicas were not in sync within ${atMostMs / 1000} s after ${name} restarted`,
         );

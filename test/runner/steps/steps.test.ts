@@ -214,3 +214,10 @@ describe('measure-ensemble', () => {
     });
   });
 });
+
+test('in an existing cluster, await-in-sync ends the method while a topic of the team is not in sync', async () => {
+  const { step, events, scene } = stageOf('kraft');
+  scene.admin.outOfSync = async () => ['orders-0'];
+  expect(await step({ do: 'await-in-sync', atMostMs: 30_000 })).toBe(false);
+  expect(events.at(-1)).toMatchObject({ kind: 'trouble', what: expect.stringContaining('no further fault') });
+});
