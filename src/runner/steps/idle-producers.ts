@@ -11,17 +11,21 @@ export const idleProducers = defineStep({
   schema: z.strictObject({ do: z.literal('idle-producers'), durationMs: milliseconds }),
   describe: ({ durationMs }) => `give the client libraries nothing to write for ${durationMs / 1000} s`,
   async execute({ durationMs }, { participants, libraries, emit, signal }) {
-    const note = (what: string): void => emit({ kind: 'note', what, qualifiesFault: true });
     const writers = libraries?.writers ?? [];
     // Kafka's VerifiableProducer has its own schedule.
     const busy = writers.filter((client) => findLibrary({ client })?.javaVersion !== undefined);
     const idle = writers.filter((client) => !busy.includes(client));
     if (idle.length > 0)
-      note(
-        `${idle.join(', ')} had nothing to write for ${durationMs / 1000} s, which does not count as an outage`,
-      );
+      emit({
+        kind: 'note',
+        what: `${idle.join(', ')} had nothing to write for ${durationMs / 1000} s, which does not count as an outage`,
+        qualifiesFault: true,
+      });
     for (const client of busy)
-      note(`the client ${client} cannot be idle, and kept writing; use --client java-local`);
+      emit({
+        kind: 'trouble',
+        what: `the client ${client} cannot be idle, and kept writing; use --client java-local`,
+      });
     participants.setIdle(true);
     await sleep(durationMs, undefined, { signal }).finally(() => participants.setIdle(false));
   },
