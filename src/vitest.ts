@@ -80,8 +80,8 @@ declare module 'vitest' {
     /** Like `toProcessExactlyOnce`, but duplicates in the output are allowed. */
     toProcessAtLeastOnce(): Promise<void>;
     /**
-     * Passes if every string that the watch acknowledged before the read is in `found`: as an element, as a record's key, or
-     * as a whole word in its value. Fails if nothing was acknowledged.
+     * Passes if every string that the watch acknowledged before the read is in `found`: as an element, as a
+     * record's key, or as a whole word in its value. Fails if nothing was acknowledged.
      * @param found such as `await cluster.records('orders')`, or the rows of a database
      */
     toLoseNothing(found: Iterable<string | Pick<TopicRecord, 'key' | 'value'>>): void;

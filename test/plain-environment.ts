@@ -1,4 +1,6 @@
-/** Tests, and the programs that they start, see the same terminal, time zone and language on every machine. */
+/**
+ * Tests, and the programs that they start, see the same terminal, time zone and language on every machine.
+ */
 
 const ofUser =
   /^(COLUMNS|LINES|(FORCE|NO)_COLOR|LANGUAGE|LC_\w+|GITHUB_ACTIONS|GITLAB_CI|COMPOSE_\w+|(SPRING|QUARKUS)_\w+)$/;

@@ -34,7 +34,8 @@ export interface TextFileOptions {
 /**
  * Reads UTF-8 and UTF-16, with and without a byte-order mark. Lines end with \n, and the colours of a
  * terminal are left out.
- * @throws UsageError with one sentence if the file cannot be read, is empty, too large, no text, or has a merge conflict
+ * @throws UsageError with one sentence if the file cannot be read, is empty, too large, no text, or has a
+ * merge conflict
  */
 export const readTextFile = (file: string, options?: TextFileOptions): string =>
   readEncodedText(file, options).text;

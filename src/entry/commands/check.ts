@@ -24,7 +24,10 @@ import { nameResult } from '../../reports/run/verdict-word.ts';
 import { formatRun } from '../../reports/terminal.ts';
 import type { Command } from './definitions/index.ts';
 
-/** @returns the exit status: that of the worst outcome; 1 if a run.json has different numbers, 2 if a history is missing */
+/**
+ * @returns the exit status: that of the worst outcome; 1 if a run.json has different numbers, 2 if a history
+ * is missing
+ */
 export const check: Command<'check'> = async ({ dir: folder }) => {
   const { histories, withoutHistory } = findHistories(folder);
   if (histories.length === 0)

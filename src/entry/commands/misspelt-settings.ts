@@ -1,4 +1,6 @@
-/** `recommend` boots no Kafka that could refuse an unknown key, and would advise for the default in its place. */
+/**
+ * `recommend` boots no Kafka that could refuse an unknown key, and would advise for the default in its place.
+ */
 import { UsageError } from '../../base/errors.ts';
 import { editDistance } from '../../base/text/suggest.ts';
 import { listSituations, type Team } from '../../judge/analysis/timeouts/team.ts';

@@ -26,7 +26,9 @@ import { trendSvg } from '../../reports/trend/svg.ts';
 import { formatLastNights, formatTrend, formatTrends, nameJudgedOutages } from '../../reports/trend/text.ts';
 import type { Command, Request } from './definitions/index.ts';
 
-/** @returns the exit status: 2 if some results cannot be read, or else 0, because a trend has no expectations */
+/**
+ * @returns the exit status: 2 if some results cannot be read, or else 0, because a trend has no expectations
+ */
 export const trend: Command<'trend'> = async (request, { say, handleSignals }) => {
   const signal = handleSignals();
   const { db, mode, kafka, svg } = request;

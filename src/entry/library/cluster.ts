@@ -15,7 +15,6 @@ import type { Mode } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { createRandom } from '../../runner/random.ts';
 import { type FaultScene, healAll, type InjectedFault, injectFault } from './inject.ts';
-import { acknowledgedBeforeRead } from './matchers.ts';
 import {
   type FaultAwareService,
   type ServiceTest,
@@ -23,7 +22,13 @@ import {
   startServiceTest,
 } from './service.ts';
 import type { FaultArguments } from './target.ts';
-import { type FaultAwareWatch, startWatch, type Watch, type WatchOptions } from './watch.ts';
+import {
+  acknowledgedBeforeRead,
+  type FaultAwareWatch,
+  startWatch,
+  type Watch,
+  type WatchOptions,
+} from './watch.ts';
 
 /** The options of `cluster.createTopic`. */
 export interface TopicOptions {

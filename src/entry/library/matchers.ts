@@ -4,7 +4,7 @@ import { formatDuration } from '../../base/text/words.ts';
 import { explainCause } from '../../features/service/causes/explain-cause.ts';
 import type { TopicRecord } from './cluster.ts';
 import type { ServiceResult } from './service.ts';
-import type { FaultAwareWatch, Watch, WatchResult } from './watch.ts';
+import { acknowledgedBeforeRead, type FaultAwareWatch, type WatchResult } from './watch.ts';
 
 export interface MatcherResult {
   pass: boolean;
@@ -49,9 +49,6 @@ export function describeAvailability(result: WatchResult, limitMs: number): Matc
 }
 
 type Found = Iterable<string | Pick<TopicRecord, 'key' | 'value'>>;
-
-/** For each result of `cluster.records`: how many items each watch had acknowledged when the read began. */
-export const acknowledgedBeforeRead = new WeakMap<Found, ReadonlyMap<Watch, number>>();
 
 /**
  * Like `describeLosses`. An item that was acknowledged after the read began need not be among what was found.

@@ -71,6 +71,9 @@ export interface FaultAwareWatch extends Watch {
   isRunning(): boolean;
 }
 
+/** For each result of `cluster.records`: how many items each watch had acknowledged when the read began. */
+export const acknowledgedBeforeRead = new WeakMap<object, ReadonlyMap<Watch, number>>();
+
 const defaults = { intervalMs: 100, timeoutMs: 10_000 };
 const recoveryTimeoutMs = 60_000;
 

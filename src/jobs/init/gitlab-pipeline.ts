@@ -50,7 +50,10 @@ export function draftGitlabPipeline(root: string): { files: NewFile[]; tasks: Ta
   return { files, tasks: [move] };
 }
 
-/** GitLab asks only for the inputs of the entry, so it declares those of the team's pipeline, and passes them on. */
+/**
+ * GitLab asks only for the inputs of the entry, so it declares those of the team's pipeline, and passes them
+ * on.
+ */
 function formatEntry(teamPipeline = ''): string {
   const [header, body] = parseAllDocuments(teamPipeline);
   const spec = body && (header?.toJS() as { spec?: { inputs?: object } } | null)?.spec;

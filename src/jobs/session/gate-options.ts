@@ -53,7 +53,9 @@ export function readGate(flags: GateFlags, wholePlan: readonly Planned[], say: S
   return { baseline, accepted };
 }
 
-/** A wrong path must not look like a first night, whose folder is empty, or gets the results of this night. */
+/**
+ * A wrong path must not look like a first night, whose folder is empty, or gets the results of this night.
+ */
 function requireFirstNight(since: string, out: string): void {
   if (`${resolve(out)}${sep}`.startsWith(`${resolve(since)}${sep}`)) return;
   const isMissing = !existsSync(since);

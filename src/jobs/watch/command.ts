@@ -1,6 +1,6 @@
 /**
- * The user's command, as `time` runs it: without a shell, with this terminal and in this process group. It gets
- * only the user's own signals, because half an upgrade is worse than an unmeasured one.
+ * The user's command, as `time` runs it: without a shell, with this terminal and in this process group. It
+ * gets only the user's own signals, because half an upgrade is worse than an unmeasured one.
  */
 import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';

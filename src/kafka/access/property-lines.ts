@@ -1,4 +1,7 @@
-/** Java reads any line of a properties file as a setting, also the rest of a password that an editor has wrapped. */
+/**
+ * Java reads any line of a properties file as a setting, also the rest of a password that an editor has
+ * wrapped.
+ */
 import { type Pair, parseLines } from 'dot-properties';
 import { lineError } from '../../base/text/parse-yaml.ts';
 
@@ -9,7 +12,9 @@ export interface WrittenSetting {
   offset: number;
 }
 
-/** The comments and headings of INI files, and what surrounds text that was copied from a page or a terminal. */
+/**
+ * The comments and headings of INI files, and what surrounds text that was copied from a page or a terminal.
+ */
 const decoration = /^(;|\/\/|\[.*\]$|```|~~~|---|\$ |\S+@\S+[$#] )/;
 const dottedName = /^%?[a-z][\w-]*\.\S/;
 const ownPlainName = /^(acks|retries|listeners|port|clusters|topics|groups)$/;

@@ -22,7 +22,9 @@ export interface ProgramOptions {
   onLine?(line: string): void;
   /** Is called with the reason when the program has ended, and is started again. */
   onRestart?(reason: string): void;
-  /** With it, the program is killed if it connects to another cluster. During the start, the error is thrown. */
+  /**
+   * With it, the program is killed if it connects to another cluster. During the start, the error is thrown.
+   */
   onOtherCluster?: ((error: Error) => void) | undefined;
   signal: AbortSignal;
 }

@@ -40,7 +40,9 @@ export function parseSettings(arguments_: readonly string[]): Settings {
   return settings;
 }
 
-/** Leaves out the arguments that a later one overrides, because a command line takes each setting only once. */
+/**
+ * Leaves out the arguments that a later one overrides, because a command line takes each setting only once.
+ */
 export const omitOverridden = (arguments_: readonly string[]): string[] => [
   ...new Map(arguments_.map((argument) => [argument.split('=')[0], argument])).values(),
 ];

@@ -56,7 +56,9 @@ export function findClientSetting(
   return { role, name: own.replace(/^\w+\.(override\.)?/, '') };
 }
 
-/** @throws UsageError for a key that MirrorMaker does not have. Only Kafka's image knows those of its clients. */
+/**
+ * @throws UsageError for a key that MirrorMaker does not have. Only Kafka's image knows those of its clients.
+ */
 export function refuseUnknownName(key: string, flow: Flow): void {
   const name = removePrefixes(key, flow);
   if (names.includes(name) || openPrefix.test(name) || findClientSetting(key, flow)) return;

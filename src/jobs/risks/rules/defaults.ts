@@ -48,7 +48,10 @@ function describeRemedy(defaults: TopicDefaults, setup: RealSetup, isReplication
   return steps.filter(Boolean).join(', then ');
 }
 
-/** Existing topics inherit the new minimum at once. With fewer than three replicas, they would need all of them. */
+/**
+ * Existing topics inherit the new minimum at once. With fewer than three replicas, they would need all of
+ * them.
+ */
 function describePrecondition({ topics }: RealSetup): string | false {
   const weak = topics.map((topic) => selectWeakPartitions({ ...topic, minIsr: 2 })).filter(needsAllReplicas);
   if (topics.every(({ isInternal }) => isInternal)) return 'make sure that each topic has 3 replicas';

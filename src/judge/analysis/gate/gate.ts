@@ -14,7 +14,9 @@ export function getGateOutcome(compared: ComparedFolders): Outcome {
   return compared.gaps.length > 0 ? 'inconclusive' : 'passed';
 }
 
-/** The worst of the risks, the gate and the runs. In results of `run --since`, the gate speaks for the runs. */
+/**
+ * The worst of the risks, the gate and the runs. In results of `run --since`, the gate speaks for the runs.
+ */
 export function getNightOutcome(
   { isGated, results, assessment }: Results,
   compared: ComparedFolders | undefined,

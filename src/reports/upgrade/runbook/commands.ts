@@ -1,4 +1,6 @@
-/** The commands of the runbook, for a POSIX shell on Linux. test/live/upgrades/runbook.test.ts executes them. */
+/**
+ * The commands of the runbook, for a POSIX shell on Linux. test/live/upgrades/runbook.test.ts executes them.
+ */
 
 import { migrationGates } from '../../../model/cluster/migration.ts';
 import type { Check } from './blocks.ts';
