@@ -53,7 +53,10 @@ const files: [name: RegExp, content: string][] = [
   [/^mm2\.properties$/, 'clusters = east, west\neast->west.enabled = true'],
   [/^new\.properties$/, 'min.insync.replicas=2\nnum.io.threads=4'],
   [/^\w+\.properties$/, 'min.insync.replicas=2'],
-  [/^topics\.txt$/, 'Topic: orders\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: retention.ms=86400000'],
+  [
+    /^topics\.txt$/,
+    'Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: retention.ms=86400000\n\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3',
+  ],
   [/^topics\.yaml$/, '- { name: orders, partitions: 3, replicationFactor: 3 }'],
   [/^shop\.yaml$/, strimzi],
   [/^cluster\.yaml$/, JSON.stringify(cluster)],

@@ -63,7 +63,7 @@ test('the durations in the README are those of the stored runs', () => {
 test.each([
   ['README', 'tutorial', findBlock(readme, '✗ service-dies')],
   ['tutorial', 'tutorial', findBlock(tutorial, '✗ service-dies')],
-  ['tutorial', 'teams/shop/red', findBlock(tutorial, '  3. Lower')],
+  ['tutorial', 'teams/shop/red', findBlock(tutorial, '  3. Make it safe')],
 ])('the %s quotes the answer of %s', (_, folder, excerpt) => {
   const stored = readStored(folder);
   const answer = answerNight(stored)!;

@@ -21,7 +21,7 @@ export const mentionComputedAdvice = (study: string): string =>
 
 /**
  * For the computed answer.
- * @returns undefined if the setting has no stored study
+ * @returns undefined if the setting has no stored study, or the longest pause is unknown
  */
 export function compareWithStudy(
   name: string,
@@ -30,9 +30,10 @@ export function compareWithStudy(
   maxOutageMs: number,
 ): string | undefined {
   const study = findStudyOfSetting(name);
-  if (study === undefined) return undefined;
+  const { pauseMs } = team;
+  if (study === undefined || pauseMs === undefined) return undefined;
   const results = readResults(join(referenceFolder, study));
-  const limits = { maxOutageMs, longestPauseMs: team.pauseMs };
+  const limits = { maxOutageMs, longestPauseMs: pauseMs };
   const { recommendation, points } = analyzeTradeoff(results, results.sweep!, limits);
   const tested = joinWithAnd(points.map((point) => point.name));
   if (recommendation.kind !== 'recommended')
@@ -40,12 +41,16 @@ export function compareWithStudy(
 
   const measured = Number(recommendation.point.settings[0]!.value);
   const { current, advised: computed } = findValues(name, advice);
-  const subject = `For pauses of ${formatDuration(team.pauseMs)}, the study ${study} recommends`;
+  const subject = `For pauses of ${formatDuration(pauseMs)}, the study ${study} recommends`;
+  const isWithheld = advice.some(({ kept }) =>
+    kept.some((each) => each.name === name && each.hazards.length > 0),
+  );
+  if (isWithheld) return undefined;
   if (measured === computed) return `${subject} the same value.`;
   const answer = `${subject} ${measured}.`;
   if (measured > computed)
     return `${answer} The study chooses only among ${tested}, and does not include the time that your clients add to an outage. This advice includes that time, and starts from your current value.`;
-  if (getToleratedPauseMs(recommendation.point) < team.pauseMs)
+  if (getToleratedPauseMs(recommendation.point) < pauseMs)
     return `${answer} The study accepts a leader election during such a pause, to keep the outage after a crash short. This advice prefers to avoid the election.`;
   // The advice raises a timeout only as far as the pauses require.
   const lowest = computed > current ? computed : findValues(name, advise(team, 0)).advised;

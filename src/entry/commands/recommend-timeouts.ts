@@ -5,17 +5,17 @@ import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { maskCommand } from '../../base/secrets/mask-text.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
-import { formatDuration, wrapParagraph } from '../../base/text/words.ts';
+import { wrapParagraph } from '../../base/text/words.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { assessRisks } from '../../jobs/risks/assess.ts';
 import { type Advice, advise, isMet, listAdvisedSettings } from '../../judge/analysis/timeouts/advise.ts';
 import { findNewGroupProtocol } from '../../judge/analysis/timeouts/group-protocol.ts';
 import { noteMissingAdvice } from '../../judge/analysis/timeouts/remarks.ts';
-import type { Setting } from '../../judge/analysis/timeouts/situation.ts';
+import { mayHaveTransactions, type Setting } from '../../judge/analysis/timeouts/situation.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { isOpenRisk, listMissedRisks } from '../../judge/formats/risks.ts';
 import { ofClassicGroups } from '../../kafka/clients/java-overrides.ts';
-import { readsClientFile } from '../../model/cluster/libraries/index.ts';
+import { formatValue, readsClientFile } from '../../model/cluster/libraries/index.ts';
 import { omitOverridden } from '../../model/cluster/settings.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { describeRemark } from '../../reports/timeouts/sentences.ts';
@@ -39,10 +39,9 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
     Boolean(weakDefaults) ||
     assessment.risks.some((risk) => isOpenRisk(risk) && risk.name === 'too-few-replicas');
   const advice = advise(team, maxOutage ?? 0);
-  const changes = maxOutage === undefined ? undefined : advice.flatMap((each) => each.changes);
   const answers = names
     .flatMap((name) => findSettings(name, advice))
-    .map((each) => describeSetting(each, changes));
+    .map((each) => describeSetting(each, maxOutage === undefined ? undefined : advice));
   const gaps = [...team.clients, 'service']
     .flatMap((owner) => noteMissingAdvice(team, owner) ?? [])
     .map(describeRemark);
@@ -106,7 +105,7 @@ function findSettings(wanted: string, advice: readonly Advice[]): Setting[] {
   const all = advice.flatMap((each) => listAdvisedSettings(each.situation));
   const found = all.filter(({ key, name }) => wanted === key || wanted === name);
   if (found.length > 0) return found;
-  if (wanted.startsWith('transaction') && situation.transactions === 'none')
+  if (wanted.startsWith('transaction') && !mayHaveTransactions(situation))
     throw new UsageError(
       `your files show no transactions, so ${wanted} has no effect; if you use them, specify --expect exactly-once`,
     );
@@ -117,11 +116,9 @@ function findSettings(wanted: string, advice: readonly Advice[]): Setting[] {
 }
 
 function listAssumptions(flags: Request<'recommend'>, team: Omit<Team, 'clients'>): string[] {
-  const { mode, settings, pauseMs, transactions, hasService, provider, seen } = team;
-  const { longestPause, brokerConfig, clientConfig } = flags;
-  const pause = formatDuration(pauseMs);
+  const { mode, settings, transactions, hasService, provider, seen } = team;
+  const { brokerConfig, clientConfig } = flags;
   return [
-    longestPause === undefined && `Pauses of ${pause} are assumed; specify --longest-pause or --gc-log.`,
     brokerConfig === undefined && "Without --broker-config, the advice starts from Kafka's defaults.",
     provider !== undefined &&
       `The estimates assume that ${provider} replaces a failed broker as Apache Kafka does.`,
@@ -148,7 +145,12 @@ function listTestedSettings({ changes, situation }: Advice): string[] {
   const tested = [...kept, ...changes.filter(({ isOfStreams }) => !isOfStreams)].filter(
     ({ library }) => library === undefined || readsClientFile(library),
   );
-  const values = new Map(tested.map(({ role, name, value }) => [`${role}:${name}`, value]));
+  const values = new Map(
+    tested.map(({ role, library, key, name, value }) => [
+      `${role}:${name}`,
+      formatValue(library, key, value),
+    ]),
+  );
   return Array.from(values, (pair) => pair.join('=')).sort();
 }
 
@@ -165,7 +167,7 @@ const setupOptions = [
 /** Why the crash of a built-in service would not test the advice for consumers. */
 function explainUntestedCrash({ situation }: Advice): string | undefined {
   if (findNewGroupProtocol(situation) === 'streams') return 'no built-in service joins a streams group';
-  return situation.transactions === 'none' && situation.library === 'librdkafka'
+  return !mayHaveTransactions(situation) && situation.library === 'librdkafka'
     ? 'the built-in service for librdkafka always uses transactions'
     : undefined;
 }
@@ -177,7 +179,8 @@ function listProofs(advice: Advice, maxOutageMs: number, startsService: boolean)
   const failing = outages.flatMap(({ failure, advisedMs }) =>
     advisedMs > maxOutageMs || (skipsCrash && failure.isOfConsumer) ? failure.experiments : [],
   );
-  if (failing.length === 0 && situation.transactions !== 'none') return undefined;
+  if (failing.length === 0 && mayHaveTransactions(situation) && situation.pauseMs !== undefined)
+    return undefined;
   return [...new Set(outages.flatMap(({ failure }) => failure.experiments)).difference(new Set(failing))];
 }
 
@@ -192,10 +195,12 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
     // Only the team's own service can test the other libraries.
     if (!readsClientFile(library) && !owners.includes('service')) return [];
     const client = owners.find((name) => name.startsWith(library)) ?? library;
+    const pauses = pauseMs === undefined ? [] : ['broker-pauses'];
     const words = [
-      ...['run', ...(experiments ? [...experiments, 'broker-pauses'] : ['--suite', 'timeout-advice'])],
+      ...['run', ...(experiments ? [...experiments, ...pauses] : ['--suite', 'timeout-advice'])],
       ...['--mode', mode, ...(readsClientFile(library) ? ['--client', client] : [])],
-      ...['--max-outage', `${maxOutageMs / 1_000}s`, '--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`],
+      ...['--max-outage', `${maxOutageMs / 1_000}s`],
+      ...(pauseMs === undefined ? [] : ['--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`]),
       ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),
       ...omitOverridden([...typedSettings, ...listTestedSettings(advice)]).flatMap((each) => ['--set', each]),
     ].filter((word) => word !== undefined);

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { formatDuration, indent, pluralize, wrapParagraph } from '../../base/text/words.ts';
+import { formatDuration, pluralize, wrapParagraph } from '../../base/text/words.ts';
 import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { isSettingName } from '../../jobs/config/options/setting-name.ts';
 import { readLongestPause } from '../../judge/analysis/tradeoff/gc-log.ts';
@@ -118,13 +118,9 @@ function recommendFromSweep(folders: readonly string[], flags: Request<'recommen
 /** Says what the logs have, because the reader has to know which number decides. */
 function findLongestPauseMs({ longestPause, gcLog }: Request<'recommend'>): number | undefined {
   if (gcLog === undefined) return longestPause;
-  const { ms, file, pauses, files, skipped } = readLongestPause(gcLog);
+  const { ms, file, pauses, files } = readLongestPause(gcLog);
   const text = `The longest of ${pluralize(pauses, 'pause')} in ${pluralize(files, 'file')} lasted ${formatDuration(ms)}, and is in ${file}. If your machines or your network can freeze for longer than that, specify the longer time with --longest-pause.`;
   process.stdout.write(`${wrapParagraph(text)}\n\n`);
-  if (skipped.length > 0) {
-    const warning = `Skipped ${pluralize(skipped.length, 'file')}. If a longer pause is in a skipped file, the recommendation is too short.`;
-    process.stdout.write(`${wrapParagraph(warning)}\n${indent(skipped.join('\n'))}\n\n`);
-  }
   return Math.max(ms, longestPause ?? 0);
 }
 

@@ -3,7 +3,6 @@
 import { wrapText } from '../../base/text/words.ts';
 import type { CurrentOutage } from '../../judge/analysis/timeouts/current-outages.ts';
 import { isHang } from '../../judge/analysis/timeouts/failures.ts';
-import { defaultPauseMs } from '../../model/cluster/failover.ts';
 import { chooseLibrary } from '../config/options/client-config.ts';
 import { estimateOutages, type TimeoutSources } from '../risks/outage-risks.ts';
 import type { FoundSetup } from './original.ts';
@@ -25,7 +24,7 @@ export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluste
     clientFile: undefined,
     overrides: {},
     clients: [],
-    traits: { pauseMs: defaultPauseMs, hasZones: zones.value !== undefined },
+    traits: { hasZones: zones.value !== undefined },
   };
   const ofBrokers = { ...defaults, brokerFile: { path: '', settings } };
   // Without a client file, a night has no test clients.

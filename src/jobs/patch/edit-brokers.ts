@@ -17,7 +17,7 @@ import { type FileEdit, PatchRefusal, type Values } from './file-edit.ts';
 
 export function editBrokers(file: BrokerConfigFile, changes: readonly SettingChange[]): FileEdit {
   const { path, cluster } = file;
-  const own = changes.filter(isOfCluster);
+  const own = changes.filter((each) => isOfCluster(each) && each.target !== 'topic');
   const read = (text: string): Values => {
     if (isBrokerDescription(text) || (cluster === undefined && isYaml(text, path)))
       throw new PatchRefusal('output');

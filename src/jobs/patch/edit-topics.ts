@@ -13,7 +13,18 @@ import type { YamlValue } from './edit-yaml.ts';
 import { editYaml } from './edit-yaml.ts';
 import { type FileEdit, PatchRefusal, toUnixLines, type Values } from './file-edit.ts';
 
-export function editTopics(path: string, files: SetupFiles, risks: readonly FoundRisk[]): FileEdit {
+/** The min.insync.replicas that shorter timeouts need, even if the team has accepted the risk without it. */
+export interface TopicSafeguard {
+  key: string;
+  topics: readonly string[];
+}
+
+export function editTopics(
+  path: string,
+  files: SetupFiles,
+  risks: readonly FoundRisk[],
+  safeguard?: TopicSafeguard,
+): FileEdit {
   const { topics = [], internalTopics = [] } = files;
   const listed = new Set(getNames([...topics, ...internalTopics]));
   const own = risks.filter(
@@ -28,6 +39,8 @@ export function editTopics(path: string, files: SetupFiles, risks: readonly Foun
       risk.topicChange ? risk.topics!.map((name) => [name, risk.topicChange!] as const) : [],
     ),
   );
+  for (const name of safeguard?.topics ?? []) if (!changes.has(name)) changes.set(name, { minIsr: 2 });
+  if (safeguard?.topics.length) covers.push(safeguard.key);
   const moved = new Map(
     own
       .toReversed()
@@ -51,7 +64,7 @@ export function editTopics(path: string, files: SetupFiles, risks: readonly Foun
     path,
     isCopy: Boolean(files.partitions?.length),
     read: (text) => readValues(toUnixLines(text), files),
-    parts: own.length === 0 ? [] : [{ subject: 'topics', covers, wanted, edit }],
+    parts: changes.size + moved.size === 0 ? [] : [{ subject: 'topics', covers, wanted, edit }],
   };
 }
 

@@ -17,7 +17,9 @@ import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readsClientFile } from '../../model/cluster/libraries/index.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
-import type { FoundRisk } from '../risks/rule.ts';
+import { needsEveryFollower } from '../risks/isr-weakness.ts';
+import { listRealTopics } from '../risks/real-topics.ts';
+import { type FoundRisk, formatTopics } from '../risks/rule.ts';
 import { createDiff, type Original, readOriginal } from './create-diff.ts';
 import { editBrokers } from './edit-brokers.ts';
 import { editClients, safeAcks } from './edit-clients.ts';
@@ -43,15 +45,13 @@ export function writePatch(
   listed: readonly SettingChange[],
   setup: PatchSetup,
 ): { patched: PatchedFile[]; unpatched: UnpatchedPart[] } {
-  const risks = setup.risks.filter(isOpenRisk);
-  const changes = risks.some(({ name }) => name === 'weak-acks') ? [safeAcks, ...listed] : listed;
+  const hasWeakAcks = setup.risks.some((risk) => isOpenRisk(risk) && risk.name === 'weak-acks');
+  const changes = hasWeakAcks ? [safeAcks, ...listed] : listed;
   const patched: PatchedFile[] = [];
   const unpatched: UnpatchedPart[] = [];
   const diffs: Buffer[] = [];
-  for (const file of listEdits(changes, { ...setup, risks })) {
-    const { diff, done, refused } = patchFile(file, (part) =>
-      checkPart(part, changes, setup.overrides, patched),
-    );
+  for (const file of listEdits(changes, setup)) {
+    const { diff, done, refused } = patchFile(file, (part) => checkPart(part, changes, setup, patched));
     unpatched.push(...refused);
     if (diff === undefined) continue;
     diffs.push(diff);
@@ -109,25 +109,39 @@ function toObstacle(error: unknown): Obstacle {
 function checkPart(
   part: EditPart,
   changes: readonly SettingChange[],
-  overrides: Settings,
+  setup: PatchSetup,
   patched: readonly PatchedFile[],
 ): void {
+  if (part.subject === 'acks') checkSpareReplicas(setup, patched);
+  const isOfBrokers = changes.some((each) => isOfCluster(each) && part.covers.includes(getChangeKey(each)));
   for (const change of changes) {
     const { target, name } = change;
     const key = getChangeKey(change);
-    if (part.covers.includes(key) && overrides[target]?.[name] !== undefined)
+    if (part.covers.includes(key) && setup.overrides[target]?.[name] !== undefined)
       throw new PatchRefusal('set', name);
     const isCovered = [part, ...patched].some(({ covers }) => covers.includes(key));
     if (part.subject === 'timeouts' && isOfCluster(change) && limitForClients.test(name) && !isCovered)
       throw new PatchRefusal('broker-limit', name);
+    if (isOfBrokers && target === 'topic' && !isCovered) throw new PatchRefusal('safeguard', name);
   }
+}
+
+/** @throws PatchRefusal if acks=all would stop the writes to a topic whenever one of its brokers is down */
+function checkSpareReplicas({ files, overrides, risks }: PatchSetup, patched: readonly PatchedFile[]): void {
+  const repaired = risks
+    .filter((risk) => isOpenRisk(risk) && patched.some(({ covers }) => covers.includes(risk.name)))
+    .flatMap(({ fragileTopics = [] }) => fragileTopics);
+  const blocked = listRealTopics(files, overrides.broker ?? {}, false).filter(
+    (topic) => !topic.isInternal && needsEveryFollower(topic) && !repaired.includes(topic.name),
+  );
+  if (blocked.length > 0) throw new PatchRefusal('spare-replica', formatTopics(blocked));
 }
 
 /** A pipe cannot be read again, or be edited. */
 const isFile = (path: string | undefined): path is string =>
   path !== undefined && Boolean(statSync(path, { throwIfNoEntry: false })?.isFile());
 
-/** The brokers come first, because the timeouts of clients depend on them. */
+/** The timeouts of brokers depend on the topics, and those of clients on the brokers. */
 function listEdits(
   changes: readonly SettingChange[],
   { paths, files, clients, risks }: PatchSetup,
@@ -135,9 +149,14 @@ function listEdits(
   const libraries = [...clients.map(findAdvisedLibrary), ...changes.map(({ library }) => library)].filter(
     readsClientFile,
   );
+  const ofTopics = changes.find(({ target }) => target === 'topic');
+  const safeguard = ofTopics && {
+    key: getChangeKey(ofTopics),
+    topics: risks.flatMap(({ name, topics = [] }) => (name === 'low-min-isr' ? topics : [])),
+  };
   return [
+    ...(isFile(paths.topics) ? [editTopics(paths.topics, files, risks.filter(isOpenRisk), safeguard)] : []),
     ...(isFile(files.brokerConfig?.path) ? [editBrokers(files.brokerConfig, changes)] : []),
-    ...(isFile(paths.topics) ? [editTopics(paths.topics, files, risks)] : []),
     ...(isFile(paths.clientConfig) ? [editClients(paths.clientConfig, libraries, changes)] : []),
   ];
 }

@@ -4,10 +4,9 @@ import type { TeamTraits } from '../../judge/formats/team-traits.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { hasFixedBrokerSession } from '../../kafka/setup/strimzi/ignored-settings.ts';
-import { defaultPauseMs } from '../../model/cluster/failover.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
 import type { Project } from '../config/project/project.ts';
-import { listRealTopics } from '../risks/real-topics.ts';
+import { assessIsr } from '../risks/isr-weakness.ts';
 
 export interface TraitOptions {
   adviceFor?: 'all' | 'clients' | undefined;
@@ -49,7 +48,7 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
   );
   const { provider } = files;
   return {
-    pauseMs: options.longestPause ?? defaultPauseMs,
+    pauseMs: options.longestPause,
     acceptedMs: Object.fromEntries(accepted.map((each) => [each.experiment ?? 'all', each.maxOutageMs])),
     ...(accepted.length > 0 && { accepted }),
     provider,
@@ -58,19 +57,11 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     hasService,
     hasClientFile: file !== undefined,
     hasZones: options.zones !== undefined,
-    hasSafeMinIsr: hasSafeMinIsr(files, broker),
+    ...assessIsr(files, broker),
     isManaged:
       adviceFor === undefined
         ? provider !== undefined || hasFixedBrokerSession(files.brokerConfig?.cluster)
         : adviceFor === 'clients',
     isStaticMember: hasName(/group\.instance\.id$/),
   };
-}
-
-function hasSafeMinIsr(files: SetupFiles, added: Readonly<Record<string, string>>): boolean {
-  if (!files.topics?.length)
-    return Number({ ...files.brokerConfig?.settings, ...added }['min.insync.replicas']) > 1;
-  return listRealTopics(files, added, false).every(
-    ({ isInternal, replicationFactor, minIsr }) => isInternal || replicationFactor === 1 || minIsr > 1,
-  );
 }

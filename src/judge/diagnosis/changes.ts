@@ -2,7 +2,9 @@
 import type { AdvisedLibrary } from '../../model/cluster/libraries/index.ts';
 
 export interface SettingChange {
-  target: 'broker' | 'controller' | 'producer' | 'consumer';
+  target: 'topic' | 'broker' | 'controller' | 'producer' | 'consumer';
+  /** Those that get a setting of topics, as a phrase. */
+  topics?: string;
   /** The name of the client, or `service`. Missing for the settings of the cluster. */
   owner?: string;
   library?: AdvisedLibrary;
@@ -14,7 +16,7 @@ export interface SettingChange {
   before?: string;
   /** What the change trades. Print it before the setting. */
   cost?: string;
-  /** The cost concerns durability or order, so it must never be left out. */
+  /** The cost is a harm that only the team can rule out, so it must never be left out. */
   isRisky?: true;
 }
 
@@ -22,7 +24,7 @@ export const getChangeKey = ({ target, library, name }: SettingChange): string =
   [library, target, name].filter(Boolean).join(' ');
 
 export const isOfCluster = ({ target }: SettingChange): boolean =>
-  target === 'broker' || target === 'controller';
+  target !== 'producer' && target !== 'consumer';
 
 /** Runs on different clusters can need different values of one setting. The patch has to see both. */
 export const listDistinctChanges = (changes: readonly SettingChange[]): SettingChange[] =>

@@ -1,4 +1,5 @@
 /** Explains each miss, and lists each cause once, however many runs met it. */
+import { isDeepStrictEqual } from 'node:util';
 import { findBlamedHop } from '../../features/service/measure/clients.ts';
 import { listDistinctRemarks, type Remark } from '../analysis/timeouts/remarks.ts';
 import type { Risk } from '../formats/risks.ts';
@@ -175,7 +176,10 @@ function hasSameFix(cause: RunCause, longer: RunCause): boolean {
   const listLines = ({ harm, changes }: RunCause): Set<string> =>
     new Set(harm === 'outage' ? changes.map((each) => `${getChangeKey(each)}=${each.value}`) : []);
   const [own, other] = [listLines(cause), listLines(longer)];
-  const isFixed = own.size > 0 && cause.remarks.every(({ kind }) => sideNotes.includes(kind));
+  const isWithheldInBoth = (remark: Remark): boolean =>
+    remark.kind === 'withheld' && longer.remarks.some((each) => isDeepStrictEqual(each, remark));
+  const isFixed =
+    own.size > 0 && cause.remarks.every((each) => sideNotes.includes(each.kind) || isWithheldInBoth(each));
   // The causes of a service have actions of their own, so a part of another fix is not the same fix.
   return isFixed && own.isSubsetOf(other) && (cause.party !== 'service' || own.size === other.size);
 }

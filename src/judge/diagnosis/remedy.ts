@@ -3,8 +3,9 @@
 import type { CauseKind } from '../../features/service/causes/index.ts';
 import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
-import type { Advice, Change, Outage } from '../analysis/timeouts/advise.ts';
+import type { Advice, Kept, Outage } from '../analysis/timeouts/advise.ts';
 import { isMissed, mergeLibraries } from '../analysis/timeouts/advise.ts';
+import type { Change } from '../analysis/timeouts/change.ts';
 import type { Failure } from '../analysis/timeouts/failures.ts';
 import {
   brokerCrash,
@@ -25,8 +26,10 @@ import {
   noteMissingAdvice,
   noteUnknownBrokerLimits,
   noteUnknownMinimums,
+  noteUnknownPause,
   noteUnlimited,
 } from '../analysis/timeouts/remarks.ts';
+import { addSafeguards } from '../analysis/timeouts/safeguards.ts';
 import { selectChanges, selectServiceChanges } from '../analysis/timeouts/select-changes.ts';
 import { getTimeout } from '../analysis/timeouts/timeouts.ts';
 import { noteUnknownRetries, noteVersion } from '../analysis/timeouts/unchecked.ts';
@@ -77,10 +80,15 @@ export function findRemedy(miss: OutageMiss): { changes: SettingChange[]; remark
   // The test clients have known versions.
   if (miss.party === 'service' && !suffered.every(({ isOfConsumer }) => isOfConsumer))
     remarks.push(...own.flatMap(noteVersion), ...own.flatMap(noteUnknownRetries));
+  // Whatever the outage is, a producer that gives up too early fails its writes.
+  if (!suffered.every(({ isOfConsumer }) => isOfConsumer))
+    remarks.push(...noteKept(own.flatMap(({ kept }) => kept.filter(isWithheldRetry))));
   for (const { role, name, value } of changes)
     if (role === 'zookeeper') remarks.push({ kind: 'zookeeper-first', name, value });
   return { changes: changes.flatMap((each) => toSettingChange(each, owner) ?? []), remarks };
 }
+
+const isWithheldRetry = ({ key, hazards }: Kept): boolean => key === 'retries' && hazards.length > 0;
 
 function listChanges(advice: Advice, outages: readonly Outage[], miss: OutageMiss): Change[] {
   if (outages.length === 0) return [];
@@ -111,14 +119,12 @@ const knowsTransactions = (miss: OutageMiss): boolean =>
 
 /** The settings with which a producer of the team retries until an outage is over. */
 export function findRetryChanges(run: Run, client: string): SettingChange[] {
-  const { changes = [], kept = [] } =
-    adviseRun(run)?.advice.find(({ situation }) => situation.owners.includes(client)) ?? {};
-  // The dropped records show that a low value does harm, even if it is deliberate.
-  const raised = [
-    ...changes,
-    ...kept.map(({ value = 0, reason, ...found }) => ({ ...found, value, cost: reason })),
-  ].filter(({ key, value, current }) => ['retries', 'delivery.timeout.ms'].includes(key) && value > current);
-  return raised.flatMap((each) => toSettingChange(each, client) ?? []);
+  const advice = adviseRun(run)?.advice.find(({ situation }) => situation.owners.includes(client));
+  if (advice === undefined) return [];
+  const raised = advice.changes.filter(
+    ({ key, value, current }) => ['retries', 'delivery.timeout.ms'].includes(key) && value > current,
+  );
+  return addSafeguards(raised, advice.situation).flatMap((each) => toSettingChange(each, client) ?? []);
 }
 
 /** The setting that decides most of the outage, as the party's library spells it, if that is known. */
@@ -187,17 +193,23 @@ function noteRest(advice: Advice, outages: readonly Outage[], { party, limitMs }
   const { failure, advisedMs } = longest;
   if (advisedMs <= limitMs) return [];
   if (!isMissed(longest)) return [{ kind: 'stricter-limit', limitMs, advisedMs }];
+  const kept = advice.kept.filter((each) => each.outages.includes(longest));
+  // Without the decisive timeout, the shortest outage says nothing about what the team can reach.
+  const decisive = getTimeout(failure.cause.timeout).find(advice.situation);
+  if (kept.some(({ name, hazards }) => name === decisive?.name && hazards.length > 0)) return noteKept(kept);
   return [
     { kind: 'unreachable', failure: failure.id, limitMs, advisedMs, obstacle: findObstacle(longest, advice) },
-    ...advice.kept.filter((each) => each.outages.includes(longest)).map(noteKept),
+    ...noteKept(kept),
+    ...(kept.length === 0 ? noteUnknownPause(advice) : []),
   ];
 }
 
-function toSettingChange(change: Omit<Change, 'gain'>, owner: string | undefined): SettingChange | undefined {
-  const { role, library, key, name, value, current, cost, risk } = change;
+function toSettingChange(change: Change, owner: string | undefined): SettingChange | undefined {
+  const { role, library, key, name, value, current, cost, risk, topics } = change;
   if (role === 'zookeeper') return undefined;
   return {
     target: role,
+    ...(topics && { topics }),
     ...(library && owner && { owner, library }),
     name,
     value: formatValue(library, key, value),

@@ -4,9 +4,22 @@ import { allParties } from '../../features/feature.ts';
 
 const flag = (description: string) => z.boolean().optional().describe(description);
 
+const isrWeakness = z
+  .object({
+    kind: z
+      .enum(['low-min-isr', 'cannot-raise-min-isr', 'no-spare-replica', 'unclean-election'])
+      .describe('What makes a shrinking ISR harmful'),
+    topics: z.string().describe('The first topics that it concerns, as a phrase'),
+  })
+  .describe('Why followers must not simply leave the ISR sooner; missing if the files show no reason');
+export type IsrWeakness = z.output<typeof isrWeakness>;
+
 export const teamTraits = z
   .object({
-    pauseMs: z.number().describe('The longest pause of a healthy process, in ms'),
+    pauseMs: z
+      .number()
+      .optional()
+      .describe('The longest pause of a healthy process, in ms; missing if unknown'),
     acceptedMs: z
       .record(z.string(), z.number())
       .optional()
@@ -31,6 +44,7 @@ export const teamTraits = z
     hasClientFile: flag('The client settings come from a file'),
     hasZones: flag('The cluster has to survive the loss of a zone'),
     hasSafeMinIsr: flag('All replicated topics are known to have a min.insync.replicas above 1'),
+    isrWeakness: isrWeakness.optional(),
     isManaged: flag('Only the settings of clients can be changed'),
     isStaticMember: flag('The consumers have a group.instance.id'),
   })

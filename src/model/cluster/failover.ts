@@ -7,7 +7,7 @@
  */
 import type { Mode } from './mode.ts';
 
-/** The default of `--longest-pause`. */
+/** How long the experiment `broker-pauses` pauses a broker without `--longest-pause`. */
 export const defaultPauseMs = 2_000;
 
 export const defaultBrokerHeartbeatMs = 2_000;

@@ -92,13 +92,19 @@ export function labelRun(result: ShownRun, all: readonly ShownRun[]): string {
 
 /** Names the setting that matters most. The advice has all settings, with their values. */
 function nameChange(
-  { kind, party, evidence, changes }: DiagnosedCause,
+  { kind, party, evidence, changes, remarks }: DiagnosedCause,
   earlier: readonly SettingChange[],
 ): string | undefined {
-  if (changes.length === 0 || kind === 'unexplained-outage') return undefined;
+  if (kind === 'unexplained-outage') return undefined;
+  const blamed = evidence && 'setting' in evidence ? evidence.setting?.split('=')[0] : undefined;
+  const withheld = remarks.flatMap((each) =>
+    each.kind === 'withheld' && !each.failsWrites ? each.names : [],
+  );
+  const obstacle = changes.length === 0 ? withheld[0] : withheld.find((name) => name === blamed);
+  if (obstacle !== undefined) return `Make it safe to lower ${obstacle}`;
+  if (changes.length === 0) return undefined;
   const fresh = changes.filter((each) => !earlier.map(getChangeKey).includes(getChangeKey(each)));
   const listed = fresh.length > 0 ? fresh : changes;
-  const blamed = evidence && 'setting' in evidence ? evidence.setting?.split('=')[0] : undefined;
   const main =
     listed.find(({ name }) => name === blamed) ?? listed.find((each) => !isOfCluster(each)) ?? listed[0]!;
   const verb = Number(main.value) < Number(main.before) ? 'Lower' : 'Change';

@@ -29,6 +29,8 @@ function explainObstacle({ kind, name }: Obstacle, path: string): string {
     outside: 'the file is outside of the folder in which you started the run',
     profile: `a patch would also affect the profile "${name}", whose settings differ from the tested settings`,
     reassignment: 'the reassignment must finish before you raise min.insync.replicas',
+    safeguard: `they are safe only after you have raised ${name} of the listed topics`,
+    'spare-replica': `with acks=all, writes to ${name} fail while one broker is down. First give each partition more replicas than min.insync.replicas`,
     secret: 'a patch would show a secret from a neighboring line',
     sections: 'the file has several sections, and kafka-chaos cannot tell which of them your clients read',
     set: `the option "set" overrides ${name}. Change that option too`,

@@ -5,7 +5,13 @@ import type { PatchedFile, UnpatchedPart } from '../../judge/formats/patch.ts';
 import { spellSetting } from '../../model/cluster/libraries/index.ts';
 
 /** In the order of applying them: brokers need their heartbeats before controllers expect them. */
-const places = { broker: 'brokers', controller: 'controllers', producer: 'producers', consumer: 'consumers' };
+const places = {
+  topic: 'the topics',
+  broker: 'brokers',
+  controller: 'controllers',
+  producer: 'producers',
+  consumer: 'consumers',
+};
 
 export const findPatchedPath = (
   key: string,
@@ -45,7 +51,7 @@ export function listSettingLines(
     ...Array.from(byPlace, ([place, settings]) => {
       const all = settings.flat();
       // Without a file of the brokers, the key `set` of the project file takes these lines.
-      if (all.every((each) => isOfCluster(each) && !hasFile(each)))
+      if (all.every((each) => isOfCluster(each) && !each.topics && !hasFile(each)))
         return `${place}, set: [${all.map(({ target, name, value }) => `${target}:${name}=${value}`).join(', ')}]`;
       return `${place}, set ${settings.map(([first]) => spellSetting(first!.library, first!.name, first!.value)).join(', ')}`;
     }),
@@ -69,7 +75,7 @@ function describePlace(
   const key = getChangeKey(same[0]!);
   const targets =
     (library ? `${library === 'other' ? "your service's" : library} ` : '') +
-    same.map(({ target }) => places[target]).join(' and ');
+    same.map(({ target, topics }) => (topics ? `${places[target]} ${topics}` : places[target])).join(' and ');
   const editable = unpatched.filter(({ obstacle }) => obstacle.kind !== 'output');
   const [path, manualPath] = [patched, editable].map((parts) => findPatchedPath(key, parts));
   if (manualPath) return `In ${manualPath} (by hand), for ${targets}`;

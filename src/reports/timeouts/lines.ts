@@ -1,7 +1,7 @@
 /** Advised timeouts as lines that the team can paste into its files. */
 
 import { indent, wrapText } from '../../base/text/words.ts';
-import type { Change } from '../../judge/analysis/timeouts/advise.ts';
+import type { Change } from '../../judge/analysis/timeouts/change.ts';
 import type { ClientRole } from '../../judge/analysis/timeouts/situation.ts';
 import {
   formatValue,
@@ -25,8 +25,9 @@ export const plainSyntax: Syntax = {
   isStrimzi: false,
 };
 
-/** In the order of applying them: limits and heartbeats before the sessions that need them. */
+/** In the order of applying them: safeguards, limits and heartbeats before the timeouts that need them. */
 const titles = {
+  topic: 'Topics with min.insync.replicas=1',
   zookeeper: 'ZooKeeper servers',
   broker: 'Brokers',
   controller: 'Controllers',
@@ -36,6 +37,7 @@ const titles = {
 };
 
 const strimziPlaces = {
+  topic: 'spec.config of each KafkaTopic',
   zookeeper: 'spec.zookeeper.config',
   broker: 'spec.kafka.config',
   controller: 'spec.kafka.config, which controllers share with brokers',
@@ -51,14 +53,17 @@ export function formatChanges(changes: readonly Change[], syntax: Syntax, namesL
       // Only the Java client can be configured by Spring or Kafka Streams.
       const isForeign = library && library !== 'java' && (syntax.isSpring || syntax.isStreams);
       const lines = same.map((change) => formatChange(change, isForeign ? plainSyntax : syntax));
-      return `${title}${namesLibrary && library ? ` (${library === 'other' ? 'your service' : library})` : ''}\n${indent(lines.join('\n'))}`;
+      const owner = same[0]!.topics ?? (namesLibrary && (library === 'other' ? 'your service' : library));
+      return `${title}${owner ? ` (${owner})` : ''}\n${indent(lines.join('\n'))}`;
     });
   });
 }
 
 function formatChange(change: Change, syntax: Syntax): string {
   const { role, library, key, name, value, current, gain, cost } = change;
-  const before = library === 'other' ? [] : [`Was ${formatValue(library, key, current)}.`];
+  // Whether the Java client is idempotent already depends on its version.
+  const before =
+    library === 'other' || key === 'enable.idempotence' ? [] : [`Was ${formatValue(library, key, current)}.`];
   const comment = (sign: string, ...more: string[]): string =>
     wrapText([...before, gain, `Cost: ${cost}`, ...more].join(' '), 75)
       .map((line) => `${sign} ${line}\n`)
@@ -75,7 +80,7 @@ function formatChange(change: Change, syntax: Syntax): string {
     return comment(getLibrary(library).commentSign ?? '#') + (library === 'other' ? `Set ${line}.` : line);
   }
   const ofSpring = syntax.isSpring ? `spring.kafka.${syntax.isStreams ? 'streams' : role}.properties.` : '';
-  return `${comment('#')}${ofSpring}${change.isOfStreams ? '' : syntax.prefixes[role]}${name}=${value}`;
+  return `${comment('#')}${ofSpring}${change.isOfStreams ? '' : syntax.prefixes[role]}${name}=${formatValue(library, key, value)}`;
 }
 
 function findKafkajsPlace({ role, key, name }: Change): string {

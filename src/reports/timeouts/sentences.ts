@@ -1,8 +1,9 @@
 /** What advice cannot achieve, and what it costs. `recommend` and `run` use the same words. */
 
-import { formatDuration } from '../../base/text/words.ts';
+import { formatDuration, joinWithAnd } from '../../base/text/words.ts';
 import { getFailure } from '../../judge/analysis/timeouts/failures.ts';
 import type { AdviceObstacle, Remark } from '../../judge/analysis/timeouts/remarks.ts';
+import type { Hazard } from '../../judge/analysis/timeouts/safeguards.ts';
 import { getLibrary } from '../../model/cluster/libraries/index.ts';
 
 export function describeRemark(remark: Remark): string {
@@ -51,6 +52,12 @@ export function describeRemark(remark: Remark): string {
       return `You have lowered ${remark.name} to ${remark.current}, so the advice does not raise it. As a result, your service gets errors while a broker fails. A higher value has its own cost: ${remark.cost}`;
     case 'kept-high':
       return `You have raised ${remark.name} to ${remark.current}, so the advice does not shorten it. As a result, if ${getFailure(remark.failure).title}, clients wait for up to ${formatDuration(remark.advisedMs)}. A lower value has its own cost: ${remark.cost}`;
+    case 'withheld': {
+      const effect = remark.failsWrites ? ' Until then, writes fail during an outage.' : '';
+      return `The advice withholds a change of ${joinWithAnd(remark.names)}, because ${explainHazard(remark.hazard)}.${effect}`;
+    }
+    case 'unknown-pause':
+      return `Your longest pause is unknown, so a shortened timeout still outlasts a pause of ${formatDuration(remark.toleratedMs)}, as the session of your brokers does now. For shorter timeouts, specify --longest-pause.`;
     case 'minimum':
       return `The advice does not set ${remark.name} below ${remark.ms}, as ${remark.provider} recommends.`;
     case 'unknown-minimums':
@@ -59,6 +66,34 @@ export function describeRemark(remark: Remark): string {
       return `Not checked: whether ${remark.provider} allows these settings of the cluster, and their values. The estimates hold only if it allows all of them. For advice without them, specify --advice-for clients.`;
     case 'zookeeper-first':
       return `First set ${remark.name}=${remark.value} on the ZooKeeper servers.`;
+  }
+}
+
+const retryHarm = 'more retries can duplicate records and change their order';
+
+/** Gives the reason, and then what makes the change safe. */
+function explainHazard(hazard: Hazard): string {
+  switch (hazard.kind) {
+    case 'unknown-pause':
+      return 'your longest pause is unknown, and a pause that outlasts the session causes a leader election. Specify --longest-pause';
+    case 'weak-acks':
+      return 'each further leader election can lose records that are written without acks=all. First set acks=all';
+    case 'unknown-topics':
+      return 'the ISR would shrink sooner. That is safe only with min.insync.replicas=2 and 3 replicas, and your topics are not known to have both. Specify --topics, with the output of "kafka-topics.sh --describe"';
+    case 'cannot-raise-min-isr':
+      return `the ISR would shrink sooner. That is safe only with min.insync.replicas=2, but with it, one failure would stop the writes to ${hazard.topics}. First give each partition 3 in-sync replicas, in different racks if you have racks`;
+    case 'no-spare-replica':
+      return `the ISR would shrink sooner, and writes to ${hazard.topics} fail as soon as one replica leaves it. First give each partition more replicas than min.insync.replicas`;
+    case 'unclean-election':
+      return `the ISR would shrink sooner, and an unclean leader election can then lose records of ${hazard.topics}. First set unclean.leader.election.enable=false`;
+    case 'no-idempotence':
+      return `${retryHarm}, and ${getLibrary(hazard.library).title} is not known to have an idempotent producer that prevents this. Use a library or a version that has one`;
+    case 'idempotence-is-off':
+      return `${retryHarm}, and you have turned off idempotence in ${getLibrary(hazard.library).title}. First turn it on`;
+    case 'idempotence-needs-acks':
+      return `${retryHarm}. Idempotence prevents this, but needs acks=all. In ${getLibrary(hazard.library).title}, first ${getLibrary(hazard.library).remedies['acks-all']}`;
+    case 'too-many-in-flight':
+      return `${retryHarm}. Idempotence prevents this, but allows only 5 requests in flight. First set max.in.flight.requests.per.connection=5`;
   }
 }
 

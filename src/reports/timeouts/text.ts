@@ -2,8 +2,9 @@
 
 import { terminalTable } from '../../base/text/table.ts';
 import { formatDuration, indent, joinWithAnd, pluralize, wrapParagraph } from '../../base/text/words.ts';
-import type { Advice, Change } from '../../judge/analysis/timeouts/advise.ts';
+import type { Advice } from '../../judge/analysis/timeouts/advise.ts';
 import { isMet, isMissed, mergeLibraries } from '../../judge/analysis/timeouts/advise.ts';
+import type { Change } from '../../judge/analysis/timeouts/change.ts';
 import { occursInNight } from '../../judge/analysis/timeouts/current-outages.ts';
 import {
   findLongest,
@@ -13,6 +14,7 @@ import {
   noteLonger,
   noteUnknownBrokerLimits,
   noteUnknownMinimums,
+  noteUnknownPause,
   noteUnlimited,
   type Remark,
 } from '../../judge/analysis/timeouts/remarks.ts';
@@ -49,7 +51,7 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
   return [
     ...describe(all.flatMap((advice) => noteUnlimited(advice))),
     ...describe(all.flatMap(noteFirstBroker)),
-    ...describe(deliberate.map(noteKept)),
+    ...describe(noteKept(deliberate)),
     wrapEach([
       ...createHeadline(all, changes, presentation),
       ...noteUnknownBrokerLimits(all[0]!.situation, changes).map(describeRemark),
@@ -61,7 +63,7 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
       ...(maxOutageMs === undefined ? [] : [...explainBacklog(estimated), ...explainUntested(estimated)]),
     ]),
     describe([
-      ...ofProvider.map(noteKept),
+      ...noteKept(ofProvider),
       ...(changes.length === 0 ? [] : all.flatMap(noteUnknownMinimums)),
       ...(maxOutageMs === undefined ? [] : [...all.flatMap(noteVersion), ...all.flatMap(noteUnknownRetries)]),
     ]).join('\n'),
@@ -101,8 +103,12 @@ function describeSituation(all: readonly Advice[]): string[] {
   const users =
     known.length === 0 ? 'your service' : `--client ${[...new Set(known.map(({ library }) => library))]}`;
   const clients = owners.length === 0 ? 'the cluster' : users;
+  const cluster = `--mode ${mode}${kafkaVersion ? ` with Kafka ${kafkaVersion}` : ''}`;
   return [
-    `This applies to ${clients}, --mode ${mode}${kafkaVersion ? ` with Kafka ${kafkaVersion}` : ''}, and pauses of up to ${formatDuration(pauseMs)}.`,
+    pauseMs === undefined
+      ? `This applies to ${clients} and ${cluster}.`
+      : `This applies to ${clients}, ${cluster}, and pauses of up to ${formatDuration(pauseMs)}.`,
+    ...noteUnknownPause(all[0]!).map(describeRemark),
     ...known.filter(isService).map(({ library }) => `Your service needs the settings for ${library}.`),
     ...(isManaged ? [explainOnlyClients(provider)] : []),
   ];
@@ -144,17 +150,21 @@ function explainLongestMiss(all: readonly Advice[]): string[] {
   ];
 }
 
-/** @param changes are missing if the user has not chosen an objective yet */
+/** @param all is missing if the user has not chosen an objective yet */
 export function describeSetting(
   { role, key, name, current, library }: Setting,
-  changes?: readonly Change[],
+  all?: readonly Advice[],
 ): string {
   const subject = `${name} of ${role === 'zookeeper' ? 'ZooKeeper' : `${role}s`}`;
-  if (changes === undefined) return `${subject} is ${formatValue(library, key, current)} now.`;
-  const change = changes.find((each) => each.role === role && each.name === name && each.library === library);
-  return change === undefined
-    ? `Keep ${subject} at ${formatValue(library, key, current)}.`
-    : `Set ${subject} to ${formatValue(library, key, change.value)}.`;
+  const present = formatValue(library, key, current);
+  if (all === undefined) return `${subject} is ${present} now.`;
+  const isSame = (each: Setting): boolean =>
+    each.role === role && each.name === name && each.library === library;
+  const change = all.flatMap(({ changes }) => changes).find(isSame);
+  if (change !== undefined) return `Set ${subject} to ${formatValue(library, key, change.value)}.`;
+  return all.flatMap(({ kept }) => kept).some((each) => isSame(library ? each : { ...each, role }))
+    ? `${subject} is ${present}, which does not meet your objective.`
+    : `Keep ${subject} at ${present}.`;
 }
 
 function formatOutages(

@@ -10,6 +10,7 @@ import {
   findPause,
   getToleratedPauseMs,
   listPauses,
+  type PauseRange,
 } from '../../judge/analysis/tradeoff/pauses.ts';
 import {
   type CompletePoint,
@@ -98,17 +99,21 @@ export function describeChoiceByPause(
 
 const formatDeath = ({ outage }: CompletePoint) => `${formatTime(outage.median)} after ${outage.experiment}`;
 
-function describeRanges({ ranges, point }: RecommendedByPause): string[] {
+function describeRanges({ ranges, point, candidates }: RecommendedByPause): string[] {
   const outage = `Writes are unavailable for ${formatDeath(point)}.`;
-  if (ranges.length === 1)
-    return [`${outage} This recommendation does not depend on how long your brokers pause.`];
-  const choices = ranges.map(({ upToMs, point: { name } }) =>
-    upToMs === Infinity
-      ? `${name} if the pause is longer`
-      : `${name} if the pause is at most ${formatDuration(upToMs)}`,
-  );
+  const last = ranges.at(-1);
+  if (last === undefined) return [`${outage} Even the shortest measured pause can trigger an election.`];
+  const describe = ({ upToMs, point: { name } }: PauseRange): string =>
+    `${name} if the pause is at most ${formatDuration(upToMs)}`;
+  const slower = candidates
+    .filter((each) => getToleratedPauseMs(each) > last.upToMs)
+    .slice(0, 1)
+    .map(
+      (each) =>
+        ` ${each.name} tolerates ${formatDuration(getToleratedPauseMs(each))}, but writes are then unavailable for ${formatDeath(each)}.`,
+    );
   return [
-    `${outage} Whether a shorter timeout is safe depends on the longest pause of your brokers: use ${choices.join(', ')}. Pass the longest pause to "recommend" with --gc-log or --longest-pause.`,
+    `${outage} Which timeout is safe depends on the longest pause of your brokers: use ${ranges.map(describe).join(', ')}. A longer pause can trigger an election.${slower.join('')} Pass the longest pause to "recommend" with --gc-log or --longest-pause.`,
   ];
 }
 

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import { listStoredStudies, nameSettingOfStudy } from '../../../src/entry/commands/stored-studies.ts';
+import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
 import { execute } from './execute.ts';
 
 async function recommend(line: string): Promise<string> {
-  const { stdout, stderr } = await execute(['recommend', ...line.split(' ')]);
+  const words = line.split(' ');
+  const isStudy = !words[0]!.endsWith('.ms');
+  const { stdout, stderr } = await execute(['recommend', ...words, ...(isStudy ? [] : soundTopicOptions)]);
   return (stdout + stderr).replaceAll(/\s+/g, ' ');
 }
 
@@ -30,9 +33,15 @@ test.each([
     'chooses only among 3000, 6000, 9000 and',
   ],
   ['broker.session.timeout.ms --longest-pause 14s --max-outage 60s', 'accepts a leader election'],
-  ['zookeeper.session.timeout.ms --max-outage 60s --set zookeeper:tickTime=4000', 'does not go below 8000'],
+  [
+    'zookeeper.session.timeout.ms --longest-pause 2s --max-outage 60s --set zookeeper:tickTime=4000',
+    'does not go below 8000',
+  ],
   ['broker.session.timeout.ms --longest-pause 7s --max-outage 40s', 'a safety margin for pauses'],
-  ['zookeeper.session.timeout.ms --max-outage 3s', 'none of these values meets your objective'],
+  [
+    'zookeeper.session.timeout.ms --longest-pause 2s --max-outage 3s',
+    'none of these values meets your objective',
+  ],
 ])('"recommend %s" says why the study differs', async (line, reason) => {
   expect(await recommend(line)).toContain(reason);
 });

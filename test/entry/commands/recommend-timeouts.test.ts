@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
 import { execute } from './execute.ts';
 import { readProofCommand } from './proof-command.ts';
 
@@ -13,16 +14,23 @@ function save(name: string, text: string) {
   return join(folder, name);
 }
 
-async function recommend(options: string) {
+async function recommendPlainly(options: string) {
   const result = await execute(['recommend', ...options.split(' ')]);
   return { ...result, prose: result.stdout.replaceAll(/\s+/g, ' ') };
+}
+
+/** With an objective, the team has sound topics and a known pause. */
+function recommend(options: string): ReturnType<typeof recommendPlainly> {
+  if (!options.includes('--max-outage')) return recommendPlainly(options);
+  const pause = options.includes('--longest-pause') ? [] : ['--longest-pause', '2s'];
+  return recommendPlainly([options, ...pause, ...soundTopicOptions].join(' '));
 }
 
 test('an objective of 1 s is refused with the failure that prevents it, and with what is possible', async () => {
   const { status, prose } = await recommend('--max-outage 1s');
   expect(status).toBe(1);
   expect(prose).toMatch(/The outage is longest if a .*: .* specify --max-outage [\d.]+s or more/);
-  expect(prose).not.toContain('--set');
+  expect(prose).not.toContain('--set consumer');
 });
 
 test('nothing changes if the defaults meet the objective', async () => {
@@ -36,7 +44,7 @@ test.each([
   ['java', /^ {2}request\.timeout\.ms=\d+$/m],
   ['spring', /^ {2}spring\.kafka\.consumer\.properties\.session\.timeout\.ms=\d+$/m],
   ['librdkafka', /^ {2}socket\.timeout\.ms=\d+$/m],
-  ['kafkajs', /^ {2}requestTimeout: \d+,$/m],
+  ['kafkajs', /^ {2}sessionTimeout: \d+,$/m],
 ])('the lines for %s have its spelling', async (client, line) => {
   expect((await recommend(`--max-outage 20s --client ${client}`)).stdout).toMatch(line);
 });
@@ -62,7 +70,10 @@ test.each([
 });
 
 test('with a project file, it starts from the values of the team and shows only changes', async () => {
-  save('server.properties', 'zookeeper.connect=zk:2181\nreplica.lag.time.max.ms=8000\n');
+  save(
+    'server.properties',
+    'zookeeper.connect=zk:2181\nreplica.lag.time.max.ms=8000\ndefault.replication.factor=3\nmin.insync.replicas=2\n',
+  );
   save('application.yml', 'spring:\n  kafka:\n    producer:\n      retries: 3\n');
   const file = save(
     'kafka-chaos.yaml',
@@ -76,7 +87,7 @@ test('with a project file, it starts from the values of the team and shows only 
 });
 
 test('kafkajs gets no promise for a broker that hangs, and is tested with its own services', async () => {
-  const { status, stdout } = await recommend('--max-outage 20s --client kafkajs');
+  const { status, stdout } = await recommend('--max-outage 70s --client kafkajs --expect exactly-once');
   expect(status).toBe(1);
   expect(stdout).toMatch(/^No timeout limits the outage if a broker hangs/);
   const planned = await execute([...readProofCommand(stdout), '--dry-run', '--verbose']);
@@ -125,7 +136,7 @@ async function follow(name: string, text: string, options = '') {
   const ask = `--max-outage 15s --longest-pause 3s --client-config ${save(path, text)}${options}`;
   const { stdout } = await recommend(ask);
   const forClients = stdout.slice(stdout.search(/^(Producers|Consumers)/m));
-  const lines = Array.from(forClients.matchAll(/^ {2}([\w.]+=\d+)$/gm), ([, line]) => line!);
+  const lines = Array.from(forClients.matchAll(/^ {2}([\w.]+=\w+)$/gm), ([, line]) => line!);
   save(path, `${text}\n${lines.join('\n')}\n`);
   return { lines, stdout, again: (await recommend(ask)).stdout };
 }
@@ -257,18 +268,15 @@ test('a static member keeps its session, and a producer without idempotence gets
   expect(prose).toMatch(
     /raised session.timeout.ms to 120000.* As a result, if a consumer crashes.* A lower value has its own cost: a longer silence/,
   );
-  expect(prose).toMatch(/lowered retries to 0.* change their order/);
-});
-
-test.each([1, 2])('a shorter lag time needs a warning only with a low min ISR: %i', async (minIsr) => {
-  const { prose } = await ask('broker', `process.roles=broker\nmin.insync.replicas=${minIsr}`);
-  expect(prose).toContain('replica.lag.time.max.ms=');
-  expect(prose.includes('they are lost if it fails')).toBe(minIsr === 1);
+  expect(prose).toMatch(
+    /withholds a change of request.timeout.ms and retries, .* change their order.* writes fail/,
+  );
 });
 
 test('a crash that blocks writes until the broker is back gets no estimate', async () => {
-  const { prose, status } = await ask('broker', 'default.replication.factor=3\nmin.insync.replicas=3');
-  expect(prose).toContain('a broker crashes until it is back until it is back');
+  const file = save('team.conf', 'default.replication.factor=3\nmin.insync.replicas=3');
+  const { prose, status } = await recommendPlainly(`--max-outage 60s --broker-config ${file}`);
+  expect(prose).toContain('a broker crashes until it is back');
   // Without a project file, risks do not change the exit status.
   expect(status).toBe(0);
 });
@@ -289,7 +297,7 @@ test.each([
   'on a managed service, only clients change, and a crash lasts no longer: %s %j',
   async (option, text, more) => {
     const { stdout, prose } = await ask(option, text, more);
-    expect(stdout).not.toMatch(/^(Brokers|Controllers)|--set (broker|controller)/m);
+    expect(stdout).not.toMatch(/^(Brokers|Controllers)|--set (broker|controller):\S+\.ms=/m);
     expect(prose).toContain(
       'a broker crashes 13.5 s 13.5 s a broker hangs or is cut off 42.0 s 16.5 s (too long)',
     );

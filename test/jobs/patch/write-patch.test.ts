@@ -153,3 +153,13 @@ test('the list names each setting once, with its file, and a risk before it', ()
     'It also needs the settings in 2.',
   ]);
 });
+
+test('the brokers keep their timeouts if the patch cannot raise min.insync.replicas', () => {
+  const safeguard: SettingChange = { target: 'topic', topics: 'a', name: 'min.insync.replicas', value: '2' };
+  const { diff, unpatched } = patch('brokerConfig', 'server.properties', 'num.io.threads=8\n', {}, [
+    ...changes,
+    safeguard,
+  ]);
+  expect(diff).toBe('');
+  expect(unpatched).toMatchObject([{ obstacle: { kind: 'safeguard', name: 'min.insync.replicas' } }]);
+});

@@ -40,7 +40,7 @@ function dryRun(broker: string, project: string, client = 'acks=all'): Promise<s
 const notice = /Your timeouts allow|cannot be met/;
 
 test('the dry run names the setting, its source, the estimate of recommend and both remedies', async () => {
-  const text = await dryRun(slowZooKeeper, 'max-outage: 25s');
+  const text = await dryRun(slowZooKeeper, 'max-outage: 25s\nlongest-pause: 2s');
   expect(text).toContain(
     'zookeeper.session.timeout.ms=30000 (in server.properties): If a broker crashes, the outage lasts between 20.0 s and 35.0 s, and your limit is 25.0 s.',
   );
@@ -174,7 +174,7 @@ test.each([
 
 function createNight(outageMs: number): Results {
   const settings = { 'zookeeper.session.timeout.ms': '30000' };
-  const objectives = { maxOutageMs: 25_000, clients: [], traits: { pauseMs: 2_000 } };
+  const objectives = { maxOutageMs: 25_000, clients: [], traits: { pauseMs: 2_000, hasSafeMinIsr: true } };
   const risks = findOutageRisks(
     { brokerConfig: { path: 'server.properties', settings } },
     ['zk'],

@@ -45,7 +45,13 @@ test('reports an unwritable folder before the first run', async () => {
 });
 
 test('a single experiment gets a patch with the changes of its diagnosis', async () => {
-  const single = toNight(judge(9_000, { experiment: 'broker-crashes' }, { maxOutageMs: 8_000 }));
+  const single = toNight(
+    judge(
+      9_000,
+      { experiment: 'broker-crashes' },
+      { maxOutageMs: 8_000, traits: { pauseMs: 2_000, hasSafeMinIsr: true } },
+    ),
+  );
   await perform(place, { completed: single.results, patchSetup: {} });
   expect(vi.mocked(writePatch).mock.lastCall![1]).toContainEqual(
     expect.objectContaining({ name: 'broker.session.timeout.ms' }),

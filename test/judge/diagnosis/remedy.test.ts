@@ -54,7 +54,15 @@ test('each setting has one value in the night, which recommend prints too', asyn
 test.each(['broker-hangs', 'coordinator-crashes', 'zone-is-lost'])(
   "the service's changes for %s bring its estimates within the limit",
   (name) => {
-    const run = night.find(({ experiment }) => experiment === name)!;
+    const stored = night.find(({ experiment }) => experiment === name)!;
+    const run = withTraits(stored, {
+      pauseMs: 2_000,
+      hasService: true,
+      hasClientFile: true,
+      hasZones: true,
+      hasSafeMinIsr: true,
+      transactions: 'none',
+    });
     const settings = mergeSettings(
       run.setup!.settings,
       parseSettings(findServiceRemedy(run).changes.map(format)),
@@ -98,7 +106,10 @@ test.each([
 });
 
 test('with brokers that cannot change, a miss says what can be reached', () => {
-  const traits = readTeamTraits({ adviceFor: 'clients', serviceClient: 'librdkafka' }, {});
+  const traits = readTeamTraits(
+    { adviceFor: 'clients', longestPause: 2_000, serviceClient: 'librdkafka' },
+    {},
+  );
   const { changes, remarks } = findServiceRemedy(withTraits({ ...hang, serviceSoftware: undefined }, traits));
   expect(new Set(changes.map(({ target }) => target))).toEqual(new Set(['producer', 'consumer']));
   expect(remarks[0]).toMatchObject({

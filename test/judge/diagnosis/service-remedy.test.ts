@@ -23,10 +23,10 @@ function stall(experiment: string, seen: Partial<ServiceClient>, maxOutageMs = 3
       experiment,
       mode: 'kraft-combined',
       workload: { ...workload, applications: [], clientSettings: undefined },
-      setup: { topics: [], settings: { broker: { 'min.insync.replicas': '2' } } },
+      setup: { topics: [], settings: {} },
       service: { ...service!, silenceMs: 94_000, slowestMs: 94_000, causes, clients },
     },
-    { maxOutageMs, traits: { pauseMs: 2_000, hasService: true, hasSafeMinIsr: false } },
+    { maxOutageMs, traits: { pauseMs: 2_000, hasService: true, hasSafeMinIsr: true } },
   );
 }
 
@@ -37,14 +37,22 @@ describe.each([...serviceLibraries, 'brod'])('%s', (software) => {
   test.each(['broker-hangs', 'service-crashes'])(
     'meets its limit in %s, if possible with its own settings',
     (name) => {
-      const { changes, causes } = diagnoseRuns(stall(name, { software, version: '3.0', sessionMs: 30_000 }));
+      const seen = { software, version: '3.0', sessionMs: 30_000, isIdempotent: software !== 'kafka-go' };
+      const { changes, causes } = diagnoseRuns(stall(name, seen));
       expect(changes).not.toEqual([]);
+      const isHang = name === 'broker-hangs';
       // aiokafka can wait for a silent broker four times, and each wait has to outlast the failover.
-      const isTooSlow = software === 'aiokafka' && name === 'broker-hangs';
-      expect(changes.some(isOfCluster)).toBe(isTooSlow);
+      // The producers of kafka-go and kafkajs keep their request timeouts, because they lack idempotence.
+      expect(changes.some(isOfCluster)).toBe(isHang && ['aiokafka', 'kafka-go'].includes(software));
       const kinds = causes.flatMap(({ remarks }) => remarks.map(({ kind }) => kind));
       const sideNotes = ['first-broker', 'unknown-library', 'change-together'];
-      expect(kinds.filter((kind) => !sideNotes.includes(kind))).toEqual(isTooSlow ? ['unreachable'] : []);
+      const ofHang: Record<string, string[]> = {
+        aiokafka: ['unreachable'],
+        kafkajs: ['withheld'],
+      };
+      expect([...new Set(kinds)].filter((kind) => !sideNotes.includes(kind))).toEqual(
+        (isHang && ofHang[software]) || [],
+      );
     },
   );
 });

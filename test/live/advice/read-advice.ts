@@ -27,7 +27,7 @@ export interface NightAdvice {
 export function readNightAdvice(printed: string): NightAdvice {
   const text = printed.replaceAll(/\s+/g, ' ');
   const ofCluster = [...text.matchAll(/, set: \[(.+?)\]/g)].flatMap(([, list]) => list!.split(', '));
-  const ofClients = [...text.matchAll(/For java ([a-z ]+), set ((?:[\w.]+=\d+(?:, )?)+)/g)].flatMap(
+  const ofClients = [...text.matchAll(/For java ([a-z ]+), set ((?:[\w.]+=(?:\d+|true)(?:, )?)+)/g)].flatMap(
     ([, clients, list]) =>
       clients!
         .match(/producer|consumer/g)!

@@ -10,6 +10,7 @@ import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import { formatSettings, parseSettings, type Settings } from '../../../src/model/cluster/settings.ts';
 import { execute } from '../../entry/commands/execute.ts';
 import { readProofCommand } from '../../entry/commands/proof-command.ts';
+import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
 import { readAdvisedSettings, type Values } from './read-advice.ts';
 import { type Attempt, cases } from './service-cases.ts';
 
@@ -78,6 +79,7 @@ async function runAttempt(attempt: Attempt): Promise<ServiceResult & { printed: 
 async function askRecommend({ guarantee, producer = {}, consumer = {} }: Attempt): Promise<Settings> {
   const { stdout } = await execute([
     ...['recommend', '--mode', 'kraft-combined', '--max-outage', '15s', '--expect', guarantee],
+    ...['--longest-pause', '2s', ...soundTopicOptions],
     ...formatSettings({ producer, consumer }).flatMap((each) => ['--set', each]),
   ]);
   return parseSettings(readProofCommand(stdout).filter((word) => word.includes('=')));

@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { execute } from '../../entry/commands/execute.ts';
 import { readProofCommand } from '../../entry/commands/proof-command.ts';
+import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
 
-/** The suite has eight runs. */
+/** The command has up to seven runs. */
 const timeout = 1_200_000;
 
 test.for([
-  ['all', 8],
+  ['all', 7],
   ['clients', 6],
 ] as const)('the advice for %s meets its objective', { timeout }, async ([whom, runs]) => {
   const advice = await execute([
@@ -21,6 +22,7 @@ test.for([
     '3s',
     '--advice-for',
     whom,
+    ...soundTopicOptions,
   ]);
   const out = process.env.KAFKA_CHAOS_TEST_ANSWERS ?? mkdtempSync(join(tmpdir(), 'kafka-chaos-advice-'));
   const { status, stdout } = await execute([...readProofCommand(advice.stdout), '--out', join(out, whom)]);

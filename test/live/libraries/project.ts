@@ -6,6 +6,7 @@ import { stringify } from 'yaml';
 import { formatCommand } from '../../../src/base/format-command.ts';
 import { isOfCluster, type SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
+import { soundTopics } from '../../judge/analysis/timeouts/known-setup.ts';
 import { root } from '../../suites/suites.ts';
 import { writeComposeFile } from './compose.ts';
 import { installService } from './install.ts';
@@ -70,7 +71,8 @@ export async function writeProject(folder: string, project: Project): Promise<st
     'input-rate': 20,
     expect: 'at-least-once',
     'max-outage': '30s',
-    ...(set.length > 0 && { set }),
+    'longest-pause': '2s',
+    set: [...soundTopics, ...set],
     ...keys,
   };
   const path = join(folder, 'kafka-chaos.yaml');

@@ -34,11 +34,14 @@ test.for(serviceLibraries)('%s gets true causes, and remedies that work', async 
     outcome === 'failed' ? experiment : [],
   );
   if (failed.length === 0) return;
-  const { changes } = diagnose(before);
+  const { changes, causes } = diagnose(before);
   expect(changes).not.toEqual([]);
   const after = await runProject(`${library}/remedied`, { library, experiments: failed, changes });
+  // Without idempotence, a producer keeps its request timeout, so it can still wait long for a silent broker.
+  const isWithheld = causes.some(({ remarks }) => remarks.some(({ kind }) => kind === 'withheld'));
   for (const result of after.results) {
-    expect.soft(result.outcome, `${result.experiment} with the remedies`).toBe('passed');
+    if (!isWithheld || result.experiment !== 'broker-hangs')
+      expect.soft(result.outcome, `${result.experiment} with the remedies`).toBe('passed');
     checkIntact(result);
   }
 });

@@ -111,7 +111,7 @@ export const experimentCommands = {
         ),
         longestPause: option(
           '<duration>',
-          'the longest pause of a broker that your timeouts must tolerate, for the advice and the experiment broker-pauses (default: 2s)',
+          'the longest pause of a broker that your timeouts must tolerate, such as 3s; without it, the advice keeps the session timeout of brokers, and the experiment broker-pauses pauses for 2 s',
           atMostOneDay,
         ),
         ...advice,

@@ -104,6 +104,7 @@ export const resultCommands = {
       client: 'your client libraries (default: java)',
       brokerConfig: "your brokers' server.properties",
       clientConfig: 'your client.properties or application.yml',
+      topics: 'your topics, from kafka-topics.sh --describe',
       out: 'also write the advice to this Markdown file',
     },
     options: {
@@ -142,7 +143,10 @@ export const resultCommands = {
         "your brokers' server.properties, or Strimzi's Kafka resource, to start from",
       ),
       clientConfig: text('<file>', 'client.properties or Spring application.yml, to start from'),
-      topics: text('<file>', 'your topics, to find the risks that no timeout can remove'),
+      topics: text(
+        '<file>',
+        'your topics, whose replicas decide which timeouts of brokers are safe to shorten',
+      ),
       set: list(
         '<role:key=value>',
         'a current value that is not in these files, such as controller:broker.session.timeout.ms=18000; can be repeated',
@@ -156,8 +160,8 @@ export const resultCommands = {
       svg: text('<file>', 'also write a chart of outage versus false failovers to this SVG file'),
     },
     examples: [
-      'recommend --max-outage 15s --longest-pause 3s --client librdkafka',
-      'recommend request.timeout.ms --max-outage 20s',
+      'recommend --max-outage 15s --longest-pause 3s --topics topics.txt',
+      'recommend request.timeout.ms --max-outage 20s --topics topics.txt',
       'recommend broker-session-timeout',
       'recommend timeouts --gc-log kafkaServer-gc.log',
       'recommend timeouts --longest-pause 5s --max-outage 20s',

@@ -53,7 +53,7 @@ export const lowMinIsr: Rule = {
 };
 
 /** Without these changes, a higher minimum would trade the loss for an outage. */
-function listPreconditions({ topics, ...setup }: RealSetup): string[] {
+export function listPreconditions({ topics, ...setup }: RealSetup): string[] {
   const raised = { ...setup, topics: topics.map((topic) => ({ ...topic, minIsr: 2 })) };
   const isCrowded = listImpacts(raised).some(
     ({ failure, isDueToIsr, partition }) =>

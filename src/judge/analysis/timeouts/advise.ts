@@ -1,5 +1,6 @@
 /** The advice for a team: what to change, what it keeps, and which outages result. */
 import { mergeSettings } from '../../../model/cluster/settings.ts';
+import type { Change } from './change.ts';
 import { refuseMissingProtocol } from './cluster-rules.ts';
 import { listConstraints } from './constraints.ts';
 import type { Values } from './estimates.ts';
@@ -8,19 +9,13 @@ import type { Failure } from './failures.ts';
 import { isUnlimited, listFailures } from './failures.ts';
 import { type Goal, listGoals } from './goals.ts';
 import { findMinimum, isPermitted } from './providers.ts';
+import { addSafeguards, type Hazard, listHazards } from './safeguards.ts';
 import { readValues, searchValues } from './search.ts';
 import type { Setting, Situation } from './situation.ts';
 import { canChange } from './situation.ts';
 import type { Team } from './team.ts';
 import { listSituations } from './team.ts';
-import type { Effect } from './timeouts.ts';
 import { isDeliberate, timeouts } from './timeouts.ts';
-
-export interface Change extends Setting, Effect {
-  value: number;
-  /** How it weakens durability or order. The team must read this first. */
-  risk?: string | undefined;
-}
 
 export interface Outage extends Goal {
   currentMs: number;
@@ -28,12 +23,12 @@ export interface Outage extends Goal {
   advisedMs: number;
 }
 
-/** A deliberate value, or a provider's minimum, that the advice would otherwise change. */
+/** A value that the advice would change, if it were not deliberate, a provider's minimum, or unsafe to change. */
 export interface Kept extends Setting {
   /** Missing if the team has chosen the value. */
   minimum?: { provider: string; ms: number };
-  /** The value with which requests would not fail. */
-  value?: number;
+  /** Why a change would not be safe. */
+  hazards: Hazard[];
   /** What a change would cost. */
   reason: string;
   /** The outages that it keeps above their limits. Without any, it makes requests fail during an outage. */
@@ -78,8 +73,12 @@ export function advise(team: Team, maxOutageMs: number): Advice[] {
   // librdkafka also reads the delivery timeout of Java if they share a file, and has its own limit for it.
   let withAdviceOfJava = team.settings;
   const all = estimated.map(({ situation, values, outages }): Advice => {
-    const settings = situation.library === 'java' ? team.settings : withAdviceOfJava;
-    const { kept = [], changed = [] } = followConstraints(values, longestMs, { ...situation, settings });
+    const own = followConstraints(values, longestMs, situation);
+    const shared =
+      situation.library === 'librdkafka'
+        ? followConstraints(values, longestMs, { ...situation, settings: withAdviceOfJava }).changed
+        : [];
+    const changed = mergeLibraries([...shared, ...own.changed]);
     for (const { role, name, key, value } of changed)
       if (key === 'delivery.timeout.ms' && situation.library === 'java')
         withAdviceOfJava = mergeSettings(withAdviceOfJava, { [role]: { [name]: `${value}` } });
@@ -88,12 +87,12 @@ export function advise(team: Team, maxOutageMs: number): Advice[] {
       values,
       outages,
       unlimited: listFailures(situation).filter((failure) => isUnlimited(failure, situation)),
-      kept: [
-        ...listKeptTimeouts(values, outages, situation),
-        ...kept.map((each) => ({ ...each, reason: each.risk ?? each.cost, outages: [] })),
-      ],
-      changes: [...listChangedTimeouts(values, situation), ...changed].filter(
-        ({ library }) => library === undefined || situation.owners.length > 0,
+      kept: [...listKeptTimeouts(values, outages, situation), ...own.kept],
+      changes: addSafeguards(
+        [...listChangedTimeouts(values, situation), ...changed].filter(
+          ({ library }) => library === undefined || situation.owners.length > 0,
+        ),
+        situation,
       ),
     };
   });
@@ -110,7 +109,7 @@ function suitAll(change: Change, all: readonly Advice[]): Change {
 }
 
 const listChangedTimeouts = (values: Values, situation: Situation): Change[] =>
-  timeouts.flatMap(({ id, find, lowered, raised, findCost, findRisk }) => {
+  timeouts.flatMap(({ id, find, lowered, raised, findCost, needs, risk }) => {
     const [found, value] = [find(situation), values[id]];
     if (found === undefined || value === found.current) return [];
     if (!isPermitted(found, situation))
@@ -122,39 +121,47 @@ const listChangedTimeouts = (values: Values, situation: Situation): Change[] =>
       };
     if (value > found.current) return { ...found, value, ...raised! };
     const cost = findCost?.(situation) ?? lowered.cost;
-    return { ...found, value, ...lowered, cost, risk: findRisk?.(situation) };
+    return { ...found, value, ...lowered, cost, needs, risk };
   });
 
 const listKeptTimeouts = (values: Values, all: readonly Outage[], situation: Situation): Kept[] =>
   timeouts.flatMap((timeout) => {
-    const { id, find, findRisk, findCost, lowered } = timeout;
+    const { id, find, best, needs, risk, findCost, lowered } = timeout;
     const found = find(situation);
     if (found === undefined || found.isFixed) return [];
     const ms = findMinimum(found, situation)?.recommended ?? -1;
     const minimum = values[id] <= ms && { provider: situation.provider!, ms };
-    if (!minimum && (found.current !== values[id] || !isDeliberate(timeout, found, situation))) return [];
+    const isChosen = found.current === values[id] && isDeliberate(timeout, found, situation);
+    const isOpen = found.current === values[id] && !minimum && !isChosen && canChange(found, situation);
+    const hazards =
+      isOpen && found.current > (best?.(values, situation) ?? 0) ? listHazards(needs, situation) : [];
+    if (!minimum && !isChosen && hazards.length === 0) return [];
     // Another long timeout can hide the effect of this one.
     const doubled = { ...values, [id]: 2 * values[id] };
     const outages = all
       .filter(isMissed)
       .filter(({ estimate }) => estimate(doubled, situation) > estimate(values, situation));
-    const reason = findRisk?.(situation) ?? findCost?.(situation) ?? lowered.cost;
-    return outages.length === 0 ? [] : { ...found, reason, outages, ...(minimum && { minimum }) };
+    const reason = risk ?? findCost?.(situation) ?? lowered.cost;
+    return outages.length === 0 ? [] : { ...found, reason, hazards, outages, ...(minimum && { minimum }) };
   });
 
 function followConstraints(
   values: Values,
   outageMs: number,
   situation: Situation,
-): { kept?: Change[]; changed?: Change[] } {
-  const all = listConstraints(values, outageMs, situation).flatMap(
-    ({ find, atLeast = 0, atMost = Infinity, ...rest }) => {
-      const found = find(situation);
-      const value = Math.min(atMost, Math.max(atLeast, found.current));
-      return value !== found.current && canChange(found, situation) ? { ...found, value, ...rest } : [];
-    },
-  );
-  return Object.groupBy(all, (each) => (each.isDeliberate?.(each) ? 'kept' : 'changed'));
+): { kept: Kept[]; changed: Change[] } {
+  const kept: Kept[] = [];
+  const changed: Change[] = [];
+  for (const constraint of listConstraints(values, outageMs, situation)) {
+    const { find, atLeast = 0, atMost = Infinity, round, isDeliberate, ...effect } = constraint;
+    const found = find(situation);
+    const value = Math.min(atMost, found.current < atLeast ? (round?.(atLeast) ?? atLeast) : found.current);
+    if (value === found.current || !canChange(found, situation)) continue;
+    const hazards = listHazards(effect.needs, situation);
+    if (hazards.length === 0 && !isDeliberate?.(found)) changed.push({ ...found, value, ...effect });
+    else if (value > found.current) kept.push({ ...found, reason: effect.cost, hazards, outages: [] });
+  }
+  return { kept, changed };
 }
 
 /** Lists each setting of the cluster once, although the advice for every library has it. */

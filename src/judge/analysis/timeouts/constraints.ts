@@ -2,15 +2,16 @@
 
 import { getLibrary, readsClientFile } from '../../../model/cluster/libraries/index.ts';
 import type { CompanionKey } from '../../../model/cluster/libraries/library.ts';
+import type { Effect } from './change.ts';
 import { constrainCluster } from './cluster-rules.ts';
 import { estimateSlowestWriteMs, type Values } from './estimates.ts';
 import { findNewGroupProtocol } from './group-protocol.ts';
 import { respectMinimum } from './providers.ts';
+import { findRetries } from './safeguards.ts';
 import {
   type FindSetting,
   getRecovery,
   hasTransactions,
-  hasWeakAcks,
   isIdempotent,
   isService,
   mayHaveTransactions,
@@ -18,10 +19,21 @@ import {
   type Situation,
   setting,
 } from './situation.ts';
-import type { Constraint, Effect } from './timeouts.ts';
-import { findRetryRisk } from './timeouts.ts';
+import type { Constraint } from './timeouts.ts';
 
 const isFarBelowDefault = ({ current, byDefault }: Setting): boolean => current < byDefault / 20;
+
+const roundSeconds = [10, 15, 20, 30, 45, 60, 90];
+
+/** A limit that only has to be long enough gets the next value that people would choose, too. */
+const roundLimit = (ms: number): number =>
+  1_000 * (roundSeconds.find((each) => each * 1_000 >= ms) ?? 60 * Math.ceil(ms / 60_000));
+
+/** Rounds up to one significant digit. */
+function roundCount(count: number): number {
+  const step = 10 ** Math.floor(Math.log10(Math.max(1, count)));
+  return Math.ceil(count / step) * step;
+}
 
 /** @param outageMs the longest outage that writes have to survive */
 export const listConstraints = (values: Values, outageMs: number, situation: Situation): Constraint[] => [
@@ -51,7 +63,7 @@ export const hasUnknownRetries = (situation: Situation): boolean =>
   mayRetryForever(situation) && !isIdempotent(situation) && (!situation.seen || !!situation.seen.producer);
 
 function constrainProducers(
-  { producerBackoff, producerRequest, transaction }: Values,
+  { producerBackoff, transaction }: Values,
   outageMs: number,
   situation: Situation,
 ): Constraint[] {
@@ -59,33 +71,27 @@ function constrainProducers(
   const cost = 'your service learns of a failed write later.';
   const lingerMs = Math.ceil(Number(situation.settings.producer?.['linger.ms']) || 0);
   const firstBackoffMs = setting('producer', 'retry.backoff.ms', 100)(situation).current;
-  const risk = findRetryRisk(situation);
   // Requests do not show the retries, so the advice can only assume the default.
   const keep = isService(situation) && !situation.hasClientFile ? ' If your value is higher, keep it.' : '';
+  // These libraries all read the same name, so the value must also suit the shortest default backoff.
+  const backoffMs = readsClientFile(situation.library)
+    ? Math.min(100, firstBackoffMs, producerBackoff)
+    : producerBackoff;
   const retries: Constraint = {
-    find: setting('producer', 'retries', 2 ** 31 - 1),
-    atLeast: readsClientFile(situation.library)
-      ? // These libraries all read this name, so the value must also suit the shortest default backoff.
-        Math.ceil(outageMs / Math.max(1, Math.min(100, firstBackoffMs, producerBackoff)))
-      : Math.ceil(outageMs / Math.max(1, producerBackoff)),
+    find: findRetries,
+    atLeast: Math.ceil(outageMs / Math.max(1, backoffMs)),
+    round: roundCount,
     gain,
     cost: cost + keep,
-    risk: risk && risk + keep,
-    isDeliberate: ({ current, byDefault }) => current < byDefault && !isIdempotent(situation),
+    needs: ['retries'],
   };
+  const limitMs = (situation.library === 'librdkafka' && transaction) || Infinity;
   const delivery: Constraint = {
     find: deliveryTimeout,
-    atLeast: Math.min(
-      respectMinimum(outageMs + lingerMs, deliveryTimeout(situation), situation),
-      (situation.library === 'librdkafka' && transaction) || Infinity,
-    ),
+    atLeast: Math.min(respectMinimum(outageMs + lingerMs, deliveryTimeout(situation), situation), limitMs),
+    round: (ms) => Math.min(roundLimit(ms), limitMs),
     gain,
     cost,
-    risk,
-    // The other libraries refuse a value that does not cover one request.
-    isDeliberate: (found) =>
-      isFarBelowDefault(found) &&
-      (situation.library === 'librdkafka' || found.current > producerRequest + Math.max(5, lingerMs)),
   };
   return [
     ...(mayRetryForever(situation) ? [] : [retries]),
@@ -99,9 +105,10 @@ const constrainBackoffs = (values: Values): Constraint[] =>
     atMost: values[`${role}Backoff`],
     gain: 'Retries sooner when Kafka is back.',
     cost: 'more retries during an outage.',
+    needs: role === 'producer' ? ['retries'] : [],
   }));
 
-const companionEffects: Record<CompanionKey, Effect> = {
+const companionEffects: Record<CompanionKey, Effect & Pick<Constraint, 'needs'>> = {
   'metadata.max.age.ms': {
     gain: 'Finds the new leaders while a broker is silent.',
     cost: 'more metadata requests.',
@@ -113,10 +120,7 @@ const companionEffects: Record<CompanionKey, Effect> = {
   'produce.timeout.ms': {
     gain: 'Gives up on a silent broker sooner.',
     cost: 'writes to a slow broker are retried.',
-  },
-  'enable.idempotence': {
-    gain: 'Retries a write after a timeout instead of failing it.',
-    cost: 'it requires acks=all.',
+    needs: ['idempotence'],
   },
   'enable.api.versions': {
     gain: 'A new connection to a silent broker times out once instead of three times.',
@@ -131,28 +135,20 @@ const companionEffects: Record<CompanionKey, Effect> = {
 /** The estimates for a silent broker assume these values. */
 export function listCompanions(situation: Situation): Constraint[] {
   const { companions } = getRecovery(situation);
-  const constraints = (['producer', 'consumer'] as const).flatMap((role) =>
+  return (['producer', 'consumer'] as const).flatMap((role) =>
     Object.entries(companions?.[role] ?? {}).map(([key, value]) => ({
       find: setting(role, key, value),
       ...companionEffects[key as CompanionKey],
-      ...(key === 'enable.idempotence' ? { atLeast: value } : { atMost: value }),
+      atMost: value,
     })),
   );
-  const needsAllAcks = companions?.producer?.['enable.idempotence'] && hasWeakAcks(situation);
-  return needsAllAcks ? [...constraints, allAcks] : constraints;
 }
-
-const allAcks: Constraint = {
-  find: setting('producer', 'acks', 1),
-  atMost: -1,
-  gain: 'An idempotent producer refuses any other value than -1, which means "all".',
-  cost: 'writes wait for all in-sync replicas.',
-};
 
 function constrainBlockingCalls(values: Values, situation: Situation): Constraint[] {
   const outlastFailover = (find: FindSetting, commits: string): Constraint => ({
     find,
     atLeast: Math.ceil(estimateSlowestWriteMs(values, situation)),
+    round: roundLimit,
     gain: `The commit of ${commits} survives the failure of a broker instead of timing out.`,
     cost: 'your service is blocked for longer.',
     isDeliberate: isFarBelowDefault,

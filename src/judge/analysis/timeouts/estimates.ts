@@ -43,7 +43,7 @@ export const estimateGrantedSessionMs: Estimate = ({ brokerSession }, situation)
   if (situation.mode !== 'zk') return brokerSession;
   const written = setting('broker', 'zookeeper.session.timeout.ms', 18_000)(situation).current;
   const maxMs = setting('zookeeper', 'maxSessionTimeout', 20 * getTickMs(situation))(situation).current;
-  const isLimitKept = brokerSession === written && getSurvivedPauseMs(maxMs) > situation.pauseMs;
+  const isLimitKept = brokerSession === written && getSurvivedPauseMs(maxMs) > (situation.pauseMs ?? 0);
   return isLimitKept ? Math.min(brokerSession, maxMs) : brokerSession;
 };
 
@@ -98,12 +98,18 @@ const estimateHeartbeatGapMs: Estimate = (values, situation) =>
 const getCrashGapMs = (failoverMs: number, { groupHeartbeat }: Values): number =>
   failoverMs + groupHeartbeat + reconnectMs;
 
-/** The shortest session that survives every failure of the group coordinator. */
-export const estimateSafeSessionMs: Estimate = (values, situation) =>
-  Math.max(
-    estimateHeartbeatGapMs(values, situation),
-    situation.hasZones ? getCrashGapMs(estimateZoneFailoverMs(values, situation), values) : 0,
-  );
+/**
+ * The shortest session that survives every failure of the group coordinator. But if requests wait long for a
+ * silent coordinator, the session may expire meanwhile without prolonging that outage.
+ */
+export const estimateSafeSessionMs: Estimate = (values, situation) => {
+  const estimateFailover = situation.hasZones ? estimateZoneFailoverMs : estimateFailoverMs;
+  const ofCrashMs = getCrashGapMs(estimateFailover(values, situation), values);
+  const ofHangMs = Math.max(ofCrashMs, estimateHeartbeatGapMs(values, situation));
+  const estimateWith = (groupSession: number): number =>
+    estimateHangMs({ ...values, groupSession }, situation);
+  return estimateWith(roundUp(ofCrashMs)) <= estimateWith(ofHangMs) ? ofCrashMs : ofHangMs;
+};
 
 /** A consumer whose session expires meanwhile joins as a new member, and waits for its old one to expire. */
 const estimateRejoinMs = (

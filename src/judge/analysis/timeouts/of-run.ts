@@ -3,7 +3,6 @@
 import { UsageError } from '../../../base/errors.ts';
 import { listClientsOnPath, listOwnClients } from '../../../features/service/measure/clients.ts';
 import { splitByRole } from '../../../model/cluster/client-timeouts.ts';
-import { defaultPauseMs } from '../../../model/cluster/failover.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { TeamTraits } from '../../formats/team-traits.ts';
@@ -46,10 +45,6 @@ export function adviseRun(run: Run): RunAdvice | undefined {
     serviceSoftware,
     serviceClients: service?.chain ? listOwnClients(service, 'delayedBy') : listClientsOnPath(service ?? {}),
     silentRequest: service?.causes.find(({ kind }: { kind: string }) => kind === 'silent-broker'),
-    // Without the team's topics, those of the test cluster count.
-    hasSafeMinIsr:
-      traits.hasSafeMinIsr ||
-      (!setup?.topics.length && Number(setup?.settings.broker?.['min.insync.replicas']) > 1),
   };
   try {
     return { team, advice: advise(team, maxOutageMs) };
@@ -70,7 +65,6 @@ const inferAccepted = ({ traits, accepted }: Objectives): TeamTraits['accepted']
 /** Earlier versions did not store the traits. */
 function inferTraits({ workload, service, cluster }: Run): TeamTraits {
   return {
-    pauseMs: defaultPauseMs,
     transactions: service?.expect === 'at-least-once' ? 'none' : undefined,
     hasService:
       (workload.serviceHealth ?? workload.service) !== undefined && workload.service?.known === undefined,

@@ -1,11 +1,14 @@
 /** What advice on timeouts cannot achieve, and what it costs. `recommend` and the diagnosis share it. */
 
 import type { AdvisedLibrary } from '../../../model/cluster/libraries/index.ts';
-import type { Advice, Change, Kept, Outage } from './advise.ts';
+import type { Advice, Kept, Outage } from './advise.ts';
+import type { Change } from './change.ts';
 import type { Failure, FailureId } from './failures.ts';
 import { hasKnownMinimums } from './providers.ts';
+import type { Hazard } from './safeguards.ts';
 import { getRecovery, type Situation } from './situation.ts';
 import { findAdvisedLibrary, listServiceSituations, type Team } from './team.ts';
+import { findToleratedPauseMs } from './timeouts.ts';
 
 export type Remark =
   | { kind: 'unknown-library' | 'unseen-library' | 'unknown-transactions' | 'change-together' }
@@ -21,6 +24,8 @@ export type Remark =
   | { kind: 'longer'; failure: FailureId; currentMs: number; advisedMs: number }
   | { kind: 'kept-low'; name: string; current: number; cost: string }
   | { kind: 'kept-high'; name: string; current: number; cost: string; failure: FailureId; advisedMs: number }
+  | { kind: 'withheld'; hazard: Hazard; names: string[]; failsWrites: boolean }
+  | { kind: 'unknown-pause'; toleratedMs: number }
   | { kind: 'minimum'; name: string; provider: string; ms: number }
   | { kind: 'unknown-minimums' | 'unknown-broker-limits'; provider: string }
   | { kind: 'zookeeper-first'; name: string; value: number };
@@ -70,7 +75,30 @@ export const noteUnlimited = (
 export const noteFirstBroker = ({ situation }: Advice): Remark[] =>
   getRecovery(situation).avoidFirstBroker ? [{ kind: 'first-broker', library: situation.library }] : [];
 
-export function noteKept({ name, current, reason: cost, outages, minimum }: Kept): Remark {
+/** Settings that are withheld for the same hazard share a remark. */
+export function noteKept(kept: readonly Kept[]): Remark[] {
+  const withheld = kept.flatMap((each) => each.hazards.map((hazard) => ({ ...each, hazard })));
+  const byHazard = Map.groupBy(withheld, ({ hazard }) => JSON.stringify(hazard));
+  return [
+    ...kept.filter(({ hazards }) => hazards.length === 0).map(noteKeptValue),
+    ...Array.from(
+      byHazard.values(),
+      (same): Remark => ({
+        kind: 'withheld',
+        hazard: same[0]!.hazard,
+        names: [...new Set(same.map(({ name }) => name))],
+        failsWrites: same.some(({ outages }) => outages.length === 0),
+      }),
+    ),
+  ];
+}
+
+export const noteUnknownPause = ({ situation }: Advice): Remark[] =>
+  situation.pauseMs === undefined
+    ? [{ kind: 'unknown-pause', toleratedMs: findToleratedPauseMs(situation) }]
+    : [];
+
+function noteKeptValue({ name, current, reason: cost, outages, minimum }: Kept): Remark {
   if (minimum !== undefined) return { kind: 'minimum', name, ...minimum };
   const longest = findLongest(outages);
   if (longest === undefined) return { kind: 'kept-low', name, current, cost };

@@ -8,10 +8,11 @@ import { roundUp } from './estimates.ts';
 import { slowFollower } from './failures.ts';
 import { listGoals } from './goals.ts';
 import { isPermitted, respectMinimum } from './providers.ts';
+import { listHazards } from './safeguards.ts';
 import type { Setting, Situation } from './situation.ts';
 import { canChange, canHangInTransaction, getRecovery, isService } from './situation.ts';
 import type { Timeout } from './timeouts.ts';
-import { isDeliberate, timeouts } from './timeouts.ts';
+import { findLeast, isDeliberate, timeouts } from './timeouts.ts';
 
 /** One timeout of one library. */
 interface Slot {
@@ -129,24 +130,36 @@ function listGroups(situations: readonly Situation[]): Group[] {
 const nameLine = ({ library, key, name }: Setting): string =>
   library === 'librdkafka' && librdkafkaHomonyms.includes(key) ? name : key;
 
-const isKept = ({ timeout, found, situation }: Slot): boolean => isDeliberate(timeout, found, situation);
+const isWithheld = ({ timeout, situation }: Slot): boolean =>
+  listHazards(timeout.needs, situation).length > 0;
 
-const findBound = (state: State, group: Group, bound: 'least' | 'best'): number =>
-  roundUp(
-    Math.max(
-      ...group.map(({ timeout, index, situation }) => timeout[bound]?.(state[index]!, situation) ?? 0),
-    ),
+const isChosen = ({ timeout, found, situation }: Slot): boolean => isDeliberate(timeout, found, situation);
+
+/** The same line can be far from the default of only one library, or be unsafe for only one client. */
+const isKept = ({ found }: Slot, group: Group): boolean =>
+  group.some(
+    (other) =>
+      other.found.current === found.current &&
+      (isChosen(other) || (other.found.name === found.name && isWithheld(other))),
   );
 
+const findHighest = (group: Group, find: (slot: Slot) => number): number =>
+  roundUp(Math.max(...group.map(find)));
+
+const findLowerBound = (state: State, group: Group): number =>
+  findHighest(group, ({ timeout, index, situation }) => findLeast(timeout, state[index]!, situation));
+
 const findBest = (state: State, group: Group): number =>
-  Math.max(findBound(state, group, 'least'), findBound(state, group, 'best'));
+  Math.max(
+    findLowerBound(state, group),
+    findHighest(group, ({ timeout, index, situation }) => timeout.best?.(state[index]!, situation) ?? 0),
+  );
 
 function assign(state: State, group: Group, value: number): State {
   const next = [...state];
-  // The same line can be far from the default of only one library.
-  const kept = group.filter(isKept).map(({ found }) => found.current);
-  for (const { index, timeout, found, situation } of group) {
-    const atLeast = kept.includes(found.current) ? found.current : 0;
+  for (const slot of group) {
+    const { index, timeout, found, situation } = slot;
+    const atLeast = isKept(slot, group) ? found.current : 0;
     const atMost =
       timeout.raised === undefined ? found.current : (timeout.most?.(state[index]!, situation) ?? Infinity);
     // The cluster accepts the team's present value, even if its files do not show the limit.
@@ -161,7 +174,7 @@ const assignBest = (state: State, group: Group): State => assign(state, group, f
 
 /** The team's values, and then the whole seconds between them and the best value. */
 function* listCandidates(state: State, group: Group): Generator<State> {
-  const least = findBound(state, group, 'least');
+  const least = findLowerBound(state, group);
   const canStay = ({ index, timeout, found, situation }: Slot): boolean =>
     found.current >= least &&
     found.current <= (timeout.most?.(state[index]!, situation) ?? Infinity) &&
@@ -170,7 +183,7 @@ function* listCandidates(state: State, group: Group): Generator<State> {
   if (group.every(canStay)) yield state;
   // A service can wait for these timeouts several times, so it needs all the margin that it can get.
   if (group.some(({ timeout, situation }) => timeout.canRepeat && isService(situation))) return;
-  if (group.every(isKept)) return;
+  if (group.every((slot) => isKept(slot, group))) return;
   const first = Math.max(least, Math.min(...group.map(({ found }) => found.current)));
   if (group.every(({ found }) => !found.isDerived)) yield assign(state, group, first);
   const best = findBest(state, group);

@@ -1,12 +1,14 @@
 /** Which part of the advice some outages need. */
-import type { Advice, Change, Outage } from './advise.ts';
+import type { Advice, Outage } from './advise.ts';
+import type { Change } from './change.ts';
 import { constrainCluster } from './cluster-rules.ts';
 import { listCompanions } from './constraints.ts';
 import { roundUp, type TimeoutId, type Values } from './estimates.ts';
 import { isHang } from './failures.ts';
+import { addSafeguards } from './safeguards.ts';
 import { readValues } from './search.ts';
 import { getRecovery, type Setting, type Situation } from './situation.ts';
-import { getTimeout, timeouts } from './timeouts.ts';
+import { findLeast, getTimeout, timeouts } from './timeouts.ts';
 
 type Timeouts = readonly TimeoutId[];
 
@@ -61,9 +63,10 @@ export function selectChanges({ situation, values, changes }: Advice, outages: r
     ...findSettings(unneeded, situation),
     ...listSufficientSettings(reset(values, unneeded, situation), situation),
   ];
-  return changes.filter(
+  const selected = changes.filter(
     (each) => !(each.isForTransactions && unneeded.includes('transaction')) && !isAmong(each, omitted),
   );
+  return addSafeguards(selected, situation);
 }
 
 /** Also leaves out whatever the service can do without, beginning with the settings of the cluster. */
@@ -92,8 +95,13 @@ export function selectServiceChanges(advice: Advice, outages: readonly Outage[])
   const hasShorterRequests = ofRequests.some((id) => values[id] < readValues(situation)[id]);
   if (!hasHung && !hasShorterRequests)
     omitted.push(...listCompanions(situation).map(({ find }) => find(situation)));
-  const needsRetries = !isOfConsumer || hasShorterRequests;
-  return changes.filter((each) => !isAmong(each, omitted) && (needsRetries || each.key !== 'retries'));
+  const selected = changes.filter((each) => !isAmong(each, omitted));
+  const endSooner = selected.some(({ key, needs }) => key !== 'retries' && needs?.includes('retries'));
+  const needsRetries = !isOfConsumer || hasShorterRequests || endSooner;
+  return addSafeguards(
+    selected.filter(({ key }) => needsRetries || key !== 'retries'),
+    situation,
+  );
 }
 
 /** Whether the outages meet their limits, no other one gets worse, and no new value becomes too short. */
@@ -102,7 +110,7 @@ function isSufficient(values: Values, advice: Advice, suffered: readonly Outage[
   const current = readValues(situation);
   return (
     timeouts.every(
-      ({ id, least }) => values[id] === current[id] || values[id] >= (least?.(values, situation) ?? 0),
+      (each) => values[each.id] === current[each.id] || values[each.id] >= findLeast(each, values, situation),
     ) &&
     advice.outages.every((outage) => {
       const { estimate, limitMs, advisedMs, currentMs } = outage;

@@ -36,7 +36,7 @@ export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
 }
 
 export interface Setting {
-  role: 'controller' | 'broker' | 'zookeeper' | ClientRole;
+  role: 'controller' | 'broker' | 'zookeeper' | 'topic' | ClientRole;
   /** Missing for the settings of the cluster. */
   library?: AdvisedLibrary;
   /** As Kafka's documentation has it. */
@@ -114,27 +114,43 @@ export const hasTransactions = ({ transactions }: Situation): boolean =>
 export const canHangInTransaction = (situation: Situation): boolean =>
   hasTransactions(situation) && !isTestKafkajs(situation);
 
+/** A transaction timeout in the team's settings is a sign of transactions, but no proof. */
 export function mayHaveTransactions(situation: Situation): boolean {
-  const { library, transactions } = situation;
-  if (transactions !== undefined) return transactions !== 'none';
-  const key = 'transaction.timeout.ms';
-  const isSupported = readsClientFile(library) || key in getLibrary(library).settings.producer;
-  return isSupported && !isTooNew(key, situation);
+  if (situation.transactions !== undefined) return hasTransactions(situation);
+  const { key, name, isFixed } = setting('producer', 'transaction.timeout.ms', 0)(situation);
+  return !isFixed && [key, name].some((each) => situation.settings.producer?.[each] !== undefined);
 }
 
-export const hasWeakAcks = ({ settings, seen }: Situation): boolean =>
-  /^[01]$/.test(`${(seen ?? settings).producer?.acks}`);
+const readWrittenIdempotence = ({ settings }: Situation): boolean | undefined => {
+  const written = settings.producer?.['enable.idempotence'];
+  return written === undefined ? undefined : /^true$/i.test(written.trim());
+};
 
-/** With the advised settings. kafkajs can duplicate records even as an idempotent producer. */
+export function hasWeakAcks(situation: Situation): boolean {
+  const { library, version, settings, seen } = situation;
+  if (seen) return (seen.producer?.acks ?? -1) >= 0;
+  const written = settings.producer?.acks ?? settings.producer?.['request.required.acks'];
+  if (written !== undefined) return !/^(all|-1)$/i.test(written.trim());
+  if (hasTransactions(situation) || readWrittenIdempotence(situation)) return false;
+  return getLibrary(library, version).hasWeakAcks ?? false;
+}
+
+/** @returns undefined unless the team has set a limit for the requests of a connection */
+export function readInFlight({ settings: { producer } }: Situation): number | undefined {
+  const written = producer?.['max.in.flight.requests.per.connection'] ?? producer?.['max.in.flight'];
+  return written === undefined ? undefined : Number(written);
+}
+
+/** With the team's present settings. kafkajs can duplicate records even as an idempotent producer. */
 export function isIdempotent(situation: Situation): boolean {
   const { library, version, settings, seen } = situation;
-  const written = settings.producer?.['enable.idempotence'];
-  if (library === 'kafkajs') return false;
-  if (getRecovery(situation).companions?.producer?.['enable.idempotence']) return true;
+  if (library === 'kafkajs' || library === 'kafka-go') return false;
   if (seen) return seen.producer?.['enable.idempotence'] === 1;
-  if (written !== undefined) return /^true$/i.test(written.trim());
-  if (hasWeakAcks(situation) || settings.producer?.retries === '0') return false;
-  return getLibrary(library, version).isIdempotent || hasTransactions(situation);
+  // With any of these, the Java client silently turns its default off.
+  const hasConflict =
+    hasWeakAcks(situation) || settings.producer?.retries === '0' || (readInFlight(situation) ?? 0) > 5;
+  const isImplied = hasTransactions(situation) || (getLibrary(library, version).isIdempotent ?? false);
+  return readWrittenIdempotence(situation) ?? (isImplied && !hasConflict);
 }
 
 /** The default is that of ZooKeeper's sample configuration. */

@@ -1,16 +1,23 @@
 /** The timeouts that decide how long outages last: where each is set, its limits, its gain and its cost. */
 
-import { defaultBrokerHeartbeatMs, getLeastSessionMs } from '../../../model/cluster/failover.ts';
+import {
+  defaultBrokerHeartbeatMs,
+  getLeastSessionMs,
+  getSurvivedPauseMs,
+} from '../../../model/cluster/failover.ts';
 import { getLibrary, serviceLibraries } from '../../../model/cluster/libraries/index.ts';
+import type { Effect, Need } from './change.ts';
 import {
   type Estimate,
   estimateFailoverMs,
+  estimateGrantedSessionMs,
   estimateSafeSessionMs,
   estimateSafeTransactionMs,
   estimateSlowestWriteMs,
   freshMetadataMs,
   getFetchAgeMs,
   type TimeoutId,
+  type Values,
 } from './estimates.ts';
 import { findNewGroupProtocol } from './group-protocol.ts';
 import {
@@ -20,7 +27,6 @@ import {
   getRecovery,
   getTickMs,
   hasTransactions,
-  hasWeakAcks,
   isIdempotent,
   mayHaveTransactions,
   type Setting,
@@ -28,18 +34,15 @@ import {
   setting,
 } from './situation.ts';
 
-export interface Effect {
-  gain: string;
-  cost: string;
-}
-
 /** A setting that has to follow the timeouts. */
 export interface Constraint extends Effect {
   find: FindSetting;
   atLeast?: number;
   atMost?: number;
-  risk?: string | undefined;
-  /** Whether the team prefers errors to waiting. Missing if its value would be refused. */
+  /** Applies to a value that has to be raised. */
+  round?(atLeast: number): number;
+  needs?: readonly Need[];
+  /** Whether the team prefers errors to waiting. Missing if its value is refused, or drops records. */
   isDeliberate?(found: Setting): boolean;
 }
 
@@ -57,8 +60,10 @@ export interface Timeout {
   raised?: Effect;
   /** The cost of a lower value, if it is another in this library. */
   findCost?(situation: Situation): string | undefined;
-  /** How a lower value weakens the durability or the order of this team's records. */
-  findRisk?(situation: Situation): string | undefined;
+  /** Without these, a lower value is not safe. */
+  needs?: readonly Need[];
+  /** The harm of a lower value that no file or request can rule out. */
+  risk?: string;
   /** Whether any value above the default is deliberate. */
   isKeptIfRaised?(situation: Situation): boolean;
   /** A high value only follows another timeout, and a lower one endangers nothing. */
@@ -82,13 +87,27 @@ function findHighestDefault({ library, role, key, byDefault }: Setting): number 
   return Math.max(byDefault, ...defaults);
 }
 
-const findIsrRisk = ({ hasSafeMinIsr }: Situation): string | undefined =>
-  hasSafeMinIsr
-    ? undefined
-    : 'the ISR shrinks sooner. With min.insync.replicas=1, the leader then acknowledges records alone, and they are lost if it fails. Set min.insync.replicas=2 first.';
+/** The longest pause that the present session of the brokers survives. */
+export function findToleratedPauseMs(situation: Situation): number {
+  const read = (id: TimeoutId): number | undefined => getTimeout(id).find(situation)?.current;
+  const sessionMs = estimateGrantedSessionMs({ brokerSession: read('brokerSession') } as Values, situation);
+  return getSurvivedPauseMs(sessionMs, read('brokerHeartbeat'));
+}
 
 /** A process needs a moment after a pause until it works again. */
-const outlastPause = ({ pauseMs }: Situation): number => pauseMs + 1_000;
+const outlastPause = (situation: Situation): number =>
+  (situation.pauseMs ?? findToleratedPauseMs(situation)) + 1_000;
+
+/**
+ * The lowest value that the advice may give a timeout. If the longest pause is unknown, it can be as long as
+ * the brokers tolerate today. That limits how far a timeout is shortened, but is no reason to raise it.
+ */
+export function findLeast({ least, find }: Timeout, values: Values, situation: Situation): number {
+  if (least === undefined) return 0;
+  if (situation.pauseMs !== undefined) return least(values, situation);
+  const withoutPause = least(values, { ...situation, pauseMs: 0 });
+  return Math.min(least(values, situation), Math.max(find(situation)?.current ?? 0, withoutPause));
+}
 
 const onlyIf =
   (applies: (situation: Situation) => boolean, find: FindSetting): Timeout['find'] =>
@@ -123,7 +142,11 @@ export function findPollInterval(situation: Situation): Setting | undefined {
 const findProducerRequestTimeout: FindSetting = (situation) => {
   const { library, transactions, settings } = situation;
   const found = setting('producer', 'request.timeout.ms', 30_000)(situation);
-  const isDerived = library === 'librdkafka' && transactions === 'own' && !settings.producer?.[found.name];
+  const isDerived =
+    library === 'librdkafka' &&
+    transactions === 'own' &&
+    isIdempotent(situation) &&
+    !settings.producer?.[found.name];
   return isDerived
     ? { ...found, current: findTransactionTimeout(situation).current - 100, isDerived }
     : found;
@@ -139,6 +162,8 @@ const backoff = (role: ClientRole): Timeout => ({
   id: `${role}Backoff`,
   find: setting(role, 'retry.backoff.max.ms', 1_000),
   best: () => 1_000,
+  // The same number of retries would end sooner.
+  needs: role === 'producer' ? ['retries'] : [],
   lowered: { gain: 'Retries sooner when Kafka is back.', cost: 'more retries during an outage.' },
 });
 
@@ -155,11 +180,6 @@ const connection = (role: ClientRole | 'broker'): Timeout => ({
     cost: 'a connection that takes longer to set up fails.',
   },
 });
-
-export const findRetryRisk = (situation: Situation): string | undefined =>
-  isIdempotent(situation)
-    ? undefined
-    : `more writes are retried, which can duplicate records and change their order${['java', 'librdkafka'].includes(situation.library) ? ', unless you set enable.idempotence=true' : ''}.`;
 
 const findSession = ofGroup('session.timeout.ms', 45_000, 45_000);
 const findConsumerRequest = setting('consumer', 'request.timeout.ms', 30_000);
@@ -226,10 +246,7 @@ export const timeouts: readonly Timeout[] = [
       situation.mode === 'zk'
         ? Math.max(getLeastSessionMs(outlastPause(situation)), 2 * getTickMs(situation))
         : getLeastSessionMs(outlastPause(situation), brokerHeartbeat),
-    findRisk: (situation) =>
-      hasWeakAcks(situation)
-        ? 'leader elections become more likely, and each can lose records that were written without acks=all.'
-        : findIsrRisk(situation),
+    needs: ['pause', 'acks', 'min-isr'],
     lowered: {
       gain: 'Replaces a dead broker sooner.',
       cost: 'a longer pause than yours, or a slow controller, can cause needless leader elections.',
@@ -241,7 +258,7 @@ export const timeouts: readonly Timeout[] = [
     find: setting('broker', 'replica.lag.time.max.ms', 30_000),
     least: (_, situation) =>
       outlastPause(situation) + setting('broker', 'replica.fetch.wait.max.ms', 500)(situation).current,
-    findRisk: findIsrRisk,
+    needs: ['min-isr'],
     lowered: {
       gain: 'Writes with acks=all wait less for a slow follower.',
       cost: 'the ISR shrinks more often in bursts, and writes fail if it falls below min.insync.replicas.',
@@ -274,7 +291,7 @@ export const timeouts: readonly Timeout[] = [
       ),
     best: (values, situation) => estimateFailoverMs(values, situation) / (situation.attempts ?? 1),
     canRepeat: true,
-    findRisk: findRetryRisk,
+    needs: ['idempotence'],
     lowered: {
       gain: 'Gives up on a silent broker sooner.',
       cost: 'writes to a slow broker are retried.',
@@ -395,8 +412,7 @@ export const timeouts: readonly Timeout[] = [
         ? estimateSafeTransactionMs(values, situation)
         : 0,
     isKeptIfRaised: () => true,
-    findRisk: () =>
-      'Kafka aborts a transaction that takes longer, and an application that commits at checkpoints, such as Flink, then loses data.',
+    risk: 'Kafka aborts a transaction that takes longer, and an application that commits at checkpoints, such as Flink, then loses data.',
     lowered: {
       gain: 'The open transaction of a crashed producer blocks read_committed consumers for less time.',
       cost: 'every transaction that takes longer is aborted, including the time that it waits for a failed broker.',
@@ -414,7 +430,7 @@ export const timeouts: readonly Timeout[] = [
     ),
     best: () => 1_000,
     lowered: {
-      gain: 'Aborts an expired transaction sooner. You need this only if you use transactions.',
+      gain: 'Aborts an expired transaction sooner.',
       cost: 'brokers scan their transactions more often.',
     },
   },

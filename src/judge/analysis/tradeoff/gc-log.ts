@@ -31,49 +31,53 @@ export interface LongestPause {
   file: string;
   /** How many pauses all files have. */
   pauses: number;
-  /** How many files have pauses. */
   files: number;
-  /** The other files of the folders, each with the reason: "logs/gc.log.3: no GC pauses found". */
-  skipped: string[];
 }
 
 /**
  * @param paths files, or folders: their files with "gc" in the name, also those in subfolders
- * @throws UsageError if a path has no pause that can be read
+ * @throws UsageError if a file cannot be read, because the longest pause could be in it
  */
 export function readLongestPause(paths: readonly string[]): LongestPause {
-  const longest: LongestPause = { ms: -1, file: '', pauses: 0, files: 0, skipped: [] };
+  const longest: LongestPause = { ms: -1, file: '', pauses: 0, files: 0 };
+  const unread: string[] = [];
   for (const path of paths) {
-    const filesBefore = longest.files;
-    const skipped: string[] = [];
+    const pausesBefore = longest.pauses;
+    const unreadBefore = unread.length;
     for (const file of listLogs(path)) {
       try {
         const pauses = readPauses(file);
-        const ms = pauses.reduce((a, b) => Math.max(a, b));
+        const ms = pauses.reduce((a, b) => Math.max(a, b), -1);
         longest.files++;
         longest.pauses += pauses.length;
         if (ms > longest.ms) Object.assign(longest, { ms, file });
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
-        skipped.push(error.message);
+        unread.push(error.message);
       }
     }
-    if (longest.files === filesBefore) {
-      const reasons = skipped.join('; ') || `${path}: no GC pauses found`;
-      throw new UsageError(`${reasons}; specify a broker's kafkaServer-gc.log, or use --longest-pause`);
-    }
-    longest.skipped.push(...skipped);
+    if (longest.pauses === pausesBefore && unread.length === unreadBefore)
+      unread.push(`${path}: no GC pauses found`);
   }
+  if (unread.length > 0)
+    throw new UsageError(
+      `${unread.join('; ')}; your longest pause could be in any log, so specify only readable files such as kafkaServer-gc.log, or use --longest-pause`,
+    );
   return longest;
 }
 
-/** @throws UsageError if the file cannot be read, or has no pause */
+/** Such a log was written by a JVM that has ended or begun a new file before its first collection. */
+const isUnusedLog = (text: string): boolean =>
+  /\]\[gc[\w, ]*\] Using \w/.test(text) && !/\bGC\(\d+\)/.test(text);
+
+/** @throws UsageError if the file cannot be read, or is in an unknown format */
 function readPauses(file: string): number[] {
-  const pauses = readTextFile(file, { allowLatin1: true, isLog: true, maxMegabytes })
+  const text = readTextFile(file, { allowLatin1: true, isLog: true, maxMegabytes });
+  const pauses = text
     .split('\n')
     .flatMap(unwrapJson)
     .flatMap((line) => parsePause(line.replace(concurrentPhase, '')) ?? []);
-  if (pauses.length === 0) throw new UsageError(`${file}: no GC pauses found`);
+  if (pauses.length === 0 && !isUnusedLog(text)) throw new UsageError(`${file}: no GC pauses found`);
   return pauses;
 }
 

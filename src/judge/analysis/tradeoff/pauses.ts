@@ -43,7 +43,11 @@ export function findNeededHeartbeat(point: SweepPoint): SettingValue | undefined
   const session = readKraftSession(point);
   if (session === undefined || getLeastSessionMs(0, session.heartbeatMs) <= session.timeoutMs)
     return undefined;
-  return { role: 'broker', key: heartbeatKey, value: String(Math.floor(session.timeoutMs / 3)) };
+  return {
+    role: 'broker',
+    key: heartbeatKey,
+    value: String(Math.max(100, Math.floor(session.timeoutMs / 300) * 100)),
+  };
 }
 
 /** A pause can begin just before a heartbeat is due. A few runs can miss this case by luck. */
@@ -87,16 +91,16 @@ export function chooseByPause(points: readonly CompletePoint[], longestPauseMs: 
 }
 
 export interface PauseRange {
-  /** Infinity for the last range. */
+  /** The longest pause that the point tolerates. */
   upToMs: number;
   point: CompletePoint;
 }
 
-/** Which point is chosen for which longest pause, the shortest pauses first. */
+/** Which point is chosen for which longest pause, the shortest first. Each tolerates the pauses of its range. */
 export function listPauseRanges(points: readonly CompletePoint[]): PauseRange[] {
-  const limits = [...new Set([...points.map(getToleratedPauseMs), Infinity])].filter((ms) => ms > 0);
-  return limits
+  return [...new Set(points.map(getToleratedPauseMs))]
     .sort((a, b) => a - b)
     .map((upToMs) => ({ upToMs, point: chooseByPause(points, upToMs) }))
+    .filter(({ upToMs, point }) => upToMs > 0 && getToleratedPauseMs(point) >= upToMs)
     .filter(({ point }, i, all) => point !== all[i + 1]?.point);
 }

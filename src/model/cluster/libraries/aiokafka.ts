@@ -9,7 +9,6 @@ export const aiokafka: Library = {
     producer: {
       'request.timeout.ms': ['request_timeout_ms', 40_000],
       'enable.idempotence': ['enable_idempotence', 0],
-      acks: ['acks', 1],
       'transaction.timeout.ms': ['transaction_timeout_ms', 60_000],
     },
     consumer: {
@@ -20,6 +19,7 @@ export const aiokafka: Library = {
     },
   },
   produceTimeoutKey: 'request.timeout.ms',
+  hasWeakAcks: true,
   // It repeats a JoinGroup that has timed out with the same member id, so its session may be the longer one.
   recovery: {
     furtherWaits: 3,
@@ -27,7 +27,6 @@ export const aiokafka: Library = {
     canTimeOutJoin: true,
     // Even with idempotence: send() waits no longer for a full batch, and a batch no longer for a leader.
     expiresRecords: true,
-    companions: { producer: { 'enable.idempotence': 1 } },
   },
   formatValue: formatPythonValue,
   remedies: {

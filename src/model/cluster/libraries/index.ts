@@ -7,7 +7,7 @@ import { java } from './java.ts';
 import { kafkaGo } from './kafka-go.ts';
 import { kafkaPython } from './kafka-python.ts';
 import { kafkajs } from './kafkajs.ts';
-import { type CodeRemedy, type Library, loopRemedies } from './library.ts';
+import { type CodeRemedy, formatPlainValue, type Library, loopRemedies } from './library.ts';
 import { librdkafka } from './librdkafka.ts';
 import { other } from './other.ts';
 import { platformatic } from './platformatic.ts';
@@ -66,7 +66,7 @@ export const readsClientFile = (name: string | undefined): name is (typeof fileL
 
 /** @param library is missing for a setting of the cluster */
 export const formatValue = (library: AdvisedLibrary | undefined, key: string, value: number): string =>
-  (library && libraries[library].formatValue?.(value, key)) ?? `${value}`;
+  (library && libraries[library].formatValue?.(value, key)) ?? formatPlainValue(value, key);
 
 export const spellSetting = (library: AdvisedLibrary | undefined, name: string, value: string): string =>
   (library && libraries[library].spell?.(name, value)) ?? `${name}=${value}`;

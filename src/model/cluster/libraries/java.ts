@@ -14,13 +14,30 @@ const ofGroup = {
   'max.poll.interval.ms': ['max.poll.interval.ms', 300_000],
 } as const;
 
+const settings = { producer: common, consumer: { ...common, ...ofGroup } };
+const consumerOfVersion2 = {
+  ...settings.consumer,
+  'session.timeout.ms': ['session.timeout.ms', 10_000],
+} as const;
+
 export const java: Library = {
   title: 'the Java client',
   software: /^apache-kafka-java$/,
-  settings: { producer: common, consumer: { ...common, ...ofGroup } },
+  settings,
   since: { 'socket.connection.setup.timeout.ms': '2.7', 'retry.backoff.max.ms': '3.7' },
   produceTimeoutKey: 'request.timeout.ms',
   isIdempotent: true,
+  earlier: [
+    {
+      before: '3.0',
+      settings: { ...settings, consumer: consumerOfVersion2 },
+      isIdempotent: false,
+      hasWeakAcks: true,
+    },
+    // 3.0.0 and 3.1.0 ignore their own default (KAFKA-13598).
+    { before: '3.2', settings, isIdempotent: false },
+  ],
+  ofUnknownVersion: { settings, isIdempotent: false },
   remedies: {
     'await-send': 'call get() on the result of each send() before the next poll() or commit',
     'commit-after-handling':

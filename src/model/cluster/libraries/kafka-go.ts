@@ -28,6 +28,11 @@ export const kafkaGo: Library = {
       'rebalance.timeout.ms': ['ReaderConfig.RebalanceTimeout', 30_000],
     },
   },
+  // Writer.WriteBackoffMax.
+  since: { 'retry.backoff.max.ms': '0.4.36' },
+  oldest: '0.4.36',
+  hasWeakAcks: true,
+  sendsOneAtATime: true,
   inferFetchTimeout: inferMaxWait,
   ignoresNewPartitions: true,
   recovery: {

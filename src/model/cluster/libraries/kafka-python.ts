@@ -9,6 +9,7 @@ const producer = {
   ...common,
   'delivery.timeout.ms': ['delivery_timeout_ms', 120_000],
   'transaction.timeout.ms': ['transaction_timeout_ms', 60_000],
+  'enable.idempotence': ['enable_idempotence', 0],
 } as const;
 const consumer = {
   ...common,
@@ -43,7 +44,7 @@ export const kafkaPython: Library = {
   produceTimeoutKey: 'request.timeout.ms',
   isIdempotent: true,
   recovery: { furtherWaits: 2, companions },
-  since: { 'delivery.timeout.ms': '2.2', 'transaction.timeout.ms': '2.2' },
+  since: { 'delivery.timeout.ms': '2.2', 'transaction.timeout.ms': '2.2', 'enable.idempotence': '2.2' },
   oldest: '2.0',
   earlier: [
     {
@@ -53,12 +54,14 @@ export const kafkaPython: Library = {
         consumer: consumerOfVersion2,
       },
       isIdempotent: false,
+      hasWeakAcks: true,
       recovery: { ...recoveryOfVersion2, expiresRecords: true },
     },
     {
       before: '3',
       settings: { producer, consumer: consumerOfVersion2 },
       isIdempotent: false,
+      hasWeakAcks: true,
       recovery: recoveryOfVersion2,
     },
   ],
@@ -69,6 +72,7 @@ export const kafkaPython: Library = {
       consumer: { ...consumerOfVersion2, 'session.timeout.ms': consumer['session.timeout.ms'] },
     },
     isIdempotent: false,
+    hasWeakAcks: true,
     hasUnknownRetries: true,
     recovery: { ...recoveryOfVersion2, furtherWaits: 2, expiresRecords: true },
   },

@@ -35,6 +35,8 @@ export const kafkajs: Library = {
   // Earlier versions do not enforce it by default.
   since: { 'request.timeout.ms': '2.0' },
   oldest: '2.0',
+  // Each send() retries on its own, whatever maxInFlightRequests is.
+  sendsOneAtATime: false,
   recovery: {
     furtherWaits: 3,
     // Its consumer keeps a dead coordinator until its retries are used up, and then restarts as a new member.

@@ -37,7 +37,6 @@ export type CompanionKey =
   | 'metadata.max.age.ms'
   | 'metadata.min.age.ms'
   | 'produce.timeout.ms'
-  | 'enable.idempotence'
   | 'enable.api.versions'
   | 'retries';
 
@@ -62,7 +61,7 @@ export interface Recovery {
   avoidFirstBroker?: string;
 }
 
-type Behavior = Pick<Library, 'settings' | 'recovery' | 'isIdempotent' | 'hasUnknownRetries'>;
+type Behavior = Pick<Library, 'settings' | 'recovery' | 'isIdempotent' | 'hasWeakAcks' | 'hasUnknownRetries'>;
 
 export interface Library {
   title: string;
@@ -78,7 +77,12 @@ export interface Library {
    * @returns that setting, in ms
    */
   inferFetchTimeout?(fetchWaitMs: number): number;
+  /** By default. */
   isIdempotent?: boolean;
+  /** By default, a producer that is not idempotent does not wait for all in-sync replicas. */
+  hasWeakAcks?: boolean;
+  /** Whether a producer always waits for a batch of a partition before it sends the next. Missing if a setting decides. */
+  sendsOneAtATime?: boolean;
   /** By default, an idempotent producer retries without a limit, and any other does not. */
   hasEndlessIdempotentRetries?: true;
   /** Its producers may by default retry without a limit, or not at all. */
@@ -114,8 +118,11 @@ export interface Library {
 
 export const isFlag = (key: string): boolean => key.startsWith('enable.');
 
+export const formatPlainValue = (value: number, key: string): string =>
+  `${isFlag(key) ? value === 1 : value}`;
+
 export function formatGoValue(value: number, key: string): string {
-  if (!key.endsWith('.ms')) return `${isFlag(key) ? value === 1 : value}`;
+  if (!key.endsWith('.ms')) return formatPlainValue(value, key);
   return value % 1_000 === 0 ? `${value / 1_000}*time.Second` : `${value}*time.Millisecond`;
 }
 

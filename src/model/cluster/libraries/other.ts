@@ -20,6 +20,7 @@ export const other: Library = {
       'fetch.max.wait.ms': ['the maximum wait of a fetch', 500],
     },
   },
+  hasWeakAcks: true,
   // A session that is short enough for this also suits a library that keeps its membership.
   recovery: { canLoseMembership: true },
   formatValue: (ms) => `${ms / 1_000} s`,

@@ -13,6 +13,7 @@ export const platformatic: Library = {
     producer: {
       ...common,
       retries: ['retries', 3],
+      'enable.idempotence': ['idempotent', 0],
       'transaction.timeout.ms': ['timeout', 5_000],
     },
     consumer: {
@@ -23,8 +24,9 @@ export const platformatic: Library = {
       'fetch.max.wait.ms': ['maxWaitTime', 5_000],
     },
   },
-  since: { 'request.timeout.ms': '1.27' },
-  oldest: '1.27',
+  since: { 'request.timeout.ms': '1.23' },
+  oldest: '1.23',
+  hasWeakAcks: true,
   hasEndlessIdempotentRetries: true,
   ignoresNewPartitions: true,
   recovery: {

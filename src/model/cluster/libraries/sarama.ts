@@ -20,6 +20,8 @@ export const sarama: Library = {
     producer: {
       ...common,
       retries: ['Producer.Retry.Max', 3],
+      'enable.idempotence': ['Producer.Idempotent', 0],
+      'max.in.flight.requests.per.connection': ['Net.MaxOpenRequests', 5],
       'retry.backoff.max.ms': ['Producer.Retry.Backoff', 100],
       'transaction.timeout.ms': ['Producer.Transaction.Timeout', 60_000],
     },
@@ -34,6 +36,7 @@ export const sarama: Library = {
   },
   since: { 'enable.api.versions': '1.30', 'transaction.timeout.ms': '1.37' },
   oldest: '1.37',
+  hasWeakAcks: true,
   // It has told a version since 1.30, but at first that of the team's own module.
   findOwnVersion: (told) => (compareVersions(told.replace(/^v/, ''), '1.30') >= 0 ? told : undefined),
   recovery: {

@@ -24,7 +24,7 @@ export const streams = {
     'start-at-earliest': 'check that auto.offset.reset and the reset policy in Consumed are earliest',
     'close-on-shutdown': 'call KafkaStreams.close() in a shutdown hook',
     'leave-group':
-      'let the CloseOptions of close() leave the group, because with the classic protocol a closed instance stays in it',
+      'a closed instance stays in its group with the classic protocol. Since 4.2, pass close() the CloseOptions with LEAVE_GROUP. In earlier versions, leaveGroup(true) works only with a group.instance.id, so lower session.timeout.ms instead',
     'commit-on-revoke': 'lower commit.interval.ms',
     'slow-handler': 'lower max.poll.records, or raise max.poll.interval.ms',
     'restart-consumer': 'use setStateListener() to exit when the state becomes ERROR',

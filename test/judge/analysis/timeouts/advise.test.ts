@@ -1,11 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTeam } from '../../../../src/entry/commands/timeout-team.ts';
-import type { Advice, Change } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import type { Advice } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import { advise, isMissed } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
 import { selectChanges } from '../../../../src/judge/analysis/timeouts/select-changes.ts';
+import { mayHaveTransactions } from '../../../../src/judge/analysis/timeouts/situation.ts';
+import { formatValue } from '../../../../src/model/cluster/libraries/index.ts';
 import { plainSyntax } from '../../../../src/reports/timeouts/lines.ts';
 import { formatAdvice } from '../../../../src/reports/timeouts/text.ts';
+import { soundTopics } from './known-setup.ts';
 
 const timeouts = [
   'broker:replica.lag.time.max.ms',
@@ -25,7 +29,6 @@ const timeouts = [
   'consumer:max.poll.interval.ms',
 ];
 const choices = [
-  'broker:min.insync.replicas=2',
   'producer:acks=1',
   'producer:enable.idempotence=false',
   'producer:retries=0',
@@ -43,6 +46,7 @@ const teams = fc.record({
   zones: fc.constantFrom(undefined, '3'),
   mode: fc.constantFrom('zk', 'kraft', 'kraft-combined'),
   pauseMs: fc.integer({ min: 100, max: 8_000 }),
+  hasSoundTopics: fc.constantFrom(true, true, false),
   maxOutageMs: fc.integer({ min: 8_000, max: 90_000 }),
   set: fc.array(
     fc.oneof(
@@ -55,15 +59,29 @@ const teams = fc.record({
 });
 type Team = typeof teams extends fc.Arbitrary<infer T> ? T : never;
 
-const resolve = ({ mode, pauseMs, ...flags }: Team): ReturnType<typeof readTeam>['team'] =>
-  readTeam({ ...flags, dir: [], mode: [mode], longestPause: pauseMs } as Parameters<typeof readTeam>[0], {
-    say: () => {},
-  }).team;
+const resolve = ({ mode, pauseMs, hasSoundTopics, ...flags }: Team): ReturnType<typeof readTeam>['team'] =>
+  readTeam(
+    {
+      ...flags,
+      set: [...flags.set, ...(hasSoundTopics ? soundTopics : [])],
+      dir: [],
+      mode: [mode],
+      longestPause: pauseMs,
+    } as Parameters<typeof readTeam>[0],
+    {
+      say: () => {},
+    },
+  ).team;
 const adviseTeam = (team: Team): Advice[] => advise(resolve(team), team.maxOutageMs);
 const listChanges = (team: Team): Change[] => adviseTeam(team).flatMap(({ changes }) => changes);
 const follow = (team: Team, changes = listChanges(team)): Team => ({
   ...team,
-  set: [...team.set, ...changes.map(({ role, name, value }) => `${role}:${name}=${value}`)],
+  set: [
+    ...team.set,
+    ...changes.map(
+      ({ role, library, key, name, value }) => `${role}:${name}=${formatValue(library, key, value)}`,
+    ),
+  ],
 });
 const print = (team: Team): string =>
   formatAdvice(adviseTeam(team), { maxOutageMs: team.maxOutageMs, syntax: plainSyntax, lacksReplicas: false })
@@ -96,30 +114,12 @@ test('the changes for one failure are enough for it, and push no other failure o
     }
   }));
 
-test('a change that weakens durability or order is announced before the first setting', () =>
+test('deliberate values are kept, and a shorter transaction timeout is announced before the first setting', () =>
   forAllTeams((team) => {
     const [introduction] = print(team).split(' Was ');
-    const has = (setting: string): boolean => team.set.includes(setting);
-    for (const { role, key, name, value, current } of listChanges(team)) {
-      const expectWarning = (word: string): void =>
-        expect(
-          introduction!
-            .split('Before you change ')
-            .filter((each) => each.split(':')[0]!.includes(name))
-            .join(),
-        ).toContain(word);
+    for (const { role, key, value, current } of listChanges(team)) {
       const isLower = value < current;
-      const retriesMore = isLower ? key === 'request.timeout.ms' : key === 'retries';
-      if (
-        role === 'producer' &&
-        retriesMore &&
-        (has('producer:enable.idempotence=false') || has('producer:acks=1'))
-      )
-        expectWarning('order');
-      if (isLower && key === 'replica.lag.time.max.ms' && !has('broker:min.insync.replicas=2'))
-        expectWarning('lost');
-      if (isLower && key === 'zookeeper.session.timeout.ms' && has('producer:acks=1')) expectWarning('lose');
-      if (isLower && key === 'transaction.timeout.ms') expectWarning('loses data');
+      if (isLower && key === 'transaction.timeout.ms') expect(introduction).toContain('loses data');
       if (isLower) expect([900_000, 3_600_000]).not.toContain(current);
       if (team.adviceFor === 'clients') expect(role).toMatch(/producer|consumer/);
     }
@@ -173,7 +173,7 @@ test('Kafka and the libraries accept the advice, and the sessions outlast a paus
         );
         return;
       }
-      if (resolve(team).transactions === 'none') return;
+      if (!mayHaveTransactions(adviseTeam(team)[0]!.situation)) return;
       const transaction = read(producer, 'transaction.timeout.ms', 60_000);
       expect(read(producer, 'socket.timeout.ms', 0) + 100).toBeLessThanOrEqual(transaction);
       expect(read(producer, 'message.timeout.ms', 0)).toBeLessThanOrEqual(transaction);

@@ -6,7 +6,14 @@ import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
 import { execute } from '../../../entry/commands/execute.ts';
 import { readProofCommand } from '../../../entry/commands/proof-command.ts';
 
-const team: Team = { mode: 'kraft', pauseMs: 2_000, clients: [], settings: {}, hasService: true };
+const team: Team = {
+  mode: 'kraft',
+  pauseMs: 2_000,
+  clients: [],
+  settings: {},
+  hasService: true,
+  hasSafeMinIsr: true,
+};
 
 function listValues(changed: Partial<Team>, maxOutageMs = 20_000): Record<string, number> {
   const changes = advise({ ...team, ...changed }, maxOutageMs).flatMap((each) => each.changes);
@@ -67,7 +74,7 @@ test.each([
 });
 
 test('kafkajs with its own client id gets a shorter fetch, and the brokers keep their session', () => {
-  const client = { clientId: 'billing', sessionMs: 30_000, fetchWaitMs: 5_000, acks: -1 };
+  const client = { clientId: 'billing', sessionMs: 30_000, fetchWaitMs: 5_000, acks: -1, isIdempotent: true };
   const values = listValues({ mode: 'kraft-combined', serviceClients: [client] }, 30_000);
   expect(values['consumer:the maximum wait of a fetch']).toBeLessThan(5_000);
   expect(values).not.toHaveProperty(['broker:broker.session.timeout.ms']);

@@ -9,6 +9,7 @@ import { execute } from '../../../entry/commands/execute.ts';
 import { readProofCommand } from '../../../entry/commands/proof-command.ts';
 import { adviceFolders, longestOutageMs, readDefaultOutagesMs } from '../../../findings/sections/timeouts.ts';
 import { readFolder } from '../../../findings/stored-runs.ts';
+import { soundTopicOptions, soundTopics } from './known-setup.ts';
 
 const estimate = (flags: Parameters<typeof readTeam>[0]): Outage[] =>
   advise(readTeam(flags, { say: () => {} }).team, 0)[0]!.outages;
@@ -17,10 +18,21 @@ describe.each(adviceFolders)('%s', (folder) => {
   const results = readFolder(folder);
   const { set = [], mode, run, command = '' } = results[0]!;
 
-  test('has the settings that are advised today, and passed', async () => {
+  test('has the timeouts that are advised today, and passed', async () => {
     const options = command.match(/--(mode|client|max-outage|longest-pause) \S+/g)!.join(' ');
-    const { stdout } = await execute(['recommend', ...options.split(' ')]);
-    expect(readProofCommand(stdout).filter((word) => word.includes('='))).toEqual(set);
+    // With a transaction timeout in its settings, a team gets advice for the crash in a transaction.
+    const transactions = 'producer:transaction.timeout.ms=60000';
+    const { stdout } = await execute([
+      'recommend',
+      ...options.split(' '),
+      ...soundTopicOptions,
+      '--set',
+      transactions,
+    ]);
+    const timeouts = readProofCommand(stdout).filter(
+      (word) => word.includes('.ms=') && word !== transactions,
+    );
+    expect(timeouts.sort()).toEqual(set);
     expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
   });
 
@@ -36,7 +48,7 @@ describe.each(adviceFolders)('%s', (folder) => {
 });
 
 test.each(['java', 'librdkafka'])('with its defaults, %s has no outage above its estimate', (client) => {
-  const outages = estimate({ dir: [], client });
+  const outages = estimate({ dir: [], client, set: ['producer:transaction.timeout.ms=60000'] });
   // The only service for librdkafka has transactions, so it can always crash inside one.
   const checked = outages.filter(
     ({ failure }) => client === 'java' || !failure.experiments.includes('consumer-crashes'),
@@ -102,7 +114,10 @@ describe('a transaction that waits twice for a silent broker', () => {
   });
 
   test('may expire if only that keeps the crash of a consumer within the limit', () => {
-    const { team } = readTeam({ dir: [], expect: 'exactly-once' }, { say: () => {} });
+    const { team } = readTeam(
+      { dir: [], expect: 'exactly-once', longestPause: 2_000, set: soundTopics },
+      { say: () => {} },
+    );
     const missed = advise(team, 15_000)[0]!.outages.filter(({ advisedMs }) => advisedMs > 15_000);
     expect(missed.map(({ failure }) => failure.id)).toEqual(['transaction-hang']);
   });

@@ -41,15 +41,13 @@ describe('kafka-python', () => {
   const listNames = ({ situation }: Advice): string[] =>
     listAdvisedSettings(situation).map(({ name }) => name);
 
-  test('2.0.2 gets retries that outlast the outage, and no name of 2.2', () => {
+  test('2.0.2 gets no name of 2.2, and no more retries, because it lacks idempotence', () => {
     const advice = adviseService('kafka-python', { clientId: 'kafka-python-2.0.2' });
-    const { retries, request_timeout_ms } = listValues(advice);
     expect(listNames(advice).filter((name) => newNames.includes(name))).toEqual([]);
-    expect(retries! * 100).toBeGreaterThan(estimateFailoverMs(advice.values, advice.situation));
-    expect(request_timeout_ms).toBeGreaterThan(estimateFailoverMs(advice.values, advice.situation));
-    expect(print(advice).match(/Not checked: [^.]+/g)).toEqual([
-      'Not checked: how long your service needs to work off its backlog',
-    ]);
+    expect(Object.keys(listValues(advice))).not.toContain('retries');
+    expect(print(advice)).toMatch(
+      /withholds a change of request_timeout_ms and retries, .* Use a library or a version/,
+    );
   });
 
   test('2.2 keeps its unlimited retries', () => {
@@ -126,7 +124,7 @@ test('transactions get the timeout that the library has for them, and none if it
 });
 
 test('the request timeout of an aiokafka producer outlasts the failover, because its records expire', () => {
-  const advice = adviseService('aiokafka');
+  const advice = adviseService('aiokafka', {});
   expect(listValues(advice).request_timeout_ms).toBeGreaterThan(
     estimateFailoverMs(advice.values, advice.situation),
   );
@@ -138,17 +136,54 @@ test.each<[ServiceLibrary, string, boolean]>([
   ['kafka-python', '2.2.7', true],
   ['kafka-python', '3.0.13', false],
 ])('a shorter request timeout of %s %s has a cost for rebalances: %s', (library, version, hasIt) => {
-  const { changes } = adviseService(library, { clientId: `${library}-${version}` });
+  const { changes } = adviseService(library, { clientId: `${library}-${version}`, isIdempotent: true });
   const { cost } = changes.find(({ role, key }) => role === 'consumer' && key === 'request.timeout.ms')!;
   expect(cost.includes('JoinGroup')).toBe(hasIt);
 });
 
-test('aiokafka gets the acks that idempotence requires', () => {
-  expect(listValues(adviseService('aiokafka', { acks: 1 }))).toMatchObject({
-    enable_idempotence: 1,
-    acks: -1,
-  });
+test.each<[ServiceLibrary, Record<string, number>]>([
+  ['aiokafka', { enable_idempotence: 1 }],
+  ['platformatic', { idempotent: 1 }],
+  ['sarama', { 'Producer.Idempotent': 1, 'Net.MaxOpenRequests': 1 }],
+])('%s gets idempotence only if it has acks=all', (library, safeguards) => {
+  expect(listValues(adviseService(library, {}))).toMatchObject(safeguards);
+  const withWeakAcks = adviseService(library, { acks: 1 });
+  expect(listValues(withWeakAcks)).not.toMatchObject(safeguards);
+  expect(print(withWeakAcks)).toContain('Idempotence prevents this, but needs acks=all.');
 });
+
+test.each([
+  ['2.8.2', 10_000, 'needs acks=all'],
+  ['3.0.0', 45_000, 'enable.idempotence=true'],
+])('the Java client %s has the defaults of its version', (version, sessionMs, text) => {
+  const serviceClients = [{ clientId: 'billing', software: 'apache-kafka-java', version }];
+  const advice = adviseService('java', undefined, { serviceClients });
+  expect(listAdvisedSettings(advice.situation)).toContainEqual(
+    expect.objectContaining({ name: 'session.timeout.ms', current: sessionMs }),
+  );
+  expect(print(advice)).toContain(text);
+});
+
+test.each([
+  ['1.22.0', false],
+  ['1.23.0', true],
+])('platformatic %s has requestTimeout: %s', (version, hasIt) => {
+  const { situation } = adviseService('platformatic', { software: 'platformatic-kafka', version });
+  expect(listAdvisedSettings(situation).some(({ name }) => name === 'requestTimeout')).toBe(hasIt);
+});
+
+test('a change of WriteBackoffMax names the first version of kafka-go that has it', () => {
+  const settings = { producer: { 'retry.backoff.max.ms': '3000' } };
+  const team: Team = { mode: 'kraft', pauseMs: 2_000, clients: [], settings, hasService: true };
+  expect(print(advise({ ...team, serviceClient: 'kafka-go' }, 1_000)[0]!)).toMatch(
+    /work in 0\.4\.36 and later.*WriteBackoffMax=/,
+  );
+});
+
+test('Kafka Streams before 4.2 is not told to leave its group without a static id', () =>
+  expect(spellInLibrary(['leave-group'], 'streams').join()).toMatch(
+    /Since 4\.2, .* only with a group\.instance\.id/,
+  ));
 
 test.each(['close-on-shutdown', 'commit-on-revoke'] as const)(
   'the remedy %s closes franz-go in a way that blocked rebalances cannot hang',

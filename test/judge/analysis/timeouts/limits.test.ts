@@ -13,8 +13,16 @@ import { execute } from '../../../entry/commands/execute.ts';
 import { readFolder } from '../../../findings/stored-runs.ts';
 import { enterProject } from '../../../jobs/config/project/in-project.ts';
 import { diagnoseRuns } from '../../diagnosis/diagnose-runs.ts';
+import { soundTopicOptions } from './known-setup.ts';
 
-const team: Team = { mode: 'kraft', pauseMs: 2_000, clients: ['java'], settings: {}, transactions: 'none' };
+const team: Team = {
+  mode: 'kraft',
+  pauseMs: 2_000,
+  clients: ['java'],
+  settings: {},
+  transactions: 'none',
+  hasSafeMinIsr: true,
+};
 const hang = readFolder('essentials').find(({ experiment }) => experiment === 'broker-hangs')!.run!;
 const withObjectives = (changed: Partial<Objectives>): Run => ({
   ...hang,
@@ -91,7 +99,9 @@ describe('providers', () => {
     const ask = async (...more: string[]): Promise<string> =>
       (await execute(['recommend', '--max-outage', '30s', '--client-config', 'clients', ...more])).stdout;
     expect(await ask()).not.toMatch(/--advice-for\s+all|Not checked: whether Amazon MSK allows/);
-    expect(await ask('--advice-for', 'all')).toMatch(/^Change .*\nNot checked: whether Amazon MSK allows/m);
+    expect(await ask('--advice-for', 'all', '--longest-pause', '2s', ...soundTopicOptions)).toMatch(
+      /^Change .*\nNot checked: whether Amazon MSK allows/m,
+    );
   });
 
   test('the changes of a night, which its patch gets, respect them too', () => {
@@ -123,7 +133,12 @@ describe('acceptances', () => {
     enterProject({
       'kafka-chaos.yaml': `max-outage: 20s\naccept: { all: { max-outage: 3m, of: [${parties}], why: batch } }`,
     });
-    const { status, stdout } = await execute(['recommend', '--expect', 'at-least-once']);
+    const { status, stdout } = await execute([
+      'recommend',
+      '--expect',
+      'at-least-once',
+      ...soundTopicOptions,
+    ]);
     const names: string[] = stdout.match(/(?<=^ {2})[a-z.]+(?==\d+$)/gm) ?? [];
     expect(status).toBe(0);
     expect([...changed, ...kept].filter((name) => names.includes(name))).toEqual(changed);

@@ -96,6 +96,7 @@ function generateSituation(
         ),
         clients: [],
         hasService: true,
+        hasSafeMinIsr: true,
         hasClientFile: ofClients.length > 0,
         serviceClient: library,
       };

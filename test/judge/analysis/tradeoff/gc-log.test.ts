@@ -65,7 +65,7 @@ test.each([
 
 test('reads a log as PowerShell saves it', () => {
   const file = write(Buffer.from(`\ufeff${young}\r\n${full}\r\n`, 'utf16le'));
-  expect(readLongestPause([file])).toEqual({ ms: 4_200, file, pauses: 2, files: 1, skipped: [] });
+  expect(readLongestPause([file])).toEqual({ ms: 4_200, file, pauses: 2, files: 1 });
 });
 
 test("reads the rotated logs in a folder and below, and not the broker's other logs", () => {
@@ -74,7 +74,7 @@ test("reads the rotated logs in a folder and below, and not the broker's other l
   write(full.replace('4200', '9999'), 'server.log');
   mkdirSync(join(folder, 'broker-2'));
   const rotated = write(full, 'broker-2/kafkaServer-gc.log.1');
-  expect(readLongestPause([folder])).toEqual({ ms: 4_200, file: rotated, pauses: 2, files: 2, skipped: [] });
+  expect(readLongestPause([folder])).toEqual({ ms: 4_200, file: rotated, pauses: 2, files: 2 });
 });
 
 test.each([
@@ -88,22 +88,23 @@ test.each([
 ])('reads a log in a folder with %s', (_, content) => {
   write(young);
   const file = write(content, 'kafkaServer-gc.log.1');
-  expect(readLongestPause([folder])).toMatchObject({ ms: 4_200, file, files: 2, skipped: [] });
+  expect(readLongestPause([folder])).toMatchObject({ ms: 4_200, file, files: 2 });
 });
 
-test('names each file of a folder in which it recognized nothing', () => {
+test('refuses a folder with a log that it cannot read, because the longest pause could be there', () => {
   write(young);
   const other = write('<gc-end durationms="4200" />', 'gc.1.xml');
   const cut = write(gzipSync(full).subarray(0, 40), 'gc.2.gz');
   const packed = write('BZh91AY', 'gc.3.bz2');
-  expect(readLongestPause([folder])).toMatchObject({
-    files: 1,
-    skipped: [
-      `${other}: no GC pauses found`,
-      `${cut}: the archive is corrupt or incomplete`,
-      `${packed}: this is an archive; unpack it first`,
-    ],
-  });
+  expect(() => readLongestPause([folder])).toThrow(
+    `${other}: no GC pauses found; ${cut}: the archive is corrupt or incomplete; ${packed}: this is an archive; unpack it first`,
+  );
+});
+
+test('reads a folder with the log of a JVM that has not collected anything yet', () => {
+  write(young);
+  write('[2026-03-02T10:00:00.004+0000][gc] Using G1', 'kafkaServer-gc.log.0');
+  expect(readLongestPause([folder])).toMatchObject({ files: 2, pauses: 1 });
 });
 
 test('refuses a file without a pause, which would look like a broker that never pauses', () => {

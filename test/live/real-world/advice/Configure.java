@@ -106,8 +106,8 @@ public final class Configure {
 
   static String format(Map<String, ?> values) {
     return values.entrySet().stream()
-        .filter(each -> each.getValue() instanceof Number)
-        .map(each -> each.getKey() + "=" + each.getValue())
+        .filter(each -> each.getValue() instanceof Number || each.getValue() instanceof Boolean)
+        .map(each -> each.getKey() + "=" + (each.getValue() instanceof Boolean flag ? (flag ? 1 : 0) : each.getValue()))
         .collect(Collectors.joining(" "));
   }
 }

@@ -14,7 +14,7 @@ export interface Configuration {
 
 export interface Answer {
   refusal?: string;
-  /** The numeric settings that Kafka knows, with the values that take effect. */
+  /** The numbers and flags (0 or 1) that Kafka knows, with the values that take effect. */
   values: Readonly<Record<string, number>>;
 }
 

@@ -1,5 +1,6 @@
 /** The configurations that a team has after it has applied some changes. */
-import type { Change } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
+import { formatValue } from '../../../../src/model/cluster/libraries/index.ts';
 import { mergeSettings, type Settings } from '../../../../src/model/cluster/settings.ts';
 import type { GeneratedSituation } from '../../../judge/analysis/timeouts/situations.ts';
 import type { Configuration } from './ask-kafka.ts';
@@ -16,7 +17,7 @@ export function applyChanges(situation: GeneratedSituation, changes: readonly Ch
     isOfStreams ? 'ofStreams' : 'ofRoles',
   );
   const settings = ofRoles
-    .map(({ role, name, value }) => ({ [role]: { [name]: `${value}` } }))
+    .map(({ role, library, key, name, value }) => ({ [role]: { [name]: formatValue(library, key, value) } }))
     .reduce<Settings>(mergeSettings, team.settings);
   const nodes = configureNodes(situation, settings);
   if (library !== 'java' && library !== 'spring') return nodes;

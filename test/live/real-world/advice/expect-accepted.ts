@@ -1,6 +1,7 @@
 /** Checks advice on timeouts with the configuration classes of a Kafka release. */
 import { expect } from 'vitest';
-import { advise, type Change, mergeLibraries } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import { advise, mergeLibraries } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
 import {
   selectChanges,
   selectServiceChanges,
