@@ -7,7 +7,7 @@ import { EnvironmentError } from '../base/errors.ts';
 import {
   explainEarlyReturn,
   proveServing,
-  requireRunning,
+  requireRestartable,
   sigkillExitCode,
 } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
@@ -19,7 +19,7 @@ export const kill = nodeFault({
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {
     const { processes } = cluster;
-    const { pid, startedAt } = await requireRunning(cluster, node, 'killed');
+    const { pid, startedAt } = await requireRestartable(cluster, node, 'killed');
     return {
       effect: `${node.name} was killed`,
       apply: () => processes.signal(node, 'SIGKILL'),

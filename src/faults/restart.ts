@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { RefusedError } from '../model/cluster/abilities/processes.ts';
-import { forceRestart, proveServing, requireRunning } from '../model/cluster/process-life.ts';
+import { forceRestart, proveServing, requireRestartable } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const restart = nodeFault({
@@ -22,7 +22,7 @@ export const restart = nodeFault({
   }),
   async damage({ cluster, signal }, node, { by, withinMs }) {
     const { processes } = cluster;
-    const before = await requireRunning(cluster, node, 'restarted');
+    const before = await requireRestartable(cluster, node, 'restarted');
     let wasSignalled = false;
     return {
       effect: `${node.name} is ready again after its restart`,

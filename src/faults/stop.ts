@@ -9,7 +9,7 @@ import {
   explainEarlyReturn,
   forceRestart,
   proveServing,
-  requireRunning,
+  requireRestartable,
   sigkillExitCode,
 } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
@@ -22,7 +22,7 @@ export const stop = nodeFault({
     withinMs: z.int().positive().default(180_000).describe('maximum duration of the shutdown, in ms'),
   }),
   async damage({ cluster }, node, { withinMs }) {
-    const { pid, startedAt } = await requireRunning(cluster, node, 'stopped');
+    const { pid, startedAt } = await requireRestartable(cluster, node, 'stopped');
     const startMs = performance.now();
     let wasSignalled = false;
     return {

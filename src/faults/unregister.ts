@@ -11,7 +11,7 @@ import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../base/errors.ts';
 import { registeredBrokers, unregisterBroker } from '../kafka/requests/administration.ts';
 import { ifPossible } from '../kafka/requests/request.ts';
-import { forceRestart, proveServing } from '../model/cluster/process-life.ts';
+import { forceRestart, proveServing, requireRestartable } from '../model/cluster/process-life.ts';
 import { nodeFault } from './damage.ts';
 
 export const unregister = nodeFault({
@@ -31,7 +31,7 @@ export const unregister = nodeFault({
     if (!(await registeredBrokers(admin)).includes(node.id)) {
       throw new EnvironmentError(`${node.name} cannot be unregistered: it is not registered`);
     }
-    const { pid } = await cluster.processes.state(node);
+    const { pid } = await requireRestartable(cluster, node, 'unregistered');
     const repair = { node: node.name, do: 'register' } as const;
     let wasRequested = false;
     return {

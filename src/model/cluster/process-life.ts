@@ -35,6 +35,20 @@ export async function requireRunning(
 }
 
 /**
+ * Like `requireRunning`, for a fault that ends the process, or whose healing does.
+ * @throws EnvironmentError also if the node would stay down after the fault
+ */
+export async function requireRestartable(
+  cluster: ClusterWith<'processes'>,
+  node: Node,
+  action: string,
+): Promise<ProcessState> {
+  const state = await requireRunning(cluster, node, action);
+  if (state.restartObstacle === undefined) return state;
+  throw new EnvironmentError(`${node.name} cannot be ${action}: ${state.restartObstacle}`);
+}
+
+/**
  * Whether a supervisor such as systemd has restarted a process that was seen dead.
  * @param startedAt of the process that has ended
  * @returns the reason why the node did not stay down; undefined if it did

@@ -16,6 +16,7 @@ import type { Node, Topology } from '../../../model/cluster/topology.ts';
 import type { HeldRules } from '../../docker/packets.ts';
 import { getProxyPort } from '../link-rules.ts';
 import type { NodeNetworks } from '../node-networks.ts';
+import { explainBackOff } from './back-off.ts';
 import { type ContainerStatus, findStatus, type Pod, type Termination } from './pod.ts';
 import type { PodContext } from './pod-context.ts';
 import type { PodPausing } from './pod-pausing.ts';
@@ -89,6 +90,7 @@ export function controlPodProcesses(
     absences.get(node.name)?.end ?? {
       ...readProcessState(readStatus(node.name)),
       paused: pausing.isPaused(node),
+      restartObstacle: explainBackOff(findPod(node.name)?.metadata.uid ?? '', readStatus(node.name)),
     };
   const keepDown = (node: string) =>
     networks.holdRules(node, refuseKafka(topology, node)).catch((error: Error) => {

@@ -44,6 +44,7 @@ export interface ContainerStatus {
   name: string;
   state: ContainerState;
   lastState?: ContainerState;
+  restartCount?: number;
 }
 
 interface ContainerState {

@@ -17,6 +17,8 @@ export interface ProcessState {
   oomKilled?: boolean;
   /** The driver cannot see the process, and has pinged its port once. A ping can get lost. */
   isFromPing?: true;
+  /** Why the process would not start again in time if it ended now. */
+  restartObstacle?: string | undefined;
 }
 
 /** The driver certainly did nothing. After any other error, a request may have been executed. */

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { topologyOf } from '../../../../src/drivers/attached/cluster-file.ts';
 import type { ContainerStatus } from '../../../../src/drivers/attached/kubernetes/pod.ts';
 import { controlPodProcesses } from '../../../../src/drivers/attached/kubernetes/pod-processes.ts';
+import { findFault } from '../../../../src/faults/index.ts';
 import { NotRunningError, type ProcessChange } from '../../../../src/model/cluster/abilities/processes.ts';
 import { getSteadyMs } from '../../../../src/model/cluster/steady-time.ts';
 import { combinedFile } from '../../../entry/commands/combined-file.ts';
@@ -140,4 +141,41 @@ test('a node that runs out of memory after its fault was healed ends the run', a
   expect(failures).toEqual([]);
   await report({ state: { terminated: { ...killed.terminated, startedAt: 'second', reason: 'OOMKilled' } } });
   expect(failures).toEqual(['node-1 exceeded the memory limit of its container (OOMKilled)']);
+});
+
+/** The status of a container that has run for `minutes`, after a process that ran for `earlierMinutes`. */
+function afterRestarts(restartCount: number, minutes: number, earlierMinutes = 1) {
+  const ago = (minutes: number) => new Date(Date.now() - minutes * 60_000).toISOString();
+  const terminated = { exitCode: 137, startedAt: ago(minutes + earlierMinutes), finishedAt: ago(minutes) };
+  return { restartCount, state: { running: { startedAt: ago(minutes) } }, lastState: { terminated } };
+}
+
+test.each(['kill', 'stop', 'restart'])(
+  '%s spares a pod that would wait minutes for its restart',
+  async (kind) => {
+    const { processes, report } = setUp(['network']);
+    await report(afterRestarts(5, 3), 0);
+    const signal = vi.spyOn(processes, 'signal');
+    const context = { cluster: { processes, downtime: true }, signal: new AbortController().signal };
+    await expect(findFault(kind).inject(context as never, [node] as never, {})).rejects.toThrow(
+      /restarted 5 times, .* try again in 7 min/,
+    );
+    expect(signal).not.toHaveBeenCalled();
+  },
+);
+
+test.each([
+  { ofPod: 'four restarts', before: [4, 1], lastAllowed: 4 },
+  { ofPod: 'ten calm minutes', before: [20, 11], lastAllowed: 24 },
+  { ofPod: 'one restart after ten calm minutes', before: [20, 1, 11], lastAllowed: 23 },
+])('only restarts in a row count: $ofPod', async ({ ofPod, before, lastAllowed }) => {
+  const { processes, report, pod } = setUp([]);
+  pod.metadata.uid = ofPod;
+  const findObstacle = async (...status: number[]) => {
+    await report(afterRestarts(...(status as [number, number])));
+    return (await processes.state(node)).restartObstacle;
+  };
+  expect(await findObstacle(...before)).toBeUndefined();
+  expect(await findObstacle(lastAllowed, 1)).toBeUndefined();
+  expect(await findObstacle(lastAllowed + 1, 1)).toContain('CrashLoopBackOff');
 });
