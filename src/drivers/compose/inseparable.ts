@@ -1,18 +1,9 @@
 /** Finds the services that depend on the team's machine, and so cannot work in an isolated copy. */
-import { existsSync } from 'node:fs';
-import { join, posix } from 'node:path';
-import { joinWithAnd } from '../../base/text/words.ts';
+import { formatCount, joinWithAnd } from '../../base/text/words.ts';
 import { getAddress, type ProjectKafka } from './brokers.ts';
 import { listKafkaAddresses } from './kafka-addresses.ts';
-import {
-  type ComposeModel,
-  type ComposeService,
-  listExtraHosts,
-  type Mount,
-  machineNames,
-  unescapeDollars,
-} from './model.ts';
-import { classifyMount, type Folders } from './mounts.ts';
+import { type ComposeModel, type ComposeService, listExtraHosts, type Mount, machineNames } from './model.ts';
+import { classifyMount, copyLimits, type Folders } from './mounts.ts';
 import { listPublishedPorts } from './published-ports.ts';
 import { findAddresses, listOfNames, listSettings } from './settings.ts';
 
@@ -60,32 +51,17 @@ export function explainInseparable(
   return explainHostUse(service, model, kafka);
 }
 
-/** A folder that is mounted instead of copied must have nothing that a copy would leave out. */
-export function explainUnsafeFolder(
-  { volumes = [] }: ComposeService,
-  folders: Folders,
-): Obstacle | undefined {
-  for (const mount of volumes.filter((each) => classifyMount(each) === 'folder')) {
-    const { entries, omitted } = folders.get(mount.source!)!;
-    if (entries !== undefined) continue;
-    const start = `mounts ${mount.source}, which is too large to copy`;
-    if (omitted.length > 0)
-      return { reason: `${start}, and contains ${omitted[0]}`, override: emptyMounts([mount]) };
-    // The engine cannot create a mount point in a read-only folder.
-    const isIn = (inner: Mount, outer: Mount): boolean =>
-      inner !== outer && inner.target.startsWith(posix.join(outer.target, '/'));
-    const missing = volumes
-      .filter((each) => isIn(each, mount))
-      .filter((each, _, nested) => !nested.some((other) => isIn(each, other)))
-      .map(({ target }) => unescapeDollars(join(mount.source!, target.slice(mount.target.length))))
-      .filter((path) => !existsSync(path));
-    if (missing.length > 0)
-      return {
-        reason: `${start}, and lacks a path for another mount`,
-        remedy: `create ${missing.join(', ')}`,
-      };
-  }
-  return undefined;
+/** Mounted instead of copied, a folder would expose every socket that is created in it. */
+export function explainLargeFolder({ volumes = [] }: ComposeService, folders: Folders): Obstacle | undefined {
+  const large = volumes.find(
+    (each) => classifyMount(each) === 'folder' && folders.get(each.source!)!.entries === undefined,
+  );
+  return (
+    large && {
+      reason: `mounts ${large.source}, which is too large to copy (over ${formatCount(copyLimits.entries)} entries or ${copyLimits.bytes / 1e9} GB)`,
+      remedy: 'mount only the subfolders that it needs, or put the files into its image',
+    }
+  );
 }
 
 /** Compose mounts the files of configs and secrets. */

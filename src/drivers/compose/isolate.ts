@@ -25,7 +25,7 @@ const barriers = {
     dns: ['127.0.0.1'],
     hosts: [],
   },
-  // Its DNS server needs that address, so only the names of the machine can be taken away.
+  // Its DNS server needs that address. Rootless, the bridge is not in the network of the machine.
   podman: { network: {}, dns: [], hosts: machineNames.map((name) => `${name}:127.0.0.1`) },
 };
 
@@ -108,14 +108,14 @@ const nameImage = (name: string, { build }: ComposeService): string =>
 export const nameFolderVolume = (source: string): string => `folder-${hash(source)}`;
 export const isFolderVolume = (volume: string): boolean => /^folder-[\da-f]{12}$/.test(volume);
 
-/** A folder becomes a volume, which the same services share. What is not copied is read-only. */
+/** A folder becomes a volume, which the same services share. A single file is read-only. */
 function isolateMount(mount: Mount, folders: Folders, isPrivate: boolean): Mount {
   const { type, source = '', target, read_only = false } = mount;
   const kind = classifyMount(mount);
   if (kind === 'own') return mount;
   if (isCopied(mount, folders))
     return { type: 'volume', source: nameFolderVolume(source), target, read_only, volume: { nocopy: true } };
-  if (kind === 'file' || kind === 'folder') return { type, source, target, read_only: true };
+  if (kind === 'file') return { type, source, target, read_only: true };
   if (isPrivate) return { type: 'volume', target };
   return { type: 'volume', source: `data-${hash(source)}`, target, read_only };
 }

@@ -16,8 +16,8 @@ const logFolder = /\/logs?(\/|$)/;
 const systemPath = /\.sock$|^(\/var)?(\/run(\/.*)?|\/?)$|^\/(proc|sys)(\/|$)|^\/dev$/;
 const harmlessDevice = /^\/dev\/(null|zero|u?random)$/;
 
-/** A folder is copied for each run, which should take seconds. */
-const copyLimits = { entries: 20_000, bytes: 200e6 };
+/** A folder is copied for each run. A source tree with its dependencies must fit. */
+export const copyLimits = { entries: 200_000, bytes: 1e9 };
 
 export interface Folder {
   /** Its files, folders and links, by relative path. Undefined if it is too large to be copied. */
@@ -80,14 +80,12 @@ export async function scanFolder(source: string, signal: AbortSignal): Promise<F
     const path = join(root, name);
     const kind = describeUncopyable(path, stats);
     if (kind !== undefined) return void omitted.push(`the ${kind} ${shortenPath(path)}`);
-    if (isSmall()) entries.push(name);
+    entries.push(name);
     if (stats.isFile()) bytes += stats.size;
     if (!stats.isDirectory()) return;
     signal.throwIfAborted();
-    for (const child of await readdir(path, { withFileTypes: true })) {
-      if (child.isFile() && !isSmall()) continue;
-      await visit(join(name, child.name), lstatSync(join(path, child.name), { throwIfNoEntry: false }));
-    }
+    for (const child of await readdir(path))
+      if (isSmall()) await visit(join(name, child), lstatSync(join(path, child), { throwIfNoEntry: false }));
   };
   await visit('.', statSync(root));
   return { entries: isSmall() ? entries : undefined, omitted };

@@ -12,7 +12,7 @@ import { type Choice, chooseServices } from './choose.ts';
 import { readComposeFile, runCompose } from './command.ts';
 import { nameFiles } from './files.ts';
 import { holdPorts } from './hold-ports.ts';
-import { explainInseparable, explainUnsafeFolder, type Obstacle } from './inseparable.ts';
+import { explainInseparable, explainLargeFolder, type Obstacle } from './inseparable.ts';
 import { isolateProject } from './isolate.ts';
 import { type ComposeModel, type ComposeService, listHostNames, unescapeDollars } from './model.ts';
 import { type Folder, type Folders, listEmptiedMounts, listFolders, scanFolder } from './mounts.ts';
@@ -115,7 +115,7 @@ export async function selectServices(
     const obstacle = explainInseparable(own, model, kafka);
     for (const source of obstacle === undefined ? listFolders(own) : [])
       if (!scanned.has(source)) scanned.set(source, await scanFolder(source, signal));
-    return obstacle ?? explainUnsafeFolder(own, scanned);
+    return obstacle ?? explainLargeFolder(own, scanned);
   };
   const choice = await chooseServices(
     { ...model, services: Object.fromEntries(services) },
@@ -201,9 +201,6 @@ function* describeOmissions(services: [string, ComposeService][], folders: Folde
     if (omitted.length > 0)
       yield `to keep the test isolated, ${name} starts without ${shortenList(omitted.join(', '), 5)}`;
   }
-  for (const [source, { entries }] of folders)
-    if (entries === undefined)
-      yield `${source} is too large to copy, so it is mounted read-only; not checked: sockets that are created there during a run`;
 }
 
 /**

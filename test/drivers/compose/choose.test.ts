@@ -1,4 +1,3 @@
-import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { isolateProject } from '../../../src/drivers/compose/isolate.ts';
@@ -82,13 +81,6 @@ test('services share their folders, but not the tag of a build', async () => {
   const shared = Object.keys(copy.volumes!).map((source) => ({ type: 'volume', source, read_only: false }));
   expect(copy.services).toMatchObject({ app: { volumes: shared }, twin: { volumes: shared } });
   expect(copy.services.app!.image).not.toBe(copy.services.twin!.image);
-});
-
-test('a folder that is too large to copy must have its mount points', async () => {
-  const folder = createFolder({ large: '' });
-  truncateSync(join(folder, 'large'), 1e9);
-  const volumes = [bind(folder, '/app'), { type: 'volume', target: '/app/modules' }];
-  await expect(plan({ app: { volumes } })).rejects.toThrow(`create ${folder}/modules`);
 });
 
 test.each<[string, ComposeService, Services?]>([

@@ -198,21 +198,20 @@ test('a mounted folder is copied without its sockets', async () => {
   expect(leftOut).toEqual([expect.stringContaining(socket)]);
 });
 
-test('a socket is refused behind a link, as a secret, and in a folder that is too large to copy', async () => {
+test('a socket is refused behind a link, and as a secret', async () => {
   const { folder, socket } = await createFolderWithSocket();
   await expect(copyApp({ volumes: [bind(join(folder, 'link'), '/db')] })).rejects.toThrow('app mounts');
   const secrets = { db: { file: socket } };
   await expect(plan({ app: { secrets: [{ source: 'db' }] } }, {}, { secrets })).rejects.toThrow(socket);
-  truncateSync(join(folder, 'db/notes'), 1e9);
-  await expect(copyApp({ volumes: [bind(folder, '/app')] })).rejects.toThrow(socket);
 });
 
-test('a large folder without sockets is mounted, and later sockets are not checked', async () => {
+test('a folder that is too large to copy is never mounted instead', async () => {
   const folder = createFolder({ model: '' });
-  truncateSync(join(folder, 'model'), 1e9);
-  const { app, leftOut } = await copyApp({ volumes: [bind(folder, '/app')] });
-  expect(app.volumes).toEqual([{ ...bind(folder, '/app'), read_only: true }]);
-  expect(leftOut).toEqual([expect.stringContaining('not checked')]);
+  const volumes = [bind(folder, '/app')];
+  truncateSync(join(folder, 'model'), 5e8);
+  expect((await copyApp({ volumes })).app.volumes).toMatchObject([{ type: 'volume' }]);
+  truncateSync(join(folder, 'model'), 2e9);
+  await expect(copyApp({ volumes })).rejects.toThrow(/too large to copy.*mount only the subfolders/s);
 });
 
 test('a dependency is another service of the project, given by its name or its URL', async () => {

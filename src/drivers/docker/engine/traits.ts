@@ -1,6 +1,7 @@
 /** How engines differ. */
 import { availableParallelism, hostname } from 'node:os';
 import type Docker from 'dockerode';
+import { UsageError } from '../../../base/errors.ts';
 import type { MissingAbilities } from '../../../model/cluster/abilities/index.ts';
 
 /** Podman sends the event `die` too, but its filters call it `died`. */
@@ -9,6 +10,17 @@ export const exitEvents = ['die', 'died'];
 export async function isPodman(docker: Docker): Promise<boolean> {
   // Only Podman has this field.
   return 'BuildahVersion' in (await readInfo(docker));
+}
+
+/**
+ * Podman gives even an internal network a gateway address. As root, that is an address of the machine.
+ * @throws UsageError if a container in an internal network could connect to the machine
+ */
+export async function requireClosedNetworks(docker: Docker): Promise<void> {
+  if ((await isPodman(docker)) && !(await readInfo(docker)).Rootless)
+    throw new UsageError(
+      'Podman as root cannot keep the containers of a Compose project from connecting to your machine; use Docker or rootless Podman',
+    );
 }
 
 export async function findMissingAbilities(docker: Docker): Promise<MissingAbilities> {
@@ -44,6 +56,8 @@ interface EngineInfo {
   CgroupDriver: string;
   CpuCfsQuota: boolean;
   MemoryLimit: boolean;
+  /** Only on Podman. */
+  Rootless?: boolean;
 }
 
 const infos = new WeakMap<Docker, Promise<EngineInfo>>();

@@ -2,7 +2,7 @@
 import { lstat, readFile, readlink } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type Docker from 'dockerode';
-import { type Pack, pack } from 'tar-stream';
+import { type Header, pack } from 'tar-stream';
 import { nameFolderVolume } from '../../compose/isolate.ts';
 import { unescapeDollars } from '../../compose/model.ts';
 import type { Folders } from '../../compose/mounts.ts';
@@ -27,28 +27,40 @@ export async function copyFolders(
     });
     try {
       const archive = pack();
-      for (const name of entries) await addEntry(archive, `${unescapeDollars(source)}/${name}`, name);
-      archive.finalize();
-      await container.putArchive(Readable.from(archive), { path: '/copy' });
+      const fill = async (): Promise<void> => {
+        for (const name of entries) {
+          const entry = await readEntry(`${unescapeDollars(source)}/${name}`, name);
+          // Waits for the engine, so that the folder is never in memory as a whole.
+          if (entry) await new Promise((resolve) => archive.entry(entry.header, entry.content, resolve));
+        }
+      };
+      // Also after an error, because the engine holds the container until the archive ends.
+      const filled = fill().finally(() => archive.finalize());
+      await Promise.all([container.putArchive(Readable.from(archive), { path: '/copy' }), filled]);
     } finally {
       await container.remove();
     }
   }
 }
 
-async function addEntry(archive: Pack, path: string, name: string): Promise<void> {
+async function readEntry(
+  path: string,
+  name: string,
+): Promise<{ header: Partial<Header> & { name: string }; content: Buffer } | undefined> {
   try {
     const stats = await lstat(path);
     const { uid, gid, mtime } = stats;
     // In the virtual machine of a Mac or of Windows, every user of a container can read a mounted file.
     const forOthers = process.platform === 'linux' ? 0 : (stats.mode & 0o500) >> 6;
     const header = { name, uid, gid, mtime, mode: stats.mode | forOthers };
-    if (stats.isFile()) archive.entry(header, await readFile(path));
-    else if (stats.isDirectory()) archive.entry({ ...header, type: 'directory' });
-    else if (stats.isSymbolicLink())
-      archive.entry({ ...header, type: 'symlink', linkname: await readlink(path) });
+    const content = Buffer.alloc(0);
+    if (stats.isFile()) return { header, content: await readFile(path) };
+    if (stats.isDirectory()) return { header: { ...header, type: 'directory' }, content };
+    if (stats.isSymbolicLink())
+      return { header: { ...header, type: 'symlink', linkname: await readlink(path) }, content };
   } catch (error) {
     // Editors and builds delete files at any time.
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }
+  return undefined;
 }

@@ -15,7 +15,7 @@ import { planProject } from '../../compose/plan.ts';
 import { listUsers } from '../../compose/settings.ts';
 import { containerName } from '../container.ts';
 import { ownerLabels } from '../engine/ownership.ts';
-import { isPodman } from '../engine/traits.ts';
+import { isPodman, requireClosedNetworks } from '../engine/traits.ts';
 import { holdRulesInContainers } from '../packets.ts';
 import { type BackendContext, controlBackend } from './backend.ts';
 import { copyFolders } from './copy-folders.ts';
@@ -30,8 +30,6 @@ import { readContainerUsage } from './usage.ts';
 
 /** All runs of a command test the same images. */
 const builtFiles = new Set<string>();
-const podmanGap =
-  'not checked: whether a container connects to your machine at the gateway address of its network; Podman cannot prevent that, but Docker can';
 
 export async function startProject(
   docker: Docker,
@@ -39,6 +37,7 @@ export async function startProject(
   request: ProjectRequest,
   observer: ProjectObserver,
 ): Promise<RunningProject> {
+  await requireClosedNetworks(docker);
   // Beside a command, no container has the name of the service.
   const { service = '', store } = request;
   const file = nameFiles(request.file);
@@ -56,7 +55,6 @@ export async function startProject(
   const closing = new AbortController();
   const signal = AbortSignal.any([observer.signal, closing.signal]);
   if (!builtFiles.has(file)) {
-    if (engine === 'podman') observer.say(podmanGap);
     for (const line of [...leftOut, `preparing the images of ${file}`]) observer.say(line);
     await runCompose(copy, ['build'], signal);
     builtFiles.add(file);
