@@ -42,6 +42,7 @@ export const reconfigure = defineFault({
     .refine(({ topic, brokers }) => Object.keys({ ...topic, ...brokers }).length > 0, {
       error: 'needs at least one setting in "topic" or "brokers"',
     }),
+  needsFor: ({ brokers }) => (brokers ? ['watchdog'] : []),
   explainHarm: ({ brokers }) => brokers && 'it changes the configuration of all brokers',
   sparesService: (parameters) => !('brokers' in parameters),
   async inject({ cluster, admin, topic, signal }, _, parameters) {

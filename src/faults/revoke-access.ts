@@ -19,7 +19,7 @@ export const revokeAccess = defineFault({
     'denies the clients access to the test topic and to the topics of your service; healed by removing the deny ACL',
   leavesTraces: true,
   target: 'cluster',
-  needs: ['acls'],
+  needs: ['acls', 'watchdog'],
   parameters: z.strictObject({
     operation: z
       .enum(['READ', 'WRITE', 'ALL'])

@@ -19,7 +19,7 @@ export const unregister = nodeFault({
   summary:
     'unregisters a running broker from the cluster; healed by restarting the broker, which then registers again',
   leavesTraces: true,
-  needs: ['processes'],
+  needs: ['processes', 'watchdog'],
   parameters: z.strictObject({}),
   validateTopology: ({ mode }) =>
     mode === 'zk'

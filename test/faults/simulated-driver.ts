@@ -86,6 +86,7 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
       watch: async () => {},
     },
     downtime: true,
+    watchdog: true,
     pausing: {
       pause: (node) =>
         simulation.act('pause', node.name, () => {

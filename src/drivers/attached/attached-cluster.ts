@@ -96,6 +96,7 @@ export function createAttachedCluster(
   const hasTls = file.tls?.includes('client') === true;
   const abilities: Partial<Abilities> = {
     pings,
+    watchdog: true,
     ...(access.login !== undefined && { acls: { user: access.login.username, tried: new Map() } }),
     // Many faults end a process, and some only when they are healed.
     ...((unkillable ?? temporary) === undefined && { processes, downtime: true }),

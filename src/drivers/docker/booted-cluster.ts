@@ -151,6 +151,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
       findUnmetNeeds({ docker, image: toxiproxyImage }, featuresOfBootedClusters, needs),
     processes: controlProcesses(docker, containerOf, names),
     downtime: true,
+    watchdog: true,
     ...(!missingOnEngine.pausing && { pausing: controlPausing(containerOf) }),
     pings: pingHosts(topology, hostNamed, proxies, access.tls !== undefined),
     ...damage,

@@ -57,10 +57,16 @@ export async function findLimits(kubectl: Kubectl, file: ClusterFile): Promise<L
       examined.map(({ pod }) => pod),
     ),
   ]);
-  return { ...decideLimits(examined, refusals), rollouts };
+  const isInPod = process.env.KUBERNETES_SERVICE_HOST !== undefined;
+  return { ...decideLimits(examined, refusals, isInPod), rollouts };
 }
 
-export function decideLimits(examined: readonly Examined[], refusals: Refusals): Omit<Limits, 'rollouts'> {
+/** @param isInPod whether kafka-chaos itself runs in a pod, with which its list of repairs would be lost */
+export function decideLimits(
+  examined: readonly Examined[],
+  refusals: Refusals,
+  isInPod = false,
+): Omit<Limits, 'rollouts'> {
   const explain = (isAffected: (each: Examined) => unknown, reason: string | undefined) => {
     const name = examined.find(isAffected)?.place.name;
     return name && reason && `pod ${name} ${reason}`;
@@ -91,6 +97,9 @@ export function decideLimits(examined: readonly Examined[], refusals: Refusals):
       ({ pod }) => !keepsName(pod),
       'does not belong to a StatefulSet or a StrimziPodSet, so it would not return',
     );
+  const ofWatchdog = isInPod
+    ? 'nothing would undo its fault if the pod of kafka-chaos were killed; run it from outside of Kubernetes'
+    : undefined;
   const firstProcesses = examined.filter(({ inspection }) => inspection.isFirstProcess);
   return {
     missing: {
@@ -108,7 +117,8 @@ export function decideLimits(examined: readonly Examined[], refusals: Refusals):
       logs: refusals.logs,
       podDeletion: ofReplacement ?? refusals.delete,
       evictions: ofReplacement ?? refusals.evict,
-      drains: ofReplacement ?? refusals.drain,
+      drains: ofReplacement ?? refusals.drain ?? ofWatchdog,
+      watchdog: ofWatchdog,
       cpus: 'kafka-chaos does not change the resources of a pod',
     },
     helpers: [

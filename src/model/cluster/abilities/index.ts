@@ -30,6 +30,8 @@ export interface Abilities {
   processes: Processes;
   /** A process that has ended can be kept down until `processes.start`. */
   downtime: true;
+  /** If kafka-chaos is killed, another process undoes its changes, or removes the cluster. */
+  watchdog: true;
   pausing: Pausing;
   pings: Pings;
   links: Links;

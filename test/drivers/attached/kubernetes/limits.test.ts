@@ -3,7 +3,8 @@ import type { Inspection } from '../../../../src/drivers/attached/kubernetes/ins
 import { decideLimits } from '../../../../src/drivers/attached/kubernetes/limits.ts';
 import type { Refusals } from '../../../../src/drivers/attached/kubernetes/permissions.ts';
 import type { Pod } from '../../../../src/drivers/attached/kubernetes/pod.ts';
-import { faults } from '../../../../src/faults/index.ts';
+import { listNeeds } from '../../../../src/faults/fault.ts';
+import { faults, findFault } from '../../../../src/faults/index.ts';
 import { createInspection, createPod } from './pods.ts';
 
 /** The second of two pods differs. */
@@ -11,6 +12,7 @@ function decide(
   spec: Partial<Pod['spec']>,
   disk: Partial<Inspection> = {},
   refusals: Partial<Refusals> = {},
+  isInPod = false,
 ) {
   const examine = (name: string, pod: Pod, inspection: Inspection) => ({
     place: { name, container: 'kafka' },
@@ -21,7 +23,7 @@ function decide(
     examine('shop-0', createPod('shop-0'), createInspection()),
     examine('shop-1', createPod('shop-1', spec), createInspection(disk)),
   ];
-  return decideLimits(examined, refusals as Refusals);
+  return decideLimits(examined, refusals as Refusals, isInPod);
 }
 
 const listMissing = ({ missing }: ReturnType<typeof decide>) =>
@@ -81,4 +83,14 @@ test('without a helper, no fault may promise that a node stays down', () => {
 
 test('a missing permission takes away only its own ability', () => {
   expect(listMissing(decide({}, {}, { evict: 'no permission' }))).toEqual(['evictions']);
+});
+
+test('from a pod, no fault may outlive kafka-chaos', () => {
+  const missing = listMissing(decide({}, {}, {}, true));
+  const isRefused = (kind: Parameters<typeof findFault>[0], parameters = {}) =>
+    listNeeds(findFault(kind), parameters).some((need) => missing.includes(need));
+  expect(missing).toEqual(['drains', 'watchdog']);
+  expect((['drain', 'unregister', 'revoke-access'] as const).filter((kind) => !isRefused(kind))).toEqual([]);
+  expect(isRefused('reconfigure', { brokers: { 'min.insync.replicas': '1' } })).toBe(true);
+  expect(isRefused('reconfigure', { topic: { 'min.insync.replicas': '1' } })).toBe(false);
 });

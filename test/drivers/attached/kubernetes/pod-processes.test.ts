@@ -150,7 +150,7 @@ function afterRestarts(restartCount: number, minutes: number, earlierMinutes = 1
   return { restartCount, state: { running: { startedAt: ago(minutes) } }, lastState: { terminated } };
 }
 
-test.each(['kill', 'stop', 'restart'])(
+test.each(['kill', 'stop', 'restart'] as const)(
   '%s spares a pod that would wait minutes for its restart',
   async (kind) => {
     const { processes, report } = setUp(['network']);
