@@ -90,14 +90,15 @@ export const explore: Command<'explore'> = async (given, { say, handleSignals, p
     file === undefined
       ? session.share(await session.boot(cluster), { forMs: clusterForMs })
       : await session.attach(file);
-  const saved = () => writeWholeFile(join(folder, 'summary.md'), `${summarizeSearch(search, choices)}\n`);
+  const saved = () =>
+    writeWholeFile(join(folder, 'summary.md'), `${summarizeSearch(search, choices, service)}\n`);
   const seeker = createSeeker({ driver, cluster, session, equip, saved, hasService });
   try {
     await continueSearch(search, { choices, forMs, folder }, seeker, signal);
   } catch (error) {
     if (!signal.aborted) throw error;
   } finally {
-    process.stdout.write(`\n${summarizeSearch(search, choices)}\n\n`);
+    process.stdout.write(`\n${summarizeSearch(search, choices, service)}\n\n`);
   }
   if (search.findings.length > 0) return exitStatus.failed;
   return signal.aborted || !hasResult(search) ? exitStatus.inconclusive : exitStatus.passed;

@@ -17,7 +17,7 @@ import { chooseModes, isOfOtherMode } from '../../jobs/session/team-cluster.ts';
 import { resolveSetup, type TeamSetup } from '../../jobs/session/team-setup.ts';
 import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
 import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../../jobs/sweep/grid.ts';
-import { findSkipReason, planSweep } from '../../jobs/sweep/plan-sweep.ts';
+import { findSkipReason, planSweep, refuseUnprovenSettings } from '../../jobs/sweep/plan-sweep.ts';
 import { loadStudy, type Study, studySchema } from '../../jobs/sweep/study.ts';
 import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
 import { readMeasure } from '../../judge/analysis/trend/series.ts';
@@ -59,6 +59,7 @@ export const sweep: Command<'sweep'> = async (flags, terminal) => {
     seed,
     say,
   });
+  refuseUnprovenSettings(planned, axes, requested.measure);
   const selectRuns = (experiments: readonly Experiment[]) =>
     planned.filter(({ experiment }) => experiments.some(({ name }) => name === experiment.name));
   refuseUnmeasured(requested.measure, selectRuns(speed), cluster);
@@ -146,8 +147,8 @@ async function readSweep(
     mode,
     setup,
     axes: readAxes(study.set),
-    speed: speed.map(setup.equip),
-    steadiness: steadiness.map(setup.equip),
+    speed: speed.flatMap((each) => setup.equipForEachService(each, [])),
+    steadiness: steadiness.flatMap((each) => setup.equipForEachService(each, [])),
     repeat: flags.repeat ?? study.repeat,
     defaults: study.defaults,
     measure: readMeasure(flags.measure ?? study.measure),

@@ -117,7 +117,7 @@ export async function runExperiments(
   const chosen = removeDuplicates(await Promise.all(experiments.map(load)));
   await checkAcceptedNames(project, chosen);
   const setup = await resolveSetup(getUse('run'), flags, { project, say });
-  const { equip, assessment: computed } = setup;
+  const { equipForEachService, assessment: computed } = setup;
   // Migrations, and experiments of one mode, run in their own mode. The newest Kafka may not have it.
   const useOwnModes = flags.mode === undefined;
   const otherModes = useOwnModes ? chosen.flatMap(({ modes }) => (modes.includes(mode) ? [] : modes)) : [];
@@ -127,7 +127,8 @@ export async function runExperiments(
     otherModes,
     reportsDifferences: true,
   });
-  const planned = plan(chosen.map(equip), cluster, {
+  const equipped = chosen.flatMap((each) => equipForEachService(each, []));
+  const planned = plan(equipped, cluster, {
     repeat,
     useOwnModes,
     set: listNamingSettings(cluster, project),

@@ -1,12 +1,17 @@
 /** What a search found, and how much it has seen, as Markdown that also reads well on a terminal. */
 
-import { formatCount, formatLongDuration, pluralize } from '../../base/text/words.ts';
+import { formatCount, formatLongDuration, joinWithAnd, pluralize } from '../../base/text/words.ts';
+import type { Service } from '../../runner/experiment/service.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { createCoverage, nameFault } from './coverage.ts';
 import { type Counterexample, hasResult, type Search } from './search-file.ts';
 
 /** @param choices everything that a schedule can have */
-export function summarizeSearch(search: Search, choices: readonly CheckedUse[]): string {
+export function summarizeSearch(
+  search: Search,
+  choices: readonly CheckedUse[],
+  service?: Pick<Service, 'composeServices'>,
+): string {
   const { runs, spentMs, seed, kafkaVersion } = search;
   const coverage = createCoverage();
   for (const { faults, situations } of runs) coverage.add(faults, situations);
@@ -18,6 +23,7 @@ export function summarizeSearch(search: Search, choices: readonly CheckedUse[]):
   const unknown = count('unknown');
   return [
     describeFindings(search),
+    ...describeSpared(service?.composeServices ?? []),
     [
       `${pluralize(runs.length, 'schedule')} in ${formatLongDuration(spentMs)} on Kafka ${kafkaVersion}, seed ${seed}` +
         `${unknown === 0 ? '' : `; ${unknown} had no result because the run was disturbed`}.`,
@@ -26,6 +32,14 @@ export function summarizeSearch(search: Search, choices: readonly CheckedUse[]):
     ].join('\n'),
   ].join('\n\n');
 }
+
+/** The faults of a service hit the first one of a chain. */
+const describeSpared = ([first, ...others]: readonly string[]): string[] =>
+  others.length === 0
+    ? []
+    : [
+        `Not checked: crashes, pauses and failed requests of ${joinWithAnd(others)}. These faults hit only ${first}; to explore another service, name it first in --service.`,
+      ];
 
 function describeFindings(search: Search): string {
   const { runs, findings } = search;

@@ -3,8 +3,10 @@
  * affect all points equally.
  */
 
+import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
+import { hasVisibleSetting } from '../../features/service/run/used-settings.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -38,6 +40,31 @@ export function planSweep(
   return createRandom(seed)
     .shuffle(all)
     .map((planned, index) => ({ ...planned, index }));
+}
+
+/**
+ * A team's service that ignores the compared client settings would show no difference between them.
+ * @throws UsageError unless the requests of the service can prove that it reads its settings
+ */
+export function refuseUnprovenSettings(
+  planned: readonly Planned[],
+  axes: readonly Axis[],
+  measure: string,
+): void {
+  const axis = axes.find(({ setting }) => /^(consumer|producer):/.test(setting));
+  for (const { experiment, settings } of axis ? planned : []) {
+    const { service, applications } = experiment.workload;
+    if (service === undefined || service.known !== undefined) continue;
+    if (applications.length > 0 && !measure.startsWith('service.')) continue;
+    if (service.command === undefined)
+      throw new UsageError(
+        `--set ${axis!.setting} does not reach the services of a Compose project; start your service with --service-command, or use --built-in-service`,
+      );
+    if (!hasVisibleSetting(settings))
+      throw new UsageError(
+        `--set ${axis!.setting}: kafka-chaos cannot see whether your service uses this setting; to prove that it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS, add a setting that its requests show, such as --set consumer:fetch.max.wait.ms=499`,
+      );
+  }
 }
 
 /** A point is skipped after this many runs if none of them could be executed. */

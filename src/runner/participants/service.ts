@@ -130,7 +130,14 @@ async function startFreshService(scene: Scene, wanted: ServiceOptions): Promise<
   const admin = cluster.keepService ? cleanUp.use(openAdmin(cluster.access, 'kafka-chaos')) : scene.admin;
   const running = cleanUp.use(
     await startService(
-      { ...toServiceRun(scene), cluster, admin, shape, clientSettings },
+      {
+        ...toServiceRun(scene),
+        cluster,
+        admin,
+        shape,
+        clientSettings,
+        ...(isOfTeam && { requiredSettings: settings }),
+      },
       { ...wanted, isLight: workload.isLight, isPatient: isOfTeam },
     ),
   );

@@ -27,3 +27,11 @@ test('a search whose runs were all disturbed has checked nothing', () => {
   expect(hasResult(search)).toBe(false);
   expect(summarizeSearch(search, [kill])).toMatch(/^No guarantee was checked/);
 });
+
+test('the summary of a chain names the services that no fault has hit', () => {
+  const search = createSearch({ seed: 5, kafkaVersion: '4.4.0', request: '{}' });
+  expect(summarizeSearch(search, [kill], { composeServices: ['pricing', 'billing', 'mailer'] })).toMatch(
+    /Not checked: .* of billing and mailer\. These faults hit only pricing/,
+  );
+  expect(summarizeSearch(search, [kill], {})).not.toContain('Not checked');
+});

@@ -3,9 +3,10 @@ import type { WorkloadFlags } from '../../../src/jobs/config/options/shared-opti
 import { readWorkloadFlags } from '../../../src/jobs/config/options/workload.ts';
 import { findCompletedRuns } from '../../../src/jobs/session/resume.ts';
 import { grid, readAxes } from '../../../src/jobs/sweep/grid.ts';
-import { findSkipReason, planSweep } from '../../../src/jobs/sweep/plan-sweep.ts';
+import { findSkipReason, planSweep, refuseUnprovenSettings } from '../../../src/jobs/sweep/plan-sweep.ts';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
 import { type Mode, mergeSizes } from '../../../src/model/cluster/mode.ts';
+import { parseSettings } from '../../../src/model/cluster/settings.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
@@ -136,5 +137,32 @@ describe('a point', () => {
       resultOf(at[2]!, { outcome: 'inconclusive' }),
     ];
     expect(findSkipReason(at[3]!, mixed)).toBeUndefined();
+  });
+});
+
+describe('a sweep of client settings', () => {
+  const own = { command: './billing' };
+  const check = (
+    service: object,
+    set: string[],
+    applications: object[] = [],
+    measure = 'service.silenceMs',
+  ) => {
+    const run = { experiment: { workload: { service, applications } }, settings: parseSettings(set) };
+    return () => refuseUnprovenSettings([run as Planned], readAxes(set), measure);
+  };
+
+  test("is refused if nothing would show that the team's service uses them", () => {
+    expect(check(own, ['producer:linger.ms=5'])).toThrow('cannot see whether your service uses');
+    expect(check({ composeService: 'billing' }, ['consumer:session.timeout.ms=9000'])).toThrow(
+      'does not reach',
+    );
+  });
+
+  test('runs with a setting that requests show, and for built-in services and clients', () => {
+    expect(check(own, ['producer:linger.ms=5', 'consumer:fetch.max.wait.ms=499'])).not.toThrow();
+    expect(check({ known: 'streams' }, ['producer:linger.ms=5'])).not.toThrow();
+    expect(check(own, ['producer:linger.ms=5'], [{ client: 'java' }], 'produce.longestMs')).not.toThrow();
+    expect(check(own, ['broker:num.io.threads=4'])).not.toThrow();
   });
 });

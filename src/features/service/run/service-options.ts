@@ -4,6 +4,7 @@ import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { ProgramContainers } from '../../../model/cluster/built-program.ts';
 import type { Cluster } from '../../../model/cluster/cluster.ts';
 import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
+import type { Settings } from '../../../model/cluster/settings.ts';
 import type { Guarantee } from '../events.ts';
 import type { ServiceRun } from './current-run.ts';
 import type { OutputOptions } from './outputs.ts';
@@ -48,4 +49,6 @@ export interface ServiceScene extends ServiceRun {
   shape?: Omit<TopicSpec, 'name'> | undefined;
   /** The service gets them in its environment. */
   clientSettings?: Record<ClientRole, ClientSettings>;
+  /** Those of `--set`, which the requests of a team's service must not contradict. */
+  requiredSettings?: Settings | undefined;
 }

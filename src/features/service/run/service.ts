@@ -6,18 +6,20 @@
 import { launchService } from './launch-service.ts';
 import { keepRunning, type RunningService } from './running-service.ts';
 import type { ServiceOptions, ServiceScene } from './service-options.ts';
+import { requireUsedSettings } from './used-settings.ts';
 import { warmUpService } from './warm-service.ts';
 
 /**
  * Returns when records of each input partition come out. Only later inputs are judged.
  * @throws EnvironmentError with the last output of the service if none come
  * @throws UsageError if the service filters, or fans out although exactly once is expected, and `record`
- *   does not describe that
+ *   does not describe that; or if it ignores a setting of `--set`
  */
 export async function startService(scene: ServiceScene, options: ServiceOptions): Promise<RunningService> {
   await using cleanUp = new AsyncDisposableStack();
   const launched = await launchService(scene, options, cleanUp);
   const warm = await warmUpService(launched, scene, options);
   cleanUp.use(warm.followed);
+  requireUsedSettings(scene.requiredSettings ?? {}, [...launched.wire.seen.clients.values()]);
   return await keepRunning(warm, cleanUp);
 }
