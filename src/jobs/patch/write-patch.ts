@@ -17,8 +17,7 @@ import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readsClientFile } from '../../model/cluster/libraries/index.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
-import { needsEveryFollower } from '../risks/isr-weakness.ts';
-import { listRealTopics } from '../risks/real-topics.ts';
+import { listKnownTopics, needsEveryFollower } from '../risks/isr-weakness.ts';
 import { type FoundRisk, formatTopics } from '../risks/rule.ts';
 import { createDiff, type Original, readOriginal } from './create-diff.ts';
 import { editBrokers } from './edit-brokers.ts';
@@ -131,7 +130,7 @@ function checkSpareReplicas({ files, overrides, risks }: PatchSetup, patched: re
   const repaired = risks
     .filter((risk) => isOpenRisk(risk) && patched.some(({ covers }) => covers.includes(risk.name)))
     .flatMap(({ fragileTopics = [] }) => fragileTopics);
-  const blocked = listRealTopics(files, overrides.broker ?? {}, false).filter(
+  const blocked = listKnownTopics(files, overrides.broker ?? {}).filter(
     (topic) => !topic.isInternal && needsEveryFollower(topic) && !repaired.includes(topic.name),
   );
   if (blocked.length > 0) throw new PatchRefusal('spare-replica', formatTopics(blocked));

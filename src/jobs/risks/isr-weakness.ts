@@ -19,15 +19,14 @@ export function assessIsr(
   added: Readonly<Record<string, string>>,
 ): Pick<TeamTraits, 'hasSafeMinIsr' | 'isrWeakness'> {
   const isListed = Boolean(files.topics?.length);
-  const topics = listRealTopics(isListed ? files : addDefaultTopic(files, added), added, false).filter(
-    ({ replicationFactor }) => replicationFactor > 1,
-  );
+  const topics = listKnownTopics(files, added).filter(({ replicationFactor }) => replicationFactor > 1);
   const report = (kind: IsrWeakness['kind'], some: readonly RealTopic[]) =>
     some.length === 0
       ? undefined
       : { hasSafeMinIsr: false, isrWeakness: { kind, topics: formatTopics(some) } };
   const nodes = findRealNodes(files);
   const low = topics.filter(hasLowMinIsr);
+  // A complete list of settings has Kafka's default of one replica, which says nothing about the topics.
   const isUnknown =
     topics.some(({ isInternal, hasKnownSettings }) => !isInternal && !hasKnownSettings) ||
     (!isListed && (low.length > 0 || topics.every(({ isInternal }) => isInternal)));
@@ -43,11 +42,16 @@ export function assessIsr(
   );
 }
 
-function addDefaultTopic(files: SetupFiles, added: Readonly<Record<string, string>>): SetupFiles {
-  // A complete list of settings has Kafka's default of one replica, which says nothing about the topics.
+/** Without a list of topics, one topic stands for all that have the brokers' defaults. */
+export function listKnownTopics(files: SetupFiles, added: Readonly<Record<string, string>>): RealTopic[] {
+  if (files.topics?.length) return listRealTopics(files, added, false);
   const replicationFactor = Number(
     { ...files.brokerConfig?.settings, ...added }['default.replication.factor'] ?? 1,
   );
   const name = "topics with the brokers' defaults";
-  return { ...files, topics: [{ name, partitions: 1, replicationFactor, config: {} }] };
+  return listRealTopics(
+    { ...files, topics: [{ name, partitions: 1, replicationFactor, config: {} }] },
+    added,
+    false,
+  );
 }

@@ -27,6 +27,7 @@ import {
 import {
   formatValue,
   isSameSet,
+  needsSafeguard,
   parseSetting,
   type SettingValue,
 } from '../../judge/analysis/tradeoff/setting-values.ts';
@@ -46,6 +47,7 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
         return [
           `${nameChoice(recommendation.point)} ${reason}`,
           ...others,
+          ...explainWithheldLines(recommendation.point),
           ...warnOfFewRuns(
             tradeoff,
             `So few runs can miss an election that happens only rarely; use "sweep --repeat ${minRuns}" for a more reliable result.`,
@@ -58,6 +60,7 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
         ...describeZeroRate(recommendation.point, failoverNoun(tradeoff.sweep)),
         ...warnOfFewRuns(tradeoff),
         ...compareWithDefault(recommendation, tradeoff),
+        ...explainWithheldLines(recommendation.point),
       ];
     case 'limits not met':
       return [describeClosest(recommendation, tradeoff)];
@@ -100,6 +103,14 @@ export function describeSweep({ sweep, points }: Tradeoff): string[] {
       : `The sweep tested a sample of ${points.length} of the ${gridSize} possible combinations.`,
     meanings.length === 0 ? [] : `In this sweep, ${meanings.join(' and ')}.`,
   ].flat();
+}
+
+function explainWithheldLines({ settings }: CompletePoint): string[] {
+  const key = settings.find(needsSafeguard)?.key;
+  if (key === undefined) return [];
+  return [
+    `There are no lines to paste, because ${key} below its default is safe only with acks=all, min.insync.replicas=2 and 3 replicas. To get the lines for your setup, use "recommend ${key}" with --max-outage, --longest-pause and --topics.`,
+  ];
 }
 
 function nameChoice({ settings, isDefault }: CompletePoint): string {
@@ -301,7 +312,7 @@ export function configLines(settings: readonly SettingValue[]): ConfigLines[] {
 
 /** What to write into the configuration files. */
 export function listRecommendedLines({ recommendation }: Tradeoff): ConfigLines[] {
-  if (recommendation.kind !== 'recommended') return [];
+  if (recommendation.kind !== 'recommended' || recommendation.point.settings.some(needsSafeguard)) return [];
   const { point, reason } = recommendation;
   const heartbeat = reason === 'pauses' ? findNeededHeartbeat(point) : undefined;
   const others = point.settings.filter(({ key }) => key !== heartbeat?.key);

@@ -129,7 +129,9 @@ server.properties of the brokers:
     [6_000, 2, 6_000],
   ])('meets an outage of %i ms and %f false failovers', async (maxOutage, maxFalseFailovers, timeout) => {
     expect(await recommend([written(timeoutStudy())], { maxOutage, maxFalseFailovers })).toBe(0);
-    expect(printed).toMatch(new RegExp(`^ {4}zookeeper\\.session\\.timeout\\.ms=${timeout}$`, 'm'));
+    expect(printed).toContain(`Recommended: zookeeper.session.timeout.ms=${timeout}.`);
+    // A sweep does not know whether the team's topics allow a session below the default.
+    expect(/^ {4}zookeeper\.session/m.test(printed)).toBe(Number(timeout) === 18_000);
   });
 
   test('is also written to files', async () => {

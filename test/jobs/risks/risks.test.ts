@@ -163,7 +163,7 @@ describe('lost records', () => {
     const { risks, text } = await assess(weak);
     expect(risks).toEqual(['! unclean-election', '! low-min-isr', '! unsafe-defaults']);
     expect(text).toMatch(/run in-sync-replicas-crash.*run lone-leader-is-lost/);
-    expect((await print('recommend')).status).toBe(0);
+    expect((await print('recommend --max-outage 60s')).status).toBe(0);
   });
 
   test('with acks=1 or an ISR of one, a single failure is enough', async () => {

@@ -48,6 +48,17 @@ export function formatValue({ value, effective }: SettingValue): string {
   return effective === undefined ? value : `${value} (effective: ${effective})`;
 }
 
+/** With a value below these defaults, followers leave the ISR sooner. */
+const isrTimeouts: Readonly<Record<string, number>> = {
+  'broker.session.timeout.ms': 9_000,
+  'zookeeper.session.timeout.ms': 18_000,
+  'replica.lag.time.max.ms': 30_000,
+};
+
+/** Such a value is safe only with certain topics and producers, which a sweep does not know. */
+export const needsSafeguard = ({ key, value }: SettingValue): boolean =>
+  Number(value) < (isrTimeouts[key] ?? 0);
+
 export function isSameSet(one: readonly string[], other: readonly string[]): boolean {
   return one.length === other.length && one.every((each) => other.includes(each));
 }

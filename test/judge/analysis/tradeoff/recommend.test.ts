@@ -53,6 +53,7 @@ describe('the recommendation', () => {
     expect(texts({ maxOutageMs: 14_000, maxFalseFailovers: 0.5 })).toEqual([
       'Recommended: zookeeper.session.timeout.ms=12000. It has the shortest outage of the settings with at most 0.5 false failovers per round and an outage of at most 14.0 s: 10.5 s (10.1 to 11.2 s).',
       "Compared with Kafka's default (18000): outage 5.0 s shorter (4.1 to 5.9 s); false failovers per round 0.4 higher (0 to 0.8, inconclusive).",
+      expect.stringMatching(/^There are no lines to paste, /),
     ]);
     expect(texts({ maxOutageMs: 6_000, maxFalseFailovers: 2 })[1]).toBe(
       "Compared with Kafka's default (18000): outage 10.0 s shorter (9.3 to 10.9 s); false failovers per round 2 higher (1.4 to 2.6).",
