@@ -23,7 +23,9 @@ export interface Outage extends Goal {
   advisedMs: number;
 }
 
-/** A value that the advice would change, if it were not deliberate, a provider's minimum, or unsafe to change. */
+/**
+ * A value that the advice would change, if it were not deliberate, a provider's minimum, or unsafe to change.
+ */
 export interface Kept extends Setting {
   /** Missing if the team has chosen the value. */
   minimum?: { provider: string; ms: number };

@@ -75,7 +75,9 @@ export function addSafeguards(changes: readonly Change[], situation: Situation):
   ];
 }
 
-/** A default of the brokers would also reach topics with fewer replicas, and a dynamic default overrides it. */
+/**
+ * A default of the brokers would also reach topics with fewer replicas, and a dynamic default overrides it.
+ */
 function raiseMinIsr(situation: Situation): Change[] {
   if (situation.isrWeakness === undefined) return [];
   const name = 'min.insync.replicas';

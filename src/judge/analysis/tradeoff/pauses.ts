@@ -96,7 +96,9 @@ export interface PauseRange {
   point: CompletePoint;
 }
 
-/** Which point is chosen for which longest pause, the shortest first. Each tolerates the pauses of its range. */
+/**
+ * Which point is chosen for which longest pause, the shortest first. Each tolerates the pauses of its range.
+ */
 export function listPauseRanges(points: readonly CompletePoint[]): PauseRange[] {
   return [...new Set(points.map(getToleratedPauseMs))]
     .sort((a, b) => a - b)

@@ -81,7 +81,10 @@ export interface Library {
   isIdempotent?: boolean;
   /** By default, a producer that is not idempotent does not wait for all in-sync replicas. */
   hasWeakAcks?: boolean;
-  /** Whether a producer always waits for a batch of a partition before it sends the next. Missing if a setting decides. */
+  /**
+   * Whether a producer always waits for a batch of a partition before it sends the next. Missing if a setting
+   * decides.
+   */
   sendsOneAtATime?: boolean;
   /** By default, an idempotent producer retries without a limit, and any other does not. */
   hasEndlessIdempotentRetries?: true;

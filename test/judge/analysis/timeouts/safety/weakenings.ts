@@ -1,4 +1,6 @@
-/** Judges a change of settings from the documentation of Kafka and its clients. It imports nothing from src/. */
+/**
+ * Judges a change of settings from the documentation of Kafka and its clients. It imports nothing from src/.
+ */
 
 export interface Topic {
   replicas: number;
