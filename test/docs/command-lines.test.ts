@@ -34,7 +34,7 @@ const treatments = [
   // These contact a cluster or Kubernetes, even in a dry run.
   [
     'parsed',
-    /^(attach|watch|mark|inject|heal|status)\b|^init (\w|--refresh)|--namespace |--suite kubernetes/,
+    /^(attach|watch|mark|inject|heal|status)\b|^init (\w|--refresh)|--namespace |--suite kubernetes|pod-deleted/,
   ],
   // This needs a red night.
   ['parsed', /--last-failed/],

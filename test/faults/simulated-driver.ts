@@ -1,8 +1,10 @@
 /** A driver in memory: a simulated cluster with all abilities that faults and upgrades use. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../src/base/errors.ts';
 import { allSettledOrThrow } from '../../src/base/promises.ts';
 import { controlIdleConnections, controlLinks } from '../../src/drivers/docker/link-control.ts';
+import { answersToxic } from '../../src/drivers/docker/links.ts';
 import type { FaultContext } from '../../src/faults/fault.ts';
 import type { Admin } from '../../src/kafka/requests/admin.ts';
 import type { Resolver } from '../../src/model/cluster/abilities/network.ts';
@@ -396,6 +398,8 @@ function proxiesOf(simulation: SimulatedCluster): Parameters<typeof controlLinks
       }),
     addToxic: (link, toxic) =>
       simulation.act(`add ${toxic.type}`, link, () => {
+        // It only reads the responses, and stays on its link.
+        if (toxic.name === answersToxic) return;
         simulation.link(link).toxics.push(toxic as unknown as LinkState['toxics'][number]);
       }),
     removeToxic: (link: string, name: string) =>

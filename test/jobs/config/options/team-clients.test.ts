@@ -68,7 +68,7 @@ test.each([
   const path = save(text);
   expect((await plan(path)).prose).toContain(`a test client with ${client},`);
   const { stdout } = await execute(['recommend', '--max-outage', '20s', '--client-config', path]);
-  expect(stdout).toContain(`applies to --client ${client},`);
+  expect(stdout).toContain(`applies to --client ${client} `);
 });
 
 test.each([
