@@ -37,7 +37,7 @@ function listGapsOfHead(base: Results, head: Results, { common, missing, suspect
   }
   if (notRun.length > 0) return notRun;
   if (common === 0) return ['no experiment could be compared with the earlier results'];
-  if (base.what === head.what && missing > common && head.shard === undefined)
+  if (missing > common && head.shard === undefined)
     return [`${missing} of ${pluralize(missing + common, 'experiment')} have no result this time`];
   return hasMoreInconclusiveRuns(base, head) ? ['more runs were inconclusive than before'] : [];
 }

@@ -165,6 +165,12 @@ test('lists cells on one side only and counts unused runs', () => {
   });
 });
 
+test('results of another suite that lack most experiments of the baseline are incomplete', () => {
+  const base = folder(repeats([1]), repeats([1], { experiment: 'a' }), repeats([1], { experiment: 'b' }));
+  const head = { ...folder(repeats([1])), what: 'another suite' };
+  expect(compareFolders(base, head).gaps).toEqual(['2 of 3 experiments have no result this time']);
+});
+
 test('shortens long lists unless --all is set', () => {
   const many = folder(
     repeats([1]),
