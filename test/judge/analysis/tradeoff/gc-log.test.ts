@@ -63,6 +63,38 @@ test.each([
   expect(readLongestPause([write(lines.join('\n'))]).ms).toBeCloseTo(ms);
 });
 
+const endAt = (time: string, ms: number): string => `[${time}][gc] GC(1) Pause Full 9M->8M(9M) ${ms}.000ms`;
+
+test.each([
+  [
+    'pauses that are 1 ms apart',
+    [endAt('2026-03-02T10:00:59.000+0100', 1_500), endAt('2026-03-02T10:01:02.001+0100', 3_000)],
+    4_501,
+  ],
+  ['the same with uptimes', [endAt('9,000s', 1_500), endAt('12,001s', 3_000)], 4_501],
+  [
+    'a short pause between long ones',
+    [endAt('9000ms', 900), endAt('9055ms', 5), endAt('9905ms', 800)],
+    1_805,
+  ],
+  [
+    'Java 8, which logs the start',
+    ['4.000: [GC pause (young)', ', 1.5000000 secs]', '5.501: [Full GC 9M->8M(9M), 3.0000000 secs]'],
+    4_501,
+  ],
+  ['time for a heartbeat', [endAt('9.000s', 1_500), endAt('12.200s', 3_000)], 3_000],
+  ['frequent short pauses', [endAt('9.000s', 8), endAt('9.050s', 8), endAt('9.100s', 8)], 8],
+  ['a restart', [endAt('900.000s', 1_500), endAt('12.000s', 3_000)], 3_000],
+  ['no times', [endAt('info', 1_500), endAt('info', 3_000)], 3_000],
+  [
+    'a collection that is also logged as a safepoint',
+    [endAt('9.000s', 1_500), '[9.001s][safepoint] Safepoint "G1CollectFull", Total: 1502000000 ns'],
+    1_502,
+  ],
+])('finds the longest freeze in a log with %s', (_, lines, ms) => {
+  expect(readLongestPause([write(lines.join('\n'))]).ms).toBeCloseTo(ms);
+});
+
 test('reads a log as PowerShell saves it', () => {
   const file = write(Buffer.from(`\ufeff${young}\r\n${full}\r\n`, 'utf16le'));
   expect(readLongestPause([file])).toEqual({ ms: 4_200, file, pauses: 2, files: 1 });
