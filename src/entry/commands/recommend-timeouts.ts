@@ -38,6 +38,8 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
   const lacksReplicas =
     Boolean(weakDefaults) ||
     assessment.risks.some((risk) => isOpenRisk(risk) && risk.name === 'too-few-replicas');
+  // Too few replicas miss any objective, even without a project file.
+  const isJudged = assessment.isJudged || (lacksReplicas && maxOutage !== undefined);
   const advice = advise(team, maxOutage ?? 0);
   const answers = names
     .flatMap((name) => findSettings(name, advice))
@@ -46,7 +48,7 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
     .flatMap((owner) => noteMissingAdvice(team, owner) ?? [])
     .map(describeRemark);
   const paragraphs = [
-    hasRisks && `${formatRisks(assessment)}No timeout removes these risks.`,
+    hasRisks && `${formatRisks({ ...assessment, isJudged })}No timeout removes these risks.`,
     weakDefaults && wrapParagraph(weakDefaults),
     ...gaps.map((gap) => wrapParagraph(gap)),
     hasUnreadStreams && wrapParagraph(unreadStreams),
@@ -68,10 +70,7 @@ export function recommendTimeouts(flags: Request<'recommend'>, terminal: Termina
   process.stdout.write(text);
   if (out !== undefined)
     writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${stripVTControlCharacters(text)}\`\`\`\n`);
-  const isReached =
-    advice.every(isMet) &&
-    !(lacksReplicas && assessment.isJudged) &&
-    listMissedRisks(assessment).length === 0;
+  const isReached = advice.every(isMet) && !lacksReplicas && listMissedRisks(assessment).length === 0;
   return isReached || maxOutage === undefined ? exitStatus.passed : exitStatus.failed;
 }
 

@@ -34,7 +34,7 @@ export interface Presentation {
 }
 
 export function formatAdvice(all: readonly Advice[], presentation: Presentation): string[] {
-  const { maxOutageMs, syntax } = presentation;
+  const { maxOutageMs, syntax, lacksReplicas } = presentation;
   const changes = maxOutageMs === undefined ? [] : mergeLibraries(all.flatMap((each) => each.changes));
   const { deliberate = [], ofProvider = [] } = Object.groupBy(
     all.flatMap(({ kept }) => kept),
@@ -59,7 +59,7 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
     ]).join('\n'),
     ...estimated.map((advice) => formatOutages(advice, all.length > 1, presentation)),
     ...wrapEach([
-      ...explainLongestMiss(all),
+      ...(lacksReplicas ? [needsReplicas] : explainLongestMiss(all)),
       ...(maxOutageMs === undefined ? [] : [...explainBacklog(estimated), ...explainUntested(estimated)]),
     ]),
     describe([
@@ -140,6 +140,9 @@ function explainUntested(all: readonly Advice[]): string[] {
     `A night with this setup has no experiment for ${cases}, so init and the dry run give no warning there.`,
   ];
 }
+
+const needsReplicas =
+  'No limit can be met until each partition has enough replicas to stay writable while one broker is down.';
 
 function explainLongestMiss(all: readonly Advice[]): string[] {
   const longest = findLongest(all.flatMap(({ outages }) => outages.filter(isMissed)));

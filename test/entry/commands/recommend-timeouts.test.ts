@@ -277,9 +277,19 @@ test('a crash that blocks writes until the broker is back gets no estimate', asy
   const file = save('team.conf', 'default.replication.factor=3\nmin.insync.replicas=3');
   const { prose, status } = await recommendPlainly(`--max-outage 60s --broker-config ${file}`);
   expect(prose).toContain('a broker crashes until it is back');
-  // Without a project file, risks do not change the exit status.
-  expect(status).toBe(0);
+  expect(status).toBe(1);
 });
+
+test.each(['15s', '60s'])(
+  'with too few replicas, %s is missed, and no other limit is offered',
+  async (limit) => {
+    const file = save('team.conf', 'offsets.topic.replication.factor=2\nmin.insync.replicas=2');
+    const { prose, status } = await recommendPlainly(`--max-outage ${limit} --broker-config ${file}`);
+    expect(status).toBe(1);
+    expect(prose).toContain('No limit can be met until each partition has enough replicas');
+    expect(prose).not.toMatch(/For a limit that|do not change the exit status/);
+  },
+);
 
 test('a raised poll interval is kept, and counts in a rebalance', async () => {
   const { prose, status } = await ask('client', 'max.poll.interval.ms=1800000');
