@@ -2,7 +2,7 @@
 
 import type { Gap } from '../../base/gap.ts';
 import type { Assessment } from '../../judge/formats/risks.ts';
-import { otherClientsReason } from '../../kafka/access/client-settings.ts';
+import { isOfProducerAcks, otherClientsReason } from '../../kafka/access/client-settings.ts';
 import { isHidden } from '../../kafka/setup/check-values.ts';
 import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
@@ -73,7 +73,7 @@ function ofClients({ clients }: RealSetup, files: SetupFiles): (Gap | false)[] {
   const { otherClients = [], unread = [] } = clients ?? {};
   // Without any setting to copy, `init` writes no client file.
   const origin = clients === undefined ? files.origin : findOrigin(clients.sources[0]?.path);
-  const otherProducers = otherClients.filter((each) => /outgoing|acks$/.test(each));
+  const otherProducers = otherClients.filter(isOfProducerAcks);
   return [
     otherProducers.length > 0 && {
       subject: `the acks of ${formatSome(otherProducers)}`,

@@ -2,11 +2,13 @@
 
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
+import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
-import { hasFixedBrokerSession } from '../../kafka/setup/strimzi/ignored-settings.ts';
+import { mayHaveFixedBrokerSession } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
 import type { Project } from '../config/project/project.ts';
 import { assessIsr } from '../risks/isr-weakness.ts';
+import { formatSome } from '../risks/rule.ts';
 
 export interface TraitOptions {
   adviceFor?: 'all' | 'clients' | undefined;
@@ -47,6 +49,9 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     maxOutageMs === undefined ? [] : { experiment: name === 'all' ? undefined : name, maxOutageMs, of },
   );
   const { provider } = files;
+  // A copy of the client settings lacks what `init` could not read in the original.
+  const unreadOfCopy = (file ? findOrigin(clientConfig) : files.origin)?.unreadOfClients ?? [];
+  const unread = [...(file?.unreadProducers ?? []), ...unreadOfCopy.map(({ subject }) => subject)];
   return {
     pauseMs: options.longestPause,
     acceptedMs: Object.fromEntries(accepted.map((each) => [each.experiment ?? 'all', each.maxOutageMs])),
@@ -56,11 +61,12 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     serviceClient,
     hasService,
     hasClientFile: file !== undefined,
+    ...(unread.length > 0 && producer?.acks === undefined && { unreadProducers: formatSome(unread) }),
     hasZones: options.zones !== undefined,
     ...assessIsr(files, broker),
     isManaged:
       adviceFor === undefined
-        ? provider !== undefined || hasFixedBrokerSession(files.brokerConfig?.cluster)
+        ? provider !== undefined || mayHaveFixedBrokerSession(files.brokerConfig?.cluster)
         : adviceFor === 'clients',
     isStaticMember: hasName(/group\.instance\.id$/),
   };

@@ -42,6 +42,10 @@ export const teamTraits = z
     serviceClient: z.string().optional().describe('The value of --service-client'),
     hasService: flag('The project has a service'),
     hasClientFile: flag('The client settings come from a file'),
+    unreadProducers: z
+      .string()
+      .optional()
+      .describe('The unread client settings that can change acks, as a phrase; missing if acks is known'),
     hasZones: flag('The cluster has to survive the loss of a zone'),
     hasSafeMinIsr: flag('All replicated topics are known to have a min.insync.replicas above 1'),
     isrWeakness: isrWeakness.optional(),

@@ -22,6 +22,8 @@ const ofUntestedClients = /^(streams\.)?(admin|(restore|global)\.consumer)\./;
 
 const isRelevant = (name: string): boolean => !ofOthers.test(name.replace(clientPrefix, ''));
 const isOfOneClient = (name: string): boolean => /^(producer|consumer)\./.test(name);
+/** An outgoing channel of Quarkus is a producer, and has acks=1 by default. */
+export const isOfProducerAcks = (name: string): boolean => /outgoing|acks$/.test(name);
 
 /** In such a file, a setting without a prefix configures the worker itself, not the clients of its tasks. */
 const isConnectWorker = (names: readonly string[]): boolean =>
@@ -66,6 +68,8 @@ export interface ClientFile extends PropertiesFile {
   applicationOnly: readonly string[];
   /** The parts that were not read, and that can change how the clients behave. */
   unread: readonly Gap[];
+  /** The unread parts and the other clients that can give a producer other acks than `settings` has. */
+  unreadProducers: readonly string[];
 }
 
 export const otherClientsReason = 'kafka-chaos uses only the settings of the main producer and consumer';
@@ -106,7 +110,13 @@ export function readClientFile(path: string, say?: Say): ClientFile {
     .filter((part) => part.names?.some(isRelevant) ?? true)
     .map(({ subject, reason }) => ({ subject, reason }));
   const hasUnreadStreams = names.some(isOfUnreadStreams);
-  return { ...file, settings, otherClients, hasUnreadStreams, applicationOnly, unread };
+  const unreadProducers = [
+    ...otherClients.filter(isOfProducerAcks),
+    ...(file.unread ?? []).flatMap((part) =>
+      (part.names?.some(isOfProducerAcks) ?? true) ? part.subject : [],
+    ),
+  ];
+  return { ...file, settings, otherClients, hasUnreadStreams, applicationOnly, unread, unreadProducers };
 }
 
 function readValue({ get, sources }: PropertiesFile, name: string): string {

@@ -78,6 +78,8 @@ function explainHazard(hazard: Hazard): string {
       return 'your longest pause is unknown, and a pause that outlasts the session causes a leader election. Specify --longest-pause';
     case 'weak-acks':
       return 'each further leader election can lose records that are written without acks=all. First set acks=all';
+    case 'unknown-acks':
+      return `it is safe only with acks=all, and the acks of your producers are unknown: kafka-chaos did not read ${hazard.unread}. If every producer uses acks=all, specify --set producer:acks=all`;
     case 'unknown-topics':
       return 'the ISR would shrink sooner. That is safe only with min.insync.replicas=2 and 3 replicas, and your topics are not known to have both. Specify --topics, with the output of "kafka-topics.sh --describe"';
     case 'cannot-raise-min-isr':

@@ -117,7 +117,7 @@ function describeSituation(all: readonly Advice[]): string[] {
 const explainOnlyClients = (provider: string | undefined): string =>
   provider
     ? `Only clients are changed, because kafka-chaos does not know which broker settings ${provider} allows.`
-    : 'Only clients are changed, as on a managed service, or on Strimzi with Kafka 3. If you can change broker settings, specify --advice-for all.';
+    : 'Only clients are changed, as on a managed service, or on Strimzi unless your files show Kafka 4.1 or later: operators before 0.48 ignore broker.session.timeout.ms. If you can change broker settings, specify --advice-for all.';
 
 const explainBacklog = (all: readonly Advice[]): string[] =>
   all.some(({ situation }) => isService(situation))

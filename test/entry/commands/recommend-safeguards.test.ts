@@ -105,3 +105,40 @@ test('a delivery timeout that drops records is raised to a round value for each 
     'Set delivery.timeout.ms of producers to 60000. Set message.timeout.ms of producers to 60000.',
   );
 });
+
+const ofSpring = 'spring.kafka.bootstrap-servers=kafka:9092\n';
+
+test.each([
+  ['spring.cloud.stream.kafka', `${ofSpring}spring.cloud.stream.kafka.binder.required-acks=1`],
+  ['spring.config.import', `${ofSpring}spring.kafka.producer.acks=all\nspring.config.import=more.yml`],
+  [
+    'mp.messaging.outgoing.clicks.*',
+    'mp.messaging.outgoing.bills.acks=all\nmp.messaging.outgoing.clicks.topic=clicks',
+  ],
+])('what needs acks=all is withheld while %s is not read', async (unread, text) => {
+  const files = { 'application.properties': text, 'topics.txt': describeTopic([1, 2, 3]) };
+  const options = `${objective} --topics topics.txt --client-config application.properties`;
+  const needsAcks = /idempotence=true|broker\.session\.timeout\.ms=/g;
+  const { status, stdout, prose } = await recommend(options, files);
+  expect(status).toBe(1);
+  expect(stdout).not.toMatch(needsAcks);
+  expect(prose).toContain(`the acks of your producers are unknown: kafka-chaos did not read ${unread}`);
+
+  const told = await recommend(`${options} --set producer:acks=all`, files);
+  expect(told.status).toBe(0);
+  expect(new Set(told.stdout.match(needsAcks)).size).toBe(2);
+  expect(await execute([...readProofCommand(told.stdout), '--dry-run'])).toMatchObject({ status: 0 });
+});
+
+test.each([
+  ['consumer.max-poll-records=5', 0],
+  ['producer.acks=1', 1],
+])('with %s in another profile, the exit status is %d', async (line, status) => {
+  const files = {
+    'application.properties': `${ofSpring}spring.kafka.producer.acks=all`,
+    'application-eu.properties': `spring.kafka.${line}`,
+    'topics.txt': describeTopic([1, 2, 3]),
+  };
+  const options = `${objective} --topics topics.txt --client-config application.properties`;
+  expect(await recommend(options, files)).toMatchObject({ status });
+});

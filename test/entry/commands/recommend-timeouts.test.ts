@@ -217,22 +217,28 @@ test('share consumers get no advice', async () => {
   });
 });
 
-test('Strimzi with Kafka 3 gets no advice that relies on a setting that its operator ignores', async () => {
-  const file = save(
-    'kafka.yaml',
-    'apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {version: 3.9.0, listeners: [{name: plain, port: 9092, tls: false}]}}\n',
-  );
-  const { prose } = await recommend(`--max-outage 10s --broker-config ${file}`);
-  expect(prose).toContain('Only clients are changed');
-  expect(prose).not.toContain('broker.session.timeout.ms: ');
-});
+test.each(['version: 3.9.0, ', 'version: 4.0.0, ', ''])(
+  'Strimzi with %j gets no advice that relies on a setting that its operator may ignore',
+  async (version) => {
+    const file = save(
+      'kafka.yaml',
+      `apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {${version}listeners: [{name: plain, port: 9092, tls: false}]}}\n`,
+    );
+    const { prose } = await recommend(`--max-outage 10s --broker-config ${file}`);
+    expect(prose).toContain('Only clients are changed');
+    expect(prose).not.toContain('broker.session.timeout.ms: ');
+  },
+);
 
-test('Strimzi gets YAML, and a warning about the settings that older operators ignore', async () => {
+test.each([
+  ['4.1.0', ''],
+  ['4.0.0', ' --advice-for all'],
+])('Strimzi with Kafka %s%s gets the session of its brokers as YAML', async (version, option) => {
   const file = save(
     'kafka.yaml',
-    'apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {listeners: [{name: plain, port: 9092, tls: false}]}}\n',
+    `apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {version: ${version}, listeners: [{name: plain, port: 9092, tls: false}]}}\n`,
   );
-  const { prose } = await recommend(`--max-outage 10s --broker-config ${file}`);
+  const { prose } = await recommend(`--max-outage 10s --broker-config ${file}${option}`);
   expect(prose.replaceAll('# ', '')).toContain('before version 0.48. broker.session.timeout.ms: 3500');
 });
 

@@ -331,7 +331,7 @@ export const json = { json: yes('print the result as JSON') };
 export const advice = {
   adviceFor: option(
     '<whom>',
-    '"clients" advises only on client timeouts, for brokers that you cannot configure; "all" includes the brokers (default: "clients" if your files show a managed service, or Strimzi with Kafka 3)',
+    '"clients" advises only on client timeouts, for brokers that you cannot configure; "all" includes the brokers (default: "clients" if your files show a managed service, or Strimzi before Kafka 4.1)',
     oneOf(['clients', 'all']),
   ),
   serviceClient: option(

@@ -10,6 +10,7 @@ import { hasWeakAcks, isIdempotent, isTooNew, readInFlight, type Situation, sett
 
 export type Hazard =
   | { kind: 'unknown-pause' | 'unknown-topics' | 'weak-acks' }
+  | { kind: 'unknown-acks'; unread: string }
   | { kind: Exclude<IsrWeakness['kind'], 'low-min-isr'>; topics: string }
   | {
       kind: 'no-idempotence' | 'idempotence-is-off' | 'idempotence-needs-acks' | 'too-many-in-flight';
@@ -28,9 +29,12 @@ function findIsrHazard({ isrWeakness, hasSafeMinIsr }: Situation): Hazard | unde
   return kind === 'low-min-isr' ? undefined : { kind, topics };
 }
 
+const findUnknownAcks = ({ unreadProducers: unread }: Situation): Hazard | undefined =>
+  unread === undefined ? undefined : { kind: 'unknown-acks', unread };
+
 function findIdempotenceHazard(situation: Situation): Hazard | undefined {
   const { library, version, seen, settings } = situation;
-  if (isIdempotent(situation)) return undefined;
+  if (isIdempotent(situation)) return findUnknownAcks(situation);
   const { isIdempotent: isDefault } = getLibrary(library, version);
   const { key, isFixed } = findIdempotence(situation);
   // kafkajs has the option, but can duplicate records even with it.
@@ -39,7 +43,7 @@ function findIdempotenceHazard(situation: Situation): Hazard | undefined {
   if (hasWeakAcks(situation)) return { kind: 'idempotence-needs-acks', library };
   if ((readInFlight(situation) ?? 0) > 5) return { kind: 'too-many-in-flight', library };
   const isOff = settings.producer?.['enable.idempotence'] !== undefined || (seen && isDefault);
-  return isOff || isFixed ? { kind: 'idempotence-is-off', library } : undefined;
+  return isOff || isFixed ? { kind: 'idempotence-is-off', library } : findUnknownAcks(situation);
 }
 
 /** A retry cannot overtake anything if it is the only request. Without any retry so far, it can duplicate. */
@@ -53,7 +57,7 @@ const needsIdempotence = (need: Need, situation: Situation): boolean =>
 
 function findHazard(need: Need, situation: Situation): Hazard | undefined {
   if (need === 'pause') return situation.pauseMs === undefined ? { kind: 'unknown-pause' } : undefined;
-  if (need === 'acks') return hasWeakAcks(situation) ? { kind: 'weak-acks' } : undefined;
+  if (need === 'acks') return hasWeakAcks(situation) ? { kind: 'weak-acks' } : findUnknownAcks(situation);
   if (need === 'min-isr') return findIsrHazard(situation);
   return needsIdempotence(need, situation) ? findIdempotenceHazard(situation) : undefined;
 }

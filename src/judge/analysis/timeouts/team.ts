@@ -53,7 +53,10 @@ export function listServiceSituations(team: Team): Situation[] {
 }
 
 /** At least one. A service shares that of the clients with its library, unless its own values are known. */
-export function listSituations(team: Team): Situation[] {
+export function listSituations(written: Team): Situation[] {
+  const seenAcks = written.serviceClients?.flatMap(({ acks }) => acks ?? []) ?? [];
+  // Requests with acks=all settle what the unread part of a file leaves open.
+  const team = Math.max(...seenAcks) === -1 ? { ...written, unreadProducers: undefined } : written;
   const ofService = listServiceSituations(team);
   const situations = [...serviceLibraries.filter((each) => each !== 'spring'), 'other' as const].flatMap(
     (library): Situation[] => {

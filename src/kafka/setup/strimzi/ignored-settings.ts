@@ -31,10 +31,11 @@ export function isIgnoredByStrimzi(name: string, kafkaVersion: string | undefine
 }
 
 /** Operators before and after 0.48 run Kafka 4.0, and a resource need not name a Kafka version at all. */
-export function listPossiblyIgnored(cluster: Cluster | undefined, names: readonly string[]): string[] {
-  if (cluster === undefined || (cluster.version && compareVersions(cluster.version, '4.1.0') >= 0)) return [];
-  return allowedSince048.filter((name) => names.includes(name));
-}
+const mayHaveOldOperator = (cluster: Cluster | undefined): boolean =>
+  cluster !== undefined && !(cluster.version && compareVersions(cluster.version, '4.1.0') >= 0);
 
-export const hasFixedBrokerSession = (cluster: Cluster | undefined): boolean =>
-  cluster?.mode !== 'zk' && isBeforeKafka4(cluster?.version);
+export const listPossiblyIgnored = (cluster: Cluster | undefined, names: readonly string[]): string[] =>
+  mayHaveOldOperator(cluster) ? allowedSince048.filter((name) => names.includes(name)) : [];
+
+export const mayHaveFixedBrokerSession = (cluster: Cluster | undefined): boolean =>
+  cluster?.mode !== 'zk' && mayHaveOldOperator(cluster);
