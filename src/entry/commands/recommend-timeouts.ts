@@ -161,6 +161,7 @@ const setupOptions = [
   '--client-config',
   '--topics',
   '--advice-for',
+  '--zones',
 ];
 
 /** Why the crash of a built-in service would not test the advice for consumers. */
@@ -178,8 +179,8 @@ function listProofs(advice: Advice, maxOutageMs: number, startsService: boolean)
   const failing = outages.flatMap(({ failure, advisedMs }) =>
     advisedMs > maxOutageMs || (skipsCrash && failure.isOfConsumer) ? failure.experiments : [],
   );
-  if (failing.length === 0 && mayHaveTransactions(situation) && situation.pauseMs !== undefined)
-    return undefined;
+  const fitsSuite = mayHaveTransactions(situation) && situation.pauseMs !== undefined && !situation.hasZones;
+  if (failing.length === 0 && fitsSuite) return undefined;
   return [...new Set(outages.flatMap(({ failure }) => failure.experiments)).difference(new Set(failing))];
 }
 

@@ -8,13 +8,15 @@ import { formatCommand } from '../../base/format-command.ts';
 import type { Gap } from '../../base/gap.ts';
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { readMirrorFlows } from '../../features/mirror/run/config-file.ts';
-import type { Assessment } from '../../judge/formats/risks.ts';
+import { type Assessment, isOpenRisk } from '../../judge/formats/risks.ts';
+import type { TeamTraits } from '../../judge/formats/team-traits.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
 import { inspectBasis } from './basis.ts';
+import { listKnownTopics } from './isr-weakness.ts';
 import { measurePlan } from './plan/plan-files.ts';
 import { type Assessor, createPlan, type Plan } from './plan/prove-plan.ts';
 import { addRemedies } from './plan/remedies.ts';
@@ -23,8 +25,9 @@ import type { FoundRisk, RealSetup } from './rule.ts';
 import { type RiskName, riskNames, rules } from './rules/index.ts';
 import { listUnknowns } from './unknowns.ts';
 import { listUnreadValues } from './unread-values.ts';
+import { readDeclaredZones, type ZoneOptions } from './zones.ts';
 
-export interface RiskOptions extends SetupPaths {
+export interface RiskOptions extends SetupPaths, ZoneOptions {
   clientConfig?: string | undefined;
   mirrorConfig?: string | undefined;
   mirrorVersion?: string | undefined;
@@ -68,6 +71,7 @@ export function assessRisks(
   const hasTransactions = Boolean(clients && findClientTraits(clients, false).hasTransactionalId);
   const setup: RealSetup = {
     nodes,
+    zones: readDeclaredZones(options, nodes, files),
     topics: listRealTopics(files, { ...controller, ...broker }, hasTransactions),
     defaults: findTopicDefaults(files, { ...controller, ...broker }),
     clients,
@@ -102,6 +106,25 @@ export function assessRisks(
       ...listOperatorGaps(files),
     ],
   };
+}
+
+/**
+ * What stops for as long as a zone is lost, apart from the topics for which the team accepts that.
+ * @param added the broker settings of `--set`
+ */
+export function findZoneWeakness(
+  files: SetupFiles,
+  added: Readonly<Record<string, string>>,
+  options: ZoneOptions,
+  project: Project | undefined,
+): TeamTraits['zoneWeakness'] {
+  const nodes = findRealNodes(files);
+  const zones = readDeclaredZones(options, nodes, files);
+  if (zones === undefined || nodes.otherService) return undefined;
+  const setup: RealSetup = { nodes, zones, topics: listKnownTopics(files, added), flows: [] };
+  if (rules['weak-quorum'].find(setup).length > 0) return 'quorum';
+  const accepted = listAcceptances('rack-placement', project, undefined);
+  return applyRule('rack-placement', setup, accepted).some(isOpenRisk) ? 'replicas' : undefined;
 }
 
 function listOperatorGaps({ brokerConfig }: SetupFiles): Gap[] {

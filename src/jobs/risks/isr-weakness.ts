@@ -8,6 +8,7 @@ import { listRealTopics, type RealTopic } from './real-topics.ts';
 import { formatTopics } from './rule.ts';
 import { canLoseInElection, hasLowMinIsr, listPreconditions } from './rules/durability.ts';
 import { selectWeakPartitions } from './rules/replicas.ts';
+import { readDeclaredZones, type ZoneOptions } from './zones.ts';
 
 /** Whether writes with acks=all fail without one of its replicas, although those with acks=1 may succeed. */
 export const needsEveryFollower = (topic: RealTopic): boolean =>
@@ -17,6 +18,7 @@ export const needsEveryFollower = (topic: RealTopic): boolean =>
 export function assessIsr(
   files: SetupFiles,
   added: Readonly<Record<string, string>>,
+  options: ZoneOptions,
 ): Pick<TeamTraits, 'hasSafeMinIsr' | 'isrWeakness'> {
   const isListed = Boolean(files.topics?.length);
   const topics = listKnownTopics(files, added).filter(({ replicationFactor }) => replicationFactor > 1);
@@ -25,13 +27,14 @@ export function assessIsr(
       ? undefined
       : { hasSafeMinIsr: false, isrWeakness: { kind, topics: formatTopics(some) } };
   const nodes = findRealNodes(files);
+  const zones = readDeclaredZones(options, nodes, files);
   const low = topics.filter(hasLowMinIsr);
   // A complete list of settings has Kafka's default of one replica, which says nothing about the topics.
   const isUnknown =
     topics.some(({ isInternal, hasKnownSettings }) => !isInternal && !hasKnownSettings) ||
     (!isListed && (low.length > 0 || topics.every(({ isInternal }) => isInternal)));
   const isFragile = (topic: RealTopic): boolean =>
-    listPreconditions({ nodes, topics: [topic], flows: [] }).length > 0;
+    listPreconditions({ nodes, zones, topics: [topic], flows: [] }).length > 0;
   return (
     report('no-spare-replica', topics.filter(needsEveryFollower)) ??
     report('unclean-election', topics.filter(canLoseInElection)) ??

@@ -8,9 +8,19 @@ import type { DescribedPartition } from '../../kafka/setup/described-partitions.
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
 import type { RealTopic, TopicDefaults } from './real-topics.ts';
 
+/** The zone of each node, in no particular order. */
+export interface DeclaredZones {
+  /** @param replicas there are at least as many brokers */
+  listBrokers(replicas: number): string[];
+  /** Missing on a managed service, whose provider places the quorum. */
+  voters?: string[];
+}
+
 /** The team's setup as it is, before anything is fitted to a test cluster. */
 export interface RealSetup {
   nodes: RealNodes;
+  /** From `--zones`. The racks of `nodes` take precedence. */
+  zones?: DeclaredZones | undefined;
   topics: readonly RealTopic[];
   /** Missing without a broker configuration. */
   defaults?: TopicDefaults | undefined;

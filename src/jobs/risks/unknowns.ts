@@ -10,7 +10,8 @@ import type { RealSetup } from './rule.ts';
 import { formatSome, getNames } from './rule.ts';
 import { readAcks } from './rules/durability.ts';
 import { listOutgoingFlows } from './rules/mirror.ts';
-import { nameVoter } from './rules/quorum.ts';
+import { nameVoter, weakQuorum } from './rules/quorum.ts';
+import { listCrowdedTopics } from './rules/racks.ts';
 
 export function listUnknowns(setup: RealSetup): Gap[] {
   const { otherService } = setup.nodes;
@@ -71,16 +72,18 @@ function ofProducers({ clients }: RealSetup): (Gap | false)[] {
   ];
 }
 
-function ofNodes({ nodes }: RealSetup): (Gap | false)[] {
+function ofNodes(setup: RealSetup): (Gap | false)[] {
+  const { nodes } = setup;
   const { voters, brokers = 0, combined = [] } = nodes;
   const racks = mapRacks(nodes);
   const noun = nameVoter(nodes);
   return [
-    racks.size === 0 && {
-      subject: 'whether your production replicas survive the loss of a rack',
-      ...explainMissingRacks(nodes),
-      isMinorInUpgrade: true,
-    },
+    racks.size === 0 &&
+      listCrowdedTopics(setup).length === 0 && {
+        subject: 'whether your production replicas survive the loss of a rack',
+        ...explainMissingRacks(nodes),
+        isMinorInUpgrade: true,
+      },
     racks.size > 0 &&
       racks.size < brokers && {
         subject: `the racks of ${pluralize(brokers - racks.size, 'broker')}`,
@@ -94,7 +97,8 @@ function ofNodes({ nodes }: RealSetup): (Gap | false)[] {
     },
     voters === undefined && { subject: 'your quorum', reason: `the number of your ${noun}s is unknown` },
     racks.size > 0 &&
-      combined.filter((id) => racks.has(id)).length < (voters ?? 0) && {
+      combined.filter((id) => racks.has(id)).length < (voters ?? 0) &&
+      weakQuorum.find(setup).every(({ failure }) => failure !== 'rack') && {
         subject: 'whether your quorum survives the loss of a rack',
         reason: `brokers do not report the racks of your ${noun}s`,
         isMinorInUpgrade: true,

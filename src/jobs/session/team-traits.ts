@@ -7,16 +7,17 @@ import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { mayHaveFixedBrokerSession } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
 import type { Project } from '../config/project/project.ts';
+import { findZoneWeakness } from '../risks/assess.ts';
 import { assessIsr } from '../risks/isr-weakness.ts';
 import { formatSome } from '../risks/rule.ts';
+import type { ZoneOptions } from '../risks/zones.ts';
 
-export interface TraitOptions {
+export interface TraitOptions extends ZoneOptions {
   adviceFor?: 'all' | 'clients' | undefined;
   serviceClient?: string | undefined;
   longestPause?: number | undefined;
   clientConfig?: string | undefined;
   set?: readonly string[] | undefined;
-  zones?: unknown;
   expect?: string | undefined;
   serviceCommand?: string | undefined;
   compose?: string | readonly string[] | undefined;
@@ -63,7 +64,8 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     hasClientFile: file !== undefined,
     ...(unread.length > 0 && producer?.acks === undefined && { unreadProducers: formatSome(unread) }),
     hasZones: options.zones !== undefined,
-    ...assessIsr(files, broker),
+    zoneWeakness: findZoneWeakness(files, broker, options, project),
+    ...assessIsr(files, broker, options),
     isManaged:
       adviceFor === undefined
         ? provider !== undefined || mayHaveFixedBrokerSession(files.brokerConfig?.cluster)

@@ -47,6 +47,10 @@ export const teamTraits = z
       .optional()
       .describe('The unread client settings that can change acks, as a phrase; missing if acks is known'),
     hasZones: flag('The cluster has to survive the loss of a zone'),
+    zoneWeakness: z
+      .enum(['quorum', 'replicas'])
+      .optional()
+      .describe('What cannot spare a zone; missing if the files show no such weakness'),
     hasSafeMinIsr: flag('All replicated topics are known to have a min.insync.replicas above 1'),
     isrWeakness: isrWeakness.optional(),
     isManaged: flag('Only the settings of clients can be changed'),

@@ -46,6 +46,8 @@ export function describeRemark(remark: Remark): string {
       const { title, unlimited, experiments } = getFailure(remark.failure);
       return `No timeout limits the outage if ${title}, because ${unlimited![remark.library]}. Expect ${experiments.join(' and ')} to fail.`;
     }
+    case 'needs-every-zone':
+      return `If a zone is lost, the outage can last until it is back, because ${remark.weakness === 'quorum' ? 'the quorum loses its majority' : 'some partitions keep fewer than min.insync.replicas replicas'}. No timeout limits it.`;
     case 'longer':
       return `The outage gets longer if ${getFailure(remark.failure).title}: up to ${formatDuration(remark.advisedMs)} instead of ${formatDuration(remark.currentMs)}.`;
     case 'kept-low':
@@ -83,7 +85,7 @@ function explainHazard(hazard: Hazard): string {
     case 'unknown-topics':
       return 'the ISR would shrink sooner. That is safe only with min.insync.replicas=2 and 3 replicas, and your topics are not known to have both. Specify --topics, with the output of "kafka-topics.sh --describe"';
     case 'cannot-raise-min-isr':
-      return `the ISR would shrink sooner. That is safe only with min.insync.replicas=2, but with it, one failure would stop the writes to ${hazard.topics}. First give each partition 3 in-sync replicas, in different racks if you have racks`;
+      return `the ISR would shrink sooner. That is safe only with min.insync.replicas=2, but with it, one failure would stop the writes to ${hazard.topics}. First give each partition at least 3 in-sync replicas, so that 2 are left if a broker, a rack or a zone is lost`;
     case 'no-spare-replica':
       return `the ISR would shrink sooner, and writes to ${hazard.topics} fail as soon as one replica leaves it. First give each partition more replicas than min.insync.replicas`;
     case 'unclean-election':

@@ -49,7 +49,7 @@ export function readFlagsOfNodes(
 }
 
 /** "3", or "brokers=aabc,controllers=aab". */
-function readZones(text: string): Zones {
+export function readZones(text: string): Zones {
   const pairs = text.split(',').map((pair) => pair.split('='));
   const spread = zonesSchema.safeParse(pairs[0]!.length === 1 ? Number(text) : Object.fromEntries(pairs));
   if (spread.success) return spread.data;

@@ -34,7 +34,9 @@ export interface Assessor {
 }
 
 export const needsPlan = (risk: FoundRisk): boolean =>
-  isOpenRisk(risk) && (risk.name === 'too-few-replicas' || risk.name === 'rack-placement');
+  isOpenRisk(risk) &&
+  risk.topics !== undefined &&
+  (risk.name === 'too-few-replicas' || risk.name === 'rack-placement');
 
 const collectTopics = (risks: readonly FoundRisk[]): Set<string> =>
   new Set(risks.flatMap(({ topics = [] }) => topics));

@@ -3,6 +3,7 @@
 import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import type { TopicDefaults } from '../real-topics.ts';
 import { formatTopics, type RealSetup, type Rule } from '../rule.ts';
+import { listPreconditions } from './durability.ts';
 import { selectWeakPartitions } from './replicas.ts';
 
 export const unsafeDefaults: Rule = {
@@ -50,10 +51,13 @@ function describeRemedy(defaults: TopicDefaults, setup: RealSetup, isReplication
 
 /**
  * Existing topics inherit the new minimum at once. With fewer than three replicas, they would need all of
- * them.
+ * them, and with too few zones, they would need each zone.
  */
-function describePrecondition({ topics }: RealSetup): string | false {
+function describePrecondition(setup: RealSetup): string | false {
+  const { topics } = setup;
   const weak = topics.map((topic) => selectWeakPartitions({ ...topic, minIsr: 2 })).filter(needsAllReplicas);
   if (topics.every(({ isInternal }) => isInternal)) return 'make sure that each topic has 3 replicas';
-  return weak.length > 0 && `give ${formatTopics(weak)} 3 replicas`;
+  if (weak.length > 0) return `give ${formatTopics(weak)} 3 replicas`;
+  const low = topics.filter(({ minIsr, isAssumed }) => minIsr === 1 && !isAssumed);
+  return listPreconditions({ ...setup, topics: low }).join(' and ');
 }

@@ -6,7 +6,7 @@ import { listConcerned, listImpacts, mapRacks, namePartition } from '../impacts.
 import type { RealTopic } from '../real-topics.ts';
 import type { RealSetup, Rule } from '../rule.ts';
 import { formatSome, formatTopics, getNames, runWithSeparateQuorum } from '../rule.ts';
-import { countRackSizes, countReplicasForRacks } from './racks.ts';
+import { countRackSizes, countReplicasForRacks, listCrowdedTopics } from './racks.ts';
 import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
 
 export function readAcks(clients: ClientFile | undefined): string | undefined {
@@ -55,12 +55,15 @@ export const lowMinIsr: Rule = {
 /** Without these changes, a higher minimum would trade the loss for an outage. */
 export function listPreconditions({ topics, ...setup }: RealSetup): string[] {
   const raised = { ...setup, topics: topics.map((topic) => ({ ...topic, minIsr: 2 })) };
-  const isCrowded = listImpacts(raised).some(
-    ({ failure, isDueToIsr, partition }) =>
-      failure === 'rack' && !isDueToIsr && partition.replicas.length > 2,
-  );
-  const racks = mapRacks(setup.nodes);
-  const needed = racks.size > 0 ? countReplicasForRacks(2, countRackSizes(racks.values())) : 3;
+  const isCrowded =
+    listCrowdedTopics(raised).length > 0 ||
+    listImpacts(raised).some(
+      ({ failure, isDueToIsr, partition }) =>
+        failure === 'rack' && !isDueToIsr && partition.replicas.length > 2,
+    );
+  const known = [...mapRacks(setup.nodes).values()];
+  const racks = known.length > 0 ? known : setup.zones?.listBrokers(3);
+  const needed = racks ? countReplicasForRacks(2, countRackSizes(racks)) : 3;
   const isWeak = raised.topics.map(selectWeakPartitions).some(needsAllReplicas);
   const isSplit = needed === 4 && (isWeak || isCrowded);
   return [

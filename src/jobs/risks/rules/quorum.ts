@@ -10,8 +10,8 @@ const consequence = 'the quorum has no majority, and no partition gets a new lea
 
 export const weakQuorum: Rule = {
   isAboutBrokers: true,
-  find({ nodes }) {
-    const { voters, combined = [] } = nodes;
+  find({ nodes, zones }) {
+    const { voters = zones?.voters?.length, combined = [] } = nodes;
     if (voters === undefined) return [];
     const noun = nameVoter(nodes);
     if (voters < 3) {
@@ -21,12 +21,14 @@ export const weakQuorum: Rule = {
       ];
     }
     const racks = mapRacks(nodes);
-    return [...Map.groupBy(combined, (id) => racks.get(id))]
-      .filter(([rack, { length }]) => rack !== undefined && 2 * length >= voters)
+    const known = combined.flatMap((id) => racks.get(id) ?? []);
+    const [place, places] = zones?.voters && known.length === 0 ? ['zone', zones.voters] : ['rack', known];
+    return [...Map.groupBy(places, (rack) => rack)]
+      .filter(([, { length }]) => 2 * length >= voters)
       .map(([rack, { length }]) => ({
         failure: 'rack',
-        problem: `if rack ${rack} is lost with ${length} of your ${voters} ${noun}s, ${consequence}`,
-        remedy: `spread an odd number of ${noun}s evenly over three racks`,
+        problem: `if ${place} ${rack} is lost with ${length} of your ${voters} ${noun}s, ${consequence}`,
+        remedy: `spread an odd number of ${noun}s evenly over three ${place}s`,
       }));
   },
 };

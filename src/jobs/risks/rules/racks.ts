@@ -1,15 +1,19 @@
 /** Partitions that can spare a broker, but have too many of their replicas in one rack. */
 
 import { formatCount, pluralize } from '../../../base/text/words.ts';
+import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import type { Impact } from '../impacts.ts';
 import { canSpareBroker, listConcerned, listImpacts, mapRacks, mentionReassignment } from '../impacts.ts';
-import type { Rule, Weakness } from '../rule.ts';
-import { formatSome, getNames } from '../rule.ts';
+import type { RealTopic } from '../real-topics.ts';
+import type { RealSetup, Rule, Weakness } from '../rule.ts';
+import { formatSome, formatTopics, getNames } from '../rule.ts';
 
 export const rackPlacement: Rule = {
   isAboutBrokers: true,
   isPerTopic: true,
   find(setup) {
+    const crowded = listCrowdedTopics(setup);
+    if (crowded.length > 0) return [describeCrowdedTopics(crowded)];
     const topics = setup.topics.filter(({ partitions, minIsr }) =>
       partitions.some((partition) => canSpareBroker(partition, minIsr)),
     );
@@ -26,6 +30,25 @@ export const rackPlacement: Rule = {
     return [{ ...describeImpacts(impacts), remedy, fragileTopics: getNames(fragile) }];
   },
 };
+
+/** Without the rack of each broker: the topics that cannot spare a zone, wherever their replicas are. */
+export function listCrowdedTopics({ topics, nodes, zones }: RealSetup): RealTopic[] {
+  if (zones === undefined || mapRacks(nodes).size > 0) return [];
+  return topics.filter((topic) => {
+    const { replicationFactor, minIsr, isAssumed } = topic;
+    const needed = countReplicasForRacks(minIsr, countRackSizes(zones.listBrokers(replicationFactor)));
+    return !isAssumed && !needsAllReplicas(topic) && replicationFactor < needed;
+  });
+}
+
+/** It has no `topics`, because a plan needs the rack of each broker. */
+const describeCrowdedTopics = (topics: readonly RealTopic[]): Weakness => ({
+  failure: 'rack',
+  problem: `if one of your zones is lost, writes to ${formatTopics(topics)} fail, because fewer than min.insync.replicas replicas are in the other zones`,
+  remedy:
+    'spread the replicas over three zones, or give each partition min.insync.replicas replicas in each of two zones',
+  fragileTopics: getNames(topics),
+});
 
 /** @param racks the rack of each broker */
 export const countRackSizes = (racks: Iterable<string | undefined>): number[] =>

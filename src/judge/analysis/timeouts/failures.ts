@@ -29,7 +29,7 @@ export interface Failure {
   id: FailureId;
   /** Completes the sentence "The outage is longest if …". */
   title: string;
-  /** Those of the suite `timeout-advice`. */
+  /** Those that test the advice. The suite `timeout-advice` has all that need no zones. */
   experiments: readonly string[];
   /** Those of the suite `essentials`. */
   essentials: readonly string[];
@@ -96,7 +96,7 @@ export const failures: readonly Failure[] = [
     ...brokerCrash,
     id: 'zone-loss',
     title: 'a zone is lost',
-    experiments: [],
+    experiments: ['zone-is-lost'],
     essentials: ['zone-is-lost'],
     applies: ({ hasZones = false }) => hasZones,
     estimate: estimateZoneLossMs,
@@ -155,5 +155,7 @@ export const listFailures = (situation: Situation): Failure[] =>
 export const listLimitedFailures = (situation: Situation): Failure[] =>
   listFailures(situation).filter((failure) => !isUnlimited(failure, situation));
 
-export const isUnlimited = ({ unlimited }: Failure, situation: Situation): boolean =>
-  unlimited?.[situation.library] !== undefined && !getRecovery(situation).furtherWaits;
+export const isUnlimited = ({ id, unlimited }: Failure, situation: Situation): boolean =>
+  id === 'zone-loss'
+    ? situation.zoneWeakness !== undefined
+    : unlimited?.[situation.library] !== undefined && !getRecovery(situation).furtherWaits;

@@ -21,6 +21,7 @@ export type Remark =
   | { kind: 'stricter-limit'; limitMs: number; advisedMs: number }
   | { kind: 'unreachable'; failure: FailureId; limitMs: number; advisedMs: number; obstacle: AdviceObstacle }
   | { kind: 'unlimited'; failure: FailureId; library: AdvisedLibrary }
+  | { kind: 'needs-every-zone'; weakness: NonNullable<Situation['zoneWeakness']> }
   | { kind: 'longer'; failure: FailureId; currentMs: number; advisedMs: number }
   | { kind: 'kept-low'; name: string; current: number; cost: string }
   | { kind: 'kept-high'; name: string; current: number; cost: string; failure: FailureId; advisedMs: number }
@@ -70,7 +71,11 @@ export const noteUnlimited = (
 ): Remark[] =>
   unlimited
     .filter((failure) => among.includes(failure))
-    .map(({ id }) => ({ kind: 'unlimited', failure: id, library: situation.library }));
+    .map(({ id }) =>
+      id === 'zone-loss'
+        ? { kind: 'needs-every-zone', weakness: situation.zoneWeakness! }
+        : { kind: 'unlimited', failure: id, library: situation.library },
+    );
 
 export const noteFirstBroker = ({ situation }: Advice): Remark[] =>
   getRecovery(situation).avoidFirstBroker ? [{ kind: 'first-broker', library: situation.library }] : [];

@@ -26,7 +26,13 @@ import {
   type Setup,
   setups,
 } from './setups.ts';
-import { listWeakenings, type Production, readMinIsr, resolveProducer } from './weakenings.ts';
+import {
+  listWeakenings,
+  needsEveryZone,
+  type Production,
+  readMinIsr,
+  resolveProducer,
+} from './weakenings.ts';
 
 /** Writes the team's files, and asks for advice as `recommend` does. */
 function askAdvice(setup: Setup, production: Production) {
@@ -57,6 +63,7 @@ function askAdvice(setup: Setup, production: Production) {
       ...paths,
       ...(hasFile && !isSeen ? { client: library } : { serviceClient: library }),
       ...(setup.isPauseShown && { longestPause: setup.pauseMs }),
+      zones: setup.zones?.toString(),
       dir: [],
       mode: [setup.mode],
     } as Parameters<typeof readTeam>[0],
@@ -140,6 +147,20 @@ test('the printed settings weaken nothing', () => {
   for (const [name, count] of Object.entries(counts)) expect(count, name).toBeGreaterThan(20);
 });
 
+test('the loss of a zone has an estimate only if the cluster survives it with the advice', () => {
+  const answers = generate(150)
+    .filter(({ zones, areTopicsShown }) => zones && areTopicsShown)
+    .map((setup) => {
+      const before = createProduction(setup);
+      const { changes, outages } = askAdvice(setup, before).advice;
+      const isEstimated = outages.some(({ failure }) => failure.id === 'zone-loss');
+      const after = paste(before, formatChanges(changes, plainSyntax, false));
+      if (isEstimated) expect(needsEveryZone(after), JSON.stringify(setup)).toBe(false);
+      return isEstimated;
+    });
+  expect(new Set(answers).size).toBe(2);
+});
+
 test('the patch weakens nothing', () => {
   const { weakenings, counts, add } = createTally();
   for (const setup of generate(150).filter(({ client }) => /^(java|librdkafka) /.test(client))) {
@@ -152,7 +173,7 @@ test('the patch weakens nothing', () => {
           ({ target: role, library, name, value: formatValue(library, key, value) }) as SettingChange,
       );
     using _ = vi.spyOn(process, 'cwd').mockReturnValue(cwd);
-    const { risks } = assessRisks(files, paths);
+    const { risks } = assessRisks(files, { ...paths, zones: setup.zones?.toString() });
     const { patched } = writePatch(cwd, changes, { files, risks, paths, overrides: {}, clients: [library] });
     if (patched.length > 0) execFileSync('git', ['apply', patchName], { cwd });
     const texts = readFolder(cwd);

@@ -14,6 +14,7 @@ const topics = fc.record({
 export const setups = fc.record({
   mode: fc.constantFrom('zk', 'kraft', 'kraft-combined'),
   topics: fc.array(topics, { minLength: 1, maxLength: 2 }),
+  zones: optional(2, 3),
   areTopicsShown: fc.constantFrom(true, true, true, false),
   brokerMinIsr: optional(1, 2, 2, 3),
   defaultReplicas: optional(1, 2, 3, 3),
@@ -54,6 +55,7 @@ export function createProduction(setup: Setup): Production {
   });
   return {
     mode: setup.mode,
+    zones: setup.zones,
     client,
     pauseMs: setup.pauseMs,
     topics: setup.areTopicsShown ? setup.topics : setup.topics.map(hide),

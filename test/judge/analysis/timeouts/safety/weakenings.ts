@@ -11,6 +11,8 @@ export interface Topic {
 
 export interface Production {
   mode: 'zk' | 'kraft' | 'kraft-combined';
+  /** The replicas of each partition, and the three voters of the quorum, are spread evenly over them. */
+  zones: number | undefined;
   pauseMs: number;
   topics: Topic[];
   /** Also those of the controllers. */
@@ -101,6 +103,17 @@ export const readMinIsr = ({ minIsr }: Topic, { brokers }: Production): number =
 const survivesBroker = (topic: Topic, production: Production): boolean =>
   topic.replicas > (resolveProducer(production).acks === 'all' ? readMinIsr(topic, production) : 1);
 
+/** The largest zone is lost. With too few replicas in sync, consumers get no new records, whatever acks is. */
+const survivesZone = (topic: Topic, production: Production): boolean =>
+  topic.replicas - Math.ceil(topic.replicas / production.zones!) >= readMinIsr(topic, production);
+
+/** Whether an outage lasts until the zone is back, although each topic can spare a broker. */
+export const needsEveryZone = (production: Production): boolean =>
+  production.zones === 2 ||
+  production.topics.some(
+    (topic) => topic.replicas > readMinIsr(topic, production) && !survivesZone(topic, production),
+  );
+
 export function listWeakenings(before: Production, after: Production): string[] {
   const [old, now] = [resolveProducer(before), resolveProducer(after)];
   const electsSooner = readSessionMs(after) < readSessionMs(before);
@@ -140,6 +153,10 @@ export function listWeakenings(before: Production, after: Production): string[] 
         [
           survivesBroker(earlier, before) && !survivesBroker(topic, after),
           'availability: one broker stops writes',
+        ],
+        [
+          after.zones !== undefined && survivesZone(earlier, before) && !survivesZone(topic, after),
+          'availability: one zone stops writes',
         ],
         [
           minIsr > topic.replicas && readMinIsr(earlier, before) <= earlier.replicas,
