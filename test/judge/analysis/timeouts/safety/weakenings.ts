@@ -103,7 +103,7 @@ export const readMinIsr = ({ minIsr }: Topic, { brokers }: Production): number =
 const survivesBroker = (topic: Topic, production: Production): boolean =>
   topic.replicas > (resolveProducer(production).acks === 'all' ? readMinIsr(topic, production) : 1);
 
-/** The largest zone is lost. With too few replicas in sync, consumers get no new records, whatever acks is. */
+/** Without the largest zone. With a too small ISR, consumers get no new records, whatever acks is. */
 const survivesZone = (topic: Topic, production: Production): boolean =>
   topic.replicas - Math.ceil(topic.replicas / production.zones!) >= readMinIsr(topic, production);
 
