@@ -6,12 +6,13 @@
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
 import type { SetupFiles } from '../../kafka/setup/setup-files.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
-import { chooseZone, type Zones } from '../../model/cluster/zones.ts';
-import { readZones } from '../config/options/cluster.ts';
-import type { ClusterFlags } from '../config/options/shared-options.ts';
+import { chooseZone, readZones, type Zones } from '../../model/cluster/zones.ts';
 import type { DeclaredZones } from './rule.ts';
 
-export type ZoneOptions = Pick<ClusterFlags, 'zones' | 'mode'>;
+export interface ZoneOptions {
+  zones?: string | undefined;
+  mode?: readonly Mode[] | undefined;
+}
 
 type Role = Parameters<typeof chooseZone>[1];
 

@@ -3,9 +3,10 @@
  * clients of its own besides the clients outside of all zones.
  */
 import { z } from 'zod';
+import { UsageError } from '../../base/errors.ts';
 
 const letters = 'abcdefghi';
-export const maxZones = letters.length;
+const maxZones = letters.length;
 export const zoneNames: readonly string[] = [...letters];
 const zoneOfEach = z.string().regex(/^[a-i]+$/, 'must have one zone letter (a to i) per node, such as aab');
 
@@ -24,4 +25,14 @@ export function chooseZone(zones: Zones, role: keyof Exclude<Zones, number>, ind
   const evenly = letters.slice(0, typeof zones === 'number' ? zones : 3);
   const spread = typeof zones === 'number' ? evenly : (zones[role] ?? evenly);
   return spread[index % spread.length]!;
+}
+
+/** "3", or "brokers=aabc,controllers=aab". */
+export function readZones(text: string): Zones {
+  const pairs = text.split(',').map((pair) => pair.split('='));
+  const spread = zonesSchema.safeParse(pairs[0]!.length === 1 ? Number(text) : Object.fromEntries(pairs));
+  if (spread.success) return spread.data;
+  throw new UsageError(
+    `--zones ${text} is not valid; specify a number from 2 to ${maxZones}, or the zone of each node as a letter, such as brokers=aabc,controllers=aab`,
+  );
 }

@@ -5,7 +5,7 @@ import { programName } from '../../../base/program-name.ts';
 import { chooseKafkaVersion, explainUnsupported, type Mode } from '../../../model/cluster/mode.ts';
 import { parseSettings, workloadRoles } from '../../../model/cluster/settings.ts';
 import { type WantedCluster, wantCluster } from '../../../model/cluster/wanted-cluster.ts';
-import { maxZones, type Zones, zonesSchema } from '../../../model/cluster/zones.ts';
+import { readZones } from '../../../model/cluster/zones.ts';
 import type { ClusterFlags } from './shared-options.ts';
 
 /** @throws UsageError for what is not possible, before anything is started */
@@ -46,14 +46,4 @@ export function readFlagsOfNodes(
     );
   }
   return request;
-}
-
-/** "3", or "brokers=aabc,controllers=aab". */
-export function readZones(text: string): Zones {
-  const pairs = text.split(',').map((pair) => pair.split('='));
-  const spread = zonesSchema.safeParse(pairs[0]!.length === 1 ? Number(text) : Object.fromEntries(pairs));
-  if (spread.success) return spread.data;
-  throw new UsageError(
-    `--zones ${text} is not valid; specify a number from 2 to ${maxZones}, or the zone of each node as a letter, such as brokers=aabc,controllers=aab`,
-  );
 }
