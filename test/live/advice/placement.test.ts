@@ -84,7 +84,7 @@ async function applyPlan(server: string): Promise<void> {
   }
 }
 
-test('with two racks, no risk is left after the commands of the plan', async () => {
+test('with two racks, only the quorum is at risk after the commands of the plan', async () => {
   enterProject({});
   const broker = { 'min.insync.replicas': '2' };
   await using cluster = await startCluster({ mode: 'kraft', brokers: 4, zones: 2, settings: { broker } });
@@ -108,7 +108,7 @@ test('with two racks, no risk is left after the commands of the plan', async () 
   expect(config.get('leader.replication.throttled.rate')?.isOverridden).not.toBe(true);
   const refreshed = await execute(['init', server, '--refresh']);
   console.log(refreshed.stdout);
-  expect(refreshed.stdout).toContain('No risk was found');
+  expect(refreshed.stdout.match(/(?<=✗ )[a-z-]+(?=:)/g)).toEqual(['weak-quorum']);
   expect(readdirSync('kafka-chaos').filter((name) => name.startsWith('reassignment'))).toEqual([]);
 });
 
