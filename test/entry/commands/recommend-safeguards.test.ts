@@ -142,3 +142,29 @@ test.each([
   const options = `${objective} --topics topics.txt --client-config application.properties`;
   expect(await recommend(options, files)).toMatchObject({ status });
 });
+
+test.each(['', '\nmessage.timeout.ms=25000'])(
+  'a shorter transaction timeout outlasts a slow follower%j',
+  async (line) => {
+    const { lines, prose } = await recommend(`${objective} --topics topics.txt --client-config clients`, {
+      'topics.txt': describeTopic([1, 2, 3]),
+      clients: `transactional.id=orders${line}`,
+    });
+    expect(lines).toContain('transaction.timeout.ms=12000');
+    expect(prose).toContain('a follower is slow 47.0 s 11.0 s');
+  },
+);
+
+test('for the transactions of one application, the brokers keep their session, and a change says why', async () => {
+  const options = '--max-outage 47s --longest-pause 1s --topics topics.txt --client-config clients';
+  const { status, stdout, prose } = await recommend(options, {
+    'topics.txt': describeTopic([1, 2, 3]),
+    clients: 'processing.guarantee=exactly_once_v2\ncommit.interval.ms=28000\ntransaction.timeout.ms=40000',
+  });
+  expect(status).toBe(0);
+  expect(stdout).not.toContain('broker.session.timeout.ms');
+  expect(stdout).toContain(' transaction.timeout.ms=44000');
+  expect(prose.replaceAll(' #', '')).toMatch(
+    /Keeps transactions from expiring .* would exceed your limit .* commit.interval.ms .* replica.lag.time.max.ms=/,
+  );
+});

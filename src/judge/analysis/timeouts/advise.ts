@@ -10,12 +10,12 @@ import { isUnlimited, listFailures } from './failures.ts';
 import { type Goal, listGoals } from './goals.ts';
 import { findMinimum, isPermitted } from './providers.ts';
 import { addSafeguards, type Hazard, listHazards } from './safeguards.ts';
-import { readValues, searchValues } from './search.ts';
+import { searchValues } from './search.ts';
 import type { Setting, Situation } from './situation.ts';
 import { canChange } from './situation.ts';
 import type { Team } from './team.ts';
 import { listSituations } from './team.ts';
-import { isDeliberate, timeouts } from './timeouts.ts';
+import { findLeast, getTimeout, isDeliberate, readValues, timeouts } from './timeouts.ts';
 
 export interface Outage extends Goal {
   currentMs: number;
@@ -91,7 +91,7 @@ export function advise(team: Team, maxOutageMs: number): Advice[] {
       unlimited: listFailures(situation).filter((failure) => isUnlimited(failure, situation)),
       kept: [...listKeptTimeouts(values, outages, situation), ...own.kept],
       changes: addSafeguards(
-        [...listChangedTimeouts(values, situation), ...changed].filter(
+        [...listChangedTimeouts(values, outages, situation), ...changed].filter(
           ({ library }) => library === undefined || situation.owners.length > 0,
         ),
         situation,
@@ -110,7 +110,31 @@ function suitAll(change: Change, all: readonly Advice[]): Change {
   return { ...change, value: change.value < change.current ? Math.min(...values) : Math.max(...values) };
 }
 
-const listChangedTimeouts = (values: Values, situation: Situation): Change[] =>
+/** The reason for a shorter timeout, if the present one meets the limits but lets transactions expire. */
+function explainByTransactions(
+  unchanged: Values,
+  outages: readonly Outage[],
+  situation: Situation,
+): string | undefined {
+  const timeout = getTimeout('transaction');
+  const found = timeout.find(situation);
+  if (found === undefined) return undefined;
+  const meetsLimits = (values: Values): boolean =>
+    outages.every(
+      ({ estimate, limitMs, advisedMs }) => estimate(values, situation) <= Math.max(limitMs, advisedMs),
+    );
+  const transaction = findLeast(timeout, unchanged, situation);
+  if (transaction <= unchanged.transaction || !meetsLimits(unchanged)) return undefined;
+  return [
+    'Keeps transactions from expiring while a broker fails or is slow.',
+    ...(meetsLimits({ ...unchanged, transaction })
+      ? []
+      : [`A longer ${found.name} would exceed your limit after a crash.`]),
+    ...(unchanged.streamsCommit > 1_000 ? ['A shorter commit.interval.ms would also help.'] : []),
+  ].join(' ');
+}
+
+const listChangedTimeouts = (values: Values, outages: readonly Outage[], situation: Situation): Change[] =>
   timeouts.flatMap(({ id, find, lowered, raised, findCost, needs, risk }) => {
     const [found, value] = [find(situation), values[id]];
     if (found === undefined || value === found.current) return [];
@@ -123,7 +147,9 @@ const listChangedTimeouts = (values: Values, situation: Situation): Change[] =>
       };
     if (value > found.current) return { ...found, value, ...raised! };
     const cost = findCost?.(situation) ?? lowered.cost;
-    return { ...found, value, ...lowered, cost, needs, risk };
+    const gain =
+      explainByTransactions({ ...values, [id]: found.current }, outages, situation) ?? lowered.gain;
+    return { ...found, value, gain, cost, needs, risk };
   });
 
 const listKeptTimeouts = (values: Values, all: readonly Outage[], situation: Situation): Kept[] =>

@@ -9,10 +9,9 @@ import {
 } from './estimates.ts';
 import { brokerCrash, consumerCrash, type Failure, isHang } from './failures.ts';
 import { estimateKafkaAlone, type Goal, listGoals } from './goals.ts';
-import { readValues } from './search.ts';
 import { isService, type Setting, type Situation } from './situation.ts';
 import { listServiceSituations, listSituations, type Team } from './team.ts';
-import { getTimeout } from './timeouts.ts';
+import { getTimeout, readValues } from './timeouts.ts';
 
 export interface CurrentOutage {
   failure: Failure;

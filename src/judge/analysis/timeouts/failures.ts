@@ -11,8 +11,13 @@ import {
   estimateZoneLossMs,
 } from './estimates.ts';
 import type { Situation } from './situation.ts';
-import { canHangInTransaction, getRecovery, isService, mayHaveTransactions } from './situation.ts';
-import { findPollInterval } from './timeouts.ts';
+import {
+  canHangInTransaction,
+  findPollInterval,
+  getRecovery,
+  isService,
+  mayHaveTransactions,
+} from './situation.ts';
 
 export type FailureId =
   | 'broker-crash'

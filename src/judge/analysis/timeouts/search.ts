@@ -12,7 +12,7 @@ import { listHazards } from './safeguards.ts';
 import type { Setting, Situation } from './situation.ts';
 import { canChange, canHangInTransaction, getRecovery, isService } from './situation.ts';
 import type { Timeout } from './timeouts.ts';
-import { findLeast, isDeliberate, timeouts } from './timeouts.ts';
+import { findLeast, isDeliberate, readValues, timeouts } from './timeouts.ts';
 
 /** One timeout of one library. */
 interface Slot {
@@ -28,12 +28,9 @@ type Group = readonly Slot[];
 /** The values of each situation. */
 type State = readonly Values[];
 
-export const readValues = (situation: Situation): Values =>
-  Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
-
 /**
  * A transaction timeout that outlasts a silent broker prolongs the crash of a consumer. If only a shorter one
- * keeps that crash within its limit, the advice takes the shorter one.
+ * keeps that crash within its limit, or spares the session of the brokers, the advice takes the shorter one.
  */
 export function searchValues(situations: readonly Situation[], maxOutageMs: number): State {
   const abortsInTime = (state: State): boolean =>
@@ -43,13 +40,28 @@ export function searchValues(situations: readonly Situation[], maxOutageMs: numb
         .every(({ estimate, limitMs }) => roundUp(estimate(state[i]!, each)) <= limitMs),
     );
   const safe = searchAttempts(situations, maxOutageMs);
-  if (!situations.some(canHangInTransaction) || abortsInTime(safe)) return safe;
+  if (!situations.some(canHangInTransaction)) return safe;
+  if (abortsInTime(safe) && keepsSession(safe, situations)) return safe;
   const short = searchAttempts(
     situations.map((each) => ({ ...each, letsTransactionsExpire: true })),
     maxOutageMs,
   );
-  return abortsInTime(short) ? short : safe;
+  const isBetter = abortsInTime(safe)
+    ? keepsSession(short, situations) && meetsLimits(short, situations, maxOutageMs)
+    : abortsInTime(short);
+  return isBetter ? short : safe;
 }
+
+const keepsSession = ([values]: State, [situation]: readonly Situation[]): boolean =>
+  values!.brokerSession >= readValues(situation!).brokerSession;
+
+const meetsLimits = (state: State, situations: readonly Situation[], maxOutageMs: number): boolean =>
+  situations.every((each, i) =>
+    listGoals(each, maxOutageMs)
+      // Only the brokers decide this outage.
+      .filter(({ failure }) => failure !== slowFollower)
+      .every(({ estimate, limitMs }) => roundUp(estimate(state[i]!, each)) <= limitMs),
+  );
 
 /**
  * A service can wait for a silent broker several times. If that takes too long, its requests may time out
@@ -63,18 +75,10 @@ function searchAttempts(situations: readonly Situation[], maxOutageMs: number): 
     );
   const waitsOften = situations.some((each) => getRecovery(each).furtherWaits);
   if (!waitsOften && !situations.some(isService)) return search(1);
-  const meetsLimits = (state: State): boolean =>
-    situations.every((each, i) =>
-      listGoals(each, maxOutageMs)
-        // Only the brokers decide this outage.
-        .filter(({ failure }) => failure !== slowFollower)
-        .every(({ estimate, limitMs }) => roundUp(estimate(state[i]!, each)) <= limitMs),
-    );
-  const { brokerSession } = readValues(situations[0]!);
   const states = [1, 3, 5].map(search);
-  const sufficient = states.filter(meetsLimits);
+  const sufficient = states.filter((state) => meetsLimits(state, situations, maxOutageMs));
   return (
-    sufficient.find(([values]) => values!.brokerSession >= brokerSession) ??
+    sufficient.find((state) => keepsSession(state, situations)) ??
     sufficient[0] ??
     states.at(waitsOften ? -1 : 0)!
   );
@@ -100,11 +104,11 @@ function searchClosest(situations: readonly Situation[], maxOutageMs: number): S
     state = listCandidates(state, group).find(canMeet) ?? assignBest(state, group);
   }
   // The best value for one failure can lengthen another, so the shortest outages may meet a limit after all.
-  const meetsLimits = (values: State): boolean =>
+  const meetsAll = (values: State): boolean =>
     goals.every(({ estimate, limitMs }) => estimate(values) <= limitMs);
-  if (maxOutageMs === 0 || meetsLimits(state)) return state;
+  if (maxOutageMs === 0 || meetsAll(state)) return state;
   const shortest = searchClosest(situations, 0);
-  return meetsLimits(shortest) ? shortest : state;
+  return meetsAll(shortest) ? shortest : state;
 }
 
 /** A few seconds less are not worth a change if the outage lasts for minutes anyway. */

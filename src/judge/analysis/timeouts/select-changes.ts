@@ -6,9 +6,8 @@ import { listCompanions } from './constraints.ts';
 import { roundUp, type TimeoutId, type Values } from './estimates.ts';
 import { isHang } from './failures.ts';
 import { addSafeguards } from './safeguards.ts';
-import { readValues } from './search.ts';
 import { getRecovery, type Setting, type Situation } from './situation.ts';
-import { findLeast, getTimeout, timeouts } from './timeouts.ts';
+import { findLeast, getTimeout, readValues, timeouts } from './timeouts.ts';
 
 type Timeouts = readonly TimeoutId[];
 

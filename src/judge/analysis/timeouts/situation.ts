@@ -156,3 +156,11 @@ export function isIdempotent(situation: Situation): boolean {
 /** The default is that of ZooKeeper's sample configuration. */
 export const getTickMs = (situation: Situation): number =>
   setting('zookeeper', 'tickTime', 2_000)(situation).current;
+
+/** A team raises it only if it has slow handlers. */
+export function findPollInterval(situation: Situation): Setting | undefined {
+  const { consumer } = getLibrary(situation.library).settings;
+  const key = 'rebalance.timeout.ms' in consumer ? 'rebalance.timeout.ms' : 'max.poll.interval.ms';
+  const found = setting('consumer', key, 300_000)(situation);
+  return found.current > found.byDefault ? found : undefined;
+}

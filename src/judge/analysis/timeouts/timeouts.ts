@@ -16,14 +16,17 @@ import {
   estimateSlowestWriteMs,
   freshMetadataMs,
   getFetchAgeMs,
+  roundUp,
   type TimeoutId,
   type Values,
 } from './estimates.ts';
+import { listLimitedFailures } from './failures.ts';
 import { findNewGroupProtocol } from './group-protocol.ts';
 import {
   type ClientRole,
   canHangInTransaction,
   type FindSetting,
+  findPollInterval,
   getRecovery,
   getTickMs,
   hasTransactions,
@@ -131,14 +134,6 @@ const findTransactionTimeout: FindSetting = (situation) => ({
   isForTransactions: true,
 });
 
-/** A team raises it only if it has slow handlers. */
-export function findPollInterval(situation: Situation): Setting | undefined {
-  const { consumer } = getLibrary(situation.library).settings;
-  const key = 'rebalance.timeout.ms' in consumer ? 'rebalance.timeout.ms' : 'max.poll.interval.ms';
-  const found = setting('consumer', key, 300_000)(situation);
-  return found.current > found.byDefault ? found : undefined;
-}
-
 const findProducerRequestTimeout: FindSetting = (situation) => {
   const { library, transactions, settings } = situation;
   const found = setting('producer', 'request.timeout.ms', 30_000)(situation);
@@ -204,6 +199,21 @@ const outlastJoin: Estimate = (values, situation) => {
 };
 
 export const getTimeout = (id: TimeoutId): Timeout => timeouts.find((each) => each.id === id)!;
+
+export const readValues = (situation: Situation): Values =>
+  Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
+
+/** A transaction that outlasts the failure of a broker today must still do so, with its commit interval. */
+const outlastAsToday: Estimate = (values, situation) => {
+  const today = readValues(situation);
+  const outlasted = listLimitedFailures(situation).flatMap(({ estimate, isOfConsumer }) => {
+    const spareMs = today.transaction - roundUp(estimate(today, situation));
+    if (isOfConsumer || spareMs < 0) return [];
+    const outageMs = roundUp(estimate({ ...values, transaction: Infinity }, situation));
+    return outageMs + Math.min(values.streamsCommit, spareMs);
+  });
+  return Math.max(0, ...outlasted);
+};
 
 const slowFetchCost = 'a fetch that always takes longer, such as a large one on a slow link, never succeeds.';
 
@@ -406,7 +416,11 @@ export const timeouts: readonly Timeout[] = [
   {
     id: 'transaction',
     find: onlyIf(mayHaveTransactions, findTransactionTimeout),
-    least: (values, situation) => values.streamsCommit + estimateSlowestWriteMs(values, situation),
+    least: (values, situation) =>
+      Math.max(
+        values.streamsCommit + estimateSlowestWriteMs(values, situation),
+        outlastAsToday(values, situation),
+      ),
     best: (values, situation) =>
       canHangInTransaction(situation) && !situation.letsTransactionsExpire
         ? estimateSafeTransactionMs(values, situation)

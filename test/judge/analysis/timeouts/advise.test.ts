@@ -2,10 +2,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readTeam } from '../../../../src/entry/commands/timeout-team.ts';
 import type { Advice } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import { advise, isMissed } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import { advise, isMissed, listAdvisedSettings } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
-import { selectChanges } from '../../../../src/judge/analysis/timeouts/select-changes.ts';
+import {
+  selectChanges,
+  selectServiceChanges,
+} from '../../../../src/judge/analysis/timeouts/select-changes.ts';
 import { mayHaveTransactions } from '../../../../src/judge/analysis/timeouts/situation.ts';
+import { readValues } from '../../../../src/judge/analysis/timeouts/timeouts.ts';
 import { formatValue } from '../../../../src/model/cluster/libraries/index.ts';
 import { plainSyntax } from '../../../../src/reports/timeouts/lines.ts';
 import { formatAdvice } from '../../../../src/reports/timeouts/text.ts';
@@ -112,6 +116,37 @@ test('the changes for one failure are enough for it, and push no other failure o
         Math.max(advisedMs, limitMs, outage === chosen || currentMs <= limitMs ? 0 : Infinity),
       );
     }
+  }));
+
+test('a transaction or a write that outlasts the failure of a broker still does so with any part of the advice', () =>
+  forAllTeams((team) => {
+    const before = adviseTeam(team)[0]!;
+    const chosen = before.outages[team.pauseMs % before.outages.length]!;
+    // librdkafka refuses a delivery timeout above the transaction timeout, so the advice has to shorten it.
+    fc.pre(
+      !before.changes.some(
+        ({ key, isForTransactions, current }) =>
+          key === 'delivery.timeout.ms' &&
+          isForTransactions &&
+          current > readValues(before.situation).transaction,
+      ),
+    );
+    const listOutlasted = ({ situation, outages }: Advice): string[] =>
+      listAdvisedSettings(situation)
+        .filter(({ key }) => key === 'transaction.timeout.ms' || key === 'delivery.timeout.ms')
+        .flatMap(({ key, current }) =>
+          outages
+            .filter(({ failure, currentMs }) => !failure.isOfConsumer && currentMs <= current)
+            .map(({ failure }) => `${key}: ${failure.title}`),
+        );
+    for (const changes of [
+      before.changes,
+      selectChanges(before, [chosen]),
+      selectServiceChanges(before, [chosen]),
+    ])
+      expect(listOutlasted(adviseTeam(follow(team, changes))[0]!)).toEqual(
+        expect.arrayContaining(listOutlasted(before)),
+      );
   }));
 
 test('deliberate values are kept, and a shorter transaction timeout is announced before the first setting', () =>

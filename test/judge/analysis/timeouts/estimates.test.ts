@@ -20,8 +20,8 @@ describe.each(adviceFolders)('%s', (folder) => {
 
   test('has the timeouts that are advised today, and passed', async () => {
     const options = command.match(/--(mode|client|max-outage|longest-pause) \S+/g)!.join(' ');
-    // With a transaction timeout in its settings, a team gets advice for the crash in a transaction.
-    const transactions = 'producer:transaction.timeout.ms=60000';
+    // The runs test the advice for a team that already has their transaction timeout.
+    const transactions = set.find((each) => each.includes('transaction.timeout.ms'))!;
     const { stdout } = await execute([
       'recommend',
       ...options.split(' '),
@@ -29,9 +29,7 @@ describe.each(adviceFolders)('%s', (folder) => {
       '--set',
       transactions,
     ]);
-    const timeouts = readProofCommand(stdout).filter(
-      (word) => word.includes('.ms=') && word !== transactions,
-    );
+    const timeouts = readProofCommand(stdout).filter((word) => word.includes('.ms='));
     expect(timeouts.sort()).toEqual(set);
     expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
   });
