@@ -55,7 +55,10 @@ export function readDefaultOutagesMs(client: string, experiment: string): number
   return readAll(selectAll(folder, experiment), (run) => longestOutageMs(run, client));
 }
 
-const experiments = [...new Set(failures.flatMap((failure) => failure.experiments))];
+/** The measured clusters had no zones. */
+const experiments = [...new Set(failures.flatMap((failure) => failure.experiments))].filter(
+  (name) => name !== 'zone-is-lost',
+);
 
 const ofBrokers = experiments.filter((name) => !name.startsWith('consumer-'));
 
