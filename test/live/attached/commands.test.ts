@@ -87,8 +87,8 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
     expect((await run.ended).stderr).toMatch(/could not heal node-\d; run ".* heal" to try again/);
 
     rmSync(blocker);
+    // The watchdog tries again too, and may be the first to succeed.
     const { status, stderr } = await execute(['heal'], env);
-    expect(stderr).toMatch(/healed node-\d/);
     expect(status, stderr).toBe(0);
     await untilHealthy();
   });
