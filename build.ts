@@ -30,7 +30,7 @@ const entryModules = [
   'features/load/run/program',
   'features/service/run/built-in/kafkajs-program',
   'features/service/run/built-in/librdkafka-program',
-  'jobs/session/parallel/worker-program',
+  'entry/worker-program',
   'kafka/clients/librdkafka-program',
   // For test/live/engines.
   'drivers/docker/images/metrics-agent',

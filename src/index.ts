@@ -6,7 +6,7 @@ import type { ChaosCluster } from './entry/library/cluster.ts';
 import type { ExperimentResult, RunOptions } from './entry/library/run-experiments.ts';
 import type { ClusterOptions } from './entry/library/start-cluster.ts';
 import type { WatchClusterOptions, WatchedChange, WatchTarget } from './entry/library/watch-cluster.ts';
-import type { MeasureOptions } from './features/measure-options.ts';
+import type { MeasureOptions } from './judge/extensions/measure-options.ts';
 import { measureHistory as measure } from './judge/numbers/measure-history.ts';
 import type { Entry } from './model/history/entry.ts';
 import type { ExperimentInput } from './runner/experiment/experiment.ts';
@@ -37,7 +37,6 @@ export type {
   WatchTarget,
 } from './entry/library/watch-cluster.ts';
 export type { FaultKind } from './faults/index.ts';
-export type { MeasureOptions } from './features/measure-options.ts';
 export type {
   NumberedInput,
   RecordFunctions,
@@ -60,6 +59,7 @@ export {
   /** The earlier name of `UpgradeOptions`. */
   type UpgradeOptions as UpgradeAsked,
 } from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
+export type { MeasureOptions } from './judge/extensions/measure-options.ts';
 export { readHistory } from './judge/formats/read-history.ts';
 export { defaultPauseMs } from './model/cluster/failover.ts';
 export { migrationPhases } from './model/cluster/migration.ts';

@@ -2,8 +2,8 @@
 
 import { formatBytes, formatRate } from '../base/text/bytes.ts';
 import { formatCount } from '../base/text/words.ts';
-import type { Figure } from '../features/view.ts';
-import { allFeatures } from '../judge/formats/features.ts';
+import { allFeatures } from '../judge/extensions/installed.ts';
+import type { Figure } from '../judge/extensions/view.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import { computeMedianInterval } from '../judge/numbers/median.ts';
 import { computeSpread } from '../judge/numbers/repeats.ts';

@@ -2,7 +2,7 @@
 
 import { dividedTable } from '../base/text/table.ts';
 import { formatCount, formatDuration, formatKnown } from '../base/text/words.ts';
-import { hasLeftCluster } from '../judge/formats/features.ts';
+import { hasLeftCluster } from '../judge/extensions/installed.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import { type Activity, getAvailability } from '../judge/numbers/activities.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { explainMissingProgram } from '../../src/base/missing-program.ts';
-import { relocateCommand } from '../../src/jobs/config/project/paths.ts';
+import { relocateCommand } from '../../src/session/project/paths.ts';
 import { createFolder } from '../jobs/init/folder.ts';
 
 const explain = (command: string) =>

@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { writeFiles } from '../../src/base/write-files.ts';
-import { createResultsFolder } from '../../src/jobs/session/results-folder.ts';
+import { createResultsFolder } from '../../src/session/results-folder.ts';
 
 vi.mock('node:fs', async (original) => {
   const fail = (code: 'ENOENT' | 'EROFS') => () => {

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { placeAtRandom, printBrokers, printTopics } from '../jobs/risks/files.ts';
+import { placeAtRandom, printBrokers, printTopics } from '../session/risks/files.ts';
 
 const limits = { seconds: 5, megabytes: 1_000, lines: 60 };
 const reportPeak = `data:text/javascript,process.on('exit', () => console.log(process.resourceUsage().maxRSS))`;

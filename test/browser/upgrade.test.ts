@@ -1,13 +1,13 @@
 /** The report of an upgrade in Chromium. */
 import { describe, expect, it } from 'vitest';
+import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
+import { renderHtml } from '../../src/jobs/upgrade/pages/render.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
-import { readRehearsal } from '../../src/reports/upgrade/files.ts';
-import { renderHtml } from '../../src/reports/upgrade/render.ts';
-import { evaluateRehearsal } from '../judge/verdicts/upgrade/evaluate-rehearsal.ts';
-import { availability, literalUpgrade, request, window } from '../judge/verdicts/upgrade/literal-upgrade.ts';
+import { evaluateRehearsal } from '../jobs/upgrade/checks/evaluate-rehearsal.ts';
+import { availability, literalUpgrade, request, window } from '../jobs/upgrade/checks/literal-upgrade.ts';
+import { refuseMigration, rehearseMigration } from '../jobs/upgrade/pages/team-migration.ts';
 import { hostileName } from '../reports/html/night.ts';
-import { refuseMigration, rehearseMigration } from '../reports/upgrade/team-migration.ts';
 import { desktop, expectReadable, pages, phone } from './browser.ts';
 
 /** Real rehearsals, which have more steps and longer texts. */

@@ -6,13 +6,13 @@ import { operateCluster } from '../../src/entry/library/cluster.ts';
 import { readFault } from '../../src/entry/library/inject.ts';
 import type * as library from '../../src/index.ts';
 import { defineEssential, defineStudy, measureHistory } from '../../src/index.ts';
-import { readProjectFile } from '../../src/jobs/config/project/read-file.ts';
 import { readFaultIn } from '../../src/jobs/upgrade/rehearsal/fault-in.ts';
 import { readMeasure } from '../../src/judge/analysis/trend/series.ts';
 import { parseExperiment } from '../../src/runner/experiment/experiment.ts';
+import { readProjectFile } from '../../src/session/project/read-file.ts';
 import { execute } from '../entry/commands/execute.ts';
-import { enterProject } from '../jobs/config/project/in-project.ts';
 import { operation } from '../model/history/literals.ts';
+import { enterProject } from '../session/project/in-project.ts';
 
 const health = 'http://shop.invalid/';
 

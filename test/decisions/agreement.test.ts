@@ -15,7 +15,7 @@ import { writeUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
 import { writeResults } from '../../src/judge/storage/write-results.ts';
 import { getFinalResults } from '../../src/judge/verdicts/outcomes.ts';
 import { terminalOf } from '../entry/commands/quiet-terminal.ts';
-import { request } from '../judge/verdicts/upgrade/literal-upgrade.ts';
+import { request } from '../jobs/upgrade/checks/literal-upgrade.ts';
 
 vi.mock('../../src/runner/experiment/load.ts', () => ({ loadAbout: async () => new Map() }));
 

@@ -1,8 +1,9 @@
 /** The reference of commands and options, from the definitions that the help and the project file use. */
-import type { CommandDefinition } from '../../src/entry/commands/definitions/definition.ts';
+
 import { commandGroups } from '../../src/entry/commands/definitions/index.ts';
-import { isOption, listOptions, nameOnCommandLine } from '../../src/jobs/config/options/option.ts';
-import { typedOnly } from '../../src/jobs/config/project/option-keys.ts';
+import type { CommandDefinition } from '../../src/session/options/command.ts';
+import { isOption, listOptions, nameOnCommandLine } from '../../src/session/options/option.ts';
+import { typedOnly } from '../../src/session/project/option-keys.ts';
 import { formatNames, formatPlainText, formatTable } from './markdown.ts';
 
 /** An option of one command. */

@@ -6,15 +6,15 @@ import { expect, test } from 'vitest';
 import { listChoices } from '../../src/jobs/explore/menu.ts';
 import { readSearch } from '../../src/jobs/explore/search-file.ts';
 import { summarizeSearch } from '../../src/jobs/explore/summary.ts';
+import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
+import { renderMarkdown } from '../../src/jobs/upgrade/pages/render.ts';
+import { renderRunbookMarkdown } from '../../src/jobs/upgrade/runbook/render.ts';
+import { writeRunbook } from '../../src/jobs/upgrade/runbook/runbook.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
 import { mergeSizes } from '../../src/model/cluster/mode.ts';
 import { createTopology } from '../../src/model/cluster/topology.ts';
 import { summaryMd } from '../../src/reports/suite/summary-md.ts';
-import { readRehearsal } from '../../src/reports/upgrade/files.ts';
-import { renderMarkdown } from '../../src/reports/upgrade/render.ts';
-import { renderRunbookMarkdown } from '../../src/reports/upgrade/runbook/render.ts';
-import { writeRunbook } from '../../src/reports/upgrade/runbook/runbook.ts';
 import { reference } from '../findings/stored-runs.ts';
 
 const suites = globSync('**/summary.md', { cwd: reference })

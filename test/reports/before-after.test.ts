@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
+import { judgeUpgrade } from '../../src/jobs/upgrade/checks/judgement.ts';
+import { compareBeforeAfter } from '../../src/jobs/upgrade/pages/before-after.ts';
 import { compareFolders } from '../../src/judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../src/judge/analysis/gate/gate.ts';
 import type { Results } from '../../src/judge/formats/suite-json.ts';
 import type { UpgradeRequest } from '../../src/judge/formats/upgrade-json.ts';
-import { judgeUpgrade } from '../../src/judge/verdicts/upgrade/judgement.ts';
-import { compareBeforeAfter } from '../../src/reports/upgrade/before-after.ts';
+import { literalUpgrade } from '../jobs/upgrade/checks/literal-upgrade.ts';
 import { folder, fourSeconds, nineSeconds, repeats } from '../judge/analysis/compare/literal-runs.ts';
 import { writeResults } from '../judge/analysis/tradeoff/literal-sweep.ts';
-import { literalUpgrade } from '../judge/verdicts/upgrade/literal-upgrade.ts';
 
 let place: string;
 beforeEach(() => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { translate } from '../../src/base/compatibility/formats.ts';
-import type { RealSetup } from '../../src/jobs/risks/rule.ts';
-import { listUnknowns } from '../../src/jobs/risks/unknowns.ts';
+import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
+import { renderMarkdown } from '../../src/jobs/upgrade/pages/render.ts';
+import { formatVerdict } from '../../src/jobs/upgrade/pages/terminal.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
 import { summarizeGaps } from '../../src/reports/gap-summary.ts';
-import { readRehearsal } from '../../src/reports/upgrade/files.ts';
-import { renderMarkdown } from '../../src/reports/upgrade/render.ts';
-import { formatVerdict } from '../../src/reports/upgrade/terminal.ts';
+import type { RealSetup } from '../../src/session/risks/rule.ts';
+import { listUnknowns } from '../../src/session/risks/unknowns.ts';
 
 const withoutFiles = listUnknowns({ topics: [], nodes: {}, flows: [] } as unknown as RealSetup);
 const load = { subject: 'overload', step: 'add --load' };

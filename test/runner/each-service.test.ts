@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { getUse } from '../../src/entry/commands/definitions/index.ts';
-import { resolveSetup } from '../../src/jobs/session/team-setup.ts';
 import { splitAttackName } from '../../src/judge/formats/attack-name.ts';
 import { loadExperiment } from '../../src/runner/experiment/load.ts';
+import { resolveSetup } from '../../src/session/team-setup.ts';
 
 async function listAttacks(name: string, service: string, only: string[] = []) {
   const options = { compose: ['compose.yaml'], service, input: 'http://api:8080/', output: 'invoices' };

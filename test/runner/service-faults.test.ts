@@ -1,8 +1,6 @@
 /** Which faults can hit which kind of service. */
 import { expect, test } from 'vitest';
 import { explainUnsuitable } from '../../src/entry/commands/select-experiments.ts';
-import { loadExperiments } from '../../src/jobs/config/options/arguments.ts';
-import { readWorkloadFlags, type WorkloadOptions } from '../../src/jobs/config/options/workload.ts';
 import { findLinks } from '../../src/model/cluster/link-targets.ts';
 import { createTopology } from '../../src/model/cluster/topology.ts';
 import type { Experiment } from '../../src/runner/experiment/experiment.ts';
@@ -11,6 +9,8 @@ import { explainLocalData } from '../../src/runner/experiment/service-commands.t
 import { listFaults } from '../../src/runner/method.ts';
 import { plan } from '../../src/runner/suite/plan.ts';
 import { addServiceLinks } from '../../src/runner/suite/service-requests.ts';
+import { loadExperiments } from '../../src/session/options/arguments.ts';
+import { readWorkloadFlags, type WorkloadOptions } from '../../src/session/options/workload.ts';
 
 const sink = { input: 'orders', outputCommand: 'cat rows' };
 

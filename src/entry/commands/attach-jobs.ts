@@ -16,8 +16,8 @@ import {
   templateFolder,
 } from '../../drivers/attached/kubernetes/strimzi/job-manifest.ts';
 import { findKafka, listParts } from '../../drivers/attached/kubernetes/strimzi/resources.ts';
-import { writeOutputFiles } from '../../jobs/config/options/arguments.ts';
 import { formatRows } from '../../reports/rows.ts';
+import { writeOutputFiles } from '../../session/options/arguments.ts';
 import type { Request } from './definitions/index.ts';
 
 export const jobsFolder = 'kafka-chaos-jobs';

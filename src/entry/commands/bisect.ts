@@ -4,23 +4,6 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { pluralize } from '../../base/text/words.ts';
-import { loadExperiments } from '../../jobs/config/options/arguments.ts';
-import {
-  type Candidate,
-  goodFolder,
-  isVersion,
-  listConfigurations,
-  listReleases,
-  readEnd,
-} from '../../jobs/config/options/bisect-candidates.ts';
-import { readClusterFlags, requireOneMode } from '../../jobs/config/options/cluster.ts';
-import { chooseSeed } from '../../jobs/config/options/values.ts';
-import { readKafkaSettings } from '../../jobs/session/ask-engine.ts';
-import { findCompletedRuns, readEarlierResults } from '../../jobs/session/resume.ts';
-import { describeSession, openSession, type Session } from '../../jobs/session/session.ts';
-import { chooseModes, readTeamCluster } from '../../jobs/session/team-cluster.ts';
-import { resolveSetup } from '../../jobs/session/team-setup.ts';
-import { addSetup } from '../../jobs/session/test-cluster.ts';
 import {
   type Bisection,
   compareMeasure,
@@ -40,6 +23,23 @@ import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
 import { plan } from '../../runner/suite/plan.ts';
+import { readKafkaSettings } from '../../session/ask-engine.ts';
+import { loadExperiments } from '../../session/options/arguments.ts';
+import {
+  type Candidate,
+  goodFolder,
+  isVersion,
+  listConfigurations,
+  listReleases,
+  readEnd,
+} from '../../session/options/bisect-candidates.ts';
+import { readClusterFlags, requireOneMode } from '../../session/options/cluster.ts';
+import { chooseSeed } from '../../session/options/values.ts';
+import { findCompletedRuns, readEarlierResults } from '../../session/resume.ts';
+import { describeSession, openSession, type Session } from '../../session/session.ts';
+import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
+import { resolveSetup } from '../../session/team-setup.ts';
+import { addSetup } from '../../session/test-cluster.ts';
 import { type Command, getUse, type Request } from './definitions/index.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */

@@ -6,14 +6,14 @@
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { refuseForeignFile } from '../../base/generated-file.ts';
 import { programName } from '../../base/program-name.ts';
-import { writeTextFile } from '../../jobs/config/options/arguments.ts';
-import { readClusterFlags } from '../../jobs/config/options/cluster.ts';
 import { claims as allClaims } from '../../judge/analysis/claims/claims.ts';
 import { decideClaim, findMissingRuns } from '../../judge/analysis/claims/decide.ts';
 import { minRuns } from '../../judge/analysis/run-counts.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { readResults, removeCopies } from '../../judge/storage/read-results.ts';
 import { claimsInTerminal, claimsMd } from '../../reports/claims.ts';
+import { writeTextFile } from '../../session/options/arguments.ts';
+import { readClusterFlags } from '../../session/options/cluster.ts';
 import type { Command } from './definitions/index.ts';
 import { defaultModes, runSelected } from './run-selected.ts';
 import { referenceFolder } from './stored-studies.ts';

@@ -15,11 +15,11 @@ import {
   removeLeftovers,
 } from '../../drivers/docker/environment.ts';
 import { removeUnfinishedBuilds } from '../../drivers/docker/images/build.ts';
-import { readFlagsOfNodes, requireOneMode } from '../../jobs/config/options/cluster.ts';
-import { chooseModes, readTeamCluster } from '../../jobs/session/team-cluster.ts';
 import { removeClientFiles } from '../../kafka/access/client-files.ts';
 import { readSetup } from '../../kafka/setup/read-setup.ts';
 import type { StandingMode } from '../../model/cluster/mode.ts';
+import { readFlagsOfNodes, requireOneMode } from '../../session/options/cluster.ts';
+import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { ask, type ClusterStatus, startInBackground } from '../library/background.ts';
 import type { Command } from './definitions/index.ts';
 

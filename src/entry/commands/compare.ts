@@ -3,7 +3,6 @@
 import { resolve, sep } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import type { Table } from '../../base/text/table.ts';
-import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { compareFolders, defaultThreshold, isWorse } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
@@ -15,6 +14,7 @@ import {
   listImprovements,
   listWorsened,
 } from '../../reports/compare/worsened.ts';
+import { writeTextFile } from '../../session/options/arguments.ts';
 import type { Command } from './definitions/index.ts';
 
 /**

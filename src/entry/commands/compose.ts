@@ -7,9 +7,6 @@ import { composeFile } from '../../drivers/docker/compose-file.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { readDocumentedSettings } from '../../drivers/docker/image-facts.ts';
 import { findKafkaImage } from '../../drivers/docker/images/kafka-image.ts';
-import { writeOutputFiles } from '../../jobs/config/options/arguments.ts';
-import { readFlagsOfNodes } from '../../jobs/config/options/cluster.ts';
-import { chooseModes, readTeamCluster } from '../../jobs/session/team-cluster.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import {
   type DocumentedSettings,
@@ -18,6 +15,9 @@ import {
 } from '../../model/cluster/settings.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import { writeOutputFiles } from '../../session/options/arguments.ts';
+import { readFlagsOfNodes } from '../../session/options/cluster.ts';
+import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import type { Command } from './definitions/index.ts';
 
 /** @throws UsageError if the options do not fit, or the file cannot be written */

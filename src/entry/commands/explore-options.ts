@@ -1,8 +1,8 @@
 /** The options by which a stored search is recognized. */
 import type { Say } from '../../base/say.ts';
-import { serviceRecords } from '../../jobs/config/options/shared-options.ts';
-import { omit } from '../../jobs/config/project/conflicts.ts';
 import { hasSearch, readSearch } from '../../jobs/explore/search-file.ts';
+import { serviceRecords } from '../../session/options/shared-options.ts';
+import { omit } from '../../session/project/conflicts.ts';
 import type { Request } from './definitions/index.ts';
 
 type Flags = Request<'explore'>;

@@ -10,8 +10,6 @@ import { type Judged, judge } from '../../jobs/explore/judge.ts';
 import { giveClientsTime } from '../../jobs/explore/missing-client.ts';
 import type { Seeker } from '../../jobs/explore/search.ts';
 import type { Counterexample } from '../../jobs/explore/search-file.ts';
-import type { Session } from '../../jobs/session/session.ts';
-import type { TeamSetup } from '../../jobs/session/team-setup.ts';
 import { readRunFile } from '../../judge/storage/read-results.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
@@ -22,6 +20,8 @@ import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { runExperiment } from '../../runner/run.ts';
 import { applySetup } from '../../runner/suite/apply-setup.ts';
 import { plan } from '../../runner/suite/plan.ts';
+import type { Session } from '../../session/session.ts';
+import type { TeamSetup } from '../../session/team-setup.ts';
 
 /** Enough to see whether a finding happens always, often or rarely. */
 const repeats = 5;

@@ -4,30 +4,26 @@ import { join } from 'node:path';
 import { exitStatus } from '../../base/errors.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
-import { requireOneMode } from '../../jobs/config/options/cluster.ts';
-import { hasRecords } from '../../jobs/config/options/team-service.ts';
-import { chooseSeed } from '../../jobs/config/options/values.ts';
 import { createExperiment } from '../../jobs/explore/create-experiment.ts';
 import { listChoices } from '../../jobs/explore/menu.ts';
 import { continueSearch, makeUpFirst } from '../../jobs/explore/search.ts';
 import { createSearch, hasResult, hasSearch, readSearch } from '../../jobs/explore/search-file.ts';
 import { listServiceChoices } from '../../jobs/explore/service-menu.ts';
 import { summarizeSearch } from '../../jobs/explore/summary.ts';
-import {
-  type ChosenCluster,
-  readRunningCluster,
-  requireConsent,
-} from '../../jobs/session/running-cluster.ts';
-import { describeSession, openSession } from '../../jobs/session/session.ts';
-import { resolveSetup } from '../../jobs/session/team-setup.ts';
-import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
-import { planForEngine } from '../../jobs/session/try-engine.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import { explainUnfit } from '../../runner/experiment/fits.ts';
 import { rejectUnusedDefaults, topicSchema } from '../../runner/experiment/topic.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { plan } from '../../runner/suite/plan.ts';
+import { requireOneMode } from '../../session/options/cluster.ts';
+import { hasRecords } from '../../session/options/team-service.ts';
+import { chooseSeed } from '../../session/options/values.ts';
+import { type ChosenCluster, readRunningCluster, requireConsent } from '../../session/running-cluster.ts';
+import { describeSession, openSession } from '../../session/session.ts';
+import { resolveSetup } from '../../session/team-setup.ts';
+import { chooseTestCluster } from '../../session/test-cluster.ts';
+import { planForEngine } from '../../session/try-engine.ts';
 import { type Command, getUse } from './definitions/index.ts';
 import { describeOptions, fitToStoredSearch } from './explore-options.ts';
 import { clusterForMs, createSeeker } from './explore-runs.ts';

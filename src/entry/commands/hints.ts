@@ -3,9 +3,9 @@ import type { Command, CommanderError } from 'commander';
 import { renameSuite } from '../../base/compatibility/names.ts';
 import { programName } from '../../base/program-name.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
-import { listExperimentNames } from '../../jobs/config/options/experiment-names.ts';
-import { ownClusters } from '../../jobs/config/options/shared-options.ts';
 import { suites } from '../../runner/experiment/suites.ts';
+import { listExperimentNames } from '../../session/options/experiment-names.ts';
+import { ownClusters } from '../../session/options/shared-options.ts';
 
 /** @returns undefined if the message of commander says enough */
 export async function findHint(

@@ -1,8 +1,8 @@
 /** Refuses the parts of a command line that would be ignored without a word. */
 import type { Command } from 'commander';
 import { UsageError } from '../../base/errors.ts';
-import { listOptions } from '../../jobs/config/options/option.ts';
-import type { CommandDefinition, TypedCommand } from './definitions/definition.ts';
+import type { CommandDefinition, TypedCommand } from '../../session/options/command.ts';
+import { listOptions } from '../../session/options/option.ts';
 
 export function refuseIgnoredOptions(
   command: Command,

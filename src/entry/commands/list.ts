@@ -13,7 +13,6 @@ import { readClusterFile } from '../../drivers/attached/cluster-file.ts';
 import { faults } from '../../faults/index.ts';
 import { listPossibleFaults } from '../../faults/possible.ts';
 import { builtInServices } from '../../features/service/run/built-in/index.ts';
-import type { Project } from '../../jobs/config/project/project.ts';
 import { loadStudies } from '../../jobs/sweep/study.ts';
 import { claims } from '../../judge/analysis/claims/claims.ts';
 import { libraries } from '../../kafka/clients/index.ts';
@@ -23,6 +22,7 @@ import { formatRows, labelRows, type Row } from '../../reports/rows.ts';
 import { loadAbout, loadAllExperiments } from '../../runner/experiment/load.ts';
 import { suitePurposes, suites } from '../../runner/experiment/suites.ts';
 import { allSteps, listFaults, stepKinds } from '../../runner/method.ts';
+import type { Project } from '../../session/project/project.ts';
 import type { Command } from './definitions/index.ts';
 import { getTextWidth, wrapForTerminal } from './layout.ts';
 import {

@@ -2,11 +2,6 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { assignRisks } from '../../jobs/risks/assign-risks.ts';
-import { type ChosenCluster, selectFit } from '../../jobs/session/running-cluster.ts';
-import type { TeamSetup } from '../../jobs/session/team-setup.ts';
-import { listNamingSettings } from '../../jobs/session/test-cluster.ts';
-import { planForEngine } from '../../jobs/session/try-engine.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -16,7 +11,12 @@ import { loadExperiment } from '../../runner/experiment/load.ts';
 import { suites } from '../../runner/experiment/suites.ts';
 import { requireMirror } from '../../runner/participants/mirror.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../../runner/suite/plan.ts';
-import type { Terminal } from './definitions/definition.ts';
+import type { Terminal } from '../../session/options/command.ts';
+import { assignRisks } from '../../session/risks/assign-risks.ts';
+import { type ChosenCluster, selectFit } from '../../session/running-cluster.ts';
+import type { TeamSetup } from '../../session/team-setup.ts';
+import { listNamingSettings } from '../../session/test-cluster.ts';
+import { planForEngine } from '../../session/try-engine.ts';
 import type { Request } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
 import { explainUnsuitable, type Selection } from './select-experiments.ts';

@@ -11,16 +11,16 @@ import { maskLines } from '../../base/secrets/mask-text.ts';
 import { wrapText } from '../../base/text/words.ts';
 import { version } from '../../base/version.ts';
 import { findInterrupted } from '../../drivers/attached/damage-file.ts';
+import { listWatches } from '../../jobs/watch/running-watches.ts';
+import { deferValidators } from '../../kafka/clients/defer-validators.ts';
+import type { CommandDefinition, Terminal, TypedCommand } from '../../session/options/command.ts';
 import {
   isOption,
   listOptions,
   nameOnCommandLine,
   type Option as OptionOfUser,
-} from '../../jobs/config/options/option.ts';
-import { findProjectFile, projectFileName } from '../../jobs/config/project/find-file.ts';
-import { listWatches } from '../../jobs/watch/running-watches.ts';
-import { deferValidators } from '../../kafka/clients/defer-validators.ts';
-import type { CommandDefinition, Terminal, TypedCommand } from './definitions/definition.ts';
+} from '../../session/options/option.ts';
+import { findProjectFile, projectFileName } from '../../session/project/find-file.ts';
 import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
 import { findHint } from './hints.ts';
 import { refuseIgnoredOptions } from './ignored-options.ts';

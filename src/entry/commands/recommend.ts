@@ -5,8 +5,6 @@ import { join } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { formatDuration, pluralize, wrapParagraph } from '../../base/text/words.ts';
-import { writeTextFile } from '../../jobs/config/options/arguments.ts';
-import { isSettingName } from '../../jobs/config/options/setting-name.ts';
 import { readLongestPause } from '../../judge/analysis/tradeoff/gc-log.ts';
 import { isComplete, readPoints } from '../../judge/analysis/tradeoff/points.ts';
 import {
@@ -20,6 +18,8 @@ import { mergeResults, readResults } from '../../judge/storage/read-results.ts';
 import { tradeoffSvg } from '../../reports/tradeoff/chart.ts';
 import { explainIncomparable } from '../../reports/tradeoff/sentences.ts';
 import { formatTradeoff, tradeoffMarkdown } from '../../reports/tradeoff/text.ts';
+import { writeTextFile } from '../../session/options/arguments.ts';
+import { isSettingName } from '../../session/options/setting-name.ts';
 import { mentionComputedAdvice } from './compare-with-study.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';

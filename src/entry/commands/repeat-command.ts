@@ -13,7 +13,7 @@ import { omitOverridden } from '../../model/cluster/settings.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import { loadExperiment } from '../../runner/experiment/load.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
-import type { TypedCommand } from './definitions/definition.ts';
+import type { TypedCommand } from '../../session/options/command.ts';
 import type { Request } from './definitions/index.ts';
 
 /**

@@ -8,9 +8,8 @@ import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { pluralize, shortenList } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
-import { riskFileNames } from '../../jobs/risks/risk-files.ts';
-import { createResultsFolder, lockResultsFolder, writeInto } from '../../jobs/session/results-folder.ts';
-import type { EndedSuite } from '../../jobs/session/run-and-report.ts';
+import { readRehearsal, writeUpgradeDocuments } from '../../jobs/upgrade/pages/files.ts';
+import { formatVerdict } from '../../jobs/upgrade/pages/terminal.ts';
 import { type ComparedFolders, compareFolders, isRegression } from '../../judge/analysis/compare/compare.ts';
 import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
 import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
@@ -32,10 +31,11 @@ import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { githubAnnotations } from '../../reports/suite/ci.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
-import { readRehearsal, writeUpgradeDocuments } from '../../reports/upgrade/files.ts';
-import { formatVerdict } from '../../reports/upgrade/terminal.ts';
 import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
+import { createResultsFolder, lockResultsFolder, writeInto } from '../../session/results-folder.ts';
+import { riskFileNames } from '../../session/risks/risk-files.ts';
+import type { EndedSuite } from '../../session/run-and-report.ts';
 import type { Command } from './definitions/index.ts';
 
 /**

@@ -10,22 +10,6 @@ import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { pluralize, wrapParagraph } from '../../base/text/words.ts';
 import { readRuleFiles } from '../../features/alerts/run/rule-files.ts';
-import { chooseSeed } from '../../jobs/config/options/values.ts';
-import { checkAcceptedNames } from '../../jobs/config/project/known-experiments.ts';
-import { addUntested } from '../../jobs/risks/assign-risks.ts';
-import { addOutageRisks, findPlannedOutageRisks, listUnestimated } from '../../jobs/risks/outage-risks.ts';
-import { writeRiskFiles } from '../../jobs/risks/risk-files.ts';
-import { readGate } from '../../jobs/session/gate-options.ts';
-import type { EndedSuite } from '../../jobs/session/run-and-report.ts';
-import {
-  type ChosenCluster,
-  readRunningCluster,
-  requireConsent,
-} from '../../jobs/session/running-cluster.ts';
-import { describeSession, openSession } from '../../jobs/session/session.ts';
-import type { TeamSetup } from '../../jobs/session/team-setup.ts';
-import { resolveSetup } from '../../jobs/session/team-setup.ts';
-import { chooseTestCluster } from '../../jobs/session/test-cluster.ts';
 import { diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../../judge/formats/fault-duration.ts';
 import { listMissedRisks } from '../../judge/formats/risks.ts';
@@ -48,7 +32,19 @@ import { describeUnchecked } from '../../runner/experiment/fault-duration.ts';
 import { listVersions } from '../../runner/method.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 import { planSharing } from '../../runner/suite/share-clusters.ts';
-import type { Terminal } from './definitions/definition.ts';
+import { readGate } from '../../session/gate-options.ts';
+import type { Terminal } from '../../session/options/command.ts';
+import { chooseSeed } from '../../session/options/values.ts';
+import { checkAcceptedNames } from '../../session/project/known-experiments.ts';
+import { addUntested } from '../../session/risks/assign-risks.ts';
+import { addOutageRisks, findPlannedOutageRisks, listUnestimated } from '../../session/risks/outage-risks.ts';
+import { writeRiskFiles } from '../../session/risks/risk-files.ts';
+import type { EndedSuite } from '../../session/run-and-report.ts';
+import { type ChosenCluster, readRunningCluster, requireConsent } from '../../session/running-cluster.ts';
+import { describeSession, openSession } from '../../session/session.ts';
+import type { TeamSetup } from '../../session/team-setup.ts';
+import { resolveSetup } from '../../session/team-setup.ts';
+import { chooseTestCluster } from '../../session/test-cluster.ts';
 import { getUse, type Request } from './definitions/index.ts';
 import { type PlanVariation, planRuns } from './plan-runs.ts';
 import { addRepeatCommands, describeRepetition } from './repeat-command.ts';

@@ -1,8 +1,8 @@
 /** `run`: experiments in one or several modes. */
 
 import { UsageError } from '../../base/errors.ts';
-import { findLastFailed } from '../../jobs/session/last-failed.ts';
-import type { Terminal } from './definitions/definition.ts';
+import { findLastFailed } from '../../session/last-failed.ts';
+import type { Terminal } from '../../session/options/command.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { explain } from './explain.ts';
 import { runSelected } from './run-selected.ts';

@@ -3,12 +3,6 @@
 import { renameSuite } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { loadExperiments } from '../../jobs/config/options/arguments.ts';
-import { hasRecords, isOwnService, type TeamService } from '../../jobs/config/options/team-service.ts';
-import { oneOf } from '../../jobs/config/options/values.ts';
-import { loadKnownExperiments } from '../../jobs/config/project/known-experiments.ts';
-import type { Project } from '../../jobs/config/project/project.ts';
-import type { TeamSetup } from '../../jobs/session/team-setup.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import { findFaultDurationMs } from '../../judge/formats/fault-duration.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -19,6 +13,12 @@ import { missedService, missesService } from '../../runner/experiment/service-re
 import { suites } from '../../runner/experiment/suites.ts';
 import { exceedsTolerance } from '../../runner/experiment/tolerance.ts';
 import { listFaults } from '../../runner/method.ts';
+import { loadExperiments } from '../../session/options/arguments.ts';
+import { hasRecords, isOwnService, type TeamService } from '../../session/options/team-service.ts';
+import { oneOf } from '../../session/options/values.ts';
+import { loadKnownExperiments } from '../../session/project/known-experiments.ts';
+import type { Project } from '../../session/project/project.ts';
+import type { TeamSetup } from '../../session/team-setup.ts';
 import type { Request } from './definitions/index.ts';
 
 export interface Selection {

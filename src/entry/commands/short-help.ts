@@ -1,8 +1,8 @@
 /** `-h`: the help on one screen. `--help` lists everything. */
 
 import { programName } from '../../base/program-name.ts';
-import { listOptions, nameOnCommandLine } from '../../jobs/config/options/option.ts';
-import type { CommandDefinition } from './definitions/definition.ts';
+import type { CommandDefinition } from '../../session/options/command.ts';
+import { listOptions, nameOnCommandLine } from '../../session/options/option.ts';
 import { commandGroups } from './definitions/index.ts';
 import { formatExamples, formatTerm, getTextWidth, wrapForTerminal } from './layout.ts';
 

@@ -2,11 +2,6 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { chooseLibrary } from '../../jobs/config/options/client-config.ts';
-import type { Project } from '../../jobs/config/project/project.ts';
-import { findServiceClients } from '../../jobs/session/find-service-clients.ts';
-import { chooseModes, readTeamCluster } from '../../jobs/session/team-cluster.ts';
-import { readTeamTraits } from '../../jobs/session/team-traits.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
@@ -19,6 +14,11 @@ import { brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
 import type { Syntax } from '../../reports/timeouts/lines.ts';
 import { plainSyntax } from '../../reports/timeouts/lines.ts';
+import { findServiceClients } from '../../session/find-service-clients.ts';
+import { chooseLibrary } from '../../session/options/client-config.ts';
+import type { Project } from '../../session/project/project.ts';
+import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
+import { readTeamTraits } from '../../session/team-traits.ts';
 import type { Request } from './definitions/index.ts';
 import { refuseMisspeltSettings } from './misspelt-settings.ts';
 

@@ -9,7 +9,6 @@ import { renameExperiment } from '../../base/compatibility/names.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/installation.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
-import { writeTextFile } from '../../jobs/config/options/arguments.ts';
 import { prepareSchema, removeEmptyDatabase, withDatabase } from '../../judge/analysis/trend/database.ts';
 import { ingestSuites, readNights } from '../../judge/analysis/trend/ingest.ts';
 import { findJudgedMeasures } from '../../judge/analysis/trend/judged-outages.ts';
@@ -24,6 +23,7 @@ import {
 import { findSuites } from '../../judge/storage/read-results.ts';
 import { trendSvg } from '../../reports/trend/svg.ts';
 import { formatLastNights, formatTrend, formatTrends, nameJudgedOutages } from '../../reports/trend/text.ts';
+import { writeTextFile } from '../../session/options/arguments.ts';
 import type { Command, Request } from './definitions/index.ts';
 
 /**

@@ -2,10 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { readClusterFlags, requireOneMode } from '../../jobs/config/options/cluster.ts';
-import { duration } from '../../jobs/config/options/values.ts';
-import { chooseModes } from '../../jobs/session/team-cluster.ts';
-import { defaultPlannedOutageMs, type TeamSetup } from '../../jobs/session/team-setup.ts';
+import { compareBeforeAfter } from '../../jobs/upgrade/pages/before-after.ts';
 import { readFaultIn } from '../../jobs/upgrade/rehearsal/fault-in.ts';
 import { findBridgeVersion, migrationExperiment } from '../../jobs/upgrade/rehearsal/migration-experiment.ts';
 import {
@@ -22,9 +19,12 @@ import { isReversible, migrationPhases } from '../../model/cluster/migration.ts'
 import { defaultKafkaVersion, type Mode } from '../../model/cluster/mode.ts';
 import { parseSettings, rejectReservedSettings } from '../../model/cluster/settings.ts';
 import { rollbackPoints } from '../../model/cluster/upgrade-plan.ts';
-import { compareBeforeAfter } from '../../reports/upgrade/before-after.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { StepInput } from '../../runner/method.ts';
+import { readClusterFlags, requireOneMode } from '../../session/options/cluster.ts';
+import { duration } from '../../session/options/values.ts';
+import { chooseModes } from '../../session/team-cluster.ts';
+import { defaultPlannedOutageMs, type TeamSetup } from '../../session/team-setup.ts';
 import type { Request } from './definitions/index.ts';
 
 /** The request, and the experiment that rehearses it. */

@@ -6,9 +6,6 @@ import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { maskCommand, maskText } from '../../base/secrets/mask-text.ts';
 import { wrapText } from '../../base/text/words.ts';
-import { checkServices } from '../../jobs/session/check-runs.ts';
-import { showPartitions } from '../../jobs/session/display.ts';
-import { defaultPlannedOutageMs, resolveSetup } from '../../jobs/session/team-setup.ts';
 import {
   ignoresHangup,
   type RunningCommand,
@@ -22,6 +19,9 @@ import { announceWatch, planWatch, type WatchRequest } from '../../jobs/watch/pl
 import { type Changer, type Ending, watchChange } from '../../jobs/watch/watch-change.ts';
 import { formatResults } from '../../reports/terminal.ts';
 import { describeObjectives } from '../../runner/suite/describe-runs.ts';
+import { checkServices } from '../../session/check-runs.ts';
+import { showPartitions } from '../../session/display.ts';
+import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
 import { type Command, getUse } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
 import { formatRepeatCommand } from './repeat-command.ts';

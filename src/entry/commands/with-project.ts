@@ -1,12 +1,12 @@
 /** Executes a command with a project file. It is loaded only if there is one. */
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
-import { listOptions } from '../../jobs/config/options/option.ts';
-import type { Values } from '../../jobs/config/project/conflicts.ts';
-import type { Commands } from '../../jobs/config/project/option-keys.ts';
-import { type Entry, loadProjectFile, type ProjectFile } from '../../jobs/config/project/read-file.ts';
-import { describeSelection, selectValues } from '../../jobs/config/project/select-values.ts';
-import type { Terminal, TypedCommand } from './definitions/definition.ts';
+import type { Terminal, TypedCommand } from '../../session/options/command.ts';
+import { listOptions } from '../../session/options/option.ts';
+import type { Values } from '../../session/project/conflicts.ts';
+import type { Commands } from '../../session/project/option-keys.ts';
+import { type Entry, loadProjectFile, type ProjectFile } from '../../session/project/read-file.ts';
+import { describeSelection, selectValues } from '../../session/project/select-values.ts';
 import { type CommandName, commands, getUse } from './definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
 

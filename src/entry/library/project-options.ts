@@ -1,10 +1,10 @@
 /** The option `config` of the library: a project file, read as the command line reads it. */
 
 import type { Say } from '../../base/say.ts';
-import type { Values } from '../../jobs/config/project/conflicts.ts';
-import type { Project } from '../../jobs/config/project/project.ts';
-import { loadProjectFile } from '../../jobs/config/project/read-file.ts';
-import { describeSelection, selectValues } from '../../jobs/config/project/select-values.ts';
+import type { Values } from '../../session/project/conflicts.ts';
+import type { Project } from '../../session/project/project.ts';
+import { loadProjectFile } from '../../session/project/read-file.ts';
+import { describeSelection, selectValues } from '../../session/project/select-values.ts';
 import { commands, getUse, type Request } from '../commands/definitions/index.ts';
 
 /**

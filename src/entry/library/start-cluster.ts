@@ -8,8 +8,6 @@ import type { DockerDriver } from '../../drivers/docker/driver.ts';
 import { featuresOfBootedClusters } from '../../drivers/docker/engine/kernel-features.ts';
 import { prepareEnvironment } from '../../drivers/docker/environment.ts';
 import { findUnmetNeeds } from '../../drivers/docker/try-kernel.ts';
-import { chooseModes, readTeamCluster } from '../../jobs/session/team-cluster.ts';
-import { addSetup } from '../../jobs/session/test-cluster.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { waitForBrokerDiscovery } from '../../kafka/requests/broker-discovery.ts';
 import { createMissingTopics } from '../../kafka/setup/create-topics.ts';
@@ -27,6 +25,8 @@ import {
 } from '../../model/cluster/settings.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import { clusterOptions, wantCluster } from '../../model/cluster/wanted-cluster.ts';
+import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
+import { addSetup } from '../../session/test-cluster.ts';
 import { type ChaosCluster, operateCluster } from './cluster.ts';
 
 const values = z.record(z.string(), z.string()).optional();

@@ -1,6 +1,6 @@
 /** Alert rules that Prometheus evaluates during a run. */
-import type { Feature } from '../feature.ts';
-import { row } from '../view.ts';
+import type { Feature } from '../../judge/extensions/feature.ts';
+import { row } from '../../judge/extensions/view.ts';
 import { events } from './events.ts';
 import { type Alerts, measureAlerts, alerts as schema } from './measure.ts';
 import { describeAlerts } from './summary.ts';

@@ -1,5 +1,5 @@
 import { formatLongDuration, pluralize } from '../../base/text/words.ts';
-import type { RunContext } from '../context.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Alert, Alerts } from './measure.ts';
 
 const formatAfter = ({ name, afterMs }: Alert) => `${name} after ${formatLongDuration(afterMs ?? 0)}`;

@@ -1,4 +1,4 @@
-import type { Drawing } from '../view.ts';
+import type { Drawing } from '../../judge/extensions/view.ts';
 import type { Load } from './measure/index.ts';
 import type { LoadOverTime, LoadPoint } from './timeline.ts';
 

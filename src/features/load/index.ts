@@ -1,6 +1,6 @@
 /** The background load (`--load`): producers and consumers that keep the cluster busy. */
 import { formatRate } from '../../base/text/bytes.ts';
-import type { Feature } from '../feature.ts';
+import type { Feature } from '../../judge/extensions/feature.ts';
 import { drawLoad } from './draw.ts';
 import { events } from './events.ts';
 import { type Load, measureLoad, load as schema } from './measure/index.ts';

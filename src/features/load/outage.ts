@@ -1,4 +1,4 @@
-import type { RunContext } from '../context.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Load } from './measure/index.ts';
 
 /** The load is sampled once per second, and its writes also wait for a limited network. */

@@ -4,7 +4,7 @@
  * the same CPU time, the latency differed by a factor of up to 2.2. The CPU time differed by up to 1.6.
  */
 import { formatDuration } from '../../base/text/words.ts';
-import type { Statement } from '../statement.ts';
+import type { Statement } from '../../judge/extensions/statement.ts';
 import type { LoadPhase } from './measure/phase.ts';
 
 type Phase = NonNullable<LoadPhase>;

@@ -2,9 +2,9 @@
 
 import { formatRate } from '../../base/text/bytes.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
-import type { RunContext } from '../context.ts';
-import type { Statement } from '../statement.ts';
-import { weighEvidence } from '../statement.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
+import type { Statement } from '../../judge/extensions/statement.ts';
+import { weighEvidence } from '../../judge/extensions/statement.ts';
 import type { Load } from './measure/index.ts';
 import { whyUnchecked } from './measure/loss.ts';
 import { findLongerLoadOutage } from './outage.ts';

@@ -1,4 +1,4 @@
-import type { Strain } from '../feature.ts';
+import type { Strain } from '../../judge/extensions/feature.ts';
 import type { Load } from './measure/index.ts';
 import { describeMachineLimit } from './measure/samples.ts';
 

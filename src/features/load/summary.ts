@@ -3,9 +3,9 @@
 import { formatBytes, formatRate } from '../../base/text/bytes.ts';
 import { hasMinimum } from '../../base/text/quantity.ts';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
+import type { JudgedContext } from '../../judge/extensions/context.ts';
+import { inTable, row, type SummaryParts } from '../../judge/extensions/view.ts';
 import { brokerName } from '../../model/cluster/broker-name.ts';
-import type { JudgedContext } from '../context.ts';
-import { inTable, row, type SummaryParts } from '../view.ts';
 import type { CatchUp } from './measure/catch-up.ts';
 import type { Load } from './measure/index.ts';
 import { whyUnchecked } from './measure/loss.ts';

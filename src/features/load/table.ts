@@ -1,5 +1,5 @@
 /** The background load in a table of several runs. */
-import type { Figure, FigureTable } from '../view.ts';
+import type { Figure, FigureTable } from '../../judge/extensions/view.ts';
 import type { CatchUp } from './measure/catch-up.ts';
 import type { Load } from './measure/index.ts';
 

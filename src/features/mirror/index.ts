@@ -1,6 +1,6 @@
 /** A standby cluster in another region, to which MirrorMaker 2 copies a topic and its consumer groups. */
 import { pluralize } from '../../base/text/words.ts';
-import type { Feature } from '../feature.ts';
+import type { Feature } from '../../judge/extensions/feature.ts';
 import { events } from './events.ts';
 import { measureMirror } from './measure/index.ts';
 import { type Mirror, mirror as schema } from './measure/schema.ts';

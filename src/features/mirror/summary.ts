@@ -1,6 +1,6 @@
 /** The rows of a run's summary about its standby cluster. */
 import { formatCount, formatDuration, formatKnown, pluralize } from '../../base/text/words.ts';
-import { type Answer, row, type SummaryRow } from '../view.ts';
+import { type Answer, row, type SummaryRow } from '../../judge/extensions/view.ts';
 import { listCauses, spellChanges } from './explain.ts';
 import type { Failover, Mirror } from './measure/schema.ts';
 import { type GroupName, groupNames } from './model.ts';

@@ -1,7 +1,8 @@
 /** What a failover would have cost at each time of the run, as charts. */
+
+import type { Drawing, Period } from '../../judge/extensions/view.ts';
 import { type Fold, mapResult } from '../../model/history/measures/fold.ts';
 import { ceilMs } from '../../model/history/measures/time.ts';
-import type { Drawing, Period } from '../view.ts';
 import { followMirror } from './measure/story.ts';
 import { type GroupName, groupNames, mapGroups } from './model.ts';
 

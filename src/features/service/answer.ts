@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
-import type { Answer } from '../view.ts';
+import type { Answer } from '../../judge/extensions/view.ts';
 import { listOtherFindings } from './guarantees/index.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
 import type { MeasuredService } from './measure/index.ts';

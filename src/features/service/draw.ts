@@ -1,5 +1,5 @@
 import { formatCount, formatDuration } from '../../base/text/words.ts';
-import type { Drawing, MarkLane, Period, ServiceLane } from '../view.ts';
+import type { Drawing, MarkLane, Period, ServiceLane } from '../../judge/extensions/view.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { drawPicture } from './progress/draw-picture.ts';
 import type { InputCluster, ServiceOverTime } from './timeline.ts';

@@ -1,9 +1,9 @@
 import type { Gap } from '../../base/gap.ts';
 import { findRemoteControl } from '../../base/remote-control.ts';
 import { formatDuration } from '../../base/text/words.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
+import { errorBehindProxy, refusalGap, suspectProxy } from '../../judge/extensions/proxy-gap.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
-import type { RunContext } from '../context.ts';
-import { errorBehindProxy, refusalGap, suspectProxy } from '../proxy-gap.ts';
 import { explainCause, spellRemedies, type UsedLibraries } from './causes/explain-cause.ts';
 import { type Cause, declarations, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import type { Remedy } from './guarantees/guarantee.ts';

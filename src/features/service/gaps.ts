@@ -1,7 +1,7 @@
 /** What a run could not show about a service, although its verdict suggests it. */
 
 import type { Gap } from '../../base/gap.ts';
-import type { RunContext } from '../context.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
 import { hasInputCommand } from './endpoint.ts';
 import type { GrowthObstacle } from './events.ts';
 import { listProxyGaps } from './failure.ts';

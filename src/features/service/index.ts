@@ -8,7 +8,7 @@
  */
 
 import { pluralize } from '../../base/text/words.ts';
-import type { Feature } from '../feature.ts';
+import type { Feature } from '../../judge/extensions/feature.ts';
 import { answerService } from './answer.ts';
 import { drawService } from './draw.ts';
 import { answerWithinMs, hasInputCommand } from './endpoint.ts';

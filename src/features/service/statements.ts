@@ -1,8 +1,8 @@
 /** The answer about a service, in the same words for runs, tests, upgrades and changes. */
 
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
-import type { RunContext } from '../context.ts';
-import type { Statement } from '../statement.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
+import type { Statement } from '../../judge/extensions/statement.ts';
 import type { OutputDefect } from './events.ts';
 import { listGuarantees, listOtherFindings } from './guarantees/index.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';

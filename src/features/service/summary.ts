@@ -1,11 +1,11 @@
 /** The rows of a run's summary about its service. */
 
 import { formatCount, formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
+import { row, type SummaryRow } from '../../judge/extensions/view.ts';
 import { describeChain } from '../../model/cluster/chain.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { Oddity } from '../../model/cluster/service-control.ts';
-import type { RunContext } from '../context.ts';
-import { row, type SummaryRow } from '../view.ts';
 import { explainCause } from './causes/explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { hasInputCommand } from './endpoint.ts';

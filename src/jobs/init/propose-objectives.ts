@@ -3,8 +3,8 @@
 import { wrapText } from '../../base/text/words.ts';
 import type { CurrentOutage } from '../../judge/analysis/timeouts/current-outages.ts';
 import { isHang } from '../../judge/analysis/timeouts/failures.ts';
-import { chooseLibrary } from '../config/options/client-config.ts';
-import { estimateOutages, type TimeoutSources } from '../risks/outage-risks.ts';
+import { chooseLibrary } from '../../session/options/client-config.ts';
+import { estimateOutages, type TimeoutSources } from '../../session/risks/outage-risks.ts';
 import type { FoundSetup } from './original.ts';
 import type { TestCluster } from './test-cluster.ts';
 

@@ -16,7 +16,7 @@ import { findVisibility } from '../../kafka/requests/visibility.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
 import type { ClusterState } from '../../kafka/setup/cluster-state.ts';
 import type { StrimziCluster } from '../../kafka/setup/strimzi/kafka.ts';
-import { defaultMaxMessageBytes } from '../risks/real-topics.ts';
+import { defaultMaxMessageBytes } from '../../session/risks/real-topics.ts';
 import { type FoundCluster, findClusterWith } from '../watch/find-cluster.ts';
 import type { Properties } from './original.ts';
 import { type ReadState, readState } from './read-state.ts';

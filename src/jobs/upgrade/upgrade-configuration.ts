@@ -37,7 +37,7 @@ import { addHiddenSettings, findRealState } from '../../kafka/setup/real-state.t
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
-import { findEngine } from '../session/ask-engine.ts';
+import { findEngine } from '../../session/ask-engine.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release } from './preflight/ask-kafka.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';

@@ -22,7 +22,7 @@ import { loadRecord } from '../../runner/experiment/service-record.ts';
 import { countProbedPartitions, hasOwnGroup, listLibraries } from '../../runner/experiment/workload.ts';
 import { chooseSlowInterval } from '../../runner/loop/slow-start.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';
-import type { TeamSetup } from '../session/team-setup.ts';
+import type { TeamSetup } from '../../session/team-setup.ts';
 import { findTarget, type Target, type WantedTarget } from './find-target.ts';
 import { explainUnsupported } from './needed-requests.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';

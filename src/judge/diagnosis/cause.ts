@@ -1,6 +1,7 @@
 /** A cause, as the diagnosis lists it. */
-import type { Party } from '../../features/feature.ts';
+
 import type { Remark } from '../analysis/timeouts/remarks.ts';
+import type { Party } from '../extensions/feature.ts';
 import type { EvidenceByKind } from './causes/index.ts';
 import type { SettingChange } from './changes.ts';
 

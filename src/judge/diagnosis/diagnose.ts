@@ -7,7 +7,7 @@
  * cause in several runs becomes one. The computed risks of the team's cluster are causes too, and take over
  * the misses that they explain. One experiment is a night with one run.
  */
-import { allParties, type Party } from '../../features/feature.ts';
+
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import {
   type ComparedFolders,
@@ -16,6 +16,7 @@ import {
   selectRegressions,
 } from '../analysis/compare/compare.ts';
 import { getNightOutcome } from '../analysis/gate/gate.ts';
+import { allParties, type Party } from '../extensions/feature.ts';
 import type { Objectives } from '../formats/objectives.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import type { Run } from '../formats/run-json.ts';

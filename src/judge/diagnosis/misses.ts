@@ -1,8 +1,9 @@
 /** What a failed run missed, and how a rule explains it. */
-import type { Party } from '../../features/feature.ts';
+
 import { adviseRun, type RunAdvice } from '../analysis/timeouts/of-run.ts';
 import type { Remark } from '../analysis/timeouts/remarks.ts';
-import { splitMeasure } from '../formats/features.ts';
+import type { Party } from '../extensions/feature.ts';
+import { splitMeasure } from '../extensions/installed.ts';
 import type { JudgedExpectation, Run } from '../formats/run-json.ts';
 import { repeatsLossOfClients } from '../numbers/guarantees.ts';
 import { getValue } from '../numbers/measures.ts';

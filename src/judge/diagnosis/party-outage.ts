@@ -1,5 +1,5 @@
 /** The longest judged outage of Kafka, of the team's clients or of its service, with its limit. */
-import type { Party } from '../../features/feature.ts';
+import type { Party } from '../extensions/feature.ts';
 import type { Run } from '../formats/run-json.ts';
 import { getThresholdMs, getValue, isOutageOngoing } from '../numbers/measures.ts';
 import { listJudgedOutages, listLimits } from '../verdicts/objectives/limits.ts';

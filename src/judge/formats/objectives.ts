@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { gapSchema } from '../../base/gap.ts';
 import { matchPatterns } from '../../base/text/patterns.ts';
-import { allParties } from '../../features/feature.ts';
+import { allParties } from '../extensions/feature.ts';
 import { teamTraits } from './team-traits.ts';
 
 const limits = {

@@ -14,7 +14,7 @@ import type { Entry } from '../../model/history/entry.ts';
 import { type JournalHeader, journalVersion } from '../../model/history/journal.ts';
 import { maskEntry } from '../../model/history/mask-entry.ts';
 import { findEntryProblem } from '../../model/history/validate.ts';
-import { featureEvents } from './features.ts';
+import { featureEvents } from '../extensions/installed.ts';
 
 export interface ReadOptions {
   /** Stop where a crash cut off the file, instead of throwing. */

@@ -23,7 +23,7 @@ import { healed, remarks } from '../../model/history/measures/run-events.ts';
 import { count, findings, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { processorLoad, stallList } from '../../model/history/measures/stalls.ts';
 import { availability, window } from '../../model/history/measures/windows.ts';
-import { featureSchemas } from './features.ts';
+import { featureSchemas } from '../extensions/installed.ts';
 import { objectives, setup } from './objectives.ts';
 import { upgradeRequest } from './upgrade-json.ts';
 

@@ -1,6 +1,6 @@
 /** What advice on timeouts needs besides the settings. A run stores it, so that it advises as `recommend`. */
 import { z } from 'zod';
-import { allParties } from '../../features/feature.ts';
+import { allParties } from '../extensions/feature.ts';
 
 const flag = (description: string) => z.boolean().optional().describe(description);
 

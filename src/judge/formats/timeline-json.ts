@@ -2,7 +2,7 @@
 import type { OperationOutcome, PhaseName } from '../../model/history/entry.ts';
 import type { EventItem } from '../../model/history/measures/run-events.ts';
 import type { Stall } from '../../model/history/measures/stalls.ts';
-import type { FeatureTimelines } from './features.ts';
+import type { FeatureTimelines } from '../extensions/installed.ts';
 
 export const timelineVersion = 'kafka-chaos/timeline/2';
 

@@ -1,6 +1,6 @@
-import type { Workload } from '../../features/context.ts';
 import { formatSettings } from '../../model/cluster/settings.ts';
-import { allFeatures, type FeatureResults } from '../formats/features.ts';
+import type { Workload } from '../extensions/context.ts';
+import { allFeatures, type FeatureResults } from '../extensions/installed.ts';
 import type { Run } from '../formats/run-json.ts';
 
 /**

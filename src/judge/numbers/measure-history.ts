@@ -2,8 +2,6 @@
  * Measures everything in run.json that follows from the history, in one pass over the file.
  */
 
-import type { MeasureContext } from '../../features/context.ts';
-import type { MeasureOptions } from '../../features/measure-options.ts';
 import { checkers } from '../../model/history/checkers/index.ts';
 import type { Entry } from '../../model/history/entry.ts';
 import { sortByTime } from '../../model/history/in-order.ts';
@@ -32,7 +30,9 @@ import {
   zoneWorkloads,
 } from '../../model/history/measures/workload.ts';
 import { createWriteLedger } from '../../model/history/write-ledger.ts';
-import { measureFeatures } from '../formats/features.ts';
+import type { MeasureContext } from '../extensions/context.ts';
+import { measureFeatures } from '../extensions/installed.ts';
+import type { MeasureOptions } from '../extensions/measure-options.ts';
 import { explainDelays } from './client-delays.ts';
 import { findFullIsrMs } from './strain.ts';
 

@@ -1,6 +1,6 @@
 /** How features with much data affected the recovery of the brokers, and the test machine. */
-import type { Strain } from '../../features/feature.ts';
-import { askFeatures, type FeatureResults, splitMeasure } from '../formats/features.ts';
+import type { Strain } from '../extensions/feature.ts';
+import { askFeatures, type FeatureResults, splitMeasure } from '../extensions/installed.ts';
 
 const listStrains = (run: FeatureResults): (Strain & { name: string })[] =>
   askFeatures(run, ({ strain }, result, name) => strain && { ...strain(result), name });

@@ -1,5 +1,5 @@
 /** Beside the records of the user or of a feature, reports must say when they mean the test topic. */
-import { askFeatures, splitMeasure } from '../formats/features.ts';
+import { askFeatures, splitMeasure } from '../extensions/installed.ts';
 import type { MeasuredRun } from './measures.ts';
 import { getTraits } from './measures.ts';
 

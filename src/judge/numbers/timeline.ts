@@ -6,7 +6,7 @@ import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
 import { stalls } from '../../model/history/measures/stalls.ts';
 import { ceilMs, getCompletedNs, nsPerMs } from '../../model/history/measures/time.ts';
 import { filterWorkload, probeWorkload } from '../../model/history/measures/workload.ts';
-import { trackFeatures } from '../formats/features.ts';
+import { trackFeatures } from '../extensions/installed.ts';
 import { readHeader, readHistory } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
 import { type Lane, type LeadershipStep, type Timeline, timelineVersion } from '../formats/timeline-json.ts';

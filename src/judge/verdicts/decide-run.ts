@@ -1,4 +1,6 @@
 /** The one decision about a run. The exit status and all reports only show it. */
+
+import { judgeUpgrade } from '../../jobs/upgrade/checks/judgement.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Timeline } from '../formats/timeline-json.ts';
@@ -6,7 +8,6 @@ import type { UndecidedRun } from '../numbers/measures.ts';
 import { judgeChange } from './checks/change.ts';
 import { type Decision, decide } from './checks/decision.ts';
 import { listExperimentStatements } from './checks/experiment.ts';
-import { judgeUpgrade } from './upgrade/judgement.ts';
 
 /** @param timeline confirms that the replicas were in sync after each step of an upgrade */
 export function decideRun(run: UndecidedRun, timeline?: Timeline): Run {

@@ -1,8 +1,8 @@
 /** What the page shows of features and units. It is prepared here, so that the page needs no schemas. */
 
-import { allParties } from '../../features/feature.ts';
-import type { Answer, Drawing } from '../../features/view.ts';
-import { allFeatures, askFeatures, type FeatureResults } from '../../judge/formats/features.ts';
+import { allParties } from '../../judge/extensions/feature.ts';
+import { allFeatures, askFeatures, type FeatureResults } from '../../judge/extensions/installed.ts';
+import type { Answer, Drawing } from '../../judge/extensions/view.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { formatBound, formatMeasure } from '../../judge/numbers/format-measure.ts';
 import { hasCaughtUp } from '../../judge/numbers/strain.ts';

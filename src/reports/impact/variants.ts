@@ -1,5 +1,5 @@
 /** The rows of a table about several experiments. */
-import { hasLeftCluster } from '../../judge/formats/features.ts';
+import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { groupRepeats } from '../../judge/numbers/repeats.ts';

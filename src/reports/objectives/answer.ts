@@ -1,12 +1,12 @@
 /** The diagnosis of a night in words. The terminal, summary.md, report.html and junit.xml lay it out. */
 
 import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
-import { allParties } from '../../features/feature.ts';
 import { hidesDuplicates } from '../../features/service/results.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { type Diagnosis, diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { findForcedOutage } from '../../judge/diagnosis/party-outage.ts';
-import { hasLeftCluster } from '../../judge/formats/features.ts';
+import { allParties } from '../../judge/extensions/feature.ts';
+import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { OutageRisk } from '../../judge/formats/risks.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';

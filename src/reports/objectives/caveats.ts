@@ -2,8 +2,8 @@
 
 import { describeGap } from '../../base/gap.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
-import type { Party } from '../../features/feature.ts';
 import { hasInputCommand } from '../../features/service/endpoint.ts';
+import type { Party } from '../../judge/extensions/feature.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { listBlindSpots } from '../../judge/verdicts/objectives/limits.ts';

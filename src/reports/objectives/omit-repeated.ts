@@ -3,7 +3,7 @@
  * they appear together, these functions leave out what would be said twice.
  */
 
-import type { SummaryRow } from '../../features/view.ts';
+import type { SummaryRow } from '../../judge/extensions/view.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 import type { WordedCause } from './causes.ts';

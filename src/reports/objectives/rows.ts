@@ -1,11 +1,11 @@
 /** The table of a night: a row for each experiment, with the longest outage of each party. */
 import { formatCount, formatKnown, shortenList } from '../../base/text/words.ts';
-import type { Party } from '../../features/feature.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { listExcludedRuns } from '../../judge/analysis/compare/improvements.ts';
 import type { DiagnosedExperiment, Diagnosis } from '../../judge/diagnosis/diagnose.ts';
 import { findForcedOutage, findPartyOutage, type PartyOutage } from '../../judge/diagnosis/party-outage.ts';
-import { hasLeftCluster } from '../../judge/formats/features.ts';
+import type { Party } from '../../judge/extensions/feature.ts';
+import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';

@@ -1,7 +1,7 @@
 /** How reports name the parts of a run. */
 
-import type { Party } from '../../features/feature.ts';
 import { healthOutageLabel } from '../../features/service/health/summary.ts';
+import type { Party } from '../../judge/extensions/feature.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Activity } from '../../judge/numbers/activities.ts';
 import type { FaultRange } from '../../judge/numbers/several-faults.ts';

@@ -4,7 +4,7 @@
  */
 
 import { dividedTable } from '../../base/text/table.ts';
-import { hasLeftCluster } from '../../judge/formats/features.ts';
+import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { listActivities } from '../../judge/numbers/activities.ts';
 import { findHealingStartMs } from '../../judge/numbers/recovery-time.ts';

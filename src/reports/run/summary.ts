@@ -1,8 +1,8 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
-import { inTable, row, type SummaryParts, type SummaryRow } from '../../features/view.ts';
-import { askFeatures, hasLeftCluster } from '../../judge/formats/features.ts';
+import { askFeatures, hasLeftCluster } from '../../judge/extensions/installed.ts';
+import { inTable, row, type SummaryParts, type SummaryRow } from '../../judge/extensions/view.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import {
   type Activity,

@@ -1,9 +1,9 @@
 /** How far a suite is, as a line after each of its runs. */
 
 import { formatLongDuration } from '../../base/text/words.ts';
-import type { Party } from '../../features/feature.ts';
 import { describeWaiting } from '../../features/service/statements.ts';
-import { hasLeftCluster } from '../../judge/formats/features.ts';
+import type { Party } from '../../judge/extensions/feature.ts';
+import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, nameVariant, shortenSettings } from '../../judge/verdicts/outcomes.ts';

@@ -2,6 +2,7 @@
 
 import { EnvironmentError } from '../../base/errors.ts';
 import { unlessAborted } from '../../base/promises.ts';
+import { runCommand } from '../../jobs/upgrade/procedures/tools.ts';
 import { seededBrokerKeys } from '../../kafka/requests/seed.ts';
 import { isSiteSpecific } from '../../kafka/setup/broker-properties.ts';
 import { type Cluster, listMembers, withAbilities } from '../../model/cluster/cluster.ts';
@@ -9,7 +10,6 @@ import { sessionKeys, type Values } from '../../model/cluster/session.ts';
 import { keysRemovedInKRaft, takesEffectOnControllers } from '../../model/cluster/settings.ts';
 import { getPort, type Node } from '../../model/cluster/topology.ts';
 import type { BodyOf } from '../../model/history/entry.ts';
-import { runCommand } from '../procedures/tools.ts';
 import { readEffectiveConfig } from './facts.ts';
 import type { Scene } from './scene.ts';
 

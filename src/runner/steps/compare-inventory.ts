@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
 import { pluralize } from '../../base/text/words.ts';
+import { tryNewTopic } from '../../jobs/upgrade/procedures/new-topic.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { compareInventories, compareItems, countInventory } from '../../kafka/requests/compare-inventory.ts';
 import { type Inventory, type Properties, takeInventory } from '../../kafka/requests/inventory.ts';
@@ -9,7 +10,6 @@ import { tryPermissions } from '../../kafka/requests/permissions.ts';
 import { seededGroup } from '../../kafka/requests/seed.ts';
 import { adminTopicPrefix } from '../../kafka/workloads/admin-probe.ts';
 import { groupPrefix } from '../../kafka/workloads/consumer.ts';
-import { tryNewTopic } from '../procedures/new-topic.ts';
 import { defineStep, type StepContext } from './step.ts';
 
 export const compareInventory = defineStep({

@@ -1,10 +1,10 @@
 /** Executes a phase of a migration from ZooKeeper to KRaft. If it gets stuck, the cluster is rolled back. */
 
 import { z } from 'zod';
+import { runMigrationPhase } from '../../jobs/upgrade/procedures/migration.ts';
+import { rollBackToZooKeeper } from '../../jobs/upgrade/procedures/rollback.ts';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../model/cluster/migration.ts';
 import { milliseconds } from '../experiment/data-file.ts';
-import { runMigrationPhase } from '../procedures/migration.ts';
-import { rollBackToZooKeeper } from '../procedures/rollback.ts';
 import { upgradeContext, upgradeNeeds, versionSchema } from './roll.ts';
 import { attempt, createTrouble, defineStep } from './step.ts';
 

@@ -1,9 +1,9 @@
 /** Completes an upgrade with ZooKeeper. Older versions cannot read what is written after that. */
 import { z } from 'zod';
+import { restartOneByOne } from '../../jobs/upgrade/procedures/rolling-restart.ts';
 import { getRelease } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { protocolKey } from '../../model/cluster/upgrade-stages.ts';
-import { restartOneByOne } from '../procedures/rolling-restart.ts';
 import { findTopicDefaults } from './compare-inventory.ts';
 import { brokerSettingsSchema, upgradeContext, upgradeNeeds } from './roll.ts';
 import { defineStep } from './step.ts';

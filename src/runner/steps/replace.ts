@@ -1,10 +1,10 @@
 /** Replaces a dead node for good by a new machine, which `sizes.spares` keeps ready. */
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
+import { replaceNode } from '../../jobs/upgrade/procedures/replace-node.ts';
 import { listMembers } from '../../model/cluster/cluster.ts';
 import { spareRoles } from '../../model/cluster/mode.ts';
 import { findSpare } from '../../model/cluster/topology.ts';
-import { replaceNode } from '../procedures/replace-node.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { defineStep } from './step.ts';
 

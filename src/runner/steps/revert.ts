@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { rollBackToZooKeeper } from '../../jobs/upgrade/procedures/rollback.ts';
 import { migrationPhases } from '../../model/cluster/migration.ts';
-import { rollBackToZooKeeper } from '../procedures/rollback.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { defineStep } from './step.ts';
 

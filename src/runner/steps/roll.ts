@@ -1,10 +1,10 @@
 /** Restarts the nodes of a role as another version, one at a time: a rolling upgrade, or its rollback. */
 import { z } from 'zod';
 import { listMaskedSettings } from '../../base/secrets/mask-settings.ts';
+import { restartOneByOne } from '../../jobs/upgrade/procedures/rolling-restart.ts';
+import type { UpgradeAction, UpgradeContext } from '../../jobs/upgrade/procedures/upgrade-context.ts';
 import { explainUnsupported } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
-import { restartOneByOne } from '../procedures/rolling-restart.ts';
-import type { UpgradeAction, UpgradeContext } from '../procedures/upgrade-context.ts';
 import { defineStep, type StepContext } from './step.ts';
 
 export const upgradeNeeds = ['processes', 'logs', 'replacement', 'java'] as const;

@@ -5,6 +5,7 @@
 import type { z } from 'zod';
 import { EnvironmentError, HarnessError, isDiskFull, UsageError } from '../../base/errors.ts';
 import type { FaultContext } from '../../faults/fault.ts';
+import type { RestartFailure } from '../../jobs/upgrade/procedures/rolling-restart.ts';
 import type { Inventory, Properties } from '../../kafka/requests/inventory.ts';
 import type { Probe } from '../../kafka/workloads/probe.ts';
 import type { AbilityName } from '../../model/cluster/abilities/index.ts';
@@ -16,7 +17,6 @@ import type { RunClock } from '../../model/history/clock.ts';
 import type { BodyOf, EventBody, PhaseName } from '../../model/history/entry.ts';
 import type { ActiveFaults } from '../active-faults.ts';
 import type { CheckedUse } from '../fault-use.ts';
-import type { RestartFailure } from '../procedures/rolling-restart.ts';
 import type { Random } from '../random.ts';
 import type { ClusterView } from '../targets/cluster-view.ts';
 

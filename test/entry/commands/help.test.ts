@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
-import { listOptions, nameOnCommandLine } from '../../../src/jobs/config/options/option.ts';
+import { listOptions, nameOnCommandLine } from '../../../src/session/options/option.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 afterEach(() => {

@@ -2,9 +2,9 @@
 import { beforeEach, expect, test } from 'vitest';
 import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { createProgram } from '../../../src/entry/commands/program.ts';
-import { listOptions, nameOnCommandLine } from '../../../src/jobs/config/options/option.ts';
-import type { Commands } from '../../../src/jobs/config/project/option-keys.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { listOptions, nameOnCommandLine } from '../../../src/session/options/option.ts';
+import type { Commands } from '../../../src/session/project/option-keys.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from './execute.ts';
 
 beforeEach(() => enterProject({}));

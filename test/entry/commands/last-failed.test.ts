@@ -2,7 +2,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from './execute.ts';
 
 // In a clone, the results are in the folder of the package.

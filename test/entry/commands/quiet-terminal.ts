@@ -1,4 +1,4 @@
-import type { Terminal } from '../../../src/entry/commands/definitions/definition.ts';
+import type { Terminal } from '../../../src/session/options/command.ts';
 
 /** A terminal that keeps what a command says, and never gets a signal. */
 export const terminalOf = (say: (line: string) => unknown = () => {}): Terminal => ({

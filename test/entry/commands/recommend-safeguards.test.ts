@@ -1,6 +1,6 @@
 /** `recommend` prints a setting with its safeguard, or withholds it and says why. */
 import { expect, test } from 'vitest';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from './execute.ts';
 import { readProofCommand } from './proof-command.ts';
 

@@ -1,6 +1,6 @@
 /** The risks and the advice know the zones of `--zones`, even if no file has the racks. */
 import { expect, test } from 'vitest';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from './execute.ts';
 import { readProofCommand } from './proof-command.ts';
 

@@ -9,13 +9,13 @@ import { EnvironmentError } from '../../../src/base/errors.ts';
 import { resultsFolder } from '../../../src/base/installation.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
 import { describeRepetition, formatRepeatCommand } from '../../../src/entry/commands/repeat-command.ts';
-import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
 import { mergeResults } from '../../../src/judge/storage/read-results.ts';
 import { explainHowToContinue, splitSuggestion } from '../../../src/reports/objectives/next-steps.ts';
+import { runAndReport } from '../../../src/session/run-and-report.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../../src/base/missing-program.ts');
-vi.mock('../../../src/jobs/session/run-and-report.ts', () => ({
+vi.mock('../../../src/session/run-and-report.ts', () => ({
   runAndReport: vi.fn(),
   tryToWrite: () => true,
 }));

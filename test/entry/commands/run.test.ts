@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { alerts } from '../../../src/entry/commands/alerts.ts';
-import type { TypedCommand } from '../../../src/entry/commands/definitions/definition.ts';
 import type { Request } from '../../../src/entry/commands/definitions/index.ts';
 import { run } from '../../../src/entry/commands/run.ts';
 import type { Alert } from '../../../src/features/alerts/measure.ts';
-import { runAndReport } from '../../../src/jobs/session/run-and-report.ts';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
 import { defaultKafkaVersion, newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
+import type { TypedCommand } from '../../../src/session/options/command.ts';
+import { runAndReport } from '../../../src/session/run-and-report.ts';
 import { dropRecords, toNight } from '../../judge/diagnosis/diagnose-runs.ts';
 import { literalResult, literalRun } from '../../judge/literal-results.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
-vi.mock('../../../src/jobs/session/run-and-report.ts', () => ({ runAndReport: vi.fn() }));
+vi.mock('../../../src/session/run-and-report.ts', () => ({ runAndReport: vi.fn() }));
 vi.mock('../../../src/drivers/docker/environment.ts', () => ({
   prepareEnvironment: async () => ({ addMonitoring() {}, readSettings() {} }),
 }));

@@ -1,7 +1,7 @@
 /** Every kind of input, output and start of a service: what a night plans, and what it refuses. */
 import { existsSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from './execute.ts';
 
 vi.mock('../../../src/drivers/compose/command.ts', async (importOriginal) => ({

@@ -3,7 +3,7 @@ import { UsageError } from '../../../src/base/errors.ts';
 import { connectEngine } from '../../../src/drivers/docker/engine/engine.ts';
 import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { setup } from '../../../src/entry/commands/setup.ts';
-import { image } from '../../../src/jobs/config/options/shared-options.ts';
+import { image } from '../../../src/session/options/shared-options.ts';
 import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../../src/drivers/docker/engine/engine.ts', () => ({

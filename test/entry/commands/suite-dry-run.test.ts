@@ -1,7 +1,7 @@
 /** The dry run of a night: a summary, and everything with --verbose. */
 
 import { expect, test } from 'vitest';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from './execute.ts';
 
 const files = {

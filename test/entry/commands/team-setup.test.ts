@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import brokerCrashes from '../../../experiments/essentials/broker-crashes.ts';
-import { readWorkloadFlags } from '../../../src/jobs/config/options/workload.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
+import { readWorkloadFlags } from '../../../src/session/options/workload.ts';
 import { execute } from './execute.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-team-'));

@@ -16,7 +16,7 @@ import { getSuiteOutcome } from '../../../src/judge/verdicts/outcomes.ts';
 import type { Suite } from '../../../src/runner/suite/run-suite.ts';
 
 /** Instead of runs, the stored ones of the same experiments. Everything around them is real. */
-vi.mock('../../../src/jobs/session/run-and-report.ts', async (original) => ({
+vi.mock('../../../src/session/run-and-report.ts', async (original) => ({
   ...(await original<object>()),
   async runAndReport({ planned, about, folder }: Suite) {
     const stored = storedRuns.find(([what]) => about.what.startsWith(what))![1];
@@ -44,8 +44,8 @@ const storedRuns = [
 ] as const;
 
 /** The default folder of results, without the time of this test. */
-vi.mock('../../../src/jobs/session/results-folder.ts', async (original) => {
-  const actual = await original<typeof import('../../../src/jobs/session/results-folder.ts')>();
+vi.mock('../../../src/session/results-folder.ts', async (original) => {
+  const actual = await original<typeof import('../../../src/session/results-folder.ts')>();
   return {
     ...actual,
     createResultsFolder: (requested: string | undefined, what: string, now: Date) =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { readUpgrade } from '../../../src/entry/commands/upgrade-request.ts';
-import { readClusterFlags } from '../../../src/jobs/config/options/cluster.ts';
-import { readTeamCluster } from '../../../src/jobs/session/team-cluster.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
+import { readClusterFlags } from '../../../src/session/options/cluster.ts';
+import { readTeamCluster } from '../../../src/session/team-cluster.ts';
 
 const read = (flags: object, files = {}) =>
   readUpgrade(flags as never, { files, cluster: readTeamCluster(flags, files) });

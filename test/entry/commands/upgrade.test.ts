@@ -3,14 +3,14 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { upgrade } from '../../../src/entry/commands/upgrade.ts';
-import { openSession } from '../../../src/jobs/session/session.ts';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
+import { openSession } from '../../../src/session/session.ts';
 import { createFolder } from '../../jobs/init/folder.ts';
+import { literalUpgrade, request } from '../../jobs/upgrade/checks/literal-upgrade.ts';
 import { literalResult, literalResults } from '../../judge/literal-results.ts';
-import { literalUpgrade, request } from '../../judge/verdicts/upgrade/literal-upgrade.ts';
 
-vi.mock('../../../src/jobs/session/session.ts');
+vi.mock('../../../src/session/session.ts');
 vi.mock('../../../src/jobs/upgrade/upgrade-configuration.ts', async (original) => ({
   ...(await original<object>()),
   provideNewImage: async () => ({}),

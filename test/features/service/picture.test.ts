@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { drawPicture } from '../../../src/features/service/progress/draw-picture.ts';
 import { type ServicePicture, trackPicture } from '../../../src/features/service/progress/picture.ts';
-import type { OffsetLine } from '../../../src/features/view.ts';
+import type { OffsetLine } from '../../../src/judge/extensions/view.ts';
 import { fold } from '../../model/history/literals.ts';
 import { bugs, playBug } from './bug-histories.ts';
 

@@ -14,7 +14,7 @@ import {
 } from '../../../src/features/service/run/records.ts';
 import type { Registry } from '../../../src/features/service/run/schemas/registry.ts';
 import { localReach } from '../../../src/model/cluster/service-control.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 
 const avro = (types: Record<string, unknown>): string =>
   JSON.stringify({

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readWorkloadFlags } from '../../../src/jobs/config/options/workload.ts';
 import { createExperiment } from '../../../src/jobs/explore/create-experiment.ts';
 import { writeExperiment } from '../../../src/jobs/explore/finding-files.ts';
 import { giveClientsTime } from '../../../src/jobs/explore/missing-client.ts';
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
+import { readWorkloadFlags } from '../../../src/session/options/workload.ts';
 
 test('the experiment of a client that does not come back waits for it, and expects it', async () => {
   const { addWorkload: addClient } = await readWorkloadFlags({ client: 'java' });

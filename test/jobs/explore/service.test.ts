@@ -13,11 +13,11 @@ import { continueSearch, makeUpFirst, type Seeker } from '../../../src/jobs/expl
 import { createSearch, readSearch, writeSearch } from '../../../src/jobs/explore/search-file.ts';
 import { listServiceChoices } from '../../../src/jobs/explore/service-menu.ts';
 import { summarizeSearch } from '../../../src/jobs/explore/summary.ts';
-import { resolveSetup } from '../../../src/jobs/session/team-setup.ts';
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { serviceSchema } from '../../../src/runner/experiment/service.ts';
 import { createRandom } from '../../../src/runner/random.ts';
+import { resolveSetup } from '../../../src/session/team-setup.ts';
 import { execute } from '../../entry/commands/execute.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 

@@ -12,7 +12,7 @@ import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readTopics } from '../../../src/kafka/setup/topics-file.ts';
 import { createTopology, findNodes, type Topology } from '../../../src/model/cluster/topology.ts';
 import { apiKeys, clusterOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
-import { printPools } from '../risks/files.ts';
+import { printPools } from '../../session/risks/files.ts';
 
 const topology: Topology = createTopology('kraft', { brokers: 3, controllers: 5, zookeepers: 0, zones: 3 });
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readClusterFlags } from '../../../src/jobs/config/options/cluster.ts';
 import type { Original } from '../../../src/jobs/init/original.ts';
 import { chooseTestCluster } from '../../../src/jobs/init/test-cluster.ts';
 import { findCoordination } from '../../../src/kafka/setup/real-nodes.ts';
+import { readClusterFlags } from '../../../src/session/options/cluster.ts';
 
 const usual: Original = { version: '3.9.1', mode: 'kraft', brokers: 3, voters: 3, security: 'PLAINTEXT' };
 const inRacks = (racks: string): Partial<Original> => ({ brokers: racks.length, racks: [...racks] });

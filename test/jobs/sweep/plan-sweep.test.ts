@@ -1,7 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import type { WorkloadFlags } from '../../../src/jobs/config/options/shared-options.ts';
-import { readWorkloadFlags } from '../../../src/jobs/config/options/workload.ts';
-import { findCompletedRuns } from '../../../src/jobs/session/resume.ts';
 import { grid, readAxes } from '../../../src/jobs/sweep/grid.ts';
 import { findSkipReason, planSweep, refuseUnprovenSettings } from '../../../src/jobs/sweep/plan-sweep.ts';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
@@ -11,6 +8,9 @@ import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
+import type { WorkloadFlags } from '../../../src/session/options/shared-options.ts';
+import { readWorkloadFlags } from '../../../src/session/options/workload.ts';
+import { findCompletedRuns } from '../../../src/session/resume.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 
 const experiment = (name: string) =>

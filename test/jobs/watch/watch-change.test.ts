@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { startService } from '../../../src/features/service/run/service.ts';
-import { openSession, type Session } from '../../../src/jobs/session/session.ts';
 import { deleteTraces } from '../../../src/jobs/watch/delete-traces.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
 import { collectEvidence } from '../../../src/jobs/watch/evidence/index.ts';
@@ -18,10 +17,11 @@ import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
 import { type ClusterSurvey, surveyCluster } from '../../../src/kafka/requests/survey.ts';
 import type { Driver } from '../../../src/model/cluster/driver.ts';
 import { runExperiment } from '../../../src/runner/run.ts';
+import { openSession, type Session } from '../../../src/session/session.ts';
 import { everybody, fail, passTime, stageRun } from '../../runner/staged-run.ts';
 
 vi.mock('../../../src/kafka/requests/survey.ts');
-vi.mock('../../../src/jobs/session/session.ts', () => ({ openSession: vi.fn() }));
+vi.mock('../../../src/session/session.ts', () => ({ openSession: vi.fn() }));
 vi.mock('../../../src/jobs/watch/common-ground.ts', () => ({
   findCommonGround: (before: ClusterSurvey, after: ClusterSurvey) => ({ before, after, unsupported: [] }),
 }));

@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { readTeamTraits } from '../../../src/jobs/session/team-traits.ts';
 import { adviseRun } from '../../../src/judge/analysis/timeouts/of-run.ts';
 import type { SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import { listMisses } from '../../../src/judge/diagnosis/misses.ts';
@@ -11,9 +10,10 @@ import { findRemedy } from '../../../src/judge/diagnosis/remedy.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import type { TeamTraits } from '../../../src/judge/formats/team-traits.ts';
 import { mergeSettings, parseSettings } from '../../../src/model/cluster/settings.ts';
+import { readTeamTraits } from '../../../src/session/team-traits.ts';
 import { execute } from '../../entry/commands/execute.ts';
 import { readFolder } from '../../findings/stored-runs.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 import { diagnoseRuns } from './diagnose-runs.ts';
 
 const serviceSoftware = ['confluent-kafka-python'];

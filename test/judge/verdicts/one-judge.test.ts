@@ -3,8 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { getUse } from '../../../src/entry/commands/definitions/index.ts';
 import { judge as judgeSchedule } from '../../../src/jobs/explore/judge.ts';
-import { resolveSetup } from '../../../src/jobs/session/team-setup.ts';
-import { allFeatures, splitMeasure } from '../../../src/judge/formats/features.ts';
+import { allFeatures, splitMeasure } from '../../../src/judge/extensions/installed.ts';
 import type { Objectives } from '../../../src/judge/formats/objectives.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { guarantees } from '../../../src/judge/numbers/guarantees.ts';
@@ -20,7 +19,8 @@ import type { MeasuredChange } from '../../../src/model/history/measures/change.
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { intact } from '../../../src/runner/experiment/expectation.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
-import { availability, literalUpgrade, request, window } from './upgrade/literal-upgrade.ts';
+import { resolveSetup } from '../../../src/session/team-setup.ts';
+import { availability, literalUpgrade, request, window } from '../../jobs/upgrade/checks/literal-upgrade.ts';
 
 const readRun = (folder: string): Run => readResults(`results/reference/${folder}`).results[0]!.run!;
 const [ofTeam, ofLoad, ofMirror] = ['essentials', 'load/catch-up-30', 'regions/advice'].map(readRun) as [

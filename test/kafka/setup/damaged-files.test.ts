@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { readMirrorFlows } from '../../../src/features/mirror/run/config-file.ts';
 import { readClientSettings } from '../../../src/kafka/access/client-settings.ts';
 import { readBrokerConfigFile, readSetup } from '../../../src/kafka/setup/read-setup.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
-import { printBrokers, printTopics } from '../../jobs/risks/files.ts';
+import { enterProject } from '../../session/project/in-project.ts';
+import { printBrokers, printTopics } from '../../session/risks/files.ts';
 
 const readers = {
   brokers: (path: string) => readBrokerConfigFile(path).settings,

@@ -1,5 +1,4 @@
 import { describe, expect, test, vi } from 'vitest';
-import { assessRisks } from '../../../src/jobs/risks/assess.ts';
 import type { Release } from '../../../src/jobs/upgrade/preflight/ask-kafka.ts';
 import { writeDiff } from '../../../src/jobs/upgrade/preflight/edits.ts';
 import type { Upgrade } from '../../../src/jobs/upgrade/preflight/finding.ts';
@@ -11,6 +10,7 @@ import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readDescribedPartitions } from '../../../src/kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../src/kafka/setup/read-setup.ts';
 import type { Properties } from '../../../src/model/cluster/edit.ts';
+import { assessRisks } from '../../../src/session/risks/assess.ts';
 
 const upgrade: Upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' };
 const migration: Upgrade = { ...upgrade, mode: 'zk-to-kraft' };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findTestVersion, readSetup, type SetupFiles } from '../../../src/kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../../src/kafka/setup/real-nodes.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../session/project/in-project.ts';
 
 const configuration = `resource "aws_msk_configuration" "shop" {
   server_properties = <<-PROPERTIES

@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
-import { printPools } from '../../jobs/risks/files.ts';
+import { enterProject } from '../../session/project/in-project.ts';
+import { printPools } from '../../session/risks/files.ts';
 import { execute, resultsFolder } from '../program.ts';
 
 const brokers = 'process.roles=broker\nmin.insync.replicas=2\nreplica.lag.time.max.ms=7000';

@@ -10,8 +10,8 @@ import { librdkafkaPackage } from '../../../src/kafka/clients/librdkafka-package
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
 import { fetchClusterState } from '../../../src/kafka/requests/partitions.ts';
-import { enterProject } from '../../jobs/config/project/in-project.ts';
-import { placeAtRandom, readCommands } from '../../jobs/risks/files.ts';
+import { enterProject } from '../../session/project/in-project.ts';
+import { placeAtRandom, readCommands } from '../../session/risks/files.ts';
 import { docker } from '../engine.ts';
 import { execute } from '../program.ts';
 import { linkLibrdkafka } from '../teams/copy-team.ts';

@@ -3,7 +3,7 @@ import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, test, vi } from 'vitest';
 import '../../../src/kafka/clients/kafkajs-fixes.ts';
 import { startCluster } from '../../../src/index.ts';
-import { adviseOnTopic } from '../../../src/reports/upgrade/sections/changes.ts';
+import { adviseOnTopic } from '../../../src/jobs/upgrade/pages/sections/changes.ts';
 
 type Shape = [replicas: number, minIsr: number];
 

@@ -5,6 +5,11 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
+import { replaceNode } from '../../../src/jobs/upgrade/procedures/replace-node.ts';
+import { findAddress } from '../../../src/jobs/upgrade/procedures/replacement/parts.ts';
+import { restartOneByOne } from '../../../src/jobs/upgrade/procedures/rolling-restart.ts';
+import { runCommand } from '../../../src/jobs/upgrade/procedures/tools.ts';
+import type { UpgradeContext } from '../../../src/jobs/upgrade/procedures/upgrade-context.ts';
 import { activeController } from '../../../src/kafka/requests/administration.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { listMembers } from '../../../src/model/cluster/cluster.ts';
@@ -13,13 +18,8 @@ import { killProcess } from '../../../src/model/cluster/process-life.ts';
 import { findNodes, findSpare } from '../../../src/model/cluster/topology.ts';
 import { type Command, commands } from '../../../src/model/cluster/upgrade-commands.ts';
 import { findZooKeeperLeader } from '../../../src/model/cluster/zookeeper.ts';
-import { replaceNode } from '../../../src/runner/procedures/replace-node.ts';
-import { findAddress } from '../../../src/runner/procedures/replacement/parts.ts';
-import { restartOneByOne } from '../../../src/runner/procedures/rolling-restart.ts';
-import { runCommand } from '../../../src/runner/procedures/tools.ts';
-import type { UpgradeContext } from '../../../src/runner/procedures/upgrade-context.ts';
 import { parseDefaultLevels } from '../../../src/runner/steps/finalize.ts';
-import { findOuterReleases } from '../../runner/procedures/outer-releases.ts';
+import { findOuterReleases } from '../../jobs/upgrade/procedures/outer-releases.ts';
 import { docker } from '../engine.ts';
 import { eventually, type LiveScene, liveScene } from '../scene.ts';
 import { testIf } from '../test-if.ts';

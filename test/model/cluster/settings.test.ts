@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import { readClusterFlags } from '../../../src/jobs/config/options/cluster.ts';
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import {
   findBrokenRule,
@@ -12,6 +11,7 @@ import {
 } from '../../../src/model/cluster/settings.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { getServerKey, isZooKeeperKey } from '../../../src/model/cluster/zookeeper-settings.ts';
+import { readClusterFlags } from '../../../src/session/options/cluster.ts';
 
 describe('--set role:key=value', () => {
   test('sets a key of a role to any value', () => {

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { commands, fillIn } from '../../../src/model/cluster/upgrade-commands.ts';
-import { findOuterReleases } from '../../runner/procedures/outer-releases.ts';
+import { findOuterReleases } from '../../jobs/upgrade/procedures/outer-releases.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const texts = Object.values(commands).map(({ text }) => text);

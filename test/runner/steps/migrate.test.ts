@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
 import type { Event } from '../../../src/model/history/entry.ts';
 import type { StepInput } from '../../../src/runner/method.ts';
-import { useFakeTime } from '../procedures/scene.ts';
+import { useFakeTime } from '../../jobs/upgrade/procedures/scene.ts';
 import { stageOf } from '../stage.ts';
 
 beforeEach(useFakeTime);

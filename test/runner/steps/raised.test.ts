@@ -12,7 +12,7 @@ vi.mock('../../../src/runner/steps/step.ts', async (load) => ({
   ...(await load<object>()),
   findActiveController() {},
 }));
-vi.mock('../../../src/runner/procedures/rolling-restart.ts');
+vi.mock('../../../src/jobs/upgrade/procedures/rolling-restart.ts');
 vi.mock('../../../src/kafka/requests/features.ts', () => ({
   fetchFeatures,
   upgradeFeatures: async () => new Map([['metadata.version', 30]]),

@@ -1,5 +1,7 @@
 /** Commands for clusters that keep running, and for this machine. */
-import { commaSeparated, list, option, text, yes } from '../../../jobs/config/options/option.ts';
+
+import type { CommandDefinition } from '../../../session/options/command.ts';
+import { commaSeparated, list, option, text, yes } from '../../../session/options/option.ts';
 import {
   clusterSetup,
   image,
@@ -8,9 +10,8 @@ import {
   security,
   setupHeading,
   zones,
-} from '../../../jobs/config/options/shared-options.ts';
-import { versions } from '../../../jobs/config/options/values.ts';
-import type { CommandDefinition } from './definition.ts';
+} from '../../../session/options/shared-options.ts';
+import { versions } from '../../../session/options/values.ts';
 
 const control = {
   cluster: text(

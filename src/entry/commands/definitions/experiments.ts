@@ -2,7 +2,10 @@
 
 import { renameSuite } from '../../../base/compatibility/names.ts';
 import { docsPath } from '../../../base/installation.ts';
-import { commaSeparated, list, no, option, text, yes } from '../../../jobs/config/options/option.ts';
+import { defaultKafkaVersion } from '../../../model/cluster/mode.ts';
+import { suites } from '../../../runner/experiment/suites.ts';
+import type { CommandDefinition } from '../../../session/options/command.ts';
+import { commaSeparated, list, no, option, text, yes } from '../../../session/options/option.ts';
 import {
   advice,
   bothModes,
@@ -25,7 +28,7 @@ import {
   sizeOptions,
   testCluster,
   zones,
-} from '../../../jobs/config/options/shared-options.ts';
+} from '../../../session/options/shared-options.ts';
 import {
   atMostOneDay,
   count,
@@ -33,10 +36,7 @@ import {
   listOfModes,
   oneOf,
   versions,
-} from '../../../jobs/config/options/values.ts';
-import { defaultKafkaVersion } from '../../../model/cluster/mode.ts';
-import { suites } from '../../../runner/experiment/suites.ts';
-import type { CommandDefinition } from './definition.ts';
+} from '../../../session/options/values.ts';
 
 const verbose = yes('show all details of each run; with --dry-run, show all steps of a suite');
 

@@ -1,7 +1,8 @@
 /** All commands as data. `load-command.ts` has what they do. */
-import type { CommandUse } from '../../../jobs/config/options/setup-use.ts';
+
+import type { CommandDefinition, RequestOf, Terminal } from '../../../session/options/command.ts';
+import type { CommandUse } from '../../../session/options/setup-use.ts';
 import { clusterCommands } from './clusters.ts';
-import type { CommandDefinition, RequestOf, Terminal } from './definition.ts';
 import { experimentCommands } from './experiments.ts';
 import { initCommands } from './init.ts';
 import { resultCommands } from './results.ts';

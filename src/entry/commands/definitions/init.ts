@@ -1,9 +1,10 @@
 /** The command that starts a project. */
-import { option, text, yes } from '../../../jobs/config/options/option.ts';
-import { clusterSetup } from '../../../jobs/config/options/shared-options.ts';
-import { oneOf } from '../../../jobs/config/options/values.ts';
+
+import type { CommandDefinition } from '../../../session/options/command.ts';
+import { option, text, yes } from '../../../session/options/option.ts';
+import { clusterSetup } from '../../../session/options/shared-options.ts';
+import { oneOf } from '../../../session/options/values.ts';
 import { clusterCommands } from './clusters.ts';
-import type { CommandDefinition } from './definition.ts';
 
 const { attach } = clusterCommands;
 const { namespace, context, kafkaUser } = attach.options;

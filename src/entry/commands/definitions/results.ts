@@ -1,11 +1,11 @@
 /** Commands that read results. None of them needs Docker. */
 
 import { guarantees } from '../../../features/service/events.ts';
-import { commaSeparated, list, option, text, yes } from '../../../jobs/config/options/option.ts';
-import { isSettingName } from '../../../jobs/config/options/setting-name.ts';
-import { advice, oneMode, readFormat } from '../../../jobs/config/options/shared-options.ts';
-import { decimal, duration, listOfModes, oneOf, versions } from '../../../jobs/config/options/values.ts';
-import type { CommandDefinition } from './definition.ts';
+import type { CommandDefinition } from '../../../session/options/command.ts';
+import { commaSeparated, list, option, text, yes } from '../../../session/options/option.ts';
+import { isSettingName } from '../../../session/options/setting-name.ts';
+import { advice, oneMode, readFormat } from '../../../session/options/shared-options.ts';
+import { decimal, duration, listOfModes, oneOf, versions } from '../../../session/options/values.ts';
 
 export const resultCommands = {
   report: {

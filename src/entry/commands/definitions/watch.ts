@@ -1,9 +1,10 @@
 /** Commands that measure a change of somebody else. */
-import { commaSeparated, list, option, text, yes } from '../../../jobs/config/options/option.ts';
-import { newFolder, ownServiceRecords, serviceOptions } from '../../../jobs/config/options/shared-options.ts';
-import { atMostOneDay, duration, rate } from '../../../jobs/config/options/values.ts';
+
+import type { CommandDefinition } from '../../../session/options/command.ts';
+import { commaSeparated, list, option, text, yes } from '../../../session/options/option.ts';
+import { newFolder, ownServiceRecords, serviceOptions } from '../../../session/options/shared-options.ts';
+import { atMostOneDay, duration, rate } from '../../../session/options/values.ts';
 import { clusterCommands } from './clusters.ts';
-import type { CommandDefinition } from './definition.ts';
 
 const { attach } = clusterCommands;
 const { namespace, context, kafkaUser } = attach.options;

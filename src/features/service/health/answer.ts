@@ -1,8 +1,8 @@
 import { formatDuration } from '../../../base/text/words.ts';
+import type { JudgedContext } from '../../../judge/extensions/context.ts';
+import type { Answer } from '../../../judge/extensions/view.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
 import type { Availability } from '../../../model/history/measures/windows.ts';
-import type { JudgedContext } from '../../context.ts';
-import type { Answer } from '../../view.ts';
 import { hasEarlyHealthOutage, hasUnjudgedHealthOutage } from './summary.ts';
 
 export function answerHealth(serviceHealth: Availability, run: JudgedContext): Omit<Answer, 'subject'> {

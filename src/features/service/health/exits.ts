@@ -1,6 +1,6 @@
 import type { Gap } from '../../../base/gap.ts';
-import type { RunContext } from '../../context.ts';
-import { errorBehindProxy, suspectProxy } from '../../proxy-gap.ts';
+import type { RunContext } from '../../../judge/extensions/context.ts';
+import { errorBehindProxy, suspectProxy } from '../../../judge/extensions/proxy-gap.ts';
 
 const afterProxyError = ` after "${errorBehindProxy}"`;
 

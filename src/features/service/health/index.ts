@@ -1,12 +1,12 @@
 /** The user's own service (`--service-health`), measured by its health check. */
 
 import type { Gap } from '../../../base/gap.ts';
+import type { Feature } from '../../../judge/extensions/feature.ts';
+import type { Drawing } from '../../../judge/extensions/view.ts';
 import { formatTime } from '../../../model/history/measures/outages.ts';
 import { measureUnpartitioned } from '../../../model/history/measures/unpartitioned.ts';
 import { ignoreWarmUp } from '../../../model/history/measures/warm-up.ts';
 import { type Availability, availability } from '../../../model/history/measures/windows.ts';
-import type { Feature } from '../../feature.ts';
-import type { Drawing } from '../../view.ts';
 import { answerHealth } from './answer.ts';
 import { listProxyGaps } from './exits.ts';
 import { summarizeHealth } from './summary.ts';

@@ -2,10 +2,10 @@
 
 import { hasMaximum } from '../../../base/text/quantity.ts';
 import { formatDuration } from '../../../base/text/words.ts';
+import type { JudgedContext } from '../../../judge/extensions/context.ts';
+import { inTable, row, type SummaryRow } from '../../../judge/extensions/view.ts';
 import { formatOutage, isOngoing } from '../../../model/history/measures/outages.ts';
 import type { Availability } from '../../../model/history/measures/windows.ts';
-import type { JudgedContext } from '../../context.ts';
-import { inTable, row, type SummaryRow } from '../../view.ts';
 
 type RunWithHealth = JudgedContext & { serviceHealth: Availability | null };
 

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../base/text/words.ts';
-import type { OffsetChart, Picture } from '../../view.ts';
+import type { OffsetChart, Picture } from '../../../judge/extensions/view.ts';
 import type { Interruption } from '../measure/group-history.ts';
 import type { Requests } from '../measure/wire-history.ts';
 import type { RecordStep } from './follow-record.ts';

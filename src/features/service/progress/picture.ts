@@ -2,11 +2,12 @@
  * The picture of what happened to a service, for timeline.json: the offsets of the affected partition, and
  * what happened meanwhile. Its size depends neither on the rate nor on the length of the run.
  */
+
+import type { OffsetChart, OffsetLine, OffsetRange, Period } from '../../../judge/extensions/view.ts';
 import type { EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { keepHeaviest } from '../../../model/history/measures/keep-heaviest.ts';
 import { getLengthNs, merge, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
-import type { OffsetChart, OffsetLine, OffsetRange, Period } from '../../view.ts';
 import { type Interruption, trackGroupHistory } from '../measure/group-history.ts';
 import { checkService, type MeasuredService } from '../measure/index.ts';
 import { createServiceLedger, groupBySource, isMissing, type JudgedInput } from '../measure/ledger.ts';

@@ -2,6 +2,8 @@
  * The user's own service beside the probe: the run calls an address that shows whether its users are
  * served.
  */
+
+import { errorBehindProxy } from '../../../judge/extensions/proxy-gap.ts';
 import { readLoggedWaits } from '../../../kafka/clients/logged-waits.ts';
 import { startCalls } from '../../../kafka/workloads/calls.ts';
 import { fetchHealth } from '../../../kafka/workloads/fetch-health.ts';
@@ -9,7 +11,6 @@ import type { RunningWorkload } from '../../../kafka/workloads/open-loop.ts';
 import { type ProgramOptions, requireAnswer, startProgram } from '../../../kafka/workloads/program.ts';
 import { createEmit, type RunClock } from '../../../model/history/clock.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import { errorBehindProxy } from '../../proxy-gap.ts';
 import { describeExit } from '../health/exits.ts';
 
 interface HealthCheckOptions extends Omit<ProgramOptions, 'command'> {

@@ -1,5 +1,5 @@
 /** The input rate decides the backlog of a service, and so its durations are comparable only at one rate. */
-import { splitMeasure } from '../../formats/features.ts';
+import { splitMeasure } from '../../extensions/installed.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { Results } from '../../formats/suite-json.ts';
 import type { Cell } from './cells.ts';

@@ -1,5 +1,5 @@
 /** The outages that the advice has to keep within a limit. */
-import type { Party } from '../../../features/feature.ts';
+import type { Party } from '../../extensions/feature.ts';
 import { findLimit } from '../../verdicts/objectives/find-limit.ts';
 import type { Estimate, Values } from './estimates.ts';
 import { brokerCrash, brokerHang, type Failure, listLimitedFailures } from './failures.ts';

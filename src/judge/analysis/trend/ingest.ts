@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
-import { askFeatures, splitMeasure } from '../../formats/features.ts';
+import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { Result, Results } from '../../formats/suite-json.ts';
 import { getIdentity } from '../../numbers/identity.ts';

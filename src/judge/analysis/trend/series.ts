@@ -7,7 +7,7 @@ import { maskData } from '../../../base/secrets/mask-data.ts';
 import { placeholder } from '../../../base/secrets/names.ts';
 import type { StoredMode } from '../../../model/cluster/mode.ts';
 import type { Outcome } from '../../../model/history/checkers/checker.ts';
-import { allFeatures } from '../../formats/features.ts';
+import { allFeatures } from '../../extensions/installed.ts';
 import { includesMeasure } from '../../numbers/error-measures.ts';
 import { nameIdentityKey, unused } from '../../numbers/identity.ts';
 import { explainUnknownMeasure, getTraits, type Measure } from '../../numbers/measures.ts';

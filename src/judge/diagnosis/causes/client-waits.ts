@@ -4,7 +4,7 @@ import { isAboutWaiting } from '../../../features/service/causes/index.ts';
 import { findLongestPart, getOwnMs } from '../../../model/history/measures/delays/own-time.ts';
 import type { Delay, DelayPart } from '../../../model/history/measures/delays/schema.ts';
 import { brokerHang } from '../../analysis/timeouts/failures.ts';
-import { splitMeasure } from '../../formats/features.ts';
+import { splitMeasure } from '../../extensions/installed.ts';
 import { hasSilentLeader } from '../failover.ts';
 import type { Explanation, OutageMiss } from '../misses.ts';
 import { findTimeoutName } from '../remedy.ts';

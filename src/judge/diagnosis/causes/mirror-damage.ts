@@ -1,6 +1,6 @@
 /** The standby cluster differs from the primary, or a group resumed at the wrong place. */
 import { listCauses } from '../../../features/mirror/explain.ts';
-import { splitMeasure } from '../../formats/features.ts';
+import { splitMeasure } from '../../extensions/installed.ts';
 import type { Explanation, Miss } from '../misses.ts';
 
 export function findMirrorDamage({ run, expectation }: Miss): Explanation<{ causes: string[] }> | undefined {

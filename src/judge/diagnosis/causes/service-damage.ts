@@ -1,6 +1,6 @@
 /** The service did not process each input as it promises. */
 import { findDamage, type ServiceDamage } from '../../../features/service/failure.ts';
-import { splitMeasure } from '../../formats/features.ts';
+import { splitMeasure } from '../../extensions/installed.ts';
 import type { SettingChange } from '../changes.ts';
 import type { Explanation, Miss } from '../misses.ts';
 import { isAboutOutputDelay } from './service-wait.ts';

@@ -1,9 +1,9 @@
 /** Whether Kafka serves at the end of a planned change, whatever the limits are. */
 
 import { pluralize } from '../../../base/text/words.ts';
-import type { Statement } from '../../../features/statement.ts';
-import { weighEvidence } from '../../../features/statement.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
+import type { Statement } from '../../extensions/statement.ts';
+import { weighEvidence } from '../../extensions/statement.ts';
 import type { MeasuredRun } from '../../numbers/measures.ts';
 import { statements } from './findings.ts';
 import { explainInexactness } from './inexactness.ts';

@@ -1,10 +1,10 @@
 /** Judges a change that somebody else made. */
 
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { Statement } from '../../../features/statement.ts';
-import { weighEvidence } from '../../../features/statement.ts';
 import type { StatementName } from '../../../model/history/entry.ts';
 import type { MeasuredChange } from '../../../model/history/measures/change.ts';
+import type { Statement } from '../../extensions/statement.ts';
+import { weighEvidence } from '../../extensions/statement.ts';
 import { getOutageMs, listAcceptedTopics, listFragileTopics } from '../../numbers/fragile-topics.ts';
 import type { MeasuredRun } from '../../numbers/measures.ts';
 import { getValue } from '../../numbers/measures.ts';

@@ -1,8 +1,8 @@
 /** Whether the cluster was healthy, and kept its data. */
 
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
-import type { Statement } from '../../../features/statement.ts';
-import { weighEvidence } from '../../../features/statement.ts';
+import type { Statement } from '../../extensions/statement.ts';
+import { weighEvidence } from '../../extensions/statement.ts';
 import { describeLoss, guarantees } from '../../numbers/guarantees.ts';
 import type { MeasuredRun } from '../../numbers/measures.ts';
 import { addTestTopic } from '../../numbers/test-records.ts';

@@ -1,8 +1,8 @@
 /** The verdict that follows from a list of statements. It claims only what was proved. */
 
 import type { Gap } from '../../../base/gap.ts';
-import type { Statement } from '../../../features/statement.ts';
-import { harmlessStates } from '../../../features/statement.ts';
+import type { Statement } from '../../extensions/statement.ts';
+import { harmlessStates } from '../../extensions/statement.ts';
 import type { Run } from '../../formats/run-json.ts';
 
 export type Decision = NonNullable<Run['decision']>;

@@ -2,11 +2,11 @@
 
 import { explainReads, explainWrites } from '../../../base/compatibility/names.ts';
 import { pluralize } from '../../../base/text/words.ts';
-import type { Statement } from '../../../features/statement.ts';
-import { weighEvidence } from '../../../features/statement.ts';
 import { merge, toSpan } from '../../../model/history/measures/time.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
-import { askFeatures, splitMeasure } from '../../formats/features.ts';
+import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
+import type { Statement } from '../../extensions/statement.ts';
+import { weighEvidence } from '../../extensions/statement.ts';
 import type { JudgedExpectation, Run } from '../../formats/run-json.ts';
 import { formatBound, formatMeasure } from '../../numbers/format-measure.ts';
 import { describeLoss, isLoss, repeatsLossOfClients } from '../../numbers/guarantees.ts';

@@ -1,5 +1,5 @@
-import type { Statements } from '../../../features/feature.ts';
-import { askFeatures } from '../../formats/features.ts';
+import type { Statements } from '../../extensions/feature.ts';
+import { askFeatures } from '../../extensions/installed.ts';
 import type { Measure, MeasuredRun } from '../../numbers/measures.ts';
 import { listLimits } from '../objectives/limits.ts';
 

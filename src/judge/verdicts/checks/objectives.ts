@@ -4,10 +4,10 @@
  */
 
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { Party } from '../../../features/feature.ts';
-import type { Standing, Statement } from '../../../features/statement.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
-import { askFeatures, splitMeasure } from '../../formats/features.ts';
+import type { Party } from '../../extensions/feature.ts';
+import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
+import type { Standing, Statement } from '../../extensions/statement.ts';
 import { formatMeasure } from '../../numbers/format-measure.ts';
 import { getOutageMs, listReplicatedTopics } from '../../numbers/fragile-topics.ts';
 import type { Measure, MeasuredRun } from '../../numbers/measures.ts';

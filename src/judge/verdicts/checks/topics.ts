@@ -2,8 +2,8 @@
 
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { Statement } from '../../../features/statement.ts';
-import { weighEvidence } from '../../../features/statement.ts';
+import type { Statement } from '../../extensions/statement.ts';
+import { weighEvidence } from '../../extensions/statement.ts';
 import {
   getOutageMs,
   isMeasuredTopicFragile,

@@ -2,8 +2,8 @@
 
 import { pluralize } from '../../../base/text/words.ts';
 import { isIdempotent } from '../../../features/clients/index.ts';
-import type { Statement } from '../../../features/statement.ts';
 import type { Availability } from '../../../model/history/measures/windows.ts';
+import type { Statement } from '../../extensions/statement.ts';
 import { isKafkajsWanted } from '../../numbers/activities.ts';
 import type { MeasuredRun } from '../../numbers/measures.ts';
 import { checkRecords } from './cluster.ts';

@@ -2,7 +2,7 @@
 
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration } from '../../../base/text/words.ts';
-import { askFeatures, splitMeasure } from '../../formats/features.ts';
+import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import { getPollingErrorMs } from '../../numbers/fragile-topics.ts';
 import type { Measure, MeasuredRun } from '../../numbers/measures.ts';

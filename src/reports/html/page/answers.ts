@@ -1,4 +1,4 @@
-import type { Answer } from '../../../features/view.ts';
+import type { Answer } from '../../../judge/extensions/view.ts';
 import { isSaid } from '../../objectives/omit-repeated.ts';
 import type { PageRun } from '../page-data.ts';
 import { type Child, h } from './dom.ts';

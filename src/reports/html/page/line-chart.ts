@@ -1,6 +1,6 @@
 import { formatBytes, formatRate } from '../../../base/text/bytes.ts';
 import { formatDuration } from '../../../base/text/words.ts';
-import type { LineChart } from '../../../features/view.ts';
+import type { LineChart } from '../../../judge/extensions/view.ts';
 import { type Pen, seriesColour } from './canvas.ts';
 import type { Chart } from './chart.ts';
 import { h } from './dom.ts';

@@ -1,6 +1,6 @@
 /** The rows of the timeline for the user's own service. */
 
-import type { LabelledPeriod, MarkLane, ServiceLane } from '../../../features/view.ts';
+import type { LabelledPeriod, MarkLane, ServiceLane } from '../../../judge/extensions/view.ts';
 import type { Timeline } from '../../../judge/formats/timeline-json.ts';
 import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
 import { colour, drawState, type Pen, textWriter } from './canvas.ts';

@@ -1,7 +1,7 @@
 /** The picture of what happened to a service: the offsets of a partition, and one record step by step. */
 
 import { formatCount } from '../../../base/text/words.ts';
-import type { OffsetChart, OffsetLine, Picture } from '../../../features/view.ts';
+import type { OffsetChart, OffsetLine, Picture } from '../../../judge/extensions/view.ts';
 import type { PageRun } from '../page-data.ts';
 import type { DrawnTimeline } from '../run-view.ts';
 import { colour, type Pen, textWriter } from './canvas.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../../src/base/errors.ts';
-import { duration } from '../../../../src/jobs/config/options/values.ts';
 import { readFaultIn } from '../../../../src/jobs/upgrade/rehearsal/fault-in.ts';
 import { migrationPhases } from '../../../../src/model/cluster/migration.ts';
+import { duration } from '../../../../src/session/options/values.ts';
 
 const read = (text: string) => readFaultIn(text, migrationPhases, (text) => duration(text, '--fault-in'));
 const targetOf = (text: string) => {

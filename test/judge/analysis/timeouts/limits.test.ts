@@ -11,7 +11,7 @@ import { readSetup } from '../../../../src/kafka/setup/read-setup.ts';
 import { mergeSettings } from '../../../../src/model/cluster/settings.ts';
 import { execute } from '../../../entry/commands/execute.ts';
 import { readFolder } from '../../../findings/stored-runs.ts';
-import { enterProject } from '../../../jobs/config/project/in-project.ts';
+import { enterProject } from '../../../session/project/in-project.ts';
 import { diagnoseRuns } from '../../diagnosis/diagnose-runs.ts';
 import { soundTopicOptions } from './known-setup.ts';
 

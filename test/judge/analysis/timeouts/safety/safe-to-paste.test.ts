@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { readTeam } from '../../../../../src/entry/commands/timeout-team.ts';
-import { writePatch } from '../../../../../src/jobs/patch/write-patch.ts';
-import { assessRisks } from '../../../../../src/jobs/risks/assess.ts';
 import { type Advice, advise } from '../../../../../src/judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../../../src/judge/analysis/timeouts/change.ts';
 import {
@@ -16,6 +14,8 @@ import type { SettingChange } from '../../../../../src/judge/diagnosis/changes.t
 import { patchName } from '../../../../../src/judge/formats/patch.ts';
 import { formatValue } from '../../../../../src/model/cluster/libraries/index.ts';
 import { formatChanges, plainSyntax } from '../../../../../src/reports/timeouts/lines.ts';
+import { writePatch } from '../../../../../src/session/patch/write-patch.ts';
+import { assessRisks } from '../../../../../src/session/risks/assess.ts';
 import { createFolder, readFolder } from '../../../../jobs/init/folder.ts';
 import {
   createProduction,

@@ -1,0 +1,116 @@
+/** The items of Kafka's upgrade notes and migration guide that the user's files cannot settle. */
+
+import type { UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
+import { reachesVersion } from '../../../../model/cluster/mode.ts';
+import { commands } from '../../../../model/cluster/upgrade-commands.ts';
+import { findStage } from '../../../../model/cluster/upgrade-stages.ts';
+
+type Check = [check: string, how: string];
+
+const ofVersions: readonly [since: string, ...Check][] = [
+  [
+    '3.4',
+    'No login uses JndiLoginModule, which is now disabled by default.',
+    'Search your JAAS configuration.',
+  ],
+  [
+    '3.8',
+    'The compression libraries can be loaded from the temporary directory.',
+    'If /tmp is mounted with noexec, set the system properties ZstdTempFolder and org.xerial.snappy.tempdir to another directory.',
+  ],
+  [
+    '3.9.1',
+    'No login uses LdapLoginModule, which is now disabled by default.',
+    'Search your JAAS configuration.',
+  ],
+  [
+    '4.0',
+    'No producer sets timestamps more than one hour in the future. Kafka 4 rejects such records by default.',
+    'Check the clocks and time units of your producers, or set log.message.timestamp.after.max.ms.',
+  ],
+  [
+    '4.0',
+    'With OAuth, the token and JWKS URLs are allowed on every node.',
+    'List them in the system property org.apache.kafka.sasl.oauthbearer.allowed.urls.',
+  ],
+  [
+    '4.0',
+    'Your logging configuration and your scripts work with Kafka 4.',
+    'Convert log4j.properties to Log4j 2. Look for the config/kraft directory, MirrorMaker 1, KafkaLog4jAppender, and the options --zookeeper, --authorizer and --whitelist, which were all removed.',
+  ],
+  [
+    '4.2',
+    'A custom principal builder implements KafkaPrincipalSerde.',
+    'Compile your plug-ins against the new version.',
+  ],
+  [
+    '4.4',
+    'With a JWKS URL, the brokers know the issuer and the audience of your tokens.',
+    'Set sasl.oauthbearer.expected.issuer and sasl.oauthbearer.expected.audience.',
+  ],
+  [
+    '4.4',
+    'No node runs an older version than the tool that formatted its disk.',
+    'If you replace a disk during the upgrade or a rollback, format it with the version that the node runs.',
+  ],
+];
+
+/** Releases with a known defect that affects an upgrade. */
+const ofTargets: readonly [versions: RegExp, ...Check][] = [
+  [/^3\.5\.[01]$/, 'No ISR becomes empty during the upgrade (KAFKA-15353).', 'Use 3.5.2 or newer instead.'],
+  [/^3\.6\.0$/, 'No transactional producer uses compression.', 'Otherwise, use 3.6.1 or newer instead.'],
+  [
+    /^4\.2\.0$/,
+    'No classic group is converted to a streams group (KAFKA-20254).',
+    'Otherwise, use 4.2.1 or newer instead.',
+  ],
+];
+
+const ofMigration: readonly Check[] = [
+  [
+    'Before the migration, every broker has a configured broker.id and the protocol version 3.9. Do not change the protocol version or the metadata version during the migration.',
+    `${commands.describeBrokerSettings.text} shows broker.id and inter.broker.protocol.version.`,
+  ],
+  [
+    'No log directory is offline. During the migration, a broker shuts down if one of its directories fails (KAFKA-16431).',
+    'The metric OfflineLogDirectoryCount is 0 on every broker.',
+  ],
+  [
+    'Your authorizer, principal builder and policies are installed on the controllers, and do not need ZooKeeper.',
+    'Check the documentation of each plug-in.',
+  ],
+  [
+    'No tool needs ZooKeeper or changes advertised.listeners dynamically, and your monitoring includes the controllers.',
+    "List ZooKeeper's clients. In KRaft mode, the kafka.controller metrics come from the controllers.",
+  ],
+];
+
+const metadataVersion: Check = [
+  'The metadata version is the one that was rehearsed: by default, the newest of the old release. Kafka 4 needs at least 3.3, and several log directories need 3.7.',
+  `${commands.describeFeatures.text} shows metadata.version. If it is older, rehearse with --set cluster:metadataVersion=VERSION.`,
+];
+
+const protocolVersion: Check = [
+  'Before the first restart, every broker has its present inter.broker.protocol.version in its configuration file.',
+  `${commands.describeBrokerSettings.text} shows the present value.`,
+];
+
+export function listUpgradeNotes(request: UpgradeRequest): Check[] {
+  const { mode, to, configuration } = request;
+  const own = configuration?.controllerSettings ?? [];
+  const controllers: Check = [
+    "Your controllers have the same values as your brokers' file, as the rehearsal assumed.",
+    `Look for ${own.join(', ')} in the configuration of the controllers.`,
+  ];
+  const ofRelease = [
+    ...ofVersions.filter(([since]) => reachesVersion(request, since)),
+    ...ofTargets.filter(([versions]) => versions.test(to)),
+  ];
+  return [
+    ...(findStage(request, 'zookeeper-upgrade') ? [protocolVersion] : []),
+    ...(mode === 'zk-to-kraft' ? ofMigration : []),
+    ...(mode.startsWith('kraft') ? [metadataVersion] : []),
+    ...(mode === 'kraft' && own.length > 0 ? [controllers] : []),
+    ...ofRelease.map(([, ...check]) => check),
+  ];
+}

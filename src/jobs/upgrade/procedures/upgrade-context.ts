@@ -1,0 +1,20 @@
+import type { Admin } from '../../../kafka/requests/admin.ts';
+import type { ClusterWith } from '../../../model/cluster/cluster.ts';
+import type { Node } from '../../../model/cluster/topology.ts';
+import type { BodyOf } from '../../../model/history/entry.ts';
+
+/** What every step of an upgrade or a migration needs. */
+export interface UpgradeContext {
+  cluster: ClusterWith<'processes' | 'logs' | 'replacement' | 'java'>;
+  admin: Admin;
+  /** Aborts when the run is interrupted. */
+  signal: AbortSignal;
+  activeController(): Promise<Node | undefined>;
+  /**
+   * Writes a completed action to the history. Call it as soon as the action is complete: its time is taken
+   * then.
+   */
+  recordAction(action: UpgradeAction): void;
+}
+
+export type UpgradeAction = Omit<BodyOf<'action'>, 'kind' | 'tookMs'>;

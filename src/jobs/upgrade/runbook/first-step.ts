@@ -1,0 +1,83 @@
+/** What must be true before anything is changed. */
+
+import type { Properties } from '../../../model/cluster/edit.ts';
+import { capitalize } from '../../../reports/risks.ts';
+import { type Block, type Check, check, type Instructions, place, text } from './blocks.ts';
+import { areReplicasInSync, canUseZooKeeper, isRunningVersion, topicsTool } from './commands.ts';
+import { findStepOfFinding, listFindings } from './outline.ts';
+import type { StepContext } from './step-context.ts';
+import { readBrokerSettings } from './stored-settings.ts';
+
+const listPartitions = (meaning: string, filter: string): Check => ({
+  meaning,
+  command: `${topicsTool} --describe --${filter}-partitions`,
+  output: '',
+});
+
+const ofPartitions: Check[] = [
+  listPartitions('Every partition has a leader.', 'unavailable'),
+  areReplicasInSync,
+  listPartitions('Every partition can accept writes.', 'under-min-isr'),
+  listPartitions('Every partition can accept writes with one broker down.', 'at-min-isr'),
+];
+
+const hasNoEarlierAttempt: Check = {
+  meaning: 'ZooKeeper has no data from an earlier migration.',
+  command: `zk get /migration 2>/dev/null | grep -c '"kraft_metadata_offset":[0-9]'`,
+  output: '0',
+};
+
+const ofZooKeeper: Block[] = [
+  ...check(canUseZooKeeper, hasNoEarlierAttempt),
+  text(
+    'With data from an earlier migration, the controllers would skip the copy. If that migration was rolled back, run `zk delete /migration`.',
+  ),
+];
+
+/** The security of the new controller listener follows from these settings. */
+const securityKeys = [
+  'inter.broker.listener.name',
+  'security.inter.broker.protocol',
+  'listener.security.protocol.map',
+  'authorizer.class.name',
+];
+
+/** Without the brokers' complete file, a secured cluster would get controllers that admit everybody. */
+function checkAssumedListener(brokers: Properties): Block[] {
+  const assumed = securityKeys.filter((key) => !(key in brokers));
+  if (brokers.listeners || brokers['advertised.listeners'] || assumed.length === 0) return [];
+  return [
+    ...check({
+      meaning: "This broker has Kafka's default listener and security, as the files below assume.",
+      command: `grep -cE '^[[:space:]]*(${assumed.join('|')})' "$CONFIG"`,
+      output: '0',
+    }),
+    text('If it does not, stop here, and rehearse again with your complete file in `--broker-config`.'),
+  ];
+}
+
+export function checkCluster({ request }: StepContext): Instructions {
+  const isMigration = request.mode === 'zk-to-kraft';
+  const items = listFindings(request)
+    .filter((finding) => finding.severity !== 'optional' && !findStepOfFinding(request, finding))
+    .map(({ problem, remedy }) => `${capitalize(problem)}: ${remedy}.`);
+  const changes: Block[] = [text('Make these changes before you start:'), { kind: 'list', items }];
+  return {
+    blocks: [
+      ...(items.length === 0 ? [] : changes),
+      text(
+        `Go through "Check in production" in the report.${isMigration ? " Back up ZooKeeper's data directory." : ''}`,
+      ),
+      place('each broker'),
+      ...check(isRunningVersion(request.from)),
+      ...(isMigration ? checkAssumedListener(readBrokerSettings(request)) : []),
+      place('one broker'),
+      ...check(...ofPartitions),
+      text(
+        'If the last check lists partitions, raise their replication factor, or accept their outage during each restart.',
+      ),
+      ...(isMigration ? ofZooKeeper : []),
+    ],
+    wayBack: [],
+  };
+}

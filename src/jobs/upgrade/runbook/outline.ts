@@ -1,0 +1,122 @@
+/** The numbered steps of the runbook. They follow the plan that the rehearsal executes. */
+
+import type { Finding, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import { getRelease } from '../../../model/cluster/mode.ts';
+import type { ForwardPart } from '../../../model/cluster/upgrade-plan.ts';
+import { getStageKind, listStages, protocolKey, type Stage } from '../../../model/cluster/upgrade-stages.ts';
+import { planRequest } from '../checks/match-steps.ts';
+
+export type StepId =
+  | 'start'
+  | 'preparation'
+  | 'zookeeper-upgrade'
+  | 'protocol'
+  | 'controllers'
+  | 'migration-mode'
+  | 'dual-write'
+  | 'kraft-brokers'
+  | 'finalized'
+  | 'zookeeper-shutdown'
+  | 'topics'
+  | 'controller-upgrade'
+  | 'broker-upgrade'
+  | 'features';
+
+export interface OutlinedStep {
+  id: StepId;
+  number: number;
+  title: string;
+  /** The stage cannot be rolled back once this step has begun. */
+  isIrreversible: boolean;
+  stage: Stage;
+}
+
+const irreversible: readonly StepId[] = ['protocol', 'finalized', 'features'];
+
+/** @returns the operator or provider that restarts the nodes; the runbook then has no steps */
+export const findManager = ({ configuration }: UpgradeRequest): string | undefined =>
+  configuration?.managedBy;
+
+export const listFindings = ({ configuration }: UpgradeRequest): Finding[] =>
+  configuration?.preflight?.findings ?? [];
+
+export function outlineRunbook(request: UpgradeRequest): OutlinedStep[] {
+  if (findManager(request) !== undefined) return [];
+  const { preparation, final } = planRequest(request);
+  const stages = listStages(request);
+  const findings = listFindings(request);
+  const steps = stages.flatMap((stage, index) => {
+    const isPatch = getRelease(stage.from) === getRelease(stage.to);
+    const ids = [...preparation, ...final]
+      .filter((part) => getPartStage(part, request) === stage.kind)
+      .flatMap((part) => listStepIds(part, stage))
+      // A patch has neither a new protocol nor new features.
+      .filter((id) => !isPatch || (id !== 'protocol' && id !== 'features'));
+    // An upgrade with ZooKeeper makes the preparations in its own restart.
+    const needsRestart =
+      stage.kind !== 'zookeeper-upgrade' && findings.some(({ step }) => step === 'preparation');
+    if (stage === stages.at(-1) && findings.some(({ step }) => step === 'topics')) ids.unshift('topics');
+    if (index === 0) ids.unshift('start', ...(needsRestart ? (['preparation'] as const) : []));
+    return ids.map((id) => ({ id, stage }));
+  });
+  const raisesProtocol = findings.some(
+    ({ step, edit = {} }) => step === 'preparation' && protocolKey in edit,
+  );
+  return steps.map(({ id, stage }, index) => ({
+    id,
+    number: index + 1,
+    title: nameStep(id, stage, request),
+    isIrreversible: irreversible.includes(id) || (id === 'preparation' && raisesProtocol),
+    stage,
+  }));
+}
+
+/** @returns the step that makes the change; undefined if the team has to make it before the first step */
+export function findStepOfFinding(request: UpgradeRequest, { step }: Finding): OutlinedStep | undefined {
+  const outline = outlineRunbook(request);
+  const find = (id: StepId): OutlinedStep | undefined => outline.find((each) => each.id === id);
+  if (step === 'preparation') return find('preparation') ?? find('zookeeper-upgrade');
+  if (step === 'new-version') return find('broker-upgrade') ?? find('zookeeper-upgrade');
+  return step && find(step);
+}
+
+function getPartStage(part: ForwardPart, request: UpgradeRequest): Stage['kind'] {
+  if (part.do === 'roll') return getStageKind({ what: 'roll', node: part.role, kafka: part.kafka }, request);
+  if (part.do === 'migrate') return 'migration';
+  return part.do === 'finalize' ? 'upgrade' : 'zookeeper-upgrade';
+}
+
+function listStepIds(part: ForwardPart, stage: Stage): StepId[] {
+  switch (part.do) {
+    case 'roll':
+      return [stage.kind === 'zookeeper-upgrade' ? stage.kind : `${part.role}-upgrade`];
+    case 'raise-protocol':
+      return ['protocol'];
+    case 'finalize':
+      return ['features'];
+    case 'migrate':
+      // The operator only waits for the copy, and that is the beginning of the next step.
+      if (part.phase === 'copied') return [];
+      return part.phase === 'finalized' ? [part.phase, 'zookeeper-shutdown'] : [part.phase];
+  }
+}
+
+function nameStep(id: StepId, { to }: Stage, { mode }: UpgradeRequest): string {
+  const titles: Record<StepId, string> = {
+    start: 'Check the cluster',
+    preparation: 'Prepare the brokers',
+    'zookeeper-upgrade': `Restart the brokers with Kafka ${to}`,
+    protocol: 'Upgrade the protocol version',
+    controllers: 'Start the KRaft controllers',
+    'migration-mode': 'Restart the brokers in migration mode',
+    'dual-write': 'Check that the metadata was copied',
+    'kraft-brokers': 'Restart the brokers in KRaft mode',
+    finalized: 'Finalize the migration',
+    'zookeeper-shutdown': 'Shut down ZooKeeper',
+    topics: 'Change the settings of topics',
+    'controller-upgrade': `Restart the controllers with Kafka ${to}`,
+    'broker-upgrade': `Restart the ${mode === 'kraft-combined' ? 'nodes' : 'brokers'} with Kafka ${to}`,
+    features: 'Upgrade the features',
+  };
+  return titles[id];
+}

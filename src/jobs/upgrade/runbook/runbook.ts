@@ -1,0 +1,130 @@
+/** The runbook: the steps of the rehearsal, as an operator executes them on the team's own cluster. */
+
+import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
+import { verdictWords } from '../../../reports/run/verdict-word.ts';
+import type { Rehearsal } from '../checks/rehearsal.ts';
+import { nameRehearsal } from '../pages/sections/verdict.ts';
+import { type Block, shell, text } from './blocks.ts';
+import { changeBrokerFile, describePresentFile } from './broker-file.ts';
+import { describeControllerFile } from './controller-file.ts';
+import { chooseControllerListener } from './controller-listener.ts';
+import { checkCluster } from './first-step.ts';
+import { declareFunctions } from './functions.ts';
+import { migrationSteps } from './migration-steps.ts';
+import { findManager, type OutlinedStep, outlineRunbook, type StepId } from './outline.ts';
+import { formatDiff } from './properties.ts';
+import type { StepContext, StepWriter } from './step-context.ts';
+import { readBrokerSettings } from './stored-settings.ts';
+import { upgradeSteps } from './upgrade-steps.ts';
+import { declareVariables, getInstallation } from './variables.ts';
+
+export interface Runbook {
+  title: string;
+  introduction: Block[];
+  sections: Section[];
+}
+
+export interface Section {
+  title: string;
+  blocks: Block[];
+  wayBack: Block[];
+}
+
+const writers: Record<StepId, StepWriter> = { start: checkCluster, ...upgradeSteps, ...migrationSteps };
+
+export function writeRunbook({ request, verdict, report }: Rehearsal): Runbook {
+  const route = { ...request, rollbackAfter: undefined };
+  const title = `Runbook: ${nameRehearsal({ request: route, endsOnOldVersion: false })}`;
+  const status =
+    verdict === 'go'
+      ? 'The verdict of the rehearsal was Go. Its report is `upgrade.html`.'
+      : `Do not start yet: the verdict of the rehearsal was ${verdictWords[verdict]}. Its report, \`upgrade.html\`, says why.`;
+  const manager = findManager(request);
+  if (manager !== undefined)
+    return { title, introduction: [status, ...describeManager(manager, request)].map(text), sections: [] };
+  const raised = report?.steps.findLast(({ what }) => what === 'finalize')?.raised ?? {};
+  const steps = writeSteps(request, raised);
+  return {
+    title,
+    introduction: [status, ...describeUse()].map(text),
+    sections: [writeVariables(request, steps), ...steps],
+  };
+}
+
+function describeManager(manager: string, { mode }: UpgradeRequest): string[] {
+  const isMigration = mode === 'zk-to-kraft';
+  const how =
+    manager === 'Strimzi'
+      ? `Strimzi's operator writes the files of your nodes and restarts them, so there are no steps to execute by hand. ${isMigration ? 'You control the migration with the annotation `strimzi.io/kraft`, and an upgrade' : 'You control the upgrade'} with \`spec.kafka.version\` and \`spec.kafka.metadataVersion\`. Follow the documentation of your Strimzi version.`
+      : `${manager} writes the files of your brokers and restarts them, so there are no steps to execute by hand. Its documentation says ${isMigration ? 'whether it can migrate an existing cluster, ' : ''}which versions it offers, and whether it can roll back.`;
+  return [how, `To measure what clients notice, run \`kafka-chaos watch\` during the change.`];
+}
+
+function describeUse(): string[] {
+  return [
+    `The rehearsal had the same steps, but other addresses and logins. Try this runbook on a staging cluster first. To measure what clients notice, run \`kafka-chaos watch\` at the same time.`,
+    'Go on to the next node or step only when each check prints what its comment says. Repeat a check until it does. In each rolling restart, restart the active controller last: it is the node whose metric `ActiveControllerCount` is 1.',
+  ];
+}
+
+function writeSteps(request: UpgradeRequest, raised: StepContext['raised']): Section[] {
+  const outline = outlineRunbook(request);
+  let brokers = describePresentFile(request);
+  const listener = chooseControllerListener(request);
+  let controllers = {};
+  return outline.map((step, index) => {
+    if (step.id === 'controllers') controllers = describeControllerFile(brokers, listener, request);
+    const changed = changeBrokerFile(brokers, step, request);
+    const diff = formatDiff(brokers, changed);
+    const { blocks, wayBack } = writers[step.id]({
+      request,
+      step,
+      brokers,
+      diff,
+      listener,
+      controllers,
+      raised,
+    });
+    brokers = changed;
+    const warning = 'This step cannot be undone. Do it only after the cluster has run well for some days.';
+    return {
+      title: `Step ${step.number}: ${step.title}${step.isIrreversible ? ' (point of no return)' : ''}`,
+      blocks: [...(step.isIrreversible ? [text(warning)] : []), ...blocks],
+      wayBack: [...wayBack, ...continueWayBack(step, outline[index - 1])],
+    };
+  });
+}
+
+/** The way back of the next step leads to the state after these, in which a cluster should not stay. */
+const undoneTogether: readonly StepId[] = ['migration-mode', 'dual-write', 'controller-upgrade'];
+
+const continueWayBack = (step: OutlinedStep, previous: OutlinedStep | undefined): Block[] =>
+  previous !== undefined && undoneTogether.includes(previous.id)
+    ? [
+        text(
+          `${step.id === 'dual-write' ? 'Follow' : 'To go back further, follow'} the way back of step ${previous.number}.`,
+        ),
+      ]
+    : [];
+
+function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Section {
+  const { from, via = from, to } = request;
+  const brokers = readBrokerSettings(request);
+  const blocks = steps.flatMap((step) => [...step.blocks, ...step.wayBack]);
+  const code = blocks.flatMap((block) => (block.kind === 'code' ? block.lines : [])).join('\n');
+  const functions = [`PATH="${getInstallation(via)}/bin:$PATH"`, ...declareFunctions(code, brokers)];
+  const variables = declareVariables([code, ...functions].join('\n'), [...new Set([from, via, to])], brokers);
+  return {
+    title: 'Variables',
+    blocks: [
+      text(
+        'The commands are for Linux. Fill in the variables, and save one `variables.sh` for each node. Load it in every shell, with `. ./variables.sh`. If a node has further environment variables, such as `LOG_DIR` or `JMX_PORT`, add them to `start_kafka`.',
+      ),
+      shell(...variables, ...functions),
+      text(
+        "In the files below, replace each variable with its value, and `<your KEY>` with the value that KEY has in your brokers' file. If a template or environment variables generate the file, make the changes there.",
+      ),
+    ],
+    wayBack: [],
+  };
+}

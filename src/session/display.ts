@@ -1,0 +1,102 @@
+/**
+ * Shows a run while it happens: on a terminal as one line that updates, with the state of each partition
+ * below it, and elsewhere as a line for each event.
+ */
+import { stderr } from 'node:process';
+import { createLogUpdate } from 'log-update';
+import type { PartitionStatus } from '../kafka/workloads/probe.ts';
+import { describeEvent } from '../reports/terminal.ts';
+import { isRecent } from '../runner/conditions.ts';
+import type { RunReporter } from '../runner/run.ts';
+
+interface Display extends RunReporter {
+  /** Removes the live lines. */
+  end(): void;
+}
+
+/**
+ * Writes to standard error: standard output is for results.
+ * @param isAlone false for parallel runs, which would overwrite the lines of each other
+ */
+export function display(label: string, isAlone = true): Display {
+  const began = performance.now();
+  const addTime = (line: string) =>
+    `${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${line}`;
+  const say = (line: string) => void stderr.write(`${label}: ${line}\n`);
+  if (!isAlone || !stderr.isTTY) {
+    if (isAlone) stderr.write(`${label}\n`);
+    const progress = (line: string) => void stderr.write(`${isAlone ? '' : label}${addTime(line)}\n`);
+    return { say, progress, happened: (event) => progress(describeEvent(event)), show() {}, end() {} };
+  }
+
+  const live = createLogUpdate(stderr);
+  let current = '';
+  let partitions: string[] = [];
+  const draw = () => live([`${label} ${addTime(current)}`, ...partitions].join('\n'));
+  const progress = (line: string) => {
+    current = line;
+    draw();
+  };
+  const clock = setInterval(draw, 1_000);
+  return {
+    say(line) {
+      live.clear();
+      say(line);
+    },
+    progress,
+    happened: (event) => progress(describeEvent(event)),
+    show(status, nowNs, intervalMs) {
+      partitions = status.map((each) => partitionLine(each, nowNs, intervalMs));
+      draw();
+    },
+    end() {
+      clearInterval(clock);
+      live.clear();
+    },
+  };
+}
+
+/** More partitions than this get a line only while they are unavailable. */
+const mostLines = 12;
+
+/** Only the state of the partitions, below lines that stay. @returns undefined without a terminal */
+export function showPartitions(): Pick<Display, 'say' | 'show' | 'end'> | undefined {
+  if (!stderr.isTTY) return undefined;
+  const live = createLogUpdate(stderr);
+  return {
+    say(line) {
+      live.clear();
+      stderr.write(`${line}\n`);
+    },
+    show(status, nowNs, intervalMs) {
+      const stopped = status.filter(({ lastOkNs }) => !isRecent(lastOkNs, nowNs, intervalMs));
+      const shown = status.length <= mostLines ? status : stopped.slice(0, mostLines);
+      const total = `  ${status.length - stopped.length} of ${status.length} partitions writable`;
+      live(
+        [
+          ...shown.map((each) => partitionLine(each, nowNs, intervalMs)),
+          ...(shown === status ? [] : [total]),
+        ].join('\n'),
+      );
+    },
+    end: () => live.clear(),
+  };
+}
+
+function partitionLine(status: PartitionStatus, nowNs: number, intervalMs: number): string {
+  const { partition, counts, lastOkNs, lastError } = status;
+  const sinceOkMs = lastOkNs === null ? undefined : (nowNs - lastOkNs) / 1e6;
+  const state =
+    sinceOkMs === undefined
+      ? 'no write yet'
+      : isRecent(lastOkNs, nowNs, intervalMs)
+        ? 'writable'
+        : `unavailable ${(sinceOkMs / 1000).toFixed(1)} s`;
+  return [
+    `  partition ${partition}`,
+    state.padEnd(18),
+    `ok ${counts.ok}`.padEnd(9),
+    `refused ${counts.fail}`.padEnd(13),
+    lastError ?? '',
+  ].join('  ');
+}

@@ -1,0 +1,12 @@
+import { readdirSync } from 'node:fs';
+import { join, parse } from 'node:path';
+
+/** The built-in experiments have the names of their files. Loading them would take seconds. */
+export function listExperimentNames(): string[] {
+  return readdirSync(join(import.meta.dirname, '../../../experiments'), {
+    recursive: true,
+    encoding: 'utf8',
+  })
+    .filter((file) => /\.[jt]s$/.test(file) && !file.startsWith('studies'))
+    .map((file) => parse(file).name);
+}

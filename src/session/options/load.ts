@@ -1,0 +1,69 @@
+/** Options that describe the background load. */
+import { UsageError } from '../../base/errors.ts';
+import { loadSchema } from '../../features/load/run/options.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import type { LoadFlags } from './shared-options.ts';
+import { parseNumber } from './values.ts';
+
+const optionNames = {
+  rate: '--load',
+  recordSize: '--record-size',
+  partitions: '--load-partitions',
+  consumers: '--load-consumers',
+  data: '--data',
+  capacity: '--capacity',
+  image: '--load-image',
+} as const;
+
+/** A rate or a percentile needs more time than the probe does. */
+const leastMeasuredMs = 10_000;
+
+/**
+ * @returns a function that adds the load to an experiment, or changes its load. It throws a UsageError for a
+ *   wrong option.
+ */
+export function readLoadFlags(
+  flags: LoadFlags & { loadImage?: string | undefined; cluster?: string | undefined },
+): (experiment: Experiment) => Experiment {
+  const { load: rate, recordSize, loadPartitions, loadConsumers, data, capacity, loadImage: image } = flags;
+  const texts = {
+    rate,
+    recordSize,
+    partitions: loadPartitions,
+    consumers: loadConsumers,
+    data,
+    capacity,
+    image,
+  };
+  const given = Object.entries(texts).filter((entry) => entry[1] !== undefined) as [
+    keyof typeof texts,
+    string,
+  ][];
+  const values = Object.fromEntries(
+    given.map(([field, text]) => [
+      field,
+      field === 'partitions' || field === 'consumers' ? parseNumber(text) : text,
+    ]),
+  );
+  if (image !== undefined && flags.cluster === undefined)
+    throw new UsageError(
+      '--load-image is for Kafka on Kubernetes; run "attach" with --namespace, and add --cluster',
+    );
+  return (experiment) => {
+    if (given.length === 0) return experiment;
+    if (rate === undefined && experiment.workload.load === undefined)
+      throw new UsageError(`${optionNames[given[0]![0]]} needs a load; add its rate, such as --load 5MB/s`);
+    const parsed = loadSchema.safeParse({ ...experiment.workload.load, ...values });
+    if (!parsed.success) {
+      const { path, message } = parsed.error.issues[0]!;
+      const field = path[0] as keyof typeof texts;
+      throw new UsageError(`${optionNames[field]} ${texts[field] || "''"} is not valid: it ${message}`);
+    }
+    return {
+      ...experiment,
+      steadyMs: Math.max(experiment.steadyMs, leastMeasuredMs),
+      recoveryMs: Math.max(experiment.recoveryMs, leastMeasuredMs),
+      workload: { ...experiment.workload, load: parsed.data },
+    };
+  };
+}

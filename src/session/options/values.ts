@@ -1,0 +1,86 @@
+/** What the text of an option can mean. Each function throws a UsageError that names the option. */
+import { UsageError } from '../../base/errors.ts';
+import { completeVersion, type Mode, modeNames, modes } from '../../model/cluster/mode.ts';
+
+/** Unlike `Number`, does not read an empty text, such as an unset variable, as 0. */
+export const parseNumber = (text: string): number => (text.trim() === '' ? Number.NaN : Number(text));
+
+const wholeNumber =
+  (atMost: number) =>
+  (text: string, name: string): number => {
+    const count = Number(text);
+    if (Number.isInteger(count) && count >= 1 && count <= atMost) return count;
+    throw new UsageError(`${name} ${text} is not a whole number from 1 to ${atMost}`);
+  };
+
+/** More nodes than that have no port numbers, and no machine. */
+export const count = wholeNumber(99);
+/** More take minutes to create on one machine. */
+export const partitions = wholeNumber(2_000);
+/** Records per second. */
+export const rate = wholeNumber(5_000);
+export const inputRate = wholeNumber(1_000);
+export const instances = wholeNumber(10);
+export const interval = wholeNumber(10_000);
+
+export function decimal(text: string, name: string): number {
+  if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
+  throw new UsageError(`${name} ${text} is not a number such as 10 or 0.5`);
+}
+
+export function seed(text: string, name: string): number {
+  const number = parseNumber(text);
+  if (Number.isSafeInteger(number) && number >= 0) return number;
+  throw new UsageError(`${name} ${text} is not a whole number`);
+}
+
+/** Without one, the runs get one of their own, which their results name. */
+export const chooseSeed = (wanted = Math.floor(Math.random() * 2 ** 31)): number => wanted;
+
+const durationUnits = [
+  { names: 'd|days?', ms: 86_400_000 },
+  { names: 'h|hrs?|hours?', ms: 3_600_000 },
+  { names: 'm|mins?|minutes?', ms: 60_000 },
+  { names: 's|secs?|seconds?', ms: 1_000 },
+  { names: 'ms|msecs?|milliseconds?', ms: 1 },
+];
+/** Each unit at most once, and the largest first. */
+const durationPattern = new RegExp(
+  `^(?=.)${durationUnits.map(({ names }) => String.raw`(?:(\d+(?:\.\d+)?)\s*(?:${names})\s*)?`).join('')}$`,
+);
+
+/** "10s", "500ms", "1.5 s", "2min", "1m30s", in whole ms. */
+export function duration(text: string, name: string): number {
+  const amounts = durationPattern.exec(text.trim().toLowerCase())?.slice(1);
+  if (amounts !== undefined)
+    return Math.round(
+      durationUnits.reduce((sum, { ms }, index) => sum + ms * Number(amounts[index] ?? 0), 0),
+    );
+  throw new UsageError(`${name} ${text} is not a duration such as 10s, 500ms or 2m`);
+}
+
+/** The history of a day has millions of lines. */
+export function atMostOneDay(text: string, name: string): number {
+  const ms = duration(text, name);
+  if (ms > 0 && ms <= 24 * 3_600_000) return ms;
+  throw new UsageError(`${name} ${text} is not a duration from 1ms to 24h`);
+}
+
+export const oneOf =
+  <const Choice extends string>(choices: readonly Choice[]) =>
+  (text: string, name: string): Choice => {
+    const choice = choices.find((each) => each === text);
+    if (choice !== undefined) return choice;
+    if (text === '') throw new UsageError(`${name} has an empty value; do not put a space after a comma`);
+    throw new UsageError(`${name} ${text} is unknown; choose one of ${choices.join(', ')}`);
+  };
+
+/** Accepts the names that reports show, such as KRaft, too. */
+export const listOfModes = (text: string, name: string): Mode[] =>
+  text.split(',').map((each) => {
+    const isName = (mode: Mode) => modeNames[mode].toLowerCase() === each.toLowerCase();
+    return modes.find(isName) ?? oneOf(modes)(each.toLowerCase(), name);
+  });
+
+/** "3.9" is its last patch. Several are separated by commas. */
+export const versions = (text: string) => text.split(',').map(completeVersion).join();

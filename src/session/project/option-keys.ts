@@ -1,0 +1,68 @@
+/** Options as keys of the project file. */
+import { parseSettings } from '../../model/cluster/settings.ts';
+import { isVersion } from '../options/bisect-candidates.ts';
+import { listOptions, nameOnCommandLine, type Option, type OptionGroups } from '../options/option.ts';
+import type { SetupUse } from '../options/setup-use.ts';
+import { type Field, readItems, readNames, readSwitch, readValue } from './field.ts';
+import { relocateCommand, relocateNameOrPath, relocatePath } from './paths.ts';
+
+/** The definitions of all commands, by name. */
+export type Commands = Readonly<
+  Record<string, { summary: string; options?: OptionGroups; setup?: SetupUse }>
+>;
+
+export interface NamedOption {
+  /** In the request, such as `maxOutage`. */
+  name: string;
+  option: Option;
+}
+
+/** Options that must be typed, with the reason. */
+export const typedOnly: ReadonlyMap<string, string> = new Map([
+  ['yes', 'a file must never confirm faults in an existing cluster'],
+  ['accept-worse', 'it would accept every future regression'],
+  ['dry-run', 'every command would pass without testing anything'],
+  ['last-failed', 'experiments that passed once would never run again'],
+  ['last-failed-in', 'the other experiments would never run'],
+  ['shard', 'every job would run the same part'],
+]);
+
+/** The options of a command by their keys, such as `max-outage`. */
+export const listKeys = ({ options = {} }: Commands[string]): Map<string, NamedOption> =>
+  new Map(
+    listOptions(options)
+      .map(([name, option]) => [nameOnCommandLine(name, option).slice(2), { name, option }] as const)
+      .filter(([key]) => !typedOnly.has(key)),
+  );
+
+export const listSections = (commands: Commands): string[] =>
+  Object.keys(commands).filter((name) => commands[name]!.setup !== undefined);
+
+/** @returns the value as if the option was typed; undefined for `false` and for an empty list */
+export function readOption(field: Field, named: NamedOption, folder: string): unknown {
+  const { takes, isList, hasCommas, isOnByDefault, read } = named.option;
+  if (takes === undefined) return readValue(field, readSwitch) ? !isOnByDefault : undefined;
+  if ((isList || hasCommas) && readItems(field).length === 0) return undefined;
+  if (hasCommas) {
+    const names = readNames(field, (name) => relocate(name, named, folder));
+    return readValue({ ...field, data: names.join() }, read);
+  }
+  const readOne = (item: Field): unknown =>
+    readValue(item, (text, key) => {
+      // Settings are selected by their role later, which must not hide a misspelt one.
+      if (key === 'set') parseSettings([text]);
+      return read(relocate(text, named, folder), key);
+    });
+  return isList ? readItems(field).flatMap(readOne) : readOne(field);
+}
+
+function relocate(text: string, { name, option: { takes } }: NamedOption, folder: string): string {
+  if (takes === '<command>') return relocateCommand(text, folder);
+  if (takes === '<libraries>' || takes === '<experiment>') return relocateNameOrPath(text, folder);
+  const isFile =
+    takes === '<file>' ||
+    takes === '<dir>' ||
+    (takes === '<template>' && /^[^{}]+\.\w+$/.test(text)) ||
+    ((name === 'good' || name === 'bad') && !isVersion(text));
+  return isFile ? relocatePath(text, folder) : text;
+}

@@ -1,0 +1,148 @@
+/** Reads and checks the whole project file, whichever command uses it. */
+
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import {
+  findSuccessor,
+  laterSuites,
+  renameExperiment,
+  renameKey,
+  renameSuite,
+} from '../../base/compatibility/names.ts';
+import { nameInErrors, UsageError } from '../../base/errors.ts';
+import { docsPath } from '../../base/installation.ts';
+import { rememberSecrets } from '../../base/secrets/mask-data.ts';
+import { isMap } from '../../base/text/parse-yaml.ts';
+import { readTextFile } from '../../base/text/read-text-file.ts';
+import { isPath, kebabCase, UnknownExperimentError } from '../../runner/experiment/data-file.ts';
+import { suitePurposes } from '../../runner/experiment/suites.ts';
+import { listExperimentNames } from '../options/experiment-names.ts';
+import { duration } from '../options/values.ts';
+import { type Field, parseFields, readMap, readNames, readValue, refuse, refuseUnknown } from './field.ts';
+import { readAcceptance, readLimits } from './objectives.ts';
+import { type Commands, listKeys, listSections, readOption, typedOnly } from './option-keys.ts';
+import { relocateNameOrPath } from './paths.ts';
+import { placedKeys, readPlacedCommands } from './placed-commands.ts';
+import type { Project } from './project.ts';
+import { topLevelCommand } from './project.ts';
+
+/** The value of an option in the file. */
+export interface Entry {
+  /** In the request, such as `maxOutage`. */
+  name: string;
+  value: unknown;
+  key: string;
+  line: number;
+  /** Undefined at the top level. */
+  section: string | undefined;
+}
+
+export interface ProjectFile extends Omit<Project, 'set' | 'unused'> {
+  entries: Entry[];
+}
+
+/** The top-level keys that are not options of `run`. */
+export const ownKeys = ['max-planned-outage', 'suites', 'limits', 'accept'];
+
+/** Like `readProjectFile`, but the error about an unknown experiment suggests others. */
+export async function loadProjectFile(path: string, commands: Commands): Promise<ProjectFile> {
+  try {
+    return readProjectFile(path, commands);
+  } catch (error) {
+    if (!(error instanceof UnknownExperimentError)) throw error;
+    throw await (await import('../../runner/experiment/load.ts')).addSuggestions(error);
+  }
+}
+
+/** @throws UsageError with the file and the line */
+export function readProjectFile(path: string, commands: Commands): ProjectFile {
+  const text = readTextFile(path, { maxMegabytes: 1 });
+  const folder = dirname(path);
+  const readEntry = (field: Field, section?: string): Entry => {
+    const { line } = field;
+    const key = renameKey(field.key);
+    const command = commands[section ?? topLevelCommand]!;
+    const named = listKeys(command).get(key);
+    if (named === undefined) throw refuseKey(field, section, commands);
+    // The container of a store does not have the folders of this machine.
+    const isInStore =
+      key === 'output-command' && readMap(parseFields(text)).some((each) => each.key === 'store');
+    const value = placedKeys.includes(key)
+      ? readPlacedCommands(field, named, folder, isInStore && command.setup?.system !== 'existing')
+      : readOption(field, named, folder);
+    rememberSecrets({ [named.name]: value });
+    return { name: named.name, value, key, line, section };
+  };
+  return nameInErrors(path, () => {
+    const file: ProjectFile = { path, suites: {}, limits: {}, accept: {}, entries: [] };
+    const fields = readMap(parseFields(text));
+    if (fields.length === 0)
+      throw new UsageError('the file has no keys; describe your setup in it, or remove it');
+    for (const field of fields) {
+      const { key, line, data } = field;
+      // `alerts` is also an option.
+      const isSection = listSections(commands).includes(key) && (isMap(data) || data === '');
+      if (isSection) file.entries.push(...readMap(field).map((each) => readEntry(each, key)));
+      else if (key === 'suites') file.suites = readEach(field, (suite) => readSuite(suite, folder));
+      else if (key === 'limits') file.limits = readLimits(field);
+      else if (key === 'accept') file.accept = readEach(field, readAcceptance, renameExperiment);
+      else if (key === 'max-planned-outage')
+        file.entries.push({
+          name: 'maxPlannedOutage',
+          value: readValue(field, duration),
+          key,
+          line,
+          section: undefined,
+        });
+      else file.entries.push(readEntry(field));
+    }
+    return file;
+  });
+}
+
+const readEach = <Value>(
+  field: Field,
+  read: (child: Field) => Value,
+  rename = (key: string) => key,
+): Record<string, Value> =>
+  Object.fromEntries(readMap(field).map((child) => [rename(child.key), read(child)]));
+
+function readSuite(field: Field, folder: string): string[] {
+  if (Object.hasOwn(suitePurposes, renameSuite(field.key)) && !laterSuites.includes(field.key))
+    throw refuse(field, 'is a built-in suite; choose another name');
+  if (!kebabCase.safeParse(field.key).success)
+    throw refuse(field, 'is not a valid name for a suite; use kebab-case, such as before-merge');
+  const builtIn = listExperimentNames();
+  return readNames(field, (written) => {
+    const experiment = relocateNameOrPath(written, folder);
+    if (isPath(experiment)) {
+      if (!existsSync(experiment)) throw new UsageError(`there is no file ${experiment}`);
+    } else if (!builtIn.includes(findSuccessor(experiment))) throw new UnknownExperimentError(experiment);
+    return experiment;
+  });
+}
+
+function refuseKey(field: Field, section: string | undefined, commands: Commands): UsageError {
+  const { key } = field;
+  const reason = typedOnly.get(key);
+  if (reason !== undefined)
+    return refuse(field, `is not allowed, because ${reason}; pass --${key} on the command line`);
+  const sections = listSections(commands);
+  const owners = sections.filter((name) => listKeys(commands[name]!).has(key)).join(' or ');
+  const known = [...listKeys(commands[section ?? 'run']!).keys()];
+  const seeDocs = `see ${docsPath('reference/project-file.md')}`;
+  if (section !== undefined) {
+    if (ownKeys.includes(key)) return refuse(field, 'cannot be in a section; move it to the top level');
+    if (owners !== '') return refuse(field, `is not an option of "${section}"; remove it from this section`);
+    return refuseUnknown(field, known, seeDocs);
+  }
+  // `clients` and `topic` are more often meant as `client` and `topics`.
+  const similar = known.find((each) => each === `${key}s` || `${each}s` === key);
+  const hint = similar === undefined ? '' : `, or did you mean ${similar}?`;
+  if (owners !== '')
+    return refuse(field, `is not a top-level key; move it into the section ${owners}${hint}`);
+  if (sections.includes(key)) return refuse(field, `is a section; put the command's options below it${hint}`);
+  if (Object.hasOwn(commands, key))
+    return refuse(field, 'takes no options from this file; pass them on the command line');
+  return refuseUnknown(field, [...known, ...ownKeys, ...sections], seeDocs);
+}

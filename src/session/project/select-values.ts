@@ -1,0 +1,213 @@
+/** What a command gets from the project file. Precedence: typed options, its section, the top level. */
+import { UsageError } from '../../base/errors.ts';
+import type { Mode } from '../../model/cluster/mode.ts';
+import { workloadRoles } from '../../model/cluster/settings.ts';
+import type { CommandUse } from '../options/setup-use.ts';
+import { isRiskName } from '../risks/rules/index.ts';
+import { fitToExistingCluster, giveWay, omit, type Values } from './conflicts.ts';
+import type { Project } from './project.ts';
+import { topLevelCommand } from './project.ts';
+import type { Entry, ProjectFile } from './read-file.ts';
+
+/** Other commands have options with these names, but with another purpose. */
+const onlyForOwner = ['suite', 'repeat', 'out', 'json', 'cluster'];
+
+export interface Selection {
+  /** The file's values for the request, before typed options override them. */
+  values: Values;
+  project: Project;
+  /** The entries that take effect. */
+  used: Entry[];
+}
+
+/** @param names of the command's options */
+export async function selectValues(
+  file: ProjectFile,
+  use: CommandUse,
+  names: readonly string[],
+  typed: Values,
+): Promise<Selection> {
+  const own = file.entries.filter(({ name, section }) => section === use.name && names.includes(name));
+  const given = { ...toValues(own), ...typed };
+  const planned = findPlannedLimit(file, use, given);
+  const inherited = listInherited(file, use, given, planned).filter(({ name }) => names.includes(name));
+  const [top, section] = [toValues(inherited), giveWay(toValues(own), typed)];
+  const upper = { ...section, ...typed };
+  const implied = await findImplied(use, upper);
+  const remaining = omit(giveWay(top, { ...implied, ...upper }), Object.keys(implied));
+  const fitted = use.upgrades ? fitToUpgrade(remaining, top, upper, file) : remaining;
+  let values = omit({ ...fitted, ...section }, ['set']);
+  const request = { ...implied, ...values, ...typed };
+  values = request.cluster === undefined ? omit(values, ['loadImage']) : fitToExistingCluster(values, typed);
+
+  if (use.comparesSettings && !typed.study) values.set = section.set;
+  const written = [...(top.set ?? []), ...(use.comparesSettings ? [] : (section.set ?? []))];
+  const missingRoles = listMissingRoles(use, request, top.mode);
+  const set = written.filter((each) => !missingRoles.includes(each.split(':')[0]!));
+
+  const entries = [...inherited.filter(({ name }) => name === 'set' || !(name in section)), ...own].filter(
+    ({ name, value }) => name === 'set' || (value !== undefined && !(name in typed)),
+  );
+  const isUsed = ({ name, value }: Entry): boolean =>
+    name === 'set' || name in values || (['kafka', 'mode'].includes(name) && `${value}` === request.from);
+  const foreign = file.entries.filter(
+    ({ name, key, value, section = use.name }) =>
+      section === use.name &&
+      value !== undefined &&
+      !(name in upper) &&
+      key !== planned?.key &&
+      [...inherited, ...own].every((each) => each.key !== key),
+  );
+  const unused = [
+    ...[...foreign, ...entries.filter((entry) => !isUsed(entry))]
+      .sort((a, b) => a.line - b.line)
+      .map(({ key }) => key),
+    ...listUnusedObjectives(file, use, names),
+    ...written.filter((each) => !set.includes(each)).map((each) => each.split('=')[0]!),
+  ];
+  const unset = Object.keys(values).filter((name) => values[name] === undefined);
+  const { path, suites, limits, accept } = file;
+  const clientOptions = [...file.entries, { name: 'client', value: typed.client }].flatMap(
+    ({ name, value }) => (name === 'client' && value !== undefined ? `${value}` : []),
+  );
+  const project: Project = {
+    path,
+    set,
+    suites,
+    limits,
+    accept,
+    maxPlannedOutageMs: planned?.value as number | undefined,
+    service: file.entries.findLast(
+      ({ name, section = topLevelCommand }) =>
+        section === topLevelCommand && ['serviceCommand', 'service'].includes(name),
+    )?.value as string | undefined,
+    ...(clientOptions.length > 0 && { clientOptions }),
+    unused,
+  };
+  // `run` checks these names when it has loaded its experiments. The import loads the whole runner.
+  if (use.objectives === 'change') await (await import('./limited-names.ts')).checkLimitedNames(project);
+  return { values: omit(values, unset), used: entries.filter(isUsed), project };
+}
+
+/** They say how the service is judged, and neither start it nor write to its topics. */
+const aboutService = [
+  'results',
+  'record',
+  'recordKey',
+  'returnedId',
+  'recordHeader',
+  'recordSchema',
+  'schemaRegistry',
+  'deadLetters',
+  'expect',
+  'anyOrder',
+  'patience',
+  'inputRate',
+];
+
+const isJudged = ({ objectives }: CommandUse): boolean =>
+  objectives === 'failures' || objectives === 'change';
+
+/** A rehearsal with a fault is no planned change, and has the limit for failures. */
+function findPlannedLimit({ entries }: ProjectFile, use: CommandUse, upper: Values): Entry | undefined {
+  const applies = isJudged(use) && (upper.maxOutage ?? upper.faultIn) === undefined;
+  return applies ? entries.find(({ name }) => name === 'maxPlannedOutage') : undefined;
+}
+
+/** @param upper the values of the command's section and of its typed options */
+function listInherited(
+  { entries }: ProjectFile,
+  { objectives, system, ownsTopLevel }: CommandUse,
+  upper: Values,
+  planned: Entry | undefined,
+): Entry[] {
+  const top = entries.filter(({ section }) => section === undefined);
+  const all =
+    planned === undefined || objectives !== 'change'
+      ? top
+      : [...top.filter(({ name }) => name !== 'maxOutage'), { ...planned, name: 'maxOutage' }];
+  if (system !== 'existing') return all.filter(({ name }) => ownsTopLevel || !onlyForOwner.includes(name));
+  const isSameService = upper.input !== undefined && upper.input === toValues(top).input;
+  return all.filter(({ name }) => name === 'maxOutage' || (isSameService && aboutService.includes(name)));
+}
+
+function listUnusedObjectives(file: ProjectFile, use: CommandUse, names: readonly string[]): string[] {
+  const isUsed = {
+    suites: use.ownsTopLevel && names.includes('suite'),
+    limits: isJudged(use),
+    accept: use.objectives !== undefined,
+  };
+  const ofOthers =
+    use.objectives === 'change'
+      ? Object.keys(file.accept).filter((name) => name !== 'all' && name !== use.name && !isRiskName(name))
+      : [];
+  const keys = (['suites', 'limits', 'accept'] as const).filter(
+    (key) => Object.keys(file[key]).length > 0 && !isUsed[key],
+  );
+  return [...keys, ...ofOthers.map((name) => `accept.${name}`)];
+}
+
+/** What a command says before it starts. */
+export function describeSelection({ project: { path, unused }, used }: Selection, use: CommandUse): string[] {
+  const hasLimitOfCrashes =
+    use.objectives === 'change' &&
+    !unused.includes('max-planned-outage') &&
+    used.some(({ key, section }) => key === 'max-outage' && section === undefined);
+  return [
+    `using ${path}${unused.length === 0 ? '' : `, except for ${unused.join(', ')}`}`,
+    ...(hasLimitOfCrashes
+      ? [
+          `max-outage is also your limit for crashes, so a broker that is killed instead of shut down can pass; add a stricter max-planned-outage to ${path}`,
+        ]
+      : []),
+  ];
+}
+
+const toValues = (entries: readonly Entry[]): Values =>
+  Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+
+const isMigration = ({ from, to }: Values): boolean => from === 'zk' || to === 'kraft';
+
+/** What a study or a migration decides for itself. */
+async function findImplied({ upgrades }: CommandUse, upper: Values): Promise<Values> {
+  if (upgrades && isMigration(upper)) return { mode: ['zk-to-kraft'] };
+  if (upper.study === undefined) return {};
+  // It loads the whole runner, which takes a second.
+  const { loadStudy } = await import('../../jobs/sweep/study.ts');
+  const { mode, clients } = await loadStudy(upper.study);
+  return { mode: [mode], ...(clients.length > 0 && { client: clients.join() }) };
+}
+
+/** The top level describes the cluster before the upgrade. */
+function fitToUpgrade(
+  inherited: Values,
+  { mode }: Values,
+  upper: Values,
+  { path, entries }: ProjectFile,
+): Values {
+  // Only the key `kafka` tells whether the image has the version at which the rehearsal starts.
+  const isAtStart = [undefined, 'zk', inherited.kafka].includes(upper.from);
+  const values = inherited.kafka !== undefined && isAtStart ? inherited : omit(inherited, ['image']);
+  const { kafka, ...others } = values;
+  if (!isMigration(upper)) return kafka === undefined ? others : { ...others, from: kafka };
+  if (!isAtStart) return others;
+  if (upper.from !== undefined || (mode?.includes('zk') ?? true)) return { ...values, from: 'zk' };
+  const { line } = entries.find(({ value }) => value === mode)!;
+  throw new UsageError(
+    `${path}: line ${line}: the cluster already uses KRaft; pass a version to --to, or add --from zk`,
+  );
+}
+
+/** The roles whose settings the command would refuse. */
+function listMissingRoles(
+  { system }: CommandUse,
+  { cluster, mode }: Values,
+  modeOfFile: Mode[] | undefined,
+): string[] {
+  if (cluster !== undefined) return ['broker', 'controller', 'zookeeper', 'cluster'];
+  const roles = system === 'nodes' ? [...workloadRoles, 'fault', 'mirror'] : [];
+  // A setting that contradicts the file's own mode is a mistake, which the command reports.
+  if (`${mode}` === `${modeOfFile}`) return roles;
+  if (mode?.every((each) => each === 'zk')) return [...roles, 'controller'];
+  return mode?.some((each) => each.startsWith('zk')) ? roles : [...roles, 'zookeeper'];
+}

@@ -1,0 +1,209 @@
+/** Executes the runs of a session, and writes their reports. */
+
+import { availableParallelism } from 'node:os';
+import { exitStatus } from '../base/errors.ts';
+import { unlessAborted } from '../base/promises.ts';
+import type { Say } from '../base/say.ts';
+import { shortenPath } from '../base/shorten-path.ts';
+import { type ComparedFolders, compareFolders } from '../judge/analysis/compare/compare.ts';
+import { storeBaseline } from '../judge/analysis/gate/baseline-file.ts';
+import { getNightOutcome } from '../judge/analysis/gate/gate.ts';
+import { addProvedChecks } from '../judge/diagnosis/certainty.ts';
+import { diagnose } from '../judge/diagnosis/diagnose.ts';
+import { patchName } from '../judge/formats/patch.ts';
+import type { Result, Results } from '../judge/formats/suite-json.ts';
+import { hasAnswer } from '../reports/objectives/answer.ts';
+import { trackFindings } from '../reports/suite/findings.ts';
+import { describeRevision, progress } from '../reports/suite/progress.ts';
+import { releaseSpace, reserveSpace, writeReports } from '../reports/write-reports.ts';
+import { observeOtherClusters } from '../runner/disturbances/other-clusters.ts';
+import { listOtherVersions } from '../runner/experiment/experiment.ts';
+import { loadAbout } from '../runner/experiment/load.ts';
+import { estimateMs } from '../runner/suite/estimate.ts';
+import type { Planned } from '../runner/suite/plan.ts';
+import { runSuite, type Suite, type SuiteReporter, storeResults } from '../runner/suite/run-suite.ts';
+import { display } from './display.ts';
+import type { Gate } from './gate-options.ts';
+import type { PatchSetup } from './patch/write-patch.ts';
+import { writePatch } from './patch/write-patch.ts';
+import { trackRepetitions } from './repetitions.ts';
+import { writeInto } from './results-folder.ts';
+
+interface SuiteRequest extends Suite {
+  gate?: Gate | undefined;
+  /** The runs of all shards. Without them, no run is added to the plan. */
+  wholePlan?: readonly Planned[];
+  patchSetup?: PatchSetup;
+}
+
+export interface EndedSuite {
+  suite: Results;
+  folder: string;
+  hasReports: boolean;
+  /** With a gate: the results against their baseline. */
+  compared?: ComparedFolders | undefined;
+  /**
+   * The exit status: that of the gate or else the worst outcome, or inconclusive after an interruption or
+   * without reports.
+   */
+  status: number;
+}
+
+/**
+ * @param begin shows each run; by default in the terminal
+ * @throws UsageError for a broken experiment file, or if the first run shows that the request is invalid
+ * @throws EnvironmentError if the folder is not writable, or an image is missing
+ */
+export async function runAndReport(
+  request: SuiteRequest,
+  say: Say,
+  signal: AbortSignal,
+  begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
+): Promise<EndedSuite> {
+  const { planned, about, folder, gate, patchSetup, completed = [] } = request;
+  const { parallel } = about;
+  // Before the first run, so that a broken file costs no time.
+  const experiments = await loadAbout(
+    planned.map(({ experiment }) => experiment),
+    planned.map(({ experiment, set }) => ({ experiment: experiment.name, set })),
+  );
+  await addVersions(request, say, signal);
+  warnIfTooParallel(parallel, say);
+  await observeOtherClusters(request.driver, say)();
+
+  writeInto(folder, () => {
+    if (gate !== undefined) storeBaseline(folder, gate.baseline);
+    storeResults(request, completed);
+    reserveSpace(folder);
+  });
+  const ended = await runAndShow(request, begin, say, signal).finally(() => releaseSpace(folder));
+  const results = (gate && tryToDiagnose(() => addProvedChecks({ ...about, results: ended }), say)) ?? ended;
+  const patch =
+    patchSetup && tryToDiagnose(() => tryToPatch(folder, { ...about, results }, patchSetup, say), say);
+  const suite = { ...about, ...patch, results };
+
+  const hasReports = tryToWrite(() => {
+    storeResults({ ...request, about: { ...about, ...patch } }, results);
+    writeReports(folder, suite, { experiments, previous: gate?.baseline });
+  }, say);
+  const isComplete = hasReports && !signal.aborted;
+  const compared = gate && compareFolders(gate.baseline, suite);
+  const status = isComplete ? exitStatus[getNightOutcome(suite, compared)] : exitStatus.inconclusive;
+  return { suite, folder, hasReports, compared, status };
+}
+
+/** Prints the progress and the findings after each run. */
+async function runAndShow(
+  request: SuiteRequest,
+  begin: SuiteReporter['begin'],
+  say: Say,
+  signal: AbortSignal,
+): Promise<Result[]> {
+  const { planned, about, gate, wholePlan } = request;
+  const describeFindings = trackFindings(about, shortenPath(request.folder));
+  const showFindings = (result: Result): void => {
+    for (const finding of tryToDiagnose(() => describeFindings(result), say) ?? []) say(finding);
+  };
+  const endedBeforeSignal = new Set<Result>();
+  /** The display of a run removes its live lines before it prints. Otherwise, it would erase a finding. */
+  let sayDuringRun: Say | undefined;
+  const reporter: SuiteReporter = {
+    begin(run) {
+      const shown = begin(run);
+      sayDuringRun = shown.say;
+      return shown;
+    },
+    stored(newest, results) {
+      sayDuringRun = undefined;
+      if (signal.aborted) return;
+      endedBeforeSignal.add(newest);
+      if (planned.length <= 1) return;
+      say(progress(newest, results, { planned: planned.length, leftMs: estimateLeftMs(request, results) }));
+      showFindings(newest);
+    },
+    revised(result) {
+      (sayDuringRun ?? say)(describeRevision(result));
+      showFindings(result);
+    },
+  };
+  const repeat = wholePlan && trackRepetitions(request, gate, wholePlan);
+  const findRepetition: Suite['findRepetition'] = (...args) => tryToDiagnose(() => repeat?.(...args), say);
+  const results = await runSuite({ ...request, findRepetition }, reporter, signal);
+  return results.map((each) =>
+    signal.aborted && each.outcome === 'not run' && !endedBeforeSignal.has(each)
+      ? { ...each, isInterrupted: true }
+      : each,
+  );
+}
+
+/** The runs so far are no guide: the first one includes the boot, and a red one waits for timeouts. */
+function estimateLeftMs({ planned, about }: Suite, results: readonly Result[]): number {
+  const done = new Set(results.map(({ index }) => index));
+  const timesMs = planned.filter(({ index }) => !done.has(index)).map((each) => estimateMs(each, about.seed));
+  return Math.max(timesMs.reduce((sum, ms) => sum + ms, 0) / about.parallel, ...timesMs);
+}
+
+/** A defect in the diagnosis must not cost the remaining runs. */
+function tryToDiagnose<T>(compute: () => T, say: Say): T | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    say(`the results could not be diagnosed: ${(error as Error).message}`);
+    return undefined;
+  }
+}
+
+/** The team may have changed its files during the runs. That must not cost the results. */
+function tryToPatch(
+  folder: string,
+  suite: Results,
+  setup: PatchSetup,
+  say: Say,
+): Pick<Results, 'patched' | 'unpatched'> {
+  // The answer has the cautions that belong to a patch.
+  if (!hasAnswer(suite)) return {};
+  const { causes, changes } = diagnose(suite);
+  if (causes.every(({ harm }) => harm === 'unjudged')) return {};
+  try {
+    const { patched, unpatched } = writePatch(folder, changes, setup);
+    return { ...(patched.length > 0 && { patched }), ...(unpatched.length > 0 && { unpatched }) };
+  } catch (error) {
+    say(`${patchName} could not be written: ${(error as Error).message}`);
+    return {};
+  }
+}
+
+/** Provides all Kafka versions that the experiments use, before a cluster boots. */
+async function addVersions({ planned, driver }: Suite, say: Say, signal: AbortSignal) {
+  const versions = planned.flatMap(({ experiment }) => listOtherVersions(experiment, driver.kafkaVersion));
+  for (const version of new Set(versions)) {
+    await unlessAborted(driver.addVersion(version, say), signal);
+    signal.throwIfAborted();
+  }
+}
+
+/** A cluster under load needs two processors together with its clients. */
+const processorsPerRun = 2;
+
+function warnIfTooParallel(parallel: number, say: Say): void {
+  const processors = availableParallelism();
+  const most = Math.max(1, Math.floor(processors / processorsPerRun));
+  if (parallel <= most) return;
+  say(
+    `--parallel ${parallel} is too high for ${processors} CPUs, so runs may be inconclusive; use at most ${most}`,
+  );
+}
+
+/**
+ * Returns whether the files could be written. If not, the results remain, and `report` can write the reports
+ * later.
+ */
+export function tryToWrite(write: () => void, say: Say): boolean {
+  try {
+    write();
+    return true;
+  } catch (error) {
+    say(`the reports could not be written: ${(error as Error).message}`);
+    return false;
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * What every command that runs experiments needs: a folder for the results, a driver for the clusters, and
+ * the runs with their reports. Dispose a session to remove its last clusters and to unlock its folder.
+ */
+
+import { resolve } from 'node:path';
+import type { Say } from '../base/say.ts';
+import { maskText } from '../base/secrets/mask-text.ts';
+import { shortenPath } from '../base/shorten-path.ts';
+import { wrapParagraph, wrapText } from '../base/text/words.ts';
+import type { ClusterFile } from '../drivers/attached/cluster-file.ts';
+import type { DockerDriver } from '../drivers/docker/driver.ts';
+import { prepareEnvironment } from '../drivers/docker/environment.ts';
+import { assessmentSchema } from '../judge/formats/risks.ts';
+import type { Results } from '../judge/formats/suite-json.ts';
+import type { Driver } from '../model/cluster/driver.ts';
+import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
+import { dryRun } from '../runner/suite/dry-run.ts';
+import type { Planned } from '../runner/suite/plan.ts';
+import type { Suite, SuiteReporter } from '../runner/suite/run-suite.ts';
+import { type Sharing, shareClusters } from '../runner/suite/share-clusters.ts';
+import { checkRuns } from './check-runs.ts';
+import type { Gate } from './gate-options.ts';
+import { prepareWorkers } from './parallel/workers.ts';
+import type { PatchSetup } from './patch/write-patch.ts';
+import { type DriverRequest, prepareDriver } from './prepare-driver.ts';
+import {
+  createResultsFolder,
+  lockResultsFolder,
+  refuseUsedFolder,
+  removePreparations,
+} from './results-folder.ts';
+import type { EndedSuite } from './run-and-report.ts';
+
+export interface SessionRequest {
+  /** What the session does, such as `kill-leader`. It names the folder if the user does not. */
+  what: string;
+  /** The folder that the user names. */
+  out: string | undefined;
+  /** Of random choices, such as "one follower". */
+  seed: number;
+  /** Whether `out` has the results of the same request, which was interrupted. */
+  isResumed?: boolean;
+}
+
+/** What is checked before the session opens. A search, which plans its runs one by one, gives the first. */
+interface RequestedRuns {
+  planned: readonly Planned[];
+  cluster: WantedCluster;
+}
+
+/**
+ * By default, a suite has the name, the folder and the start of the session, and its runs are not parallel.
+ */
+type SuiteOptions = {
+  [Name in
+    | 'what'
+    | 'selection'
+    | 'repetition'
+    | 'startedAt'
+    | 'parallel'
+    | 'shard'
+    | 'sweep'
+    | 'skipped'
+    | 'assessment']?: Results[Name] | undefined;
+} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
+    patchSetup?: PatchSetup;
+    folder?: string;
+    gate?: Gate | undefined;
+    wholePlan?: readonly Planned[];
+    retry?: boolean | undefined;
+    /** Shows each run; by default in the terminal. */
+    begin?: SuiteReporter['begin'];
+  };
+
+export type Session = Awaited<ReturnType<typeof openSession>>;
+
+/** @throws UsageError if the folder cannot be used, or no run can start */
+export async function openSession(
+  request: SessionRequest & Partial<RequestedRuns>,
+  say: Say,
+  signal: AbortSignal,
+) {
+  const { out, seed, isResumed, planned, cluster } = request;
+  if (planned && cluster) await checkRuns(planned, cluster, { say, signal });
+  const now = new Date();
+  const cleanUp = new AsyncDisposableStack();
+  const { path } = cleanUp.use(
+    isResumed && out !== undefined
+      ? await lockResultsFolder(resolve(out))
+      : await createResultsFolder(out, request.what.replaceAll(/[^\w.-]+/g, '-'), now),
+  );
+  if (!isResumed) cleanUp.defer(() => removePreparations(path));
+  return {
+    folder: path,
+    seed,
+    say,
+    signal,
+    howToResume: `after an interruption, run the same command with --out ${shortenPath(path)}`,
+    /** A driver that boots a cluster for each run. */
+    boot: (cluster: WantedCluster): Promise<DockerDriver> => prepareEnvironment(cluster, say, signal),
+    /** Lets runs that leave no traces use the same clusters. */
+    share: (driver: Driver, sharing: Sharing): Driver => cleanUp.use(shareClusters(driver, say, sharing)),
+    /** A driver for a cluster that runs already. */
+    attach: async (file: ClusterFile): Promise<Driver> =>
+      (await import('../drivers/attached/driver.ts')).attachedDriver(file, say),
+    /** @param source a driver, or the request for one. Other processes can only use a request. */
+    async run(
+      planned: readonly Planned[],
+      source: Driver | DriverRequest,
+      options: SuiteOptions = {},
+    ): Promise<EndedSuite> {
+      const {
+        what = request.what,
+        startedAt = now.toISOString(),
+        parallel = 1,
+        selection,
+        repetition,
+        ...others
+      } = options;
+      const { shard, sweep, skipped = [], assessment, folder = path, retry = true, begin, ...rest } = others;
+      const about = {
+        ...{ what, startedAt, seed, parallel },
+        ...(selection && { selection }),
+        ...(repetition && { repetition }),
+        ...(shard && { shard }),
+        ...(sweep && { sweep }),
+        // The schema leaves out the partitions.
+        ...(assessment && { assessment: assessmentSchema.parse(assessment) }),
+        ...(skipped.length > 0 && { skipped }),
+        ...(rest.gate && { isGated: true, accepted: rest.gate.accepted }),
+      };
+      const isRequest = 'cluster' in source;
+      const driver = isRequest
+        ? await prepareDriver({ ...source, runCount: planned.length }, cleanUp, say, signal)
+        : source;
+      const openExecutor = isRequest && parallel > 1 ? prepareWorkers(source, say) : undefined;
+      const suite = { ...rest, planned, driver, about, folder, retry, openExecutor };
+      // A dry run imports this file too, and needs neither the runner nor the reports.
+      const { runAndReport } = await import('./run-and-report.ts');
+      return await runAndReport(suite, say, signal, begin);
+    },
+    [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
+  };
+}
+
+/**
+ * What a session would do, instead of opening it.
+ * @param describe formats the runs; by default with all their steps
+ * @throws UsageError for what the session would refuse
+ */
+export async function describeSession(
+  { out, seed, isResumed, planned, cluster }: SessionRequest & RequestedRuns,
+  say: Say,
+  signal: AbortSignal,
+  describe: typeof dryRun = dryRun,
+): Promise<string> {
+  const { runs, serviceLines, warnings } = await checkRuns(planned, cluster, { say, signal, dryRun: true });
+  if (out !== undefined && !isResumed) refuseUsedFolder(out);
+  for (const warning of warnings) say(wrapParagraph(warning));
+  const lines = serviceLines.map((line) => `  ${wrapText(maskText(line), 76).join('\n    ')}\n`);
+  return (
+    (lines.length > 0 ? `To start your service:\n${lines.join('')}\n` : '') + describe(runs, cluster, seed)
+  );
+}

@@ -1,0 +1,100 @@
+/**
+ * Resolves a team's setup: its files, its clients, its service and its objectives. Every command and the
+ * library get theirs here, so that they all test and judge the same system.
+ */
+
+import type { Say } from '../base/say.ts';
+import { readSetup, type SetupFiles } from '../kafka/setup/read-setup.ts';
+import { attackEachService } from '../runner/experiment/each-service.ts';
+import { fitToTeam } from '../runner/experiment/essential.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import type { EquippedExperiment } from '../runner/suite/plan.ts';
+import { resolveInputHosts } from './compose-hosts.ts';
+import type { CommandUse } from './options/setup-use.ts';
+import { readTeamService, type TeamService } from './options/team-service.ts';
+import { readWorkloadFlags, type WorkloadOptions } from './options/workload.ts';
+import type { Project } from './project/project.ts';
+import { assessRisks, type FullAssessment } from './risks/assess.ts';
+import { fitDemonstration } from './risks/demonstrations.ts';
+import { type ClusterOptions, readTeamCluster, type TeamCluster } from './team-cluster.ts';
+import { addObjectives, type TeamObjectives } from './team-objectives.ts';
+import { readTeamTraits, type TraitOptions } from './team-traits.ts';
+import { listUnusedParts } from './unused-parts.ts';
+
+/** Longer than any leader election, shorter than the retries of most clients. */
+export const defaultPlannedOutageMs = 10_000;
+
+/** The options of a command, with the values of the project file. */
+export type SetupOptions = WorkloadOptions &
+  ClusterOptions &
+  TraitOptions & {
+    suite?: string | undefined;
+    faultIn?: string[] | undefined;
+    security?: string | undefined;
+  };
+
+export interface TeamSetup {
+  /** The broker configuration and the topics. */
+  files: SetupFiles;
+  cluster: TeamCluster;
+  service: TeamService | undefined;
+  /** The risks of the team's own cluster; missing without files, and for an existing cluster. */
+  assessment: FullAssessment | undefined;
+  /** The names of its client libraries. */
+  clients: readonly string[];
+  /** Gives an experiment the team's clients, service, load, mirror and objectives. */
+  equip(experiment: Experiment): EquippedExperiment;
+  /** The same for each of its services that the experiment can hit, or `only` for some. */
+  equipForEachService(experiment: Experiment, only: readonly string[]): EquippedExperiment[];
+}
+
+/** @throws UsageError if a file cannot be read, or options contradict each other */
+export async function resolveSetup(
+  use: CommandUse,
+  written: SetupOptions,
+  { project, say }: { project?: Project | undefined; say: Say },
+): Promise<TeamSetup> {
+  const options = { ...written, ...(await resolveInputHosts(written)) };
+  const files = readSetup(options, say);
+  const service = readTeamService(options);
+  const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
+    isWatched: use.system === 'existing',
+  });
+  const { suite, brokerConfig, topics, clientConfig, mirrorConfig } = options;
+  const change = use.objectives === 'change' ? use.name : undefined;
+  const isAssessed =
+    use.assessesRisks &&
+    options.cluster === undefined &&
+    (brokerConfig ?? topics ?? clientConfig ?? mirrorConfig) !== undefined;
+  const assessment = isAssessed ? assessRisks(files, options, project, change) : undefined;
+  const isOfTeam =
+    change !== undefined ||
+    suite === 'essentials' ||
+    suite === 'timeout-advice' ||
+    (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
+  const team: TeamObjectives = {
+    project,
+    clients,
+    isOfTeam,
+    traits: use.objectives === 'failures' ? readTeamTraits(options, files, project) : undefined,
+    notChecked: [...listUnusedParts(use, options, { project, files, service }), ...notChecked],
+  };
+
+  const prepare = (experiment: Experiment): Experiment =>
+    addWorkload(
+      isOfTeam ? fitToTeam(experiment, { isComparison: use.objectives === 'comparison' }) : experiment,
+    );
+  const complete = (experiment: Experiment): EquippedExperiment => {
+    const equipped = addObjectives(experiment, use, options, team);
+    return assessment === undefined ? equipped : fitDemonstration(equipped, assessment.setup);
+  };
+  return {
+    files,
+    cluster: readTeamCluster(options, files),
+    service,
+    assessment,
+    clients,
+    equip: (experiment) => complete(prepare(experiment)),
+    equipForEachService: (experiment, only) => attackEachService(prepare(experiment), only).map(complete),
+  };
+}

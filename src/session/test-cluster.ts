@@ -1,0 +1,84 @@
+/** The test cluster of a command: what its options say, on top of the team's setup. */
+import { wrapParagraph } from '../base/text/words.ts';
+import { listDifferences } from '../kafka/setup/describe-setup.ts';
+import { copyInternalReplicas, fitSetup, keepMinIsr, listLeftOut } from '../kafka/setup/fit-setup.ts';
+import type { SetupFiles } from '../kafka/setup/read-setup.ts';
+import type { Mode } from '../model/cluster/mode.ts';
+import { chooseKafkaVersion } from '../model/cluster/mode.ts';
+import { formatSettings } from '../model/cluster/settings.ts';
+import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
+import { askEngineForLimits, readKafkaSettings, type Surroundings } from './ask-engine.ts';
+import { readClusterFlags } from './options/cluster.ts';
+import type { ClusterFlags } from './options/shared-options.ts';
+import type { Project } from './project/project.ts';
+import { chooseModes } from './team-cluster.ts';
+import type { TeamSetup } from './team-setup.ts';
+
+interface SetupSurroundings extends Surroundings {
+  /** The command names the differences in its answer, so they need not be said now. */
+  reportsDifferences?: boolean;
+}
+
+/**
+ * @param defaultModes for a team whose files and options do not tell its mode
+ * @param surroundings.otherModes further modes that the default version must have
+ */
+export async function chooseTestCluster(
+  flags: ClusterFlags & Pick<Surroundings, 'dryRun'>,
+  { files, cluster: ofTeam }: Pick<TeamSetup, 'files' | 'cluster'>,
+  defaultModes: readonly Mode[],
+  { otherModes = [], ...surroundings }: SetupSurroundings & { otherModes?: readonly Mode[] },
+): Promise<WantedCluster> {
+  const cluster = readClusterFlags(
+    { ...flags, kafka: ofTeam.kafkaVersion },
+    chooseModes(ofTeam, defaultModes),
+  );
+  if (cluster.isVersionOpen && otherModes.length > 0)
+    cluster.kafkaVersion = chooseKafkaVersion([...cluster.modes, ...otherModes], cluster.image);
+  const complete = await addSetup(cluster, files, { ...surroundings, dryRun: flags.dryRun });
+  return { ...complete, missingOnEngine: await askEngineForLimits() };
+}
+
+/**
+ * Says where the test cluster differs from the files.
+ * @throws UsageError for a value that the Kafka version refuses
+ */
+export async function addSetup(
+  wanted: WantedCluster,
+  files: SetupFiles,
+  surroundings: SetupSurroundings,
+): Promise<WantedCluster> {
+  if ((files.brokerConfig ?? files.topics) === undefined) return wanted;
+  const cluster = addSecurity(wanted, files);
+  const { say, reportsDifferences } = surroundings;
+  const nodes = await readKafkaSettings(cluster, 'nodes', surroundings);
+  const topics = files.topics?.length ? await readKafkaSettings(cluster, 'topics', surroundings) : new Map();
+  const known = nodes && topics && { kafkaVersion: cluster.kafkaVersion, nodes, topics };
+  const internal = copyInternalReplicas(files, cluster.sizes.brokers);
+  const fitted = fitSetup(files, known, cluster, internal);
+  const differences = [...listDifferences(files, cluster), ...listLeftOut(fitted)];
+  for (const { subject, reason } of reportsDifferences ? [] : differences)
+    say(wrapParagraph(`not checked: ${subject}, because ${reason}`));
+  const settings = { ...fitted.brokerConfig.kept, ...internal };
+  const brokerSettings = files.brokerConfig || Object.keys(settings).length > 0 ? settings : undefined;
+  return { ...cluster, setup: { brokerSettings, topics: keepMinIsr(fitted, files), differences } };
+}
+
+/** `--security` overrides the listeners of the file. */
+export function addSecurity(cluster: WantedCluster, { brokerConfig }: SetupFiles): WantedCluster {
+  const { settings } = cluster;
+  const security = brokerConfig?.security;
+  if (security === undefined) return cluster;
+  return { ...cluster, settings: { ...settings, cluster: { security, ...settings.cluster } } };
+}
+
+/** The team's own settings and security are the same in all runs, and would only make their names long. */
+export function listNamingSettings(
+  { settings, setup }: WantedCluster,
+  project: Project | undefined,
+): string[] {
+  const isOfTeam = (setting: string): boolean =>
+    project?.set.includes(setting) ||
+    ((project ?? setup) !== undefined && setting.startsWith('cluster:security='));
+  return formatSettings(settings).filter((setting) => !isOfTeam(setting));
+}

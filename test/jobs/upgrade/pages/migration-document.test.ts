@@ -1,0 +1,183 @@
+import { describe, expect, it } from 'vitest';
+import { renderHtml, renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
+import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
+import {
+  fullMigration,
+  literalMigration,
+  migrateUntil,
+  request,
+  rollBack,
+  timed,
+} from '../checks/literal-migration.ts';
+import { availability, window, withTrouble } from '../checks/literal-upgrade.ts';
+
+/**
+ * A migration with a rollback after the dual write. The first outage is in the rollback, the second in the
+ * last phase.
+ */
+const whole = evaluateRehearsal(
+  { ...request, rollbackAfter: 'dual-write' },
+  literalMigration({
+    actions: timed([...migrateUntil('dual-write'), ...rollBack('dual-write'), ...fullMigration]),
+    durationMs: 250_000,
+    produce: availability([window(50_000, 900, 800)], [window(165_000, 400)]),
+  }),
+);
+
+describe('the document of a migration', () => {
+  it('has all sections', () => {
+    expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
+      "# Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write
+
+      **The rehearsal succeeded, so the migration can go ahead.**
+
+      - No acknowledged record was lost.
+      - Writes were unavailable for 800 to 900 ms.
+
+      ## What must change first
+
+      kafka-chaos found nothing that must change.
+
+      ## What users will notice
+
+      |  |  |
+      | --- | --- |
+      | Producers | Writes to the test topic were unavailable for 800 to 900 ms while broker-1 was rolled back to ZooKeeper (limit 10.0 s). A client that keeps retrying until the outage ends sees a delay instead of an error. |
+      | Consumers | Reads were always available. |
+      | Test records | Kafka acknowledged 4,812 records. Lost: 0. Duplicated: 0. |
+
+      ## Point of no return
+
+      - There is no way back to ZooKeeper once the first controller restarts without it (step 6 of the runbook).
+
+      | state | way back | rehearsed |
+      | --- | --- | --- |
+      | Controllers started | Remove the controllers. No broker restarts. | yes |
+      | Brokers in migration mode | Stop the KRaft controllers, edit znodes in ZooKeeper by hand, and restart each broker. Until the znodes are edited, the cluster has no controller, so it cannot elect leaders or change topics. | yes |
+      | Brokers in KRaft mode | Restart each broker in migration mode first, and then do everything in the row above. | no |
+
+      The rehearsed rollback after the phase dual-write took 3 restarts in 32.0 s. Writes were unavailable for 800 to 900 ms.
+
+      ## About this rehearsal
+
+      |  |  |
+      | --- | --- |
+      | Run | 1970-01-01 00:00 UTC, with kafka-chaos 0.1.0 and seed 1 |
+      | Command | not recorded |
+
+      This was one rehearsal of 4 min on one machine, with 3 ZooKeeper nodes, 3 brokers and 3 controllers in containers. The test client wrote 100 records per second to 2 partitions. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.
+
+      The operator's instructions are in the runbook, [runbook.md](runbook.md).
+
+      # Details
+
+      ## Checklist
+
+      |  | check | result |
+      | --- | --- | --- |
+      | ✓ | Cluster healthy before the first step | no outage in 5.0 s |
+      | ✓ | No acknowledged record lost, duplicated or out of order | 0 of 4,812 records lost |
+      | ✓ | No node crashed | none |
+      | ✓ | New clients can connect | 90 new clients connected |
+      | ✓ | All steps completed, in the planned order | 26 steps |
+      | ✓ | At the end, all brokers use KRaft and ZooKeeper is stopped | all phases completed |
+      | – | All replicas in sync after each step | the run waited for the replicas to catch up after each step, but its results contain no timeline to confirm that they were in sync |
+      | ✓ | Topics, configurations, offsets and ACLs unchanged | compared 2 times: 6 topics, 12 configurations, 4 offsets, 3 ACLs |
+      | ✓ | Cluster healthy at the end | 6 nodes responding, all replicas in sync |
+      | – | Topics writable while one broker restarts | unknown |
+      | ✓ | Within all limits | writes unavailable: 800 to 900 ms while broker-1 was rolled back to ZooKeeper (limit 10.0 s) |
+      | ✓ | Writes and reads available at the end | 4,812 writes acknowledged, 4,812 reads succeeded |
+      | ✓ | Rollback to ZooKeeper | after dual-write: 3 restarts in 32.0 s |
+      | ✓ | Write latency before and after | median 4 ms (p99 9 ms) before, 4 ms (p99 8 ms) after |
+
+      ✓ means passed, and ✗ means failed. A dash (–) means not checked, inconclusive, or left to your judgement.
+
+      ## Check in production
+
+      | check | how |
+      | --- | --- |
+      | Every replica is in sync before you start, and again after each broker restart. | kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-replicated-partitions prints nothing. |
+      | Every partition has more in-sync replicas than min.insync.replicas. A partition at its minimum refuses writes while one of its brokers restarts. | Both kafka-topics.sh --bootstrap-server HOST:9092 --describe --at-min-isr-partitions and kafka-topics.sh --bootstrap-server HOST:9092 --describe --under-min-isr-partitions print nothing. |
+      | Before the migration, every broker has a configured broker.id and the protocol version 3.9. Do not change the protocol version or the metadata version during the migration. | kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers shows broker.id and inter.broker.protocol.version. |
+      | No log directory is offline. During the migration, a broker shuts down if one of its directories fails (KAFKA-16431). | The metric OfflineLogDirectoryCount is 0 on every broker. |
+      | Your authorizer, principal builder and policies are installed on the controllers, and do not need ZooKeeper. | Check the documentation of each plug-in. |
+      | No tool needs ZooKeeper or changes advertised.listeners dynamically, and your monitoring includes the controllers. | List ZooKeeper's clients. In KRaft mode, the kafka.controller metrics come from the controllers. |
+
+      ## Steps of the rehearsal
+
+      |  | step | start | duration | writes unavailable | reads unavailable | rollback |
+      | --- | --- | --- | --- | --- | --- | --- |
+      | 1 | start of the controllers | 10.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 2 | restart of broker-1 in migration mode | 12.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 3 | restart of broker-2 in migration mode | 22.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 4 | restart of broker-3 in migration mode | 32.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 5 | registration of the brokers with the controllers | 42.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 6 | copy of the metadata | 44.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 7 | test of the dual write | 46.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 8 | rollback of broker-1 to ZooKeeper | 48.0 s | 10.0 s | 800 to 900 ms | none | to ZooKeeper |
+      | 9 | rollback of broker-2 to ZooKeeper | 58.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 10 | rollback of broker-3 to ZooKeeper | 68.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 11 | end of the rollback to ZooKeeper | 78.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 12 | start of the controllers | 80.0 s | 2.0 s | none | none | to ZooKeeper |
+      | 13 | restart of broker-1 in migration mode | 82.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 14 | restart of broker-2 in migration mode | 92.0 s | 10.0 s | none | none | to ZooKeeper |
+      | 15 | restart of broker-3 in migration mode | 102 s | 10.0 s | none | none | to ZooKeeper |
+      | 16 | registration of the brokers with the controllers | 112 s | 2.0 s | none | none | to ZooKeeper |
+      | 17 | copy of the metadata | 114 s | 2.0 s | none | none | to ZooKeeper |
+      | 18 | test of the dual write | 116 s | 2.0 s | none | none | to ZooKeeper |
+      | 19 | restart of broker-1 in KRaft mode | 118 s | 10.0 s | none | none | to ZooKeeper |
+      | 20 | restart of broker-2 in KRaft mode | 128 s | 10.0 s | none | none | to ZooKeeper |
+      | 21 | restart of broker-3 in KRaft mode | 138 s | 10.0 s | none | none | to ZooKeeper |
+      | 22 | check that all brokers use KRaft | 148 s | 2.0 s | none | none | to ZooKeeper |
+      | 23 | restart of controller-1 without ZooKeeper | 150 s | 10.0 s | none | none | impossible |
+      | 24 | restart of controller-2 without ZooKeeper | 160 s | 10.0 s | 400 ms | none | impossible |
+      | 25 | restart of controller-3 without ZooKeeper | 170 s | 10.0 s | none | none | impossible |
+      | 26 | shutdown of ZooKeeper | 180 s | 2.0 s | none | none | impossible |
+
+      "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
+
+      The test client does not retry. Where it counts a failed write, a client that retries would see a delay. The test client reads without a consumer group. A consumer group can wait longer, for example until its old session expires.
+
+      ## Phases
+
+      | phase | result | evidence |
+      | --- | --- | --- |
+      | controllers | controllers started | ZkMigrationState is 2 |
+      | migration-mode | all brokers in migration mode | MigratingZkBrokerCount is 3 |
+      | copied | metadata copied | ZkMigrationState is 1 |
+      | dual-write | dual write active | a new topic is in ZooKeeper |
+      | kraft-brokers | all brokers on KRaft | MigratingZkBrokerCount is 0 |
+      | finalized | ZooKeeper shut down | ZkMigrationState is 3; ZooKeeper is shut down |
+      "
+    `);
+  });
+
+  it('exists as HTML', () => {
+    const html = renderHtml(whole);
+    expect(html).toContain(
+      '<title>Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write</title>',
+    );
+    expect(html).toContain('<td>finalized</td><td>ZooKeeper shut down</td><td>ZkMigrationState is 3;');
+    expect(html).toContain('title="rollback of broker-1 to ZooKeeper"');
+  });
+
+  it('does not compare defaults if the version stays the same', () => {
+    const configuration = { file: 'server.properties', kept: 2, replaced: [], leftOut: [], newDefaults: [] };
+    const md = renderMarkdown(evaluateRehearsal({ ...request, configuration }, literalMigration()));
+    expect(md).toContain('## Broker configuration\n\nThe brokers used 2 settings from server.properties.\n');
+    expect(md).not.toContain('default in Kafka');
+  });
+
+  it('names phases that did not start by their last steps', () => {
+    const harness = withTrouble('broker-3 is not registered', 60_000, { task: 'migrate', phase: 'copied' });
+    const md = renderMarkdown(
+      evaluateRehearsal(
+        request,
+        literalMigration({ actions: timed(migrateUntil('migration-mode')), harness }),
+      ),
+    );
+    expect(md).toContain(
+      '\n\nNot completed: copy of the metadata, test of the dual write, check that all brokers use KRaft, shutdown of ZooKeeper.\n\n',
+    );
+  });
+});

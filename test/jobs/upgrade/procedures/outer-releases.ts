@@ -1,0 +1,15 @@
+import {
+  compareVersions,
+  explainUnsupported,
+  kafkaReleases,
+  type StandingMode,
+} from '../../../../src/model/cluster/mode.ts';
+import type { Command } from '../../../../src/model/cluster/upgrade-commands.ts';
+
+/** The oldest and the newest release that a command is for, in a mode. */
+export function findOuterReleases({ since = '' }: Command, mode: StandingMode): string[] {
+  const releases = kafkaReleases.filter(
+    (each) => explainUnsupported(mode, each) === undefined && compareVersions(each, since) >= 0,
+  );
+  return [releases[0]!, releases.at(-1)!];
+}
