@@ -45,7 +45,7 @@ await bundleCode();
 for (const file of globSync('experiments/**/*.js', { cwd: dist })) {
   writeFileSync(join(dist, file), transformSync(readFileSync(join(dist, file)), compact).code);
 }
-inlineFeatureEvents();
+inlineAddedTypes();
 await bundleTypes();
 for (const file of ['compose', ...globSync('src/**/*.css', { cwd: root })]) {
   cpSync(join(root, file), join(dist, file), {
@@ -178,17 +178,25 @@ function formatRelativeUrl(from: string, to: string): string {
   return relative(from, to).replaceAll(sep, '/');
 }
 
-/** Features add their events to the module of the history, but bundled declarations have no modules. */
-function inlineFeatureEvents(): void {
-  const addition = /^declare module .*\{\s*interface FeatureEvents \{\s*(\w+): (\w+);\s*\}\s*\}/m;
-  for (const file of globSync('features/*/events.d.ts', { cwd: join(dist, 'src') })) {
+/** Extensions add to the interfaces of extension-types.ts, but bundled declarations have no modules. */
+function inlineAddedTypes(): void {
+  const addition = /^declare module '\S*extension-types\.[jt]s' \{\n(.*?)^\}/gms;
+  let count = 0;
+  for (const file of globSync('**/*.d.ts', { cwd: join(dist, 'src') })) {
+    const exportInterface = (_: string, name: string): string => {
+      const part = `${name}${++count}`;
+      appendFileSync(
+        join(dist, 'src/base/extension-types.d.ts'),
+        `import type { ${part} } from '../${file}';\nexport interface ${name} extends ${part} {}\n`,
+      );
+      return `export interface ${part}`;
+    };
     const path = join(dist, 'src', file);
     const code = readFileSync(path, 'utf8');
-    const [whole, feature, type] = addition.exec(code)!;
-    writeFileSync(path, code.replace(whole, ''));
-    appendFileSync(
-      join(dist, 'src/model/history/entry.d.ts'),
-      `import type { ${type} } from '../../${file}';\nexport interface FeatureEvents { ${feature}: ${type} }\n`,
+    if (!code.match(addition)) continue;
+    writeFileSync(
+      path,
+      code.replaceAll(addition, (_, body: string) => body.replaceAll(/interface (\w+)/g, exportInterface)),
     );
   }
 }

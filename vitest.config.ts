@@ -13,7 +13,7 @@ const toProject = ({ name, include, exclude, globalSetup, timeoutMs }: LiveSuite
     include,
     exclude,
     globalSetup,
-    setupFiles: [plainEnvironment],
+    setupFiles: [plainEnvironment, 'test/with-extensions.ts'],
     // A cluster needs the machine to itself, and numbers are only worth something without a neighbour.
     fileParallelism: false,
     testTimeout: timeoutMs,
@@ -30,9 +30,10 @@ const escapedRoot = import.meta.dirname.replaceAll(/\W/g, '\\$&');
  */
 const loadedOnce = [
   '(judge|model)/',
-  'features/(?![^/]+/run/)',
+  'features/(?![^/]+/(run/|index.ts|options.ts))',
+  'jobs/[^/]+/(results.ts|checks/|pages/)',
   'reports/(?!write-reports)',
-  'base/(compatibility/|errors|secrets/|text/)',
+  'base/(compatibility/|errors|memoize|secrets/|text/)',
 ].map((path) => new RegExp(`${escapedRoot}/src/${path}`));
 
 export default defineConfig({
@@ -57,6 +58,7 @@ export default defineConfig({
             'test/fresh-modules.ts',
             'test/fresh-state.ts',
             'test/fixed-seed.ts',
+            'test/with-results.ts',
           ],
         },
       },
@@ -66,7 +68,7 @@ export default defineConfig({
           name: 'browser',
           alias,
           include: ['test/browser/*.test.ts'],
-          setupFiles: [plainEnvironment],
+          setupFiles: [plainEnvironment, 'test/with-results.ts'],
           testTimeout: 60_000,
           hookTimeout: 300_000,
           // They share the processors with the unit tests.

@@ -1,12 +1,15 @@
 /** What experiments, and programs that build on kafka-chaos, import. */
+
 import { addEarlierFields, type EarlierOptions, renameMeasureOptions } from './base/compatibility/library.ts';
 import { guardCall } from './base/secrets/guard-call.ts';
+import { loadExtensions, loadResults } from './entry/extensions.ts';
 import type { AttachOptions } from './entry/library/attach-cluster.ts';
 import type { ChaosCluster } from './entry/library/cluster.ts';
 import type { ExperimentResult, RunOptions } from './entry/library/run-experiments.ts';
 import type { ClusterOptions } from './entry/library/start-cluster.ts';
 import type { WatchClusterOptions, WatchedChange, WatchTarget } from './entry/library/watch-cluster.ts';
 import type { MeasureOptions } from './judge/extensions/measure-options.ts';
+import { type ReadOptions, readHistory as readEntries } from './judge/formats/read-history.ts';
 import { measureHistory as measure } from './judge/numbers/measure-history.ts';
 import type { Entry } from './model/history/entry.ts';
 import type { ExperimentInput } from './runner/experiment/experiment.ts';
@@ -60,7 +63,6 @@ export {
   type UpgradeOptions as UpgradeAsked,
 } from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
 export type { MeasureOptions } from './judge/extensions/measure-options.ts';
-export { readHistory } from './judge/formats/read-history.ts';
 export { defaultPauseMs } from './model/cluster/failover.ts';
 export { migrationPhases } from './model/cluster/migration.ts';
 export type {
@@ -76,11 +78,21 @@ export { intact, recoversAfterHealing } from './runner/experiment/expectation.ts
 export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
 export { allCopied, defineRegionExperiment, groupsResume, regionLink } from './runner/experiment/region.ts';
 
+/**
+ * Returns the entries of a history.ndjson.gz, in the order of the file.
+ * @throws Error if the file is missing, damaged, cut off, or of another version
+ */
+export async function* readHistory(path: string, options?: ReadOptions): AsyncGenerator<Entry> {
+  await loadResults();
+  yield* readEntries(path, options);
+}
+
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(
   entries: AsyncIterable<Entry> | Iterable<Entry>,
   options: MeasureOptions & EarlierOptions,
 ) {
+  await loadResults();
   return addEarlierFields(await measure(entries, renameMeasureOptions(options)));
 }
 /** The metrics that `measureHistory` returns (docs/reference/metrics.md). */
@@ -96,6 +108,7 @@ export type Measured = Awaited<ReturnType<typeof measureHistory>>;
  */
 export async function startCluster(options?: ClusterOptions): Promise<ChaosCluster> {
   // Experiments import this file too, and need neither Docker nor Kafka clients.
+  await loadExtensions();
   const library = await import('./entry/library/start-cluster.ts');
   return await guardCall({ settings: options?.settings }, () => library.startCluster(options));
 }
@@ -115,6 +128,7 @@ export async function attachCluster(
   where: string | AttachOptions,
   options?: AttachOptions,
 ): Promise<ChaosCluster> {
+  await loadExtensions();
   const library = await import('./entry/library/attach-cluster.ts');
   return await guardCall(where, () =>
     typeof where === 'string'
@@ -138,6 +152,7 @@ export async function runExperiments(
   experiments: readonly (string | ExperimentInput)[],
   options?: RunOptions,
 ): Promise<ExperimentResult[]> {
+  await loadExtensions();
   const library = await import('./entry/library/run-experiments.ts');
   return await guardCall({ settings: options?.settings }, () => library.runExperiments(experiments, options));
 }
@@ -156,6 +171,7 @@ export async function watchCluster(
   target: string | WatchTarget,
   options?: WatchClusterOptions,
 ): Promise<WatchedChange> {
+  await loadExtensions();
   const library = await import('./entry/library/watch-cluster.ts');
   return await guardCall(target, () => library.watchCluster(target, options));
 }

@@ -1,10 +1,13 @@
 /** A process that executes runs of a parallel suite, one at a time. workers.ts starts it. */
+
 import type { Driver } from '../model/cluster/driver.ts';
 import { listOtherVersions } from '../runner/experiment/experiment.ts';
 import { runExperiment } from '../runner/run.ts';
 import { sayDirectly, serveRuns } from '../session/parallel/serve-runs.ts';
 import { prepareDriver } from '../session/prepare-driver.ts';
+import { loadExtensions } from './extensions.ts';
 
+await loadExtensions();
 const cleanUp = new AsyncDisposableStack();
 let driver: Driver | undefined;
 

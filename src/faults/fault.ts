@@ -5,6 +5,7 @@
 
 import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
+import type { AddedControls } from '../base/extension-types.ts';
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
 import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
@@ -27,7 +28,7 @@ export interface FaultTargets {
 }
 
 /** With the abilities that a fault names in `needs`. */
-export interface FaultContext<Needs extends AbilityName = never> {
+export interface FaultContext<Needs extends AbilityName = never> extends AddedControls {
   cluster: ClusterWith<Needs>;
   admin: Admin;
   topic: string;

@@ -1,6 +1,7 @@
 /** The list of all faults. A new fault needs a file in this folder and an entry here. */
 
 import type { z } from 'zod';
+import type { AddedFaults } from '../base/extension-types.ts';
 import { addInstance } from './add-instance.ts';
 import { addPartitions } from './add-partitions.ts';
 import { bandwidth } from './bandwidth.ts';
@@ -28,7 +29,6 @@ import { flap } from './flap.ts';
 import { forgetIdle } from './forget-idle.ts';
 import { holdOutput } from './hold-output.ts';
 import { kill } from './kill.ts';
-import { killMirror } from './kill-mirror.ts';
 import { killService } from './kill-service.ts';
 import { latency } from './latency.ts';
 import { limitData } from './limit-data.ts';
@@ -114,7 +114,6 @@ const catalogue = [
   changeAddress,
   cutDependencies,
   loseDependencyAnswers,
-  killMirror,
   reassign,
   electPreferred,
   reconfigure,
@@ -126,12 +125,12 @@ const catalogue = [
   revokeLogin,
 ] as const;
 
-export type Catalogue = (typeof catalogue)[number];
+export type Catalogue = (typeof catalogue)[number] | AddedFaults[keyof AddedFaults];
 /** The name of a fault. `kafka-chaos list faults` shows all names. */
 export type FaultKind = Catalogue['kind'];
 
-/** All faults with a common type. Parse the parameters with the fault's own schema before `inject`. */
-export const faults = catalogue as readonly unknown[] as readonly (Fault & { kind: FaultKind })[];
+/** All faults, also those of the installed extensions. Parse the parameters with the fault's own schema before `inject`. */
+export const faults = [...catalogue] as unknown[] as (Fault & { kind: FaultKind })[];
 
 /** As an experiment writes them. */
 export type ParametersOf<Kind extends FaultKind> = z.input<Extract<Catalogue, { kind: Kind }>['parameters']>;

@@ -2,7 +2,7 @@
 
 import { formatBytes, formatRate } from '../base/text/bytes.ts';
 import { formatCount } from '../base/text/words.ts';
-import { allFeatures } from '../judge/extensions/installed.ts';
+import { listFeatures } from '../judge/extensions/installed.ts';
 import type { Figure } from '../judge/extensions/view.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import { computeMedianInterval } from '../judge/numbers/median.ts';
@@ -15,7 +15,7 @@ const noValue = '–';
 
 /** For each feature, the figures that any of the runs has a value for. */
 export function listFigureGroups(all: readonly Run[]): { title: string | undefined; columns: Column[] }[] {
-  return allFeatures.flatMap(([name, { table }]) => {
+  return listFeatures().flatMap(([name, { table }]) => {
     const readResults = (runs: readonly Run[]) =>
       runs.map((run) => run[name]).filter((each) => each !== null);
     const columns = (table?.figures ?? [])

@@ -82,6 +82,10 @@ export interface CheckedUse {
 export function useSchema<Fields extends z.ZodRawShape>(
   fields: Fields,
 ): z.ZodType<z.output<z.ZodObject<Fields>> & CheckedUse, z.input<z.ZodObject<Fields>> & FaultUse> {
+  return z.lazy(() => combineFaults(fields)) as never;
+}
+
+function combineFaults(fields: z.ZodRawShape): z.ZodType {
   const schemas = faults.map(({ kind, target, defaultTarget, parameters }) =>
     z.strictObject({
       ...fields,
@@ -97,7 +101,7 @@ export function useSchema<Fields extends z.ZodRawShape>(
       const kinds = faults.map(({ kind }) => kind);
       return `"${name}" is not a known fault; ${suggestNames(name, kinds) || `"${programName} list faults" shows all faults`}`;
     },
-  }) as never;
+  });
 }
 
 /** @returns why the fault is impossible in this topology, as a sentence; undefined if it is possible */

@@ -1,8 +1,10 @@
 /**
  * The method of an experiment: its schema, its checks and its execution. The kinds of steps are in steps/.
  */
+
 import { z } from 'zod';
 import { HarnessError } from '../base/errors.ts';
+import type { AddedSteps } from '../base/extension-types.ts';
 import { programName } from '../base/program-name.ts';
 import { suggestNames } from '../base/text/suggest.ts';
 import { listNeeds } from '../faults/fault.ts';
@@ -15,7 +17,7 @@ import { createRandom } from './random.ts';
 import * as registry from './steps/index.ts';
 import { attempt, type Meanwhile, type StepContext, type StepKind } from './steps/step.ts';
 
-type Kind = (typeof registry)[keyof typeof registry];
+type Kind = (typeof registry)[keyof typeof registry] | AddedSteps[keyof AddedSteps];
 
 /** The fields with nested steps, in a checked experiment and in a file. */
 interface Nested {
@@ -40,7 +42,7 @@ export type StepInput = InputOf<Kind>;
 export type Step = StepOf<Kind>;
 
 /** Without the types of their schemas: give a kind only its own steps. */
-export const stepKinds = Object.values(registry) as unknown as readonly StepKind[];
+export const stepKinds = Object.values(registry) as unknown as StepKind[];
 
 export const stepSchema: z.ZodType<Step, StepInput> = z.lazy(() => {
   const nested = { meanwhile: z.array(stepSchema).optional(), steps: z.array(stepSchema).nonempty() };

@@ -1,6 +1,6 @@
 /** Results of suites as literals, for tests of reports. */
 
-import { type Run, runSchema } from '../../src/judge/formats/run-json.ts';
+import { getRunSchema, type Run } from '../../src/judge/formats/run-json.ts';
 import type { Result, Results } from '../../src/judge/formats/suite-json.ts';
 
 const availability = (longestMs: number): Run['produce'] => {
@@ -25,7 +25,7 @@ const quantiles = { count: 0, p50: null, p99: null, max: null };
 /** A run in which the leader was killed. */
 export function literalRun(changes: Partial<Run> = {}, longestMs = 9_200): Run {
   return {
-    ...runSchema.parse({
+    ...getRunSchema().parse({
       schema: 'kafka-chaos/run/4',
       experiment: 'kill-leader',
       mode: 'kraft',

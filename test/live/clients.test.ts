@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runSchema } from '../../src/judge/formats/run-json.ts';
+import { getRunSchema } from '../../src/judge/formats/run-json.ts';
 import { newestKafkaVersion } from '../../src/model/cluster/mode.ts';
 import { listResources } from './engine.ts';
 import { resultsFolder, start } from './program.ts';
@@ -19,7 +19,7 @@ test('every client survives a dead leader, and no record is lost', async () => {
   ]).ended;
   expect(status, stderr + stdout).toBe(0);
   const path = join(out, 'kill-leader', `kraft-${newestKafkaVersion}-1`, 'run.json');
-  const run = runSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
+  const run = getRunSchema().parse(JSON.parse(readFileSync(path, 'utf8')));
 
   expect(run.clients.client_program).toMatchObject({ safety: { lost: 0 } });
   expect(run.clients.client_program!.produce.longestMs).toBeGreaterThan(6_000);

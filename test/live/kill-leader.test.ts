@@ -2,14 +2,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Run, runSchema } from '../../src/judge/formats/run-json.ts';
+import { getRunSchema, type Run } from '../../src/judge/formats/run-json.ts';
 import { listResources } from './engine.ts';
 import { resolutionMs, startIndependentProducer } from './independent-producer.ts';
 import { resultsFolder, start } from './program.ts';
 
 function readRun(folder: string, mode: string): Run {
   const path = join(folder, 'kill-leader', `${mode}-3.9.2-1`, 'run.json');
-  return runSchema.parse(JSON.parse(readFileSync(path, 'utf8')));
+  return getRunSchema().parse(JSON.parse(readFileSync(path, 'utf8')));
 }
 
 test('kill-leader: writes are unavailable for seconds in both modes, and no record is lost', async () => {

@@ -1,9 +1,9 @@
 import './staged-run.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
-import { startWriter } from '../../src/features/clients/run/application.ts';
 import { startService } from '../../src/features/service/run/service.ts';
 import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
+import { startWriter } from '../../src/runner/participants/application.ts';
 import { everybody, fail, stageRun } from './staged-run.ts';
 
 const { applications, serviceHealth, service } = everybody;

@@ -1,7 +1,8 @@
 /** The file of each command. It is loaded when the command runs, so that `--help` is fast. */
-import type { Command, CommandName } from './definitions/index.ts';
+import type { AddedCommand } from '../../session/extension.ts';
+import { addedCommands, type Command, type CommandName } from './definitions/index.ts';
 
-export const loadCommand: { [Name in CommandName]: () => Promise<Record<Name, Command<Name>>> } = {
+const own: { [Name in CommandName]: () => Promise<Record<Name, Command<Name>>> } = {
   init: () => import('./init.ts'),
   run: () => import('./run.ts'),
   sweep: () => import('./sweep.ts'),
@@ -29,4 +30,9 @@ export const loadCommand: { [Name in CommandName]: () => Promise<Record<Name, Co
   doctor: () => import('./doctor.ts'),
   setup: () => import('./setup.ts'),
   clean: () => import('./clusters.ts'),
+};
+
+export const loadCommand: Record<string, AddedCommand['load']> = {
+  ...(own as object),
+  ...Object.fromEntries(Object.entries(addedCommands).map(([name, { load }]) => [name, load])),
 };

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { requireMirror } from '../../features/mirror/run/participant.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -9,7 +10,6 @@ import { changePauses } from '../../runner/experiment/fault-duration.ts';
 import { explainUnfit } from '../../runner/experiment/fits.ts';
 import { loadExperiment } from '../../runner/experiment/load.ts';
 import { suites } from '../../runner/experiment/suites.ts';
-import { requireMirror } from '../../runner/participants/mirror.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../../runner/suite/plan.ts';
 import type { Terminal } from '../../session/options/command.ts';
 import { assignRisks } from '../../session/risks/assign-risks.ts';

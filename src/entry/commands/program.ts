@@ -1,4 +1,5 @@
 /** The command line: makes commands of their definitions, and sentences of their errors. */
+
 import { Command, CommanderError, Help, Option } from 'commander';
 import { renameOption } from '../../base/compatibility/names.ts';
 import { explainError } from '../../base/defect.ts';
@@ -21,7 +22,8 @@ import {
   type Option as OptionOfUser,
 } from '../../session/options/option.ts';
 import { findProjectFile, projectFileName } from '../../session/project/find-file.ts';
-import { type CommandName, commandGroups, commands, type Request } from './definitions/index.ts';
+import { loadExtensions, loadResults } from '../extensions.ts';
+import { type CommandName, commandGroups, commands } from './definitions/index.ts';
 import { findHint } from './hints.ts';
 import { refuseIgnoredOptions } from './ignored-options.ts';
 import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from './layout.ts';
@@ -39,14 +41,18 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
   const isHelpShort = args.includes('-h') && !args.includes('--help');
   const program = createProgram(async (name, { config, ...request }, typed) => {
     rememberSecrets(request);
-    const { repairs, isQuick, ignoresProject }: CommandDefinition = commands[name];
+    const { repairs, isQuick, readsResults, ignoresProject } = commands[name]!;
+    if ('dryRun' in request && request.dryRun) await deferValidators();
+    if (!isQuick) await (readsResults ? loadResults() : loadExtensions());
     if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
     if (!isQuick && listWatches().some(({ isRunning }) => !isRunning)) {
       await (await import('../../jobs/watch/finish-interrupted.ts')).finishInterruptedWatches(terminal.say);
     }
-    const hasProject = readsProjectFile(commands[name]) && !ignoresProject?.(request);
+    const hasProject = readsProjectFile(commands[name]!) && !ignoresProject?.(request);
     const path = hasProject ? findProjectFile(config) : undefined;
-    const act = (values: object, own: Terminal): Promise<number> => execute(name, values as never, own);
+    // The request fits, because commander has it from the definition.
+    const act = async (values: object, own: Terminal): Promise<number> =>
+      await (await loadCommand[name]!())[name]!(values as never, own);
     if (path === undefined) status = await act(request, { ...terminal, typed });
     else {
       const { executeWithProject } = await import('./with-project.ts');
@@ -79,12 +85,6 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
 
 const readsProjectFile = ({ setup, listsSuites = false }: CommandDefinition): boolean =>
   setup !== undefined || listsSuites;
-
-/** The request fits, because commander has it from the definition. */
-async function execute<Name extends CommandName>(name: Name, request: Request<Name>, terminal: Terminal) {
-  if ('dryRun' in request && request.dryRun) await deferValidators();
-  return await (await loadCommand[name]())[name](request, terminal);
-}
 
 /** A killed process may have left a cluster of others broken. */
 async function repair({ say }: Terminal): Promise<void> {

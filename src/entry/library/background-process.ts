@@ -10,6 +10,7 @@ import { json } from 'node:stream/consumers';
 import { causes, UsageError } from '../../base/errors.ts';
 import type { FaultKind } from '../../faults/index.ts';
 import { type ClientFiles, writeClientFiles } from '../../kafka/access/client-files.ts';
+import { loadExtensions } from '../extensions.ts';
 import {
   type BootMessage,
   type ClusterStatus,
@@ -39,6 +40,7 @@ process.once('SIGTERM', interrupt);
 process.once('disconnect', interrupt);
 
 try {
+  await loadExtensions();
   const { cluster: booted, seed } = await provideCluster({
     ...options,
     keep: true,

@@ -21,8 +21,8 @@ export type AlertEventBody =
   /** A metric as Prometheus saw it: its value after each change, null while it had no data. */
   | { kind: 'metric'; name: string; values: { atNs: number; value: number | null }[] };
 
-declare module '../../model/history/entry.ts' {
-  interface FeatureEvents {
+declare module '../../base/extension-types.ts' {
+  interface AddedEvents {
     alerts: AlertEventBody;
   }
 }

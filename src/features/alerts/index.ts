@@ -1,13 +1,7 @@
-/** Alert rules that Prometheus evaluates during a run. */
-import type { Feature } from '../../judge/extensions/feature.ts';
-import { row } from '../../judge/extensions/view.ts';
-import { events } from './events.ts';
-import { type Alerts, measureAlerts, alerts as schema } from './measure.ts';
-import { describeAlerts } from './summary.ts';
+/** The team's alert rules, which Prometheus evaluates during a run. */
+import type { Extension } from '../../session/extension.ts';
 
-export const alerts: Feature<Alerts | null> = {
-  events,
-  schema: schema.default(null),
-  measure: measureAlerts,
-  summary: (alerts, run) => ({ last: [row('alerts', 'Alerts', describeAlerts(alerts, run))] }),
+export const alerts: Extension = {
+  loadResults: () => import('./results.ts'),
+  loadRun: () => import('./run/index.ts'),
 };

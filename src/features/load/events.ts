@@ -66,8 +66,8 @@ export type LoadEventBody =
   /** The processor time that each broker has used since it started. */
   | { kind: 'load-cpus'; usedMs: number[] };
 
-declare module '../../model/history/entry.ts' {
-  interface FeatureEvents {
+declare module '../../base/extension-types.ts' {
+  interface AddedEvents {
     load: LoadEventBody;
   }
 }

@@ -1,43 +1,7 @@
-/** The background load (`--load`): producers and consumers that keep the cluster busy. */
-import { formatRate } from '../../base/text/bytes.ts';
-import type { Feature } from '../../judge/extensions/feature.ts';
-import { drawLoad } from './draw.ts';
-import { events } from './events.ts';
-import { type Load, measureLoad, load as schema } from './measure/index.ts';
-import { nameLoad } from './name.ts';
-import { listLoadStatements } from './statements.ts';
-import { getStrain } from './strain.ts';
-import { summarizeLoad } from './summary.ts';
-import { table } from './table.ts';
-import { type LoadOverTime, trackLoad } from './timeline.ts';
+/** Producers and consumers that keep the cluster busy. */
+import type { Extension } from '../../session/extension.ts';
 
-export const load: Feature<Load | null, LoadOverTime> = {
-  events,
-  schema: schema.default(null),
-  measure: measureLoad,
-  metrics: () => [
-    {
-      field: 'producers.outageMs',
-      label: 'writes of the load unavailable',
-      clause: 'writes of the load were unavailable',
-      role: 'outage',
-      party: 'kafka',
-    },
-    { field: 'lost', label: 'acknowledged records of the load lost', role: 'guarantee', owner: 'load' },
-    { field: 'before.p99Ms', label: 'p99 latency of the load before the fault' },
-    { field: 'catchUpMs', label: 'catch-up of a broker' },
-    { field: 'producers.caughtUpMs', label: 'catch-up of the producers' },
-  ],
-  identity(load) {
-    const throttle = load?.requested.replicationThrottle;
-    return { load: nameLoad({ load }), 'replication throttle': throttle ? formatRate(throttle) : undefined };
-  },
-  setting: (load) => nameLoad({ load })!,
-  statements: (load, run, hasLimit) => ({ performance: listLoadStatements(load, run, hasLimit) }),
-  strain: getStrain,
-  hasOwnRecords: true,
-  summary: summarizeLoad,
-  table,
-  track: trackLoad,
-  draw: drawLoad,
+export const load: Extension = {
+  loadResults: () => import('./results.ts'),
+  loadRun: () => import('./run/index.ts'),
 };

@@ -51,8 +51,8 @@ export type MirrorEventBody =
   /** The whole copy was read. The `unfinished` groups have not reached its end. */
   | { kind: 'mirror-ended'; unfinished: GroupName[] };
 
-declare module '../../model/history/entry.ts' {
-  interface FeatureEvents {
+declare module '../../base/extension-types.ts' {
+  interface AddedEvents {
     mirror: MirrorEventBody;
   }
 }

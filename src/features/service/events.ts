@@ -173,8 +173,8 @@ export type ServiceEventBody =
   /** An instance got a signal at `signalledNs`, and has now exited or is frozen. */
   | { kind: 'pipeline-interrupted'; instance: number; signal: InstanceSignal; signalledNs: number };
 
-declare module '../../model/history/entry.ts' {
-  interface FeatureEvents {
+declare module '../../base/extension-types.ts' {
+  interface AddedEvents {
     service: ServiceEventBody;
   }
 }

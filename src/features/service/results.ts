@@ -1,28 +1,137 @@
 /**
- * The kinds of results besides one for each input, and what each kind can show. A kind is a value of the
- * option `results`, or `none` for a service without an output.
+ * The team's service, or a built-in one in its place. `run/` starts it, sends it inputs with unique ids, and
+ * records its outputs and its consumer group in the history (events.ts). `measure/` matches each input with
+ * its outputs: these are the metrics `service.*`. `progress/` models the offsets of each partition over time,
+ * `guarantees/` decides the verdict, and `causes/` explains what went wrong.
+ *
+ * `health/` measures a service by its health check, with or without its records: `serviceHealth.*`.
  */
 
-export const resultsPattern = /^((last|count|sum)-per-key|([2-9]|[1-9]\d|100)-per-input)$/;
+import { pluralize } from '../../base/text/words.ts';
+import type { Feature } from '../../judge/extensions/feature.ts';
+import type { ResultsExtension } from '../../judge/extensions/installed.ts';
+import type { Availability } from '../../model/history/measures/windows.ts';
+import { answerService } from './answer.ts';
+import { drawService } from './draw.ts';
+import { answerWithinMs, hasInputCommand } from './endpoint.ts';
+import { events } from './events.ts';
+import { describeServiceFailure } from './failure.ts';
+import { listServiceGaps } from './gaps.ts';
+import { ownNumbers } from './guarantees/index.ts';
+import { serviceHealth } from './health/index.ts';
+import { checkService, type MeasuredService, service as schema } from './measure/index.ts';
+import { hidesDuplicates } from './result-kinds.ts';
+import { listServiceStatements } from './statements.ts';
+import { summarizeService } from './summary.ts';
+import { type ServiceOverTime, trackService } from './timeline.ts';
 
-export type Results = string | undefined;
+const guarantee = <Field extends string>(field: Field, label: string) =>
+  ({ field, label, role: 'guarantee', owner: 'service' }) as const;
+const violation = <Field extends string>(field: Field, label: string) => ({
+  ...guarantee(field, label),
+  total: 'violations',
+});
 
-export const isPerKey = (results: Results): boolean => results?.endsWith('-per-key') === true;
+/** While the records for one broker are stuck, each input partition can still have other output. */
+const slowestInput = {
+  field: 'slowestMs',
+  label: 'service output delayed',
+  clause: 'the output of your service was delayed',
+  role: 'outage',
+  party: 'service',
+} as const;
+const apiOutage = {
+  ...slowestInput,
+  field: 'requests.longestMs',
+  label: 'API accepted no request',
+  clause: 'your API accepted no request',
+} as const;
+const commandOutage = {
+  ...apiOutage,
+  label: 'input command did not succeed',
+  clause: 'your input command did not succeed',
+} as const;
+const deadLetters = { field: 'deadLettered', label: 'valid inputs in the dead-letter topic' } as const;
 
-/** Such a result names only its key, and no input. */
-export const isTotal = (results: Results): boolean =>
-  results === 'count-per-key' || results === 'sum-per-key';
+export const service: Feature<MeasuredService | null, ServiceOverTime> = {
+  events,
+  schema: schema.default(null),
+  measure: checkService,
+  metrics: (
+    { input, state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered, ...numbers },
+    { workload },
+  ) => [
+    {
+      field: 'silenceMs',
+      label: 'service without output',
+      clause: 'your service had no output',
+      // With less than one input per second, a partition has long gaps although nothing is waiting.
+      ...((slowestMs === undefined || partitions.length <= (workload.service?.rate ?? Infinity)) && {
+        role: 'outage' as const,
+        party: 'service' as const,
+      }),
+    },
+    ...(slowestMs === undefined ? [] : [slowestInput]),
+    ...(requests === undefined ? [] : [hasInputCommand({ input }) ? commandOutage : apiOutage]),
+    ...(deadLettered === undefined ? [] : [deadLetters]),
+    ...(numbers.results === 'none' ? [] : [violation('lost', 'inputs lost by the service')]),
+    guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
+    violation('malformed', 'inputs with malformed output'),
+    violation('aborted', 'aborted inputs in the output'),
+    ...ownNumbers.flatMap(({ field, label }) =>
+      numbers[field] === undefined ? [] : violation(field, label),
+    ),
+    ...(state === 'behind' ? [] : [violation('late', 'inputs stuck in the service')]),
+    ...(expect === 'exactly-once' && !hidesDuplicates(numbers.results)
+      ? [violation('duplicated', 'inputs duplicated by the service')]
+      : []),
+    ...(problems === null ? [] : [guarantee('violations', 'problems found by your check')]),
+    ...(anyOrder ? [] : [violation('reordered', 'inputs reordered by the service')]),
+  ],
+  identity: (_, { service }) => ({ service: service?.known ?? service?.command ?? service?.composeService }),
+  statements: (service, run, hasLimit) => ({ safety: listServiceStatements(service, run, hasLimit) }),
+  gaps: listServiceGaps,
+  explainUnmet(service, { name, field }) {
+    if (field === 'requests.timedOut' && service.requests?.timedOut)
+      return `the API left ${pluralize(service.requests.timedOut, 'request')} without an answer for ${answerWithinMs / 1_000} s`;
+    if (field !== 'violations') return undefined;
+    if (service.violations === null) return `could not check whether ${name}`;
+    return describeServiceFailure(service) ?? `expectation not met: ${name}`;
+  },
+  hasOwnRecords: true,
+  summary: (service, run) => ({ own: summarizeService(service, run) }),
+  answer: (service) => ({ subject: 'Service output', ...answerService(service) }),
+  table: {
+    figures: [
+      {
+        label: 'Service inputs lost',
+        read: ({ lost, lostByKafka }) => (lostByKafka > 0 ? (lost ?? 0) + lostByKafka : lost),
+      },
+      {
+        label: 'Service inputs duplicated',
+        read: ({ duplicated, results }) => (hidesDuplicates(results) ? undefined : duplicated),
+      },
+      { label: 'Dead letters', read: ({ deadLettered }) => deadLettered },
+      {
+        label: 'Longest service stall',
+        unit: 'ms',
+        read: ({ silenceMs }) => silenceMs,
+        isOngoing: ({ state }) => state === 'stuck',
+      },
+    ],
+  },
+  track: trackService,
+  draw: drawService,
+};
 
-/** Whether an input that is handled twice leaves no trace. */
-export const hidesDuplicates = (results: Results): boolean =>
-  results === 'last-per-key' || results === 'none';
+export const results = { features: { service, serviceHealth } } satisfies ResultsExtension;
 
-/** Whether each input has results of its own, whose order can be compared. */
-export const showsOrder = (results: Results): boolean => !isPerKey(results) && results !== 'none';
-
-/** Completes "expect …" and "the service has …". */
-export function describeResults(results: string): string {
-  if (results === 'last-per-key') return 'the last value of each key';
-  if (isTotal(results)) return `the ${results.split('-')[0]} of each key`;
-  return `${Number.parseInt(results, 10)} outputs for each input`;
+declare module '../../base/extension-types.ts' {
+  interface AddedResults {
+    service: MeasuredService | null;
+    serviceHealth: Availability | null;
+  }
+  interface AddedTimelines {
+    service?: ServiceOverTime;
+  }
 }

@@ -7,7 +7,7 @@ import type { OutputDefect } from './events.ts';
 import { listGuarantees, listOtherFindings } from './guarantees/index.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
 import type { MeasuredService } from './measure/index.ts';
-import { describeResults, isTotal } from './results.ts';
+import { describeResults, isTotal } from './result-kinds.ts';
 
 /** How each finding begins. A summary has a heading that names the service, and a verdict has none. */
 const summaryWords = {

@@ -1,40 +1,58 @@
-/** Puts the declarations of all features together. */
+/** What features and jobs have added to the results. */
+
 import type { z } from 'zod';
-import { features } from '../../features/index.ts';
+import type { AddedResults, AddedTimelines } from '../../base/extension-types.ts';
+import { once } from '../../base/memoize.ts';
 import { combineFolds, type Fold, mapResult } from '../../model/history/measures/fold.ts';
 import type { EventFields } from '../../model/history/validate.ts';
+import { clients, groups } from '../numbers/clients.ts';
 import type { MeasureContext } from './context.ts';
 import type { Feature } from './feature.ts';
 
-type Features = typeof features;
-type FeatureName = keyof Features;
-type Schemas = { [Name in FeatureName]: Features[Name]['schema'] };
-
-/** Their fields of run.json. */
-export type FeatureResults = { [Name in FeatureName]: z.output<Schemas[Name]> };
-
-/** Their fields of timeline.json. */
-export type FeatureTimelines = {
-  [Name in FeatureName]?: NonNullable<Parameters<NonNullable<Features[Name]['draw']>>[1]>;
-};
+/** The part of a feature or a job that needs no cluster: its `results.ts`. */
+export interface ResultsExtension {
+  /** Each is a `Feature`, by the name of its field in run.json. */
+  features?: { [Name in keyof AddedResults]?: { schema: z.ZodType<AddedResults[Name]> } };
+}
 
 /** Shared code hands each feature its own result, and never looks into it. */
 type AnyFeature = Feature<unknown, unknown, unknown>;
-export const allFeatures = Object.entries(features) as [FeatureName, AnyFeature][];
+type FeatureName = keyof AddedResults;
 
-export const featureSchemas = Object.fromEntries(
-  allFeatures.map(([name, { schema }]) => [name, schema]),
-) as Schemas;
+let installed: readonly ResultsExtension[] | undefined;
 
-export const featureEvents: EventFields = Object.assign({}, ...allFeatures.map(([, { events }]) => events));
+/** A program calls this once, before it reads or writes a result. Reports keep the order of the list. */
+export function installResults(extensions: readonly ResultsExtension[]): void {
+  installed ??= extensions;
+}
 
-export function measureFeatures(context: MeasureContext): Fold<FeatureResults> {
-  const folds = allFeatures.map(([name, { measure }]) => [name, measure(context)]);
+/** @throws Error before `installResults`, because a result would silently lack its fields */
+export function listResultsExtensions(): readonly ResultsExtension[] {
+  if (installed === undefined) throw new Error('the extensions are not installed yet');
+  return installed;
+}
+
+export const listFeatures = once(
+  () =>
+    [{ features: { clients, groups } }, ...listResultsExtensions()].flatMap(({ features = {} }) =>
+      Object.entries(features),
+    ) as [FeatureName, AnyFeature][],
+);
+
+export const listFeatureSchemas = (): Record<string, z.ZodType> =>
+  Object.fromEntries(listFeatures().map(([name, { schema }]) => [name, schema]));
+
+export const listFeatureEvents = once(
+  (): EventFields => Object.assign({}, ...listFeatures().map(([, { events }]) => events)),
+);
+
+export function measureFeatures(context: MeasureContext): Fold<AddedResults> {
+  const folds = listFeatures().map(([name, { measure }]) => [name, measure(context)]);
   return combineFolds(Object.fromEntries(folds));
 }
 
-export function trackFeatures(): Fold<FeatureTimelines> {
-  const folds = allFeatures.flatMap(([name, { track }]) => (track ? [[name, track()] as const] : []));
+export function trackFeatures(): Fold<AddedTimelines> {
+  const folds = listFeatures().flatMap(([name, { track }]) => (track ? [[name, track()] as const] : []));
   return mapResult(combineFolds(Object.fromEntries(folds)), (tracked) =>
     Object.fromEntries(Object.entries(tracked).filter(([, overTime]) => overTime !== null)),
   );
@@ -42,16 +60,16 @@ export function trackFeatures(): Fold<FeatureTimelines> {
 
 /** Asks each feature that the run had, and joins the answers. */
 export function askFeatures<T>(
-  run: FeatureResults,
+  run: AddedResults,
   ask: (feature: AnyFeature, result: unknown, name: FeatureName) => T | readonly T[] | undefined,
 ): T[] {
-  return allFeatures.flatMap(([name, feature]) =>
+  return listFeatures().flatMap(([name, feature]) =>
     run[name] === null ? [] : (ask(feature, run[name], name) ?? []),
   );
 }
 
 /** Whether the outages of the run's cluster no longer concern its clients. */
-export const hasLeftCluster = (run: FeatureResults): boolean =>
+export const hasLeftCluster = (run: AddedResults): boolean =>
   askFeatures(run, (feature, result) => feature.hasLeftCluster?.(result)).includes(true);
 
 /** Splits the path of a measure into its part of run.json, and its path within that part. */

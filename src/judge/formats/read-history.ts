@@ -14,7 +14,7 @@ import type { Entry } from '../../model/history/entry.ts';
 import { type JournalHeader, journalVersion } from '../../model/history/journal.ts';
 import { maskEntry } from '../../model/history/mask-entry.ts';
 import { findEntryProblem } from '../../model/history/validate.ts';
-import { featureEvents } from '../extensions/installed.ts';
+import { listFeatureEvents } from '../extensions/installed.ts';
 
 export interface ReadOptions {
   /** Stop where a crash cut off the file, instead of throwing. */
@@ -42,7 +42,7 @@ export async function* readHistory(path: string, options: ReadOptions = {}): Asy
         continue;
       }
       const entry = parse(line);
-      const problem = findEntryProblem(entry, featureEvents);
+      const problem = findEntryProblem(entry, listFeatureEvents());
       if (problem === undefined) {
         yield maskEntry(version < journalVersion ? translateEntry(entry as Entry) : (entry as Entry));
         continue;

@@ -8,7 +8,9 @@
 import { z } from 'zod';
 import { addEarlierRunFields } from '../../base/compatibility/library.ts';
 import { renameExperiment, renameLabel } from '../../base/compatibility/names.ts';
+import type { AddedResults } from '../../base/extension-types.ts';
 import { gapSchema } from '../../base/gap.ts';
+import { once } from '../../base/memoize.ts';
 import { storedModes } from '../../model/cluster/mode.ts';
 import { outcome, verdict } from '../../model/history/checkers/checker.ts';
 import { client } from '../../model/history/measures/client.ts';
@@ -23,7 +25,7 @@ import { healed, remarks } from '../../model/history/measures/run-events.ts';
 import { count, findings, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { processorLoad, stallList } from '../../model/history/measures/stalls.ts';
 import { availability, window } from '../../model/history/measures/windows.ts';
-import { featureSchemas } from '../extensions/installed.ts';
+import { listFeatureSchemas } from '../extensions/installed.ts';
 import { objectives, setup } from './objectives.ts';
 import { upgradeRequest } from './upgrade-json.ts';
 
@@ -145,184 +147,194 @@ const workload = z.object({
 /** Changes when older readers would misread the file. */
 export const runSchemaVersion = 'kafka-chaos/run/4';
 
-/** The Zod schema of run.json. */
-export const runSchema = z
-  .object({
-    schema: z.literal(runSchemaVersion).describe('Format and version of this file'),
-    experiment: z.string().overwrite(renameExperiment).describe('Name of the experiment'),
-    mode: z
-      .enum(storedModes)
-      .describe(
-        'ZooKeeper mode, KRaft, KRaft with combined nodes, or a migration; unknown if the Kafka version is unknown',
-      ),
-    kafkaVersion: z.string().describe('Version of the brokers'),
-    client: z.string().describe('Client library of the probe'),
-    workload: workload.describe('Clients of the run'),
-    seed: z.int().describe('Seed of all random choices'),
-    variesByChance: z
-      .boolean()
-      .optional()
-      .describe(
-        'Whether the outages of the experiment depend on chance; missing in files of earlier versions',
-      ),
-    startedAt: z.iso.datetime().describe('When the run began, UTC'),
-    durationMs: ms('Duration of the run'),
-    outcome: outcome.describe(
-      'The worst outcome of all expectations; inconclusive if the run was disturbed. For "watch" and "upgrade", it follows from the decision',
-    ),
-    cluster: z.object({
-      bootMs: msOrNull('Time to start the cluster; 0 if it was already running'),
-      usedBy: z
-        .array(z.string())
-        .default([])
-        .describe('Experiments that used the same cluster before this one'),
-      nodes: z.array(
-        z
-          .looseObject({ name: z.string(), id: z.int(), roles: z.array(z.string()) })
-          .describe('One container'),
-      ),
-      images: z.record(z.string(), z.string()).describe('The container images, by purpose'),
-      effectiveConfig: z
-        .record(z.string(), z.record(z.string(), z.string().nullable()))
+/** @param added the fields of features and jobs */
+export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
+  z
+    .object({
+      schema: z.literal(runSchemaVersion).describe('Format and version of this file'),
+      experiment: z.string().overwrite(renameExperiment).describe('Name of the experiment'),
+      mode: z
+        .enum(storedModes)
         .describe(
-          'The configuration that each node reported. The ZooKeeper session timeout is the value negotiated with ZooKeeper',
+          'ZooKeeper mode, KRaft, KRaft with combined nodes, or a migration; unknown if the Kafka version is unknown',
         ),
-    }),
-    ...partSchemas,
-    produce: availability.describe('Write availability, measured by the probe, which does not retry'),
-    consume: availability
-      .nullable()
-      .describe(
-        'Read availability, measured with fetch requests outside a consumer group; null if no fetch requests were sent',
-      ),
-    admin: availability
-      .nullable()
-      .describe('Availability of admin requests; null if no admin requests were sent'),
-    newClients: availability
-      .nullable()
-      .describe(
-        'Availability for new clients, which know only the bootstrap servers; null if the run had no new clients',
-      ),
-    errors: errorCounts.describe('Write attempts that were not acknowledged, counted by Kafka error name'),
-    latencyMs: latencies.describe('Latency of acknowledged write attempts'),
-    recovery,
-    faultRecoveries,
-    controllers,
-    ...featureSchemas,
-    zones: z
-      .record(z.string(), client.extend({ consume: availability.describe('Read availability') }))
-      .default({})
-      .describe('Results of the clients in each zone; like the probe, they do not retry'),
-    delays: delays.default([]),
-    safety: z.object({
-      acknowledged: count('Acknowledged writes'),
-      lost: findings('Acknowledged writes that are not in the log'),
-      undelivered: findings('Acknowledged writes in the log that were never delivered to the consumer group'),
-      duplicates: findings('Extra copies of records in the log'),
-      redelivered: findings(
-        'Records that were delivered to the consumer group more than once; this is not a violation',
-      ),
-      reordered: findings(
-        'Writes that are out of order: write A was acknowledged before write B was sent, but A comes after B in the log',
-      ),
-      phantom: findings('Writes that failed but are in the log'),
-      corrupted: findings('Records whose checksum does not match their value'),
-      divergent: findings('Offsets at which the replicas of a partition differ'),
-      offsetRewinds: findings('Number of times that a committed offset moved backwards'),
-      skipped: findings('Records that the consumer group skipped'),
-    }),
-    verdicts: z.array(verdict).describe('The result of checking each safety guarantee'),
-    predicted: z
-      .object({
-        atMostMs: ms(
-          'The longest outage that is to be expected, calculated from the timeout settings of the cluster',
+      kafkaVersion: z.string().describe('Version of the brokers'),
+      client: z.string().describe('Client library of the probe'),
+      workload: workload.describe('Clients of the run'),
+      seed: z.int().describe('Seed of all random choices'),
+      variesByChance: z
+        .boolean()
+        .optional()
+        .describe(
+          'Whether the outages of the experiment depend on chance; missing in files of earlier versions',
         ),
-        because: z.string().describe('How the predicted outage was calculated, as text'),
-        setting: z.string().optional().describe('The timeout that decides most of the outage, as key=value'),
-      })
-      .nullable()
-      .describe('The predicted outage; null if the experiment has no prediction'),
-    expectations: z.array(
-      z.object({
-        name: z.string().overwrite(renameLabel),
-        measure: z
-          .string()
-          .optional()
-          .describe(
-            'The name of the measure that the expectation checks; missing in files from earlier versions of kafka-chaos',
-          ),
-        bound: z.string().describe('The limit, as text'),
-        measured: z
-          .number()
-          .nullable()
-          .describe('The measured value, in the unit of the measure; null if unknown'),
-        outcome,
-      }),
-    ),
-    setup: setup.optional(),
-    objectives: objectives.optional(),
-    serviceSoftware: z
-      .array(z.string())
-      .optional()
-      .describe("The software names that the clients of the user's service told the brokers"),
-    upgrade: upgradeRequest
-      .optional()
-      .describe('What "upgrade" rehearsed, and its limits; missing for all other runs'),
-    decision: z
-      .object({
-        verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
-        reasons: z.array(z.string()).describe('Why the verdict is no-go or inconclusive'),
-        proved: z.array(z.string()).default([]).describe('What the evidence shows'),
-        notChecked: z
-          .array(gapSchema)
-          .default([])
-          .describe('The checks that could not be made for the verdict, each with the reason'),
-        notes: z
+      startedAt: z.iso.datetime().describe('When the run began, UTC'),
+      durationMs: ms('Duration of the run'),
+      outcome: outcome.describe(
+        'The worst outcome of all expectations; inconclusive if the run was disturbed. For "watch" and "upgrade", it follows from the decision',
+      ),
+      cluster: z.object({
+        bootMs: msOrNull('Time to start the cluster; 0 if it was already running'),
+        usedBy: z
           .array(z.string())
           .default([])
-          .describe('Problems that appeared with the change, but do not affect the verdict'),
-        advice: z.array(z.string()).default([]).describe('What to do about a no-go'),
-        checklist: z.array(
-          z.object({
-            id: z
-              .string()
-              .optional()
-              .describe('Identifies the check; can be missing in files of earlier versions'),
-            title: z.string().overwrite(renameLabel),
-            passed: z.boolean().nullable(),
-            finding: z.string(),
-          }),
+          .describe('Experiments that used the same cluster before this one'),
+        nodes: z.array(
+          z
+            .looseObject({ name: z.string(), id: z.int(), roles: z.array(z.string()) })
+            .describe('One container'),
         ),
-      })
-      .optional()
-      .describe(
-        'The verdict of "watch" or "upgrade". It determines the outcome of the run. Other commands do not write this field',
-      ),
-    healed,
-    harness: z.object({
-      ...remarks.shape,
-      stalls: stallList,
-      processors: processorLoad,
-      noiseBeforeFault: z
-        .array(window)
+        images: z.record(z.string(), z.string()).describe('The container images, by purpose'),
+        effectiveConfig: z
+          .record(z.string(), z.record(z.string(), z.string().nullable()))
+          .describe(
+            'The configuration that each node reported. The ZooKeeper session timeout is the value negotiated with ZooKeeper',
+          ),
+      }),
+      ...partSchemas,
+      produce: availability.describe('Write availability, measured by the probe, which does not retry'),
+      consume: availability
+        .nullable()
         .describe(
-          'Outages that occurred before the first fault, while the test machine was overloaded. These outages make the run inconclusive',
+          'Read availability, measured with fetch requests outside a consumer group; null if no fetch requests were sent',
         ),
-      version: z.string().describe('Version of kafka-chaos'),
-      node: z.string().describe('Version of Node.js'),
-      rules: z
-        .int()
+      admin: availability
+        .nullable()
+        .describe('Availability of admin requests; null if no admin requests were sent'),
+      newClients: availability
+        .nullable()
+        .describe(
+          'Availability for new clients, which know only the bootstrap servers; null if the run had no new clients',
+        ),
+      errors: errorCounts.describe('Write attempts that were not acknowledged, counted by Kafka error name'),
+      latencyMs: latencies.describe('Latency of acknowledged write attempts'),
+      recovery,
+      faultRecoveries,
+      controllers,
+      ...added,
+      zones: z
+        .record(z.string(), client.extend({ consume: availability.describe('Read availability') }))
+        .default({})
+        .describe('Results of the clients in each zone; like the probe, they do not retry'),
+      delays: delays.default([]),
+      safety: z.object({
+        acknowledged: count('Acknowledged writes'),
+        lost: findings('Acknowledged writes that are not in the log'),
+        undelivered: findings(
+          'Acknowledged writes in the log that were never delivered to the consumer group',
+        ),
+        duplicates: findings('Extra copies of records in the log'),
+        redelivered: findings(
+          'Records that were delivered to the consumer group more than once; this is not a violation',
+        ),
+        reordered: findings(
+          'Writes that are out of order: write A was acknowledged before write B was sent, but A comes after B in the log',
+        ),
+        phantom: findings('Writes that failed but are in the log'),
+        corrupted: findings('Records whose checksum does not match their value'),
+        divergent: findings('Offsets at which the replicas of a partition differ'),
+        offsetRewinds: findings('Number of times that a committed offset moved backwards'),
+        skipped: findings('Records that the consumer group skipped'),
+      }),
+      verdicts: z.array(verdict).describe('The result of checking each safety guarantee'),
+      predicted: z
+        .object({
+          atMostMs: ms(
+            'The longest outage that is to be expected, calculated from the timeout settings of the cluster',
+          ),
+          because: z.string().describe('How the predicted outage was calculated, as text'),
+          setting: z
+            .string()
+            .optional()
+            .describe('The timeout that decides most of the outage, as key=value'),
+        })
+        .nullable()
+        .describe('The predicted outage; null if the experiment has no prediction'),
+      expectations: z.array(
+        z.object({
+          name: z.string().overwrite(renameLabel),
+          measure: z
+            .string()
+            .optional()
+            .describe(
+              'The name of the measure that the expectation checks; missing in files from earlier versions of kafka-chaos',
+            ),
+          bound: z.string().describe('The limit, as text'),
+          measured: z
+            .number()
+            .nullable()
+            .describe('The measured value, in the unit of the measure; null if unknown'),
+          outcome,
+        }),
+      ),
+      setup: setup.optional(),
+      objectives: objectives.optional(),
+      serviceSoftware: z
+        .array(z.string())
         .optional()
-        .describe('Version of the rules that judged the run; missing for the first version'),
-    }),
-  })
-  .describe('The result of one run of kafka-chaos');
+        .describe("The software names that the clients of the user's service told the brokers"),
+      upgrade: upgradeRequest
+        .optional()
+        .describe('What "upgrade" rehearsed, and its limits; missing for all other runs'),
+      decision: z
+        .object({
+          verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
+          reasons: z.array(z.string()).describe('Why the verdict is no-go or inconclusive'),
+          proved: z.array(z.string()).default([]).describe('What the evidence shows'),
+          notChecked: z
+            .array(gapSchema)
+            .default([])
+            .describe('The checks that could not be made for the verdict, each with the reason'),
+          notes: z
+            .array(z.string())
+            .default([])
+            .describe('Problems that appeared with the change, but do not affect the verdict'),
+          advice: z.array(z.string()).default([]).describe('What to do about a no-go'),
+          checklist: z.array(
+            z.object({
+              id: z
+                .string()
+                .optional()
+                .describe('Identifies the check; can be missing in files of earlier versions'),
+              title: z.string().overwrite(renameLabel),
+              passed: z.boolean().nullable(),
+              finding: z.string(),
+            }),
+          ),
+        })
+        .optional()
+        .describe(
+          'The verdict of "watch" or "upgrade". It determines the outcome of the run. Other commands do not write this field',
+        ),
+      healed,
+      harness: z.object({
+        ...remarks.shape,
+        stalls: stallList,
+        processors: processorLoad,
+        noiseBeforeFault: z
+          .array(window)
+          .describe(
+            'Outages that occurred before the first fault, while the test machine was overloaded. These outages make the run inconclusive',
+          ),
+        version: z.string().describe('Version of kafka-chaos'),
+        node: z.string().describe('Version of Node.js'),
+        rules: z
+          .int()
+          .optional()
+          .describe('Version of the rules that judged the run; missing for the first version'),
+      }),
+    })
+    .describe('The result of one run of kafka-chaos');
+
+type AddedSchemas = { [Name in keyof AddedResults]-?: z.ZodType<AddedResults[Name]> };
+
+export const getRunSchema = once(() => createRunSchema(listFeatureSchemas() as AddedSchemas));
 
 /** The content of run.json. docs/reference/metrics.md lists its metrics. */
-export type Run = z.infer<typeof runSchema>;
+export type Run = z.infer<ReturnType<typeof getRunSchema>>;
 export type JudgedExpectation = Run['expectations'][number];
 
 /** @throws ZodError if the run does not match the schema, which is a bug */
 export function serializeRun(run: Run): string {
-  return `${JSON.stringify(addEarlierRunFields(runSchema.parse(run)), null, 2)}\n`;
+  return `${JSON.stringify(addEarlierRunFields(getRunSchema().parse(run)), null, 2)}\n`;
 }

@@ -6,7 +6,7 @@ import { storedModes } from '../../model/cluster/mode.ts';
 import type { Measure } from '../numbers/measures.ts';
 import { patchedFile, unpatchedPart } from './patch.ts';
 import { assessmentSchema } from './risks.ts';
-import { type Run, runSchema } from './run-json.ts';
+import { getRunSchema, type Run } from './run-json.ts';
 import type { Timeline } from './timeline-json.ts';
 
 export const suiteSchemaVersion = 'kafka-chaos/suite/5';
@@ -46,7 +46,7 @@ const listedRun = plannedRun.extend({
   /** It has no result, because the suite was interrupted. */
   isInterrupted: z.boolean().optional(),
   /** The run itself, if the suite is packed into one file and has no folders. */
-  run: z.preprocess(translate, runSchema).optional(),
+  run: z.preprocess(translate, z.lazy(getRunSchema)).optional(),
 });
 
 /** What a sweep measures by default. */

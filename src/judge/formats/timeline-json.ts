@@ -1,8 +1,9 @@
 /** The format of `timeline.json`. Times are milliseconds since the run began. */
+
+import type { AddedTimelines } from '../../base/extension-types.ts';
 import type { OperationOutcome, PhaseName } from '../../model/history/entry.ts';
 import type { EventItem } from '../../model/history/measures/run-events.ts';
 import type { Stall } from '../../model/history/measures/stalls.ts';
-import type { FeatureTimelines } from '../extensions/installed.ts';
 
 export const timelineVersion = 'kafka-chaos/timeline/2';
 
@@ -54,7 +55,7 @@ export interface MetricOverTime {
   values: { atMs: number; value: number | null }[];
 }
 
-export interface Timeline extends FeatureTimelines {
+export interface Timeline extends AddedTimelines {
   schema: typeof timelineVersion;
   durationMs: number;
   phases: { name: PhaseName; fromMs: number; toMs: number }[];

@@ -1,14 +1,15 @@
+import type { AddedResults } from '../../base/extension-types.ts';
 import { formatSettings } from '../../model/cluster/settings.ts';
 import type { Workload } from '../extensions/context.ts';
-import { allFeatures, type FeatureResults } from '../extensions/installed.ts';
+import { listFeatures } from '../extensions/installed.ts';
 import type { Run } from '../formats/run-json.ts';
 
 /**
  * What a run used besides the cluster and the probe, by name. Runs that differ in it are not repeats of each
  * other. All runs have the same names.
  */
-export function getIdentity(run: FeatureResults & { workload: Workload }): Record<string, string> {
-  const entries = allFeatures.flatMap(([name, { identity }]) =>
+export function getIdentity(run: AddedResults & { workload: Workload }): Record<string, string> {
+  const entries = listFeatures().flatMap(([name, { identity }]) =>
     Object.entries(identity?.(run[name], run.workload) ?? {}),
   );
   return Object.fromEntries(entries.map(([name, value]) => [name, value || unused]));

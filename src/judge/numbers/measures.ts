@@ -5,13 +5,13 @@
 
 import { z } from 'zod';
 import { docsPath } from '../../base/installation.ts';
-import { memoize } from '../../base/memoize.ts';
+import { memoize, once } from '../../base/memoize.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { isOngoing } from '../../model/history/measures/outages.ts';
 import { merge, nsPerMs, type Span, toSpan } from '../../model/history/measures/time.ts';
 import { type NumberPath, type Traits, traits } from '../../model/history/measures/traits.ts';
 import { type Availability, sumOutages, type Window } from '../../model/history/measures/windows.ts';
-import { type Run, runSchema } from '../formats/run-json.ts';
+import { getRunSchema, type Run } from '../formats/run-json.ts';
 import { explainUnknownError, includesMeasure, parseErrorMeasure } from './error-measures.ts';
 import {
   boundTopicOutage,
@@ -109,12 +109,12 @@ interface MeasureInfo extends Traits {
 }
 
 /** All measures, in the order of run.json. */
-export const measures: readonly MeasureInfo[] = [
-  ...Object.entries(runSchema.shape).flatMap(([name, field]) =>
+export const listMeasures = once((): readonly MeasureInfo[] => [
+  ...Object.entries(getRunSchema().shape).flatMap(([name, field]) =>
     (settings as readonly string[]).includes(name) ? [] : listNumbers(field, name),
   ),
   ...Object.entries(computed).map(([path, { compute: _, ...declared }]) => ({ path, ...declared })),
-];
+]);
 
 /** @param outer what the schemas around this one declare, which overrides its own traits */
 function listNumbers(schema: z.core.$ZodType, path: string, outer?: MeasureInfo): MeasureInfo[] {
@@ -128,9 +128,11 @@ function listNumbers(schema: z.core.$ZodType, path: string, outer?: MeasureInfo)
   return schema instanceof z.ZodNumber ? [info] : [];
 }
 
-const measuresByPart = Map.groupBy(
-  measures.map((info) => ({ info, keys: info.path.split('.') })),
-  ({ keys }) => keys[0],
+const groupMeasuresByPart = once(() =>
+  Map.groupBy(
+    listMeasures().map((info) => ({ info, keys: info.path.split('.') })),
+    ({ keys }) => keys[0],
+  ),
 );
 
 const splitPath = memoize((path): readonly string[] => {
@@ -141,7 +143,7 @@ const splitPath = memoize((path): readonly string[] => {
 const findMeasure = memoize((measure): MeasureInfo | undefined => {
   const wanted = splitPath(measure);
   const isWanted = (key: string, i: number) => (key === 'NAME' ? wanted[i] !== '' : key === wanted[i]);
-  const candidates = measuresByPart.get(wanted[0]) ?? [];
+  const candidates = groupMeasuresByPart().get(wanted[0]) ?? [];
   return candidates.find(({ keys }) => keys.length === wanted.length && keys.every(isWanted))?.info;
 });
 
@@ -154,12 +156,12 @@ const isTotal = (measure: Measure): boolean => getTraits(measure).outages === 't
 /** Returns a sentence with similar measures if there is no measure, or no error, of this name. */
 export function explainUnknownMeasure(text: string): string | undefined {
   if (findMeasure(text) !== undefined) return explainUnknownError(text);
-  const paths = measures.map(({ path }) => path);
+  const paths = listMeasures().map(({ path }) => path);
   return `there is no metric "${text}"; ${suggestNames(text, paths) || `${docsPath('reference/metrics.md')} lists all metrics`}`;
 }
 
 const listNames = (run: MeasuredRun): Measure[] =>
-  measures.flatMap(({ path }) => insertNames(run, path) as Measure[]);
+  listMeasures().flatMap(({ path }) => insertNames(run, path) as Measure[]);
 
 /** Lists every measure that the run has a value of. Each spelling of an error has only its own count. */
 export function listValues(run: MeasuredRun): { measure: Measure; value: number }[] {

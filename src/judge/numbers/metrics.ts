@@ -1,8 +1,8 @@
 /** Metrics: the measures by which runs are compared. For all of them, less is better. */
 
-import { isIdempotent } from '../../features/clients/index.ts';
 import type { MetricMeaning } from '../extensions/feature.ts';
 import { askFeatures, splitMeasure } from '../extensions/installed.ts';
+import { isIdempotent } from './clients.ts';
 import { guarantees } from './guarantees.ts';
 import type { Measure, MeasuredRun } from './measures.ts';
 import { isDuration } from './measures.ts';

@@ -8,7 +8,7 @@ import { defineEarlierRunFields } from '../../base/compatibility/library.ts';
 import { UsageError } from '../../base/errors.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import { runFolder } from '../formats/run-folder.ts';
-import { type Run, runSchema, runSchemaVersion } from '../formats/run-json.ts';
+import { getRunSchema, type Run, runSchemaVersion } from '../formats/run-json.ts';
 import {
   listResults,
   type Result,
@@ -139,7 +139,7 @@ function readSingleRuns(folder: string, paths: readonly string[]): Results {
 }
 
 export function readRunFile(folder: string): Run {
-  const run = readStored(join(folder, 'run.json'), runSchema, runSchemaVersion);
+  const run = readStored(join(folder, 'run.json'), getRunSchema(), runSchemaVersion);
   const effectiveConfig = shareSettings(run.cluster.effectiveConfig);
   return decideEarlierUpgrade(folder, { ...run, cluster: { ...run.cluster, effectiveConfig } });
 }

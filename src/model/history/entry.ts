@@ -1,5 +1,6 @@
 /** The entries of a history: operations of clients, and events. Times are nanoseconds since the run began. */
 
+import type { AddedEvents } from '../../base/extension-types.ts';
 import type { Gap } from '../../base/gap.ts';
 import type { BudgetUsage } from '../cluster/budget.ts';
 import type { MigrationPhase } from '../cluster/migration.ts';
@@ -62,10 +63,6 @@ export interface Operation {
 export type Event = { type: 'event'; timeNs: number } & EventBody;
 export type EventOf<Kind extends Event['kind']> = Extract<Event, { kind: Kind }>;
 export type BodyOf<Kind extends Event['kind']> = Extract<EventBody, { kind: Kind }>;
-
-/** Each feature adds its events to this interface, so that the history need not import any feature. */
-// biome-ignore lint/suspicious/noEmptyInterface: only an interface can be extended from another module
-export interface FeatureEvents {}
 
 export type EventBody =
   /**
@@ -311,7 +308,7 @@ export type EventBody =
   | { kind: 'heap'; node: string; liveBytes: number }
   /** A sample of a ZooKeeper ensemble: writes in its epoch, and processor time since the servers started. */
   | { kind: 'ensemble'; epoch: number; writes: number; processorMs: number }
-  | FeatureEvents[keyof FeatureEvents]
+  | AddedEvents[keyof AddedEvents]
   /** This program could not run, or its relay did not respond. The time does not count against Kafka. */
   | { kind: 'harness-stall'; fromNs: number; toNs: number; ofRelay?: true }
   /** A wall clock stepped between two readings. The times in the history are already corrected. */

@@ -1,10 +1,10 @@
 /** Checks that a line of a history is a complete entry, so that measures need no checks of their own. */
+import type { AddedEvents } from '../../base/extension-types.ts';
 import {
   actionNames,
   brokerEvents,
   changeEndings,
   type EventBody,
-  type FeatureEvents,
   findingStates,
   operationKinds,
   outcomes,
@@ -35,7 +35,7 @@ const operationFields: Fields = {
 /** The fields that each kind of event must have. */
 export type EventFields<Body extends { kind: string } = { kind: string }> = Record<Body['kind'], Fields>;
 
-const eventFields: EventFields<Exclude<EventBody, FeatureEvents[keyof FeatureEvents]>> = {
+const eventFields: EventFields<Exclude<EventBody, AddedEvents[keyof AddedEvents]>> = {
   phase: { name: phaseNames },
   'links-damaged': { links: 'array' },
   'fault-injected': { fault: 'string', nodes: 'array', links: 'array', evidence: 'object' },

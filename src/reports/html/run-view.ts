@@ -1,7 +1,8 @@
 /** What the page shows of features and units. It is prepared here, so that the page needs no schemas. */
 
+import type { AddedResults, AddedTimelines } from '../../base/extension-types.ts';
 import { allParties } from '../../judge/extensions/feature.ts';
-import { allFeatures, askFeatures, type FeatureResults } from '../../judge/extensions/installed.ts';
+import { askFeatures, listFeatures } from '../../judge/extensions/installed.ts';
 import type { Answer, Drawing } from '../../judge/extensions/view.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { formatBound, formatMeasure } from '../../judge/numbers/format-measure.ts';
@@ -66,9 +67,11 @@ export function viewRun(run: Run, causes: readonly WordedCause[] = []): RunView 
 export type DrawnTimeline = Timeline & { drawings?: Drawing[] };
 
 /** Replaces the data of the features by their drawings. */
-export function drawFeatures(run: FeatureResults, timeline: Timeline): DrawnTimeline {
-  const drawings = askFeatures(run, ({ draw }, result, name) => draw?.(result, timeline[name]));
+export function drawFeatures(run: AddedResults, timeline: Timeline): DrawnTimeline {
+  const drawings = askFeatures(run, ({ draw }, result, name) =>
+    draw?.(result, timeline[name as keyof AddedTimelines]),
+  );
   const drawn: DrawnTimeline = { ...timeline, ...(drawings.length > 0 && { drawings }) };
-  for (const [name] of allFeatures) delete drawn[name];
+  for (const [name] of listFeatures()) delete drawn[name as keyof AddedTimelines];
   return drawn;
 }

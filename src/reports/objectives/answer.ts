@@ -1,7 +1,7 @@
 /** The diagnosis of a night in words. The terminal, summary.md, report.html and junit.xml lay it out. */
 
 import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
-import { hidesDuplicates } from '../../features/service/results.ts';
+import { hidesDuplicates } from '../../features/service/result-kinds.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { type Diagnosis, diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { findForcedOutage } from '../../judge/diagnosis/party-outage.ts';

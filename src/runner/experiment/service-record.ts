@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { shortenText } from '../../base/text/words.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
-import { isTotal } from '../../features/service/results.ts';
+import { isTotal } from '../../features/service/result-kinds.ts';
 import {
   createRecordFormat,
   functionNames,

@@ -1,7 +1,7 @@
 /** The kind of results that a service has, and what that kind needs of its other fields. */
 import { UsageError } from '../../base/errors.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
-import { isPerKey, type Results } from '../../features/service/results.ts';
+import { isPerKey, type Results } from '../../features/service/result-kinds.ts';
 import { listSinks, type OutputOptions } from '../../features/service/run/outputs.ts';
 import type { RecordFunctions } from '../../features/service/run/records.ts';
 

@@ -12,7 +12,7 @@ import {
   isTotal,
   type Results,
   resultsPattern,
-} from '../../features/service/results.ts';
+} from '../../features/service/result-kinds.ts';
 import { builtInServiceNames, findBuiltInService } from '../../features/service/run/built-in/index.ts';
 import { maxRate } from '../../features/service/run/inputs.ts';
 import { findNumericKey } from '../../features/service/run/keys.ts';

@@ -1,8 +1,8 @@
 /** The clients that use the cluster during a run, as an experiment describes them. */
 
 import { z } from 'zod';
+import type { AddedWorkloads } from '../../base/extension-types.ts';
 import { loadSchema } from '../../features/load/run/options.ts';
-import { mirrorSchema } from '../../features/mirror/run/options.ts';
 import { findIgnoredSettings, type IgnoredSettings } from '../../kafka/clients/ignored-settings.ts';
 import { type ClientChoice, findLibrary, libraryNames } from '../../kafka/clients/index.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
@@ -60,7 +60,8 @@ export const countProbedPartitions = (partitions: number, topology?: Topology): 
 /** Of the producer that `transactions` starts. It also identifies the transaction coordinator. */
 export const transactionalId = 'kafka-chaos';
 
-export const workloadSchema = z.strictObject({
+/** `installRun` adds the fields of an extension. */
+export const workloadFields = {
   /**
    * How often the probe sends to each partition. By default, the warm-up finds the shortest interval (at
    * least 20 ms) at which the cluster answers in time.
@@ -127,8 +128,6 @@ export const workloadSchema = z.strictObject({
   service: serviceSchema.optional(),
   /** Producers and consumers that keep the cluster busy (docs/guides/load.md). */
   load: loadSchema.optional(),
-  /** A standby cluster, to which MirrorMaker 2 copies a topic (docs/guides/regions.md). */
-  mirror: mirrorSchema.optional(),
   /**
    * The workload of the essentials. To save CPU time, zones get no probes of their own, and the clients and
    * the service send less. All groups have the same coordinator.
@@ -141,7 +140,11 @@ export const workloadSchema = z.strictObject({
   requestLog: z.boolean().optional(),
   /** Isolation level of the consumer and of the final read. */
   isolation: z.enum(['committed', 'uncommitted']).default('committed'),
-});
+};
+
+export const workloadSchema = z.lazy(() =>
+  z.strictObject(workloadFields as typeof workloadFields & Omit<AddedWorkloads, never>),
+);
 export type Workload = z.output<typeof workloadSchema>;
 
 export const lightRates = { intervalMs: 400, inputsPerSecond: 20 };

@@ -6,7 +6,6 @@
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { javaProgram } from '../../drivers/java/java-program.ts';
-import { type ApplicationOptions, startReader, startWriter } from '../../features/clients/run/application.ts';
 import { describeIgnored } from '../../kafka/clients/ignored-settings.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import { librdkafka } from '../../kafka/clients/librdkafka.ts';
@@ -19,6 +18,7 @@ import {
   mergeClientSettings,
 } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
+import { type ApplicationOptions, startReader, startWriter } from './application.ts';
 import { asReader, asWriter, type ParticipantKind } from './participant.ts';
 import { trackServed } from './served.ts';
 import { describeTarget, listPartitions, onTheWire } from './targets.ts';

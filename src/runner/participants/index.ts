@@ -7,29 +7,19 @@ import type { WrittenExpectation } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { adminProbe } from './admin-probe.ts';
 import { clientLibraries } from './client-libraries.ts';
-import { load } from './load.ts';
-import { mirror } from './mirror.ts';
-import { monitoring } from './monitoring.ts';
 import { newClients } from './new-clients.ts';
 import type { Declaration, ParticipantKind } from './participant.ts';
-import { service } from './service.ts';
-import { serviceHealth } from './service-health.ts';
 
 import { transactions } from './transactions.ts';
 import { zoneProbes } from './zone-probes.ts';
 
 /** They start in this order, and are disposed in the reverse order. */
-export const participantKinds: readonly ParticipantKind[] = [
-  mirror,
-  load,
-  service,
-  monitoring,
+export const participantKinds: ParticipantKind[] = [
   clientLibraries,
   zoneProbes,
   transactions,
   adminProbe,
   newClients,
-  serviceHealth,
 ];
 
 export const listDeclarations = (experiment: Experiment): Declaration[] =>

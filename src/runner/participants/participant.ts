@@ -1,4 +1,5 @@
 /** The life cycle of everything that takes part in a run. The numbers are those of the steps in run.ts. */
+import type { AddedControls } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
@@ -27,6 +28,8 @@ export interface ParticipantKind<Prepared = unknown> {
    * @throws UsageError if it cannot run
    */
   inspect?(experiments: readonly Experiment[], signal: AbortSignal): Promise<string[]>;
+  /** Lower numbers start earlier, and are disposed later. The participants of the engine have 0. */
+  order?: number;
   /** By default it starts when the probe and the entries before it are running. */
   starts?: 'before-probe' | 'beside-probe';
   /** Before 1: does what takes long or can fail, so that no cluster boots in vain. */
@@ -76,7 +79,10 @@ export interface Participant extends AsyncDisposable {
   /** 5: returns when the first fault may begin. */
   prepareForFault?(): Promise<void>;
   /** 6: how faults and steps can reach it. */
-  controls?: Pick<FaultContext, 'consumerGate' | 'service' | 'listServiceTopics' | 'load' | 'mirror'>;
+  controls?: Pick<
+    FaultContext,
+    'consumerGate' | 'service' | 'listServiceTopics' | 'load' | 'mirror' | keyof AddedControls
+  >;
   /** 6: stops or resumes its writes, and keeps its connections. */
   setIdle?(isIdle: boolean): void;
   /** 7: the run waits up to a minute until this is true for all participants. */

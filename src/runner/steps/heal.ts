@@ -8,7 +8,7 @@ export const heal = defineStep({
   schema: z.strictObject({
     do: z.literal('heal'),
     only: z
-      .enum(faults.map(({ kind }) => kind))
+      .lazy(() => z.enum(faults.map(({ kind }) => kind)))
       .optional()
       .describe('the name of a fault, such as kill'),
   }),

@@ -12,7 +12,6 @@ export { command } from './command.ts';
 export { compareInventory } from './compare-inventory.ts';
 export { createTopics } from './create-topics.ts';
 export { endSession } from './end-session.ts';
-export { failOver } from './fail-over.ts';
 export { finalize } from './finalize.ts';
 export { heal } from './heal.ts';
 export { idleProducers } from './idle-producers.ts';

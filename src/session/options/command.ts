@@ -55,7 +55,9 @@ export interface CommandDefinition {
   ignoresProject?(request: object): boolean;
   /** Whether it heals attached clusters itself, which killed processes have left broken. */
   repairs?: boolean;
-  /** Whether it must not lose time by cleaning up after killed processes. */
+  /** Whether it only reads results, and so does not wait for the code that plans and executes runs. */
+  readsResults?: boolean;
+  /** Whether it must not lose time by loading extensions, or by cleaning up after killed processes. */
   isQuick?: boolean;
 }
 

@@ -23,6 +23,7 @@ import {
   withApplications,
   workloadSchema,
 } from '../../runner/experiment/workload.ts';
+import { sessionExtensions } from '../installed.ts';
 import type { TeamClients } from './client-config.ts';
 import { readTeamClients } from './client-config.ts';
 import { readLoadFlags } from './load.ts';
@@ -107,7 +108,9 @@ export async function readWorkloadFlags(
         ),
       },
     });
-  const addWorkload = (experiment: Experiment): Experiment => fitToService(addClients(experiment));
+  const changes = await Array.fromAsync(sessionExtensions, ({ readFlags }) => readFlags?.(flags, say));
+  const addWorkload = (experiment: Experiment): Experiment =>
+    fitToService(changes.reduce((changed, change) => change?.(changed) ?? changed, addClients(experiment)));
   return { addWorkload, clients: applications.map((each) => each.client), notChecked };
 }
 

@@ -16,7 +16,6 @@ import { prepareEnvironment } from '../../../src/drivers/docker/environment.ts';
 import { readDocumentedSettings, readJavaOutput } from '../../../src/drivers/docker/image-facts.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
 import { ask, socketPath } from '../../../src/entry/library/background.ts';
-import { startWriter } from '../../../src/features/clients/run/application.ts';
 import { startHealthCheck } from '../../../src/features/service/run/health-check.ts';
 import { runExperiments } from '../../../src/index.ts';
 import { writeExperiment } from '../../../src/jobs/explore/finding-files.ts';
@@ -26,6 +25,7 @@ import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import { type ExperimentInput, parseExperiment } from '../../../src/runner/experiment/experiment.ts';
+import { startWriter } from '../../../src/runner/participants/application.ts';
 import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
 import { read as readClientConfig } from '../../kafka/access/scene.ts';
 import { passTime, type Stage, stageRun } from '../../runner/staged-run.ts';
@@ -315,7 +315,7 @@ test('the files of an upgrade have no secret', async () => {
 test('the command and the output of a --client program show no secret', async () => {
   simulateCluster();
   const actual = await vi.importActual<{ startWriter: typeof startWriter }>(
-    '../../../src/features/clients/run/application.ts',
+    '../../../src/runner/participants/application.ts',
   );
   vi.mocked(startWriter).mockImplementation(actual.startWriter);
   vi.useRealTimers();

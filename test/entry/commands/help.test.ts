@@ -38,8 +38,8 @@ test('the help lists each command once, and the main commands first', async () =
 test('the help of "run" lists each option once, and the common options first', async () => {
   const { printed } = await execute('run', '--help');
   const listed = printed.match(/(?<=^ {2})--[a-z-]+/gm)!;
-  const common = Object.keys(commands.run.commonOptions).map((name) => nameOnCommandLine(name));
-  const all = listOptions(commands.run.options).map(([name, option]) => nameOnCommandLine(name, option));
+  const common = Object.keys(commands.run!.commonOptions!).map((name) => nameOnCommandLine(name));
+  const all = listOptions(commands.run!.options!).map(([name, option]) => nameOnCommandLine(name, option));
   expect(listed.slice(0, common.length)).toEqual(common);
   expect(listed.toSorted()).toEqual([...all, '--config', '--no-config'].sort());
 });

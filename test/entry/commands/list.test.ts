@@ -78,7 +78,7 @@ test('lists the suites with their sizes', async () => {
 });
 
 test('the help names every list', () => {
-  const help = commands.list.arguments['[words...]'];
+  const help = commands.list!.arguments!['[words...]']!;
   expect(listNames.filter((name) => !help.includes(name))).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findRequestTimeouts } from '../../../src/runner/participants/load.ts';
+import { findRequestTimeouts } from '../../../src/features/load/run/participant.ts';
 
 test.each([
   ['java', {}, 30_000],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listCauses, spellChanges } from '../../../src/features/mirror/explain.ts';
-import { mirror as feature } from '../../../src/features/mirror/index.ts';
 import { measureMirror } from '../../../src/features/mirror/measure/index.ts';
+import { mirror as feature } from '../../../src/features/mirror/results.ts';
 import { range, writeMirror } from './mirror-history.ts';
 
 /** 90 records are written, and 60 copied. The lagging group has processed 30. */

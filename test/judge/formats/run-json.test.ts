@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { type Run, runSchema, serializeRun } from '../../../src/judge/formats/run-json.ts';
+import { getRunSchema, type Run, serializeRun } from '../../../src/judge/formats/run-json.ts';
 import { measureHistory } from '../../../src/judge/numbers/measure-history.ts';
 import { healed, injected, inTime, phase, steady } from '../../model/history/literals.ts';
 
@@ -60,7 +60,7 @@ interface JsonSchema {
 
 /** Creates the text of docs/run.schema.json. It allows unknown fields, which later versions may add. */
 function serializeRunSchema(): string {
-  const schema = z.toJSONSchema(runSchema, { io: 'input', target: 'draft-2020-12' });
+  const schema = z.toJSONSchema(getRunSchema(), { io: 'input', target: 'draft-2020-12' });
   return `${JSON.stringify({ ...schema, title: 'kafka-chaos run.json' }, null, 2)}\n`;
 }
 
@@ -95,13 +95,13 @@ describe('run.json', () => {
 
   it('is the same after writing and reading', async () => {
     const written = await run();
-    expect(runSchema.parse(JSON.parse(serializeRun(written)))).toEqual(written);
+    expect(getRunSchema().parse(JSON.parse(serializeRun(written)))).toEqual(written);
   });
 
   it('is readable without newer measures, which are unknown then', async () => {
     const { heap: _, trials, replication, ...others } = await run();
     const { isrShrinks, ...older } = replication;
-    expect(runSchema.parse({ ...others, replication: older })).toMatchObject({
+    expect(getRunSchema().parse({ ...others, replication: older })).toMatchObject({
       heap: null,
       trials: null,
       replication: { isrShrinks: null },

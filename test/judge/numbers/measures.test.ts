@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { escapeMarkdown } from '../../../src/base/text/markup.ts';
-import { explainUnknownMeasure, listValues, measures } from '../../../src/judge/numbers/measures.ts';
+import { explainUnknownMeasure, listMeasures, listValues } from '../../../src/judge/numbers/measures.ts';
 import { literalRun } from '../literal-results.ts';
 
 const page = new URL('../../../docs/reference/metrics.md', import.meta.url);
@@ -12,7 +12,7 @@ const page = new URL('../../../docs/reference/metrics.md', import.meta.url);
  */
 function describeMeasures(): string {
   const groups = Map.groupBy(
-    measures.map(({ path, description }) => {
+    listMeasures().map(({ path, description }) => {
       const [, part = '', name = path] = /^(.+)\.(\w+)$/.exec(path) ?? [];
       return {
         path,

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { getUse } from '../../../src/entry/commands/definitions/index.ts';
 import { judge as judgeSchedule } from '../../../src/jobs/explore/judge.ts';
-import { allFeatures, splitMeasure } from '../../../src/judge/extensions/installed.ts';
+import { listFeatures, splitMeasure } from '../../../src/judge/extensions/installed.ts';
 import type { Objectives } from '../../../src/judge/formats/objectives.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { guarantees } from '../../../src/judge/numbers/guarantees.ts';
@@ -134,7 +134,7 @@ const accept = (what: Partial<Objectives['accepted'][number]>) => ({
 
 test('the sound run has every feature with metrics, and passes', () => {
   const parts = listMetrics(sound).map(({ measure }) => splitMeasure(measure).part);
-  for (const [name, { metrics }] of allFeatures) if (metrics) expect(parts).toContain(name);
+  for (const [name, { metrics }] of listFeatures()) if (metrics) expect(parts).toContain(name);
   expectEverywhere('passed', sound);
   expectEverywhere('passed', switched);
 });

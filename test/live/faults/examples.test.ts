@@ -4,7 +4,7 @@ import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runSchema } from '../../../src/judge/formats/run-json.ts';
+import { getRunSchema } from '../../../src/judge/formats/run-json.ts';
 import { execute, resultsFolder } from '../program.ts';
 
 const examples = mkdtempSync(join(tmpdir(), 'kafka-chaos-examples-'));
@@ -33,7 +33,7 @@ async function run(experiment: string, ...args: string[]) {
   ]);
   expect([0, 1], stderr + stdout).toContain(status);
   const [path] = globSync(join(out, '**/run.json'));
-  return runSchema.parse(JSON.parse(readFileSync(path!, 'utf8')));
+  return getRunSchema().parse(JSON.parse(readFileSync(path!, 'utf8')));
 }
 
 test('the log of each library names the timeout that delayed it', async () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { stringify } from 'yaml';
 import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
-import { runSchema } from '../../../src/judge/formats/run-json.ts';
+import { getRunSchema } from '../../../src/judge/formats/run-json.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { servicesFolder } from './install.ts';
 
@@ -22,7 +22,7 @@ export async function runService(
   console.log(stdout);
   expect(status, stderr).toBe(0);
   const runs = globSync(join(out, '**/run.json')).map((path) =>
-    runSchema.parse(JSON.parse(readFileSync(path, 'utf8'))),
+    getRunSchema().parse(JSON.parse(readFileSync(path, 'utf8'))),
   );
   return runs.find(({ outcome }) => outcome === 'passed')!.service!;
 }

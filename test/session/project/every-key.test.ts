@@ -109,9 +109,9 @@ const byType: Record<string, unknown> = {
   '<image>': 'ours:3.9.2',
 };
 
-const keys = [...listKeys(commands.run).keys(), ...ownKeys];
+const keys = [...listKeys(commands.run!).keys(), ...ownKeys];
 const findSample = (key: string) =>
-  samples[key] ?? [byType[listKeys(commands.run).get(key)?.option.takes ?? 'switch']];
+  samples[key] ?? [byType[listKeys(commands.run!).get(key)?.option.takes ?? 'switch']];
 
 /** They act only while runs are executed, so it is enough here that the command receives them. */
 const whileRunning = ['parallel', 'no-retry', 'keep', 'clusters', 'alerts', 'verbose', 'json'];

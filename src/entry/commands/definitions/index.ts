@@ -1,22 +1,44 @@
 /** All commands as data. `load-command.ts` has what they do. */
 
+import type { AddedCommand } from '../../../session/extension.ts';
 import type { CommandDefinition, RequestOf, Terminal } from '../../../session/options/command.ts';
 import type { CommandUse } from '../../../session/options/setup-use.ts';
+import { extensions } from '../../extensions.ts';
 import { clusterCommands } from './clusters.ts';
 import { experimentCommands } from './experiments.ts';
 import { initCommands } from './init.ts';
 import { resultCommands } from './results.ts';
 import { watchCommands } from './watch.ts';
 
-export const commands = {
+const ownCommands = {
   ...initCommands,
   ...experimentCommands,
   ...watchCommands,
   ...resultCommands,
   ...clusterCommands,
 };
-export type CommandName = keyof typeof commands;
-export type Request<Name extends CommandName> = RequestOf<(typeof commands)[Name]>;
+export type CommandName = keyof typeof ownCommands;
+export type Request<Name extends CommandName> = RequestOf<(typeof ownCommands)[Name]>;
+
+export const addedCommands: Readonly<Record<string, AddedCommand>> = Object.assign(
+  {},
+  ...extensions.map(({ commands }) => commands),
+);
+
+/** All commands by name, each with the options that extensions add to it. */
+export const commands: Readonly<Record<string, CommandDefinition>> = Object.fromEntries(
+  [
+    ...Object.entries(ownCommands),
+    ...Object.entries(addedCommands).map(([name, { definition }]) => [name, definition] as const),
+  ].map(([name, definition]) => [name, addOptions(name, definition)]),
+);
+
+function addOptions(name: string, definition: CommandDefinition): CommandDefinition {
+  const { 'Output:': output, ...own } = definition.options ?? {};
+  const added = extensions.map(({ options }) => options?.[name]);
+  return { ...definition, options: Object.assign(own, ...added, output && { 'Output:': output }) };
+}
+
 /** What a command does. @returns the exit status */
 export type Command<Name extends CommandName> = (
   request: Request<Name>,
@@ -24,15 +46,15 @@ export type Command<Name extends CommandName> = (
 ) => Promise<number>;
 
 /** What a command takes from the team's setup. */
-export const getUse = (name: CommandName): CommandUse => ({
+export const getUse = (name: string): CommandUse => ({
   name,
-  ...((commands[name] as CommandDefinition).setup ?? { system: 'test-cluster' }),
+  ...(commands[name]!.setup ?? { system: 'test-cluster' }),
 });
 
 type Group = Readonly<Record<string, CommandDefinition>>;
 
-const pick = (...names: CommandName[]): Group =>
-  Object.fromEntries(names.map((name) => [name, commands[name]]));
+const pick = (...names: string[]): Group =>
+  Object.fromEntries(names.flatMap((name) => (commands[name] ? [[name, commands[name]]] : [])));
 
 /** By the heading of their group, in the order of the help. */
 export const commandGroups: Readonly<Record<string, Group>> = {

@@ -26,6 +26,7 @@ export const resultCommands = {
     ],
   },
   compare: {
+    readsResults: true,
     summary: 'Compare two results folders, and show what got better or worse.',
     arguments: {
       '<base>': 'folder with the old results, of one night or of several',
@@ -54,6 +55,7 @@ export const resultCommands = {
     ],
   },
   trend: {
+    readsResults: true,
     summary: 'Show how results have changed from one nightly run to the next.',
     arguments: {
       '[experiment]':
@@ -169,6 +171,7 @@ export const resultCommands = {
     ],
   },
   claims: {
+    readsResults: true,
     summary: 'Check common claims about Kafka against measurements.',
     arguments: { '[dir...]': 'folders with results (default: the results that come with kafka-chaos)' },
     options: {
@@ -191,6 +194,7 @@ export const resultCommands = {
     examples: ['claims', 'claims --run --dry-run', 'claims --run --mode kraft --out for-claims'],
   },
   check: {
+    readsResults: true,
     summary: 'Recompute the results of stored runs from their history files.',
     details:
       'It compares the recomputed results with run.json, and exits with status 1 if they differ, and with 2 if a history is missing.',

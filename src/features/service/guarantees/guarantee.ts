@@ -5,7 +5,7 @@ import type { CauseEvidence } from '../causes/evidence.ts';
 import type { Cause } from '../causes/index.ts';
 import type { Guarantee as Delivery, serviceStates } from '../events.ts';
 import type { ServiceProgress } from '../progress/progress.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../result-kinds.ts';
 
 /** The numbers about the records of a service, which the results of all earlier versions have too. */
 export interface RecordCounts {

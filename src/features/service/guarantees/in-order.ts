@@ -1,6 +1,6 @@
 import { pluralize } from '../../../base/text/words.ts';
 import { wereOvertakenAfterRejection } from '../causes/trace-losses.ts';
-import { showsOrder } from '../results.ts';
+import { showsOrder } from '../result-kinds.ts';
 import { broken, held, notChecked, type ServiceGuarantee } from './guarantee.ts';
 
 export const inOrder = {

@@ -2,7 +2,7 @@
 import type { EventOf, Evidence } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import type { Span } from '../../../model/history/measures/time.ts';
-import type { Results } from '../results.ts';
+import type { Results } from '../result-kinds.ts';
 
 interface StoreOutage extends Span {
   /** These services failed instead of the store. */

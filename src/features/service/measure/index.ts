@@ -16,7 +16,7 @@ import {
   ownNumberSchemas,
 } from '../guarantees/index.ts';
 import { buildProgress } from '../progress/progress.ts';
-import { hidesDuplicates, showsOrder } from '../results.ts';
+import { hidesDuplicates, showsOrder } from '../result-kinds.ts';
 import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
 import { measureChain, measuredChain, trackChain } from './chain.ts';
 import { serviceClient, trackClients } from './clients.ts';

@@ -5,7 +5,7 @@
 import type { CauseEvidence } from '../causes/evidence.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
 import { type Requests, sliceNs } from '../measure/wire-history.ts';
-import { isPerKey } from '../results.ts';
+import { isPerKey } from '../result-kinds.ts';
 import {
   findHighest,
   type PartitionProgress,

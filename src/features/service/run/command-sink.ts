@@ -8,7 +8,7 @@ import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Command } from '../command.ts';
-import { isTotal } from '../results.ts';
+import { isTotal } from '../result-kinds.ts';
 import type { LateOutputs } from './late-outputs.ts';
 import { type CommandContext, launchCommand } from './launch-command.ts';
 import { type RecordFormat, toLineRecord } from './records.ts';

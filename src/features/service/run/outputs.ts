@@ -3,7 +3,7 @@
 import { crc32 } from 'node:zlib';
 import type { Access } from '../../../model/cluster/access.ts';
 import { parseCommand } from '../command.ts';
-import { isTotal } from '../results.ts';
+import { isTotal } from '../result-kinds.ts';
 import { commandSink, commitSink, isPartial } from '../sinks.ts';
 import { type CommandScene, openCommandSink } from './command-sink.ts';
 import { type CommitScene, openCommitSink } from './commit-sink.ts';

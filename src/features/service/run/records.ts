@@ -5,7 +5,7 @@ import { isAsyncFunction } from 'node:util/types';
 import { UsageError } from '../../../base/errors.ts';
 import { partitionOfKey } from '../../../kafka/requests/keyed-producer.ts';
 import { findEndpoint, hasInputCommand } from '../endpoint.ts';
-import { isPerKey, isTotal, type Results } from '../results.ts';
+import { isPerKey, isTotal, type Results } from '../result-kinds.ts';
 import { createIds } from './ids.ts';
 import { chooseKeys, encodeNumber, findNumericKey, nameSpareKey } from './keys.ts';
 import { amountBase, createRetiringKeys, getKeySizes, spreadSlot } from './results/retiring-keys.ts';

@@ -5,7 +5,7 @@
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
-import { isTotal } from '../results.ts';
+import { isTotal } from '../result-kinds.ts';
 import { commandSink } from '../sinks.ts';
 import type { ServiceParts } from './parts.ts';
 import { inputsInRow } from './records.ts';

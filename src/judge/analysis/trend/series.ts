@@ -7,7 +7,7 @@ import { maskData } from '../../../base/secrets/mask-data.ts';
 import { placeholder } from '../../../base/secrets/names.ts';
 import type { StoredMode } from '../../../model/cluster/mode.ts';
 import type { Outcome } from '../../../model/history/checkers/checker.ts';
-import { allFeatures } from '../../extensions/installed.ts';
+import { listFeatures } from '../../extensions/installed.ts';
 import { includesMeasure } from '../../numbers/error-measures.ts';
 import { nameIdentityKey, unused } from '../../numbers/identity.ts';
 import { explainUnknownMeasure, getTraits, type Measure } from '../../numbers/measures.ts';
@@ -122,13 +122,15 @@ export async function readLabel(db: DuckDBConnection, measure: Measure): Promise
   return label && renameLabel(label);
 }
 
-const featureSettings = allFeatures.flatMap(([name, { setting }]) => (setting ? name : []));
-const beforeSetting = new RegExp(` (?=(?:[a-z]+:[^\\s=]+|${featureSettings.join('|')})=)`);
+function splitSettings(text: string): string[] {
+  const ofFeatures = listFeatures().flatMap(([name, { setting }]) => (setting ? name : []));
+  return text.split(new RegExp(` (?=(?:[a-z]+:[^\\s=]+|${ofFeatures.join('|')})=)`));
+}
 
 /** Earlier versions stored all values. If such a run was added again with hidden values, it counts once. */
 function maskPoints(points: readonly TrendPoint[]): TrendPoint[] {
   const { set } = maskData({
-    set: points.map(({ settings }) => settings.split(beforeSetting)),
+    set: points.map(({ settings }) => splitSettings(settings)),
   });
   const masked = points.filter(({ settings }) => settings.includes(placeholder));
   const maskedStarts = new Set(masked.map(({ startedAt }) => startedAt.getTime()));

@@ -1,10 +1,10 @@
 /** Whether the user's client libraries and application still work after a planned change. */
 
 import { pluralize } from '../../../base/text/words.ts';
-import { isIdempotent } from '../../../features/clients/index.ts';
 import type { Availability } from '../../../model/history/measures/windows.ts';
 import type { Statement } from '../../extensions/statement.ts';
 import { isKafkajsWanted } from '../../numbers/activities.ts';
+import { isIdempotent } from '../../numbers/clients.ts';
 import type { MeasuredRun } from '../../numbers/measures.ts';
 import { checkRecords } from './cluster.ts';
 import type { Judged } from './objectives.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measureGroup } from '../../../../src/features/clients/measure-group.ts';
+import { measureGroup } from '../../../../src/judge/numbers/measure-group.ts';
 import type { Operation } from '../../../../src/model/history/entry.ts';
 import { createWriteLedger } from '../../../../src/model/history/write-ledger.ts';
 

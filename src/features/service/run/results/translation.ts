@@ -4,7 +4,7 @@
  */
 import { UsageError } from '../../../../base/errors.ts';
 import { formatCount, pluralize } from '../../../../base/text/words.ts';
-import { describeResults, isTotal } from '../../results.ts';
+import { describeResults, isTotal } from '../../result-kinds.ts';
 import type { Input } from '../inputs.ts';
 import type { RecordFormat, ServiceRecord } from '../records.ts';
 import type { Position } from '../sink.ts';

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { type ApplicationOptions, startWriter } from '../../../src/features/clients/run/application.ts';
-import { librdkafka } from '../../../src/kafka/clients/librdkafka.ts';
+import { librdkafka } from '../../../../src/kafka/clients/librdkafka.ts';
+import { type ApplicationOptions, startWriter } from '../../../../src/runner/participants/application.ts';
 
 test('a client gets its settings by the names of its library', async () => {
   const logFolder = mkdtempSync(join(tmpdir(), 'kafka-chaos-application-'));

@@ -3,15 +3,15 @@
  * in a consumer group. It shows what users of the library notice during a fault.
  */
 import { join } from 'node:path';
-import type { ClientLibrary, WriteOptions } from '../../../kafka/clients/library.ts';
-import { toOwnNames } from '../../../kafka/clients/library-settings.ts';
-import { readLoggedWaits } from '../../../kafka/clients/logged-waits.ts';
-import { nameGroup, type RunningGroup, startGroup } from '../../../kafka/workloads/consumer.ts';
-import { openLogFile } from '../../../kafka/workloads/log-file.ts';
-import type { RunningWorkload } from '../../../kafka/workloads/open-loop.ts';
-import { type ProbeOptions, startProbe } from '../../../kafka/workloads/probe.ts';
-import { createEmit, type RunClock } from '../../../model/history/clock.ts';
-import type { Entry } from '../../../model/history/entry.ts';
+import type { ClientLibrary, WriteOptions } from '../../kafka/clients/library.ts';
+import { toOwnNames } from '../../kafka/clients/library-settings.ts';
+import { readLoggedWaits } from '../../kafka/clients/logged-waits.ts';
+import { nameGroup, type RunningGroup, startGroup } from '../../kafka/workloads/consumer.ts';
+import { openLogFile } from '../../kafka/workloads/log-file.ts';
+import type { RunningWorkload } from '../../kafka/workloads/open-loop.ts';
+import { type ProbeOptions, startProbe } from '../../kafka/workloads/probe.ts';
+import { createEmit, type RunClock } from '../../model/history/clock.ts';
+import type { Entry } from '../../model/history/entry.ts';
 
 export interface ApplicationOptions
   extends Omit<

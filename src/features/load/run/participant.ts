@@ -1,20 +1,21 @@
 /** Producers and consumers that keep the cluster busy. */
 
-import { usualTimeoutMs } from '../../features/load/run/leader-client.ts';
-import { startLoad } from '../../features/load/run/load.ts';
-import { describeLoad, expectOfLoad, explainOverCapacity, toShape } from '../../features/load/run/options.ts';
-import { java } from '../../kafka/clients/java.ts';
-import type { ClientRole } from '../../kafka/clients/library.ts';
-import { readTimeouts } from '../../kafka/clients/library-settings.ts';
-import type { Settings } from '../../model/cluster/settings.ts';
-import { findNodes } from '../../model/cluster/topology.ts';
-import type { Experiment } from '../experiment/experiment.ts';
-import { describeTopic } from '../experiment/topic.ts';
-import { listLibraries, mergeClientSettings, type Workload } from '../experiment/workload.ts';
-import { allSteps, listFaultNeeds } from '../method.ts';
-import type { ParticipantKind } from './participant.ts';
+import { java } from '../../../kafka/clients/java.ts';
+import type { ClientRole } from '../../../kafka/clients/library.ts';
+import { readTimeouts } from '../../../kafka/clients/library-settings.ts';
+import type { Settings } from '../../../model/cluster/settings.ts';
+import { findNodes } from '../../../model/cluster/topology.ts';
+import type { Experiment } from '../../../runner/experiment/experiment.ts';
+import { describeTopic } from '../../../runner/experiment/topic.ts';
+import { listLibraries, mergeClientSettings, type Workload } from '../../../runner/experiment/workload.ts';
+import { allSteps, listFaultNeeds } from '../../../runner/method.ts';
+import type { ParticipantKind } from '../../../runner/participants/participant.ts';
+import { usualTimeoutMs } from './leader-client.ts';
+import { startLoad } from './load.ts';
+import { describeLoad, expectOfLoad, explainOverCapacity, toShape } from './options.ts';
 
 export const load: ParticipantKind = {
+  order: -3,
   measures: { part: 'load', addedBy: '--load' },
   declare: ({ workload: { load }, method, expectations }) =>
     load && {

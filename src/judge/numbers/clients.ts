@@ -1,13 +1,13 @@
 /** Client libraries (`--client`): their producers, and their consumer groups. */
 import { z } from 'zod';
 import { pluralize } from '../../base/text/words.ts';
-import type { Workload } from '../../judge/extensions/context.ts';
-import type { Feature } from '../../judge/extensions/feature.ts';
-import { row } from '../../judge/extensions/view.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import { client, measureClient } from '../../model/history/measures/client.ts';
 import { combineNamed } from '../../model/history/measures/fold.ts';
 import { formatOutage } from '../../model/history/measures/outages.ts';
+import type { Workload } from '../extensions/context.ts';
+import type { Feature } from '../extensions/feature.ts';
+import { row } from '../extensions/view.ts';
 import { group, measureGroup } from './measure-group.ts';
 
 type Groups = Record<string, z.output<typeof group>>;
@@ -132,4 +132,11 @@ function describeWait({ silence, ...group }: Groups[string]): string {
     ? `${formatOutage(group)} of it after writes had resumed`
     : 'until writes resumed';
   return `${formatOutage(silence)} (${share})`;
+}
+
+declare module '../../base/extension-types.ts' {
+  interface AddedResults {
+    clients: Record<string, z.output<typeof client>>;
+    groups: Groups;
+  }
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { hasStandby } from '../../model/cluster/topology.ts';
-import { defineStep } from './step.ts';
+import { hasStandby } from '../../../model/cluster/topology.ts';
+import { defineStep } from '../../../runner/steps/step.ts';
 
 export const failOver = defineStep({
   kind: 'fail-over',

@@ -1,8 +1,8 @@
 /** Kills MirrorMaker, like a crash or the loss of its machine: it saves neither its position nor offsets. */
 import { z } from 'zod';
-import { hasStandby } from '../model/cluster/topology.ts';
-import { applyDamage } from './damage.ts';
-import { defineFault } from './fault.ts';
+import { applyDamage } from '../../../faults/damage.ts';
+import { defineFault } from '../../../faults/fault.ts';
+import { hasStandby } from '../../../model/cluster/topology.ts';
 
 export const killMirror = defineFault({
   kind: 'kill-mirror',

@@ -3,16 +3,17 @@
  * metrics at the end.
  */
 
-import { allSettledOrThrow } from '../../base/promises.ts';
-import { pushExporterMetrics } from '../../features/alerts/run/exporter-metrics.ts';
-import { readAlerts } from '../../features/alerts/run/read-alerts.ts';
-import { readMetrics } from '../../features/alerts/run/read-metrics.ts';
-import type { Prometheus } from '../../model/cluster/abilities/prometheus.ts';
-import type { EventBody } from '../../model/history/entry.ts';
-import type { Scene } from '../loop/scene.ts';
-import type { ParticipantKind } from './participant.ts';
+import { allSettledOrThrow } from '../../../base/promises.ts';
+import type { Prometheus } from '../../../model/cluster/abilities/prometheus.ts';
+import type { EventBody } from '../../../model/history/entry.ts';
+import type { Scene } from '../../../runner/loop/scene.ts';
+import type { ParticipantKind } from '../../../runner/participants/participant.ts';
+import { pushExporterMetrics } from './exporter-metrics.ts';
+import { readAlerts } from './read-alerts.ts';
+import { readMetrics } from './read-metrics.ts';
 
 export const monitoring: ParticipantKind = {
+  order: -1,
   starts: 'beside-probe',
   async start(scene, join) {
     const { cluster, admin, topic, group } = scene;

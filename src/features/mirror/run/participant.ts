@@ -1,20 +1,21 @@
 /** A standby cluster, MirrorMaker 2, and the clients of a mirrored topic. */
 
-import { UsageError } from '../../base/errors.ts';
-import { findMirrorMaker } from '../../drivers/java/java-program.ts';
-import type { OffsetReset } from '../../features/mirror/model.ts';
-import { conclude, failOver, waitForCopy } from '../../features/mirror/run/endings.ts';
-import { describeMirror } from '../../features/mirror/run/options.ts';
-import { mergeMirrorSettings } from '../../features/mirror/run/properties.ts';
-import { startRegions } from '../../features/mirror/run/regions.ts';
-import type { BuiltProgram } from '../../model/cluster/built-program.ts';
-import type { Experiment } from '../experiment/experiment.ts';
-import { describeTopic } from '../experiment/topic.ts';
-import { mergeClientSettings } from '../experiment/workload.ts';
-import type { Scene } from '../loop/scene.ts';
-import type { ParticipantKind } from './participant.ts';
+import { UsageError } from '../../../base/errors.ts';
+import { findMirrorMaker } from '../../../drivers/java/java-program.ts';
+import type { BuiltProgram } from '../../../model/cluster/built-program.ts';
+import type { Experiment } from '../../../runner/experiment/experiment.ts';
+import { describeTopic } from '../../../runner/experiment/topic.ts';
+import { mergeClientSettings } from '../../../runner/experiment/workload.ts';
+import type { Scene } from '../../../runner/loop/scene.ts';
+import type { ParticipantKind } from '../../../runner/participants/participant.ts';
+import type { OffsetReset } from '../model.ts';
+import { conclude, failOver, waitForCopy } from './endings.ts';
+import { describeMirror } from './options.ts';
+import { mergeMirrorSettings } from './properties.ts';
+import { startRegions } from './regions.ts';
 
 export const mirror: ParticipantKind<BuiltProgram | undefined> = {
+  order: -4,
   measures: { part: 'mirror', addedBy: 'workload.mirror' },
   declare: ({ workload: { mirror } }) =>
     mirror && {

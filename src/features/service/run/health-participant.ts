@@ -1,14 +1,15 @@
 /** The health check of the user's service. */
 
 import { join as joinPath } from 'node:path';
-import { startHealthCheck } from '../../features/service/run/health-check.ts';
-import { recordWire } from '../../features/service/run/record-wire.ts';
-import { listForeignTopics } from '../../kafka/requests/foreign-clients.ts';
-import { isExisting } from '../../model/cluster/cluster.ts';
-import { asWriter, type ParticipantKind } from './participant.ts';
-import { trackServed } from './served.ts';
+import { listForeignTopics } from '../../../kafka/requests/foreign-clients.ts';
+import { isExisting } from '../../../model/cluster/cluster.ts';
+import { asWriter, type ParticipantKind } from '../../../runner/participants/participant.ts';
+import { trackServed } from '../../../runner/participants/served.ts';
+import { startHealthCheck } from './health-check.ts';
+import { recordWire } from './record-wire.ts';
 
 export const serviceHealth: ParticipantKind = {
+  order: 1,
   measures: { part: 'serviceHealth', addedBy: '--service-health' },
   declare: ({ workload: { serviceHealth, service } }) =>
     serviceHealth && {

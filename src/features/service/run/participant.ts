@@ -1,21 +1,15 @@
 /** A service whose records are checked. In a shared cluster, it keeps running from one run to the next. */
 
 import { join as joinPath } from 'node:path';
-import { pluralize } from '../../base/text/words.ts';
-import { checkProject } from '../../drivers/compose/plan.ts';
-import { findFault } from '../../faults/index.ts';
-import { findBuiltInService } from '../../features/service/run/built-in/index.ts';
-import type { ServiceRun } from '../../features/service/run/current-run.ts';
-import type { RunningService } from '../../features/service/run/running-service.ts';
-import { startService } from '../../features/service/run/service.ts';
-import type { ServiceOptions } from '../../features/service/run/service-options.ts';
-import { listTopics } from '../../features/service/run/topics.ts';
-import { findLibrary } from '../../kafka/clients/index.ts';
-import type { ClientLibrary } from '../../kafka/clients/library.ts';
-import { toOwnNames } from '../../kafka/clients/library-settings.ts';
-import { programLibrary } from '../../kafka/clients/program.ts';
-import { openAdmin } from '../../kafka/requests/admin.ts';
-import { isOwn } from '../../kafka/requests/own-resources.ts';
+import { pluralize } from '../../../base/text/words.ts';
+import { checkProject } from '../../../drivers/compose/plan.ts';
+import { findFault } from '../../../faults/index.ts';
+import { findLibrary } from '../../../kafka/clients/index.ts';
+import type { ClientLibrary } from '../../../kafka/clients/library.ts';
+import { toOwnNames } from '../../../kafka/clients/library-settings.ts';
+import { programLibrary } from '../../../kafka/clients/program.ts';
+import { openAdmin } from '../../../kafka/requests/admin.ts';
+import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import {
   describeServiceLoad,
   expectGuarantee,
@@ -23,13 +17,19 @@ import {
   prepareService,
   requestProject,
   type Service,
-} from '../experiment/service.ts';
-import { describeSteps } from '../experiment/service-commands.ts';
-import { explainMissedService, validateServiceUse } from '../experiment/service-use.ts';
-import { mergeClientSettings } from '../experiment/workload.ts';
-import type { Scene } from '../loop/scene.ts';
-import { listFaults } from '../method.ts';
-import type { ParticipantKind } from './participant.ts';
+} from '../../../runner/experiment/service.ts';
+import { describeSteps } from '../../../runner/experiment/service-commands.ts';
+import { explainMissedService, validateServiceUse } from '../../../runner/experiment/service-use.ts';
+import { mergeClientSettings } from '../../../runner/experiment/workload.ts';
+import type { Scene } from '../../../runner/loop/scene.ts';
+import { listFaults } from '../../../runner/method.ts';
+import type { ParticipantKind } from '../../../runner/participants/participant.ts';
+import { findBuiltInService } from './built-in/index.ts';
+import type { ServiceRun } from './current-run.ts';
+import type { RunningService } from './running-service.ts';
+import { startService } from './service.ts';
+import type { ServiceOptions } from './service-options.ts';
+import { listTopics } from './topics.ts';
 
 interface KeptService extends AsyncDisposable {
   running: RunningService;
@@ -38,6 +38,7 @@ interface KeptService extends AsyncDisposable {
 }
 
 export const service: ParticipantKind<ServiceOptions | undefined> = {
+  order: -2,
   measures: { part: 'service', addedBy: '--built-in-service or --input' },
   validate: ({ method, workload }) => validateServiceUse(method, workload.service),
   declare: ({ method, topic, workload: { service, isLight } }) =>

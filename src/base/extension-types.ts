@@ -1,0 +1,20 @@
+/**
+ * The types that features and jobs add to those of the engine. Each one extends these interfaces from its own
+ * folder, with `declare module`, so that the engine imports none of them.
+ */
+// biome-ignore-all lint/suspicious/noEmptyInterface: only an interface can be extended from another module
+
+/** By the name of the extension: the union of its events in a history. */
+export interface AddedEvents {}
+/** The fields of run.json. */
+export interface AddedResults {}
+/** The fields of timeline.json. */
+export interface AddedTimelines {}
+/** The schemas of the fields of an experiment's `workload`. */
+export interface AddedWorkloads {}
+/** By the name of the extension: the union of its faults. */
+export interface AddedFaults {}
+/** By the name of the extension: the union of its kinds of steps. */
+export interface AddedSteps {}
+/** What a participant offers to its faults and steps. */
+export interface AddedControls {}

@@ -1,0 +1,23 @@
+/** A feature or a job: one folder, and one line in entry/extensions.ts. */
+import type { ResultsExtension } from '../judge/extensions/installed.ts';
+import type { SessionExtension } from './installed.ts';
+import type { CommandDefinition, Terminal } from './options/command.ts';
+import type { OptionGroups } from './options/option.ts';
+
+/** The `index.ts` of its folder. `--help` reads it, so it imports only options, and loads the rest. */
+export interface Extension {
+  /** Its own commands, by name. */
+  commands?: Readonly<Record<string, AddedCommand>>;
+  /** The options that it adds to other commands, by the name of the command. */
+  options?: Readonly<Record<string, OptionGroups>>;
+  /** What needs no cluster: numbers, checks, causes and pages. */
+  loadResults?(): Promise<{ results: ResultsExtension }>;
+  /** What plans and executes runs: faults, steps and participants. */
+  loadRun?(): Promise<{ run: SessionExtension }>;
+}
+
+export interface AddedCommand {
+  definition: CommandDefinition;
+  /** Its file exports a function with the name of the command, which returns the exit status. */
+  load(): Promise<Record<string, (request: never, terminal: Terminal) => Promise<number>>>;
+}
