@@ -55,10 +55,10 @@ export default defineConfig({
           server: { deps: { external: loadedOnce } },
           setupFiles: [
             plainEnvironment,
+            'test/with-results.ts',
             'test/fresh-modules.ts',
             'test/fresh-state.ts',
             'test/fixed-seed.ts',
-            'test/with-results.ts',
           ],
         },
       },

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { loadAllExperiments, loadExperiment } from '../src/runner/experiment/load.ts';
 import { checkExperiment } from '../src/runner/experiment/validate-mode.ts';
 import { pages, read, root } from './docs/pages.ts';
+import './with-extensions.ts';
 
 const experiments = (await loadAllExperiments()).map(({ name }) => name);
 

@@ -129,7 +129,7 @@ export type Catalogue = (typeof catalogue)[number] | AddedFaults[keyof AddedFaul
 /** The name of a fault. `kafka-chaos list faults` shows all names. */
 export type FaultKind = Catalogue['kind'];
 
-/** All faults, also those of the installed extensions. Parse the parameters with the fault's own schema before `inject`. */
+/** With those of the extensions. Parse the parameters with the fault's own schema before `inject`. */
 export const faults = [...catalogue] as unknown[] as (Fault & { kind: FaultKind })[];
 
 /** As an experiment writes them. */

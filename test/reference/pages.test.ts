@@ -7,6 +7,7 @@ import { describeFaults } from './faults.ts';
 import { describeLibrary } from './library.ts';
 import { describeOptions } from './options.ts';
 import { describeTrackRecord } from './track-record.ts';
+import '../with-extensions.ts';
 
 const marker = '<!-- The rest is generated from the code: npm run test:unit -- test/reference --update -->';
 

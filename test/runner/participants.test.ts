@@ -5,6 +5,7 @@ import { startService } from '../../src/features/service/run/service.ts';
 import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
 import { startWriter } from '../../src/runner/participants/application.ts';
 import { everybody, fail, stageRun } from './staged-run.ts';
+import '../with-extensions.ts';
 
 const { applications, serviceHealth, service } = everybody;
 

@@ -3,6 +3,7 @@ import type { TokenLogin } from '../../src/model/cluster/token-login.ts';
 import { intact } from '../../src/runner/experiment/expectation.ts';
 import { parseExperiment } from '../../src/runner/experiment/experiment.ts';
 import { refuseTokenlessClients } from '../../src/runner/experiment/refuse-tokenless-clients.ts';
+import '../with-extensions.ts';
 
 const check =
   (workload: object, login: object = { tokenLogin: {} as TokenLogin }) =>

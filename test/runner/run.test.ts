@@ -6,6 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { startObservers } from '../../src/kafka/workloads/observers/index.ts';
 import { intact } from '../../src/runner/experiment/expectation.ts';
 import { everybody, fail, type Stage, stageRun } from './staged-run.ts';
+import '../with-extensions.ts';
 
 function stageEverybody() {
   const stage = stageRun({ workload: everybody });

@@ -11,6 +11,7 @@ import { plan } from '../../src/runner/suite/plan.ts';
 import { addServiceLinks } from '../../src/runner/suite/service-requests.ts';
 import { loadExperiments } from '../../src/session/options/arguments.ts';
 import { readWorkloadFlags, type WorkloadOptions } from '../../src/session/options/workload.ts';
+import '../with-extensions.ts';
 
 const sink = { input: 'orders', outputCommand: 'cat rows' };
 

@@ -4,6 +4,7 @@ import { loadAllExperiments } from '../../src/runner/experiment/load.ts';
 import type { Suite } from '../../src/runner/experiment/suites.ts';
 import { selectFit } from '../../src/session/running-cluster.ts';
 import { combinedFile } from '../entry/commands/combined-file.ts';
+import '../with-extensions.ts';
 
 /** Its nodes have commands instead of containers, so it needs no Docker. */
 const createCluster = (brokers: number) =>

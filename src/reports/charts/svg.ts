@@ -55,7 +55,7 @@ export function svgFile(drawing: Shape, [width, height]: [number, number], style
  * neither var() nor light-dark().
  */
 function inlineColours(rules: string): string {
-  const colours = readStyle('style/colours.css');
+  const colours = readStyle('reports/style/colours.css');
   const [light, dark] = [2, 3].map((group) => {
     const definitions = colours.matchAll(/--([\w-]+): light-dark\((.+), (#.+|rgb.+)\);/g);
     const colourOf = new Map([...definitions].map((found) => [found[1]!, found[group]!]));

@@ -35,7 +35,7 @@ export function tradeoffChart(
 /** The same as an SVG file. */
 export function tradeoffSvg(tradeoff: Tradeoff, title: string): string | undefined {
   const chart = tradeoffChart(tradeoff, title, fileSize);
-  const style = readStyle('html/page/style/scatter.css');
+  const style = readStyle('reports/html/page/style/scatter.css');
   return chart && svgFile(chart, fileSize, style.replaceAll(/\/\*[\s\S]*?\*\//g, ''));
 }
 

@@ -30,6 +30,7 @@ import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
 import { read as readClientConfig } from '../../kafka/access/scene.ts';
 import { passTime, type Stage, stageRun } from '../../runner/staged-run.ts';
 import { findFilesWith, findLeaks, plant, unpackFolder } from './planted.ts';
+import '../../with-extensions.ts';
 
 vi.mock('../../../src/drivers/docker/image-facts.ts');
 vi.mock('../../../src/drivers/docker/images/kafka-image.ts');

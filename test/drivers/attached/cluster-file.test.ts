@@ -10,6 +10,7 @@ import {
   topologyOf,
 } from '../../../src/drivers/attached/cluster-file.ts';
 import { listPossibleFaults } from '../../../src/faults/possible.ts';
+import '../../with-extensions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-cluster-file-'));
 afterAll(() => rmSync(folder, { recursive: true }));

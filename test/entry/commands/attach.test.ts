@@ -6,6 +6,7 @@ import { describeRunningCluster } from '../../../src/drivers/attached/attach.ts'
 import { attach } from '../../../src/entry/commands/attach.ts';
 import { combinedFile } from './combined-file.ts';
 import { terminalOf } from './quiet-terminal.ts';
+import '../../with-extensions.ts';
 
 vi.mock('../../../src/drivers/attached/attach.ts', () => ({ describeRunningCluster: vi.fn() }));
 vi.mock('../../../src/drivers/docker/engine/engine.ts', () => ({

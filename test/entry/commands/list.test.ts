@@ -4,6 +4,7 @@ import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { list as command, listNames } from '../../../src/entry/commands/list.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { terminalOf } from './quiet-terminal.ts';
+import '../../with-extensions.ts';
 
 const list = (...words: string[]) => command({ words }, terminalOf());
 

@@ -16,6 +16,7 @@ import { parseExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { validateUse } from '../../../src/runner/fault-use.ts';
 import { listFaults } from '../../../src/runner/method.ts';
+import '../../with-extensions.ts';
 
 const listed = listTargets().map(({ name, group }) => [name.replaceAll("'", ''), group] as const);
 

@@ -13,6 +13,7 @@ import { runAndReport } from '../../../src/session/run-and-report.ts';
 import { dropRecords, toNight } from '../../judge/diagnosis/diagnose-runs.ts';
 import { literalResult, literalRun } from '../../judge/literal-results.ts';
 import { terminalOf } from './quiet-terminal.ts';
+import '../../with-extensions.ts';
 
 vi.mock('../../../src/session/run-and-report.ts', () => ({ runAndReport: vi.fn() }));
 vi.mock('../../../src/drivers/docker/environment.ts', () => ({

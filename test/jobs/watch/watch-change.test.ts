@@ -19,6 +19,7 @@ import type { Driver } from '../../../src/model/cluster/driver.ts';
 import { runExperiment } from '../../../src/runner/run.ts';
 import { openSession, type Session } from '../../../src/session/session.ts';
 import { everybody, fail, passTime, stageRun } from '../../runner/staged-run.ts';
+import '../../with-extensions.ts';
 
 vi.mock('../../../src/kafka/requests/survey.ts');
 vi.mock('../../../src/session/session.ts', () => ({ openSession: vi.fn() }));

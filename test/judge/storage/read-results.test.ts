@@ -14,6 +14,7 @@ import { addTimeline, mergeResults, readResults } from '../../../src/judge/stora
 import { getSuiteOutcome } from '../../../src/judge/verdicts/outcomes.ts';
 import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
 import { literalResult, literalResults } from '../literal-results.ts';
+import '../../with-extensions.ts';
 
 let root: string;
 beforeEach(() => {

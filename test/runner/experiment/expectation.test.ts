@@ -10,6 +10,7 @@ import type { Experiment } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { firstIntervalMs } from '../../../src/runner/loop/warm-up.ts';
+import '../../with-extensions.ts';
 
 const lost = { name: 'x', measure: 'safety.lost', equals: 0 } as const;
 

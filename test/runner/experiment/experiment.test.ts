@@ -3,6 +3,7 @@ import { UsageError } from '../../../src/base/errors.ts';
 import type { ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments, loadExperiment, removeDuplicates } from '../../../src/runner/experiment/load.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
+import '../../with-extensions.ts';
 
 const good: ExperimentInput = {
   name: 'kill-something',

@@ -4,6 +4,7 @@ import { type ExperimentInput, parseExperiment } from '../../../src/runner/exper
 import { describeUnchecked, explainFixedDuration } from '../../../src/runner/experiment/fault-duration.ts';
 import { changeFaults } from '../../../src/runner/experiment/fault-parameters.ts';
 import { loadAbout, loadExperiment } from '../../../src/runner/experiment/load.ts';
+import '../../with-extensions.ts';
 
 const settings = { fault: { forMs: '20000' } };
 const change = async (name: string) => changeFaults(await loadExperiment(name), settings);

@@ -4,6 +4,7 @@ import type { Settings } from '../../../src/model/cluster/settings.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { refuseRun, refuseUnknownClientSettings } from '../../../src/runner/experiment/refuse-run.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
+import '../../with-extensions.ts';
 
 const driver = {
   kafkaVersion: '4.4.0',

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { findCounterparts } from '../../../src/runner/experiment/counterparts.ts';
 import { loadAllExperiments, loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { searchExperiments, suggestExperiments } from '../../../src/runner/experiment/search.ts';
+import '../../with-extensions.ts';
 
 const experiments = await loadAllExperiments();
 const find = (query: string) => searchExperiments(experiments, query).map(({ name }) => name);

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hasDynamicQuorum } from '../../../src/model/cluster/cluster-settings.ts';
 import { loadAbout, loadAllExperiments } from '../../../src/runner/experiment/load.ts';
+import '../../with-extensions.ts';
 
 const experiments = await loadAllExperiments();
 const extended = experiments.filter(({ suites }) => suites.includes('extended'));

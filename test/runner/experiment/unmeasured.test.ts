@@ -4,6 +4,7 @@ import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { refuseUnmeasured } from '../../../src/runner/experiment/unmeasured.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
+import '../../with-extensions.ts';
 
 const cluster = wantCluster(['kraft'], { kafka: '3.9.2' }, {});
 const applications = [{ client: 'java' }, { client: 'shop', program: './shop.py', reads: false }];

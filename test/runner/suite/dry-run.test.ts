@@ -3,6 +3,7 @@ import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { dryRun } from '../../../src/runner/suite/dry-run.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
+import '../../with-extensions.ts';
 
 const cluster = wantCluster(['kraft'], { kafka: '3.9.2' }, {});
 

@@ -10,6 +10,7 @@ import {
   redWaitMs,
 } from '../../../src/runner/suite/estimate.ts';
 import { type Planned, plan } from '../../../src/runner/suite/plan.ts';
+import '../../with-extensions.ts';
 
 const cluster = wantCluster(['kraft'], { kafka: '3.9.2' }, {});
 const wait: StepInput = { do: 'wait', durationMs: 5_000 };

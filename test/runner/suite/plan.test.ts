@@ -5,6 +5,7 @@ import type { ExperimentInput } from '../../../src/runner/experiment/experiment.
 import { loadAllExperiments, loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan, readShard, selectShard } from '../../../src/runner/suite/plan.ts';
+import '../../with-extensions.ts';
 
 const experiment = (name: string, changes: Partial<ExperimentInput> = {}) =>
   checkExperiment(

@@ -16,6 +16,7 @@ import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
 import { planSharing, shareClusters } from '../../../src/runner/suite/share-clusters.ts';
+import '../../with-extensions.ts';
 
 vi.mock('../../../src/kafka/requests/admin.ts');
 vi.mock('../../../src/kafka/requests/administration.ts');

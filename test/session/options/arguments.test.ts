@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { loadExperiments } from '../../../src/session/options/arguments.ts';
+import '../../with-extensions.ts';
 
 test('a mistyped experiment gets suggestions instead of a list of all', async () => {
   const typo = loadExperiments(['kill-leader', 'kill-leadr']);

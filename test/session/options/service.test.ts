@@ -4,6 +4,7 @@ import { serviceSchema } from '../../../src/runner/experiment/service.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { readServiceFlags } from '../../../src/session/options/service.ts';
 import { serviceRecords as options } from '../../../src/session/options/shared-options.ts';
+import '../../with-extensions.ts';
 
 const own = { serviceCommand: './billing', input: 'orders', output: 'invoices' };
 const ofExperiment = serviceSchema.parse({ known: 'streams', instances: 2 });

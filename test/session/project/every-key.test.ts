@@ -29,6 +29,7 @@ import { selectValues } from '../../../src/session/project/select-values.ts';
 import * as session from '../../../src/session/session.ts';
 import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
 import { enterProject, teamFiles } from './in-project.ts';
+import '../../with-extensions.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 

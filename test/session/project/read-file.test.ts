@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { loadProjectFile, readProjectFile } from '../../../src/session/project/read-file.ts';
 import { enterProject, teamFiles, teamYaml } from './in-project.ts';
+import '../../with-extensions.ts';
 
 function read(content: string | Buffer) {
   enterProject({ 'our team/chaos.yaml': content, 'our team/ours.ts': teamFiles['ours.ts'] });

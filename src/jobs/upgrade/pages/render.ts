@@ -46,7 +46,9 @@ function listInMarkdown({ items = [], isNumbered }: List): string[] {
 export function renderHtml(rehearsal: Rehearsal): string {
   const { verdict, sections, details } = writeDocument(rehearsal);
   const { report } = rehearsal;
-  const style = ['style/colours.css', 'style/common.css', 'upgrade/upgrade.css'].map(readStyle).join('');
+  const style = ['reports/style/colours.css', 'reports/style/common.css', 'jobs/upgrade/pages/upgrade.css']
+    .map(readStyle)
+    .join('');
   const evidence = details.map((section) =>
     renderSection(section, 'h3', report && section.title === stepsTitle ? renderSteps(report) : ''),
   );

@@ -33,7 +33,11 @@ function toMarkdown(block: Block): string {
 }
 
 export function renderRunbookHtml({ title, introduction, sections }: Runbook): string {
-  const style = ['style/colours.css', 'style/common.css', 'upgrade/runbook/runbook.css'].map(readStyle);
+  const style = [
+    'reports/style/colours.css',
+    'reports/style/common.css',
+    'jobs/upgrade/runbook/runbook.css',
+  ].map(readStyle);
   const contents = sections.map(({ title }, i) => `<li><a href="#section-${i}">${escapeXml(title)}</a></li>`);
   const body = [
     `<main>\n<h1>${escapeXml(title)}</h1>`,

@@ -7,6 +7,7 @@ import { checkExpectation } from '../../../../src/judge/verdicts/expectations.ts
 import { claimsMd } from '../../../../src/reports/claims.ts';
 import { loadAllExperiments } from '../../../../src/runner/experiment/load.ts';
 import { literalResult } from '../../literal-results.ts';
+import '../../../with-extensions.ts';
 
 const claim: Claim = {
   id: 'quick',

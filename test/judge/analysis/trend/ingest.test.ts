@@ -10,6 +10,7 @@ import { assignNights } from '../../../../src/judge/analysis/trend/ingest.ts';
 import { findSuites } from '../../../../src/judge/storage/read-results.ts';
 import { terminalOf } from '../../../entry/commands/quiet-terminal.ts';
 import { ask, at, ingestAll, resultsOf, writeNight } from './nights.ts';
+import '../../../with-extensions.ts';
 
 let root: string;
 let results: string;
@@ -210,6 +211,7 @@ test('changes nothing if the process is killed', async () => {
     import { prepareSchema, withDatabase } from ${source('database.ts')};
     import { findSuites } from ${source('../../storage/read-results.ts')};
     import { ingestSuites } from ${source('ingest.ts')};
+    import ${source('../../../../test/with-results.ts')};
     const [results, file] = ${JSON.stringify([results, file])};
     await withDatabase(file, async (db) => {
       await prepareSchema(db, file);
