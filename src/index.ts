@@ -19,17 +19,6 @@ export type { ChaosCluster, TopicOptions, TopicRecord } from './entry/library/cl
 export type { InjectedFault } from './entry/library/inject.ts';
 export type { ExperimentResult, RunOptions } from './entry/library/run-experiments.ts';
 export { type Run, runSchema } from './entry/library/run-schema.ts';
-export type {
-  ServiceResult,
-  /** @deprecated use `ServiceResult` */
-  ServiceResult as PipelineResult,
-  ServiceTest,
-  /** @deprecated use `ServiceTest` */
-  ServiceTest as PipelineTest,
-  ServiceTestOptions,
-  /** @deprecated use `ServiceTestOptions` */
-  ServiceTestOptions as PipelineTestOptions,
-} from './entry/library/service.ts';
 export type { ClusterOptions } from './entry/library/start-cluster.ts';
 export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './entry/library/target.ts';
 export type { Watch, WatchOptions, WatchResult } from './entry/library/watch.ts';
@@ -40,6 +29,17 @@ export type {
   WatchTarget,
 } from './entry/library/watch-cluster.ts';
 export type { FaultKind } from './faults/index.ts';
+export type {
+  ServiceResult,
+  /** @deprecated use `ServiceResult` */
+  ServiceResult as PipelineResult,
+  ServiceTest,
+  /** @deprecated use `ServiceTest` */
+  ServiceTest as PipelineTest,
+  ServiceTestOptions,
+  /** @deprecated use `ServiceTestOptions` */
+  ServiceTestOptions as PipelineTestOptions,
+} from './features/service/library.ts';
 export type {
   NumberedInput,
   RecordFunctions,

@@ -12,9 +12,9 @@ import {
   describeLosses,
   describeLossesOfWatch,
 } from './entry/library/matchers.ts';
-import type { ServiceTest } from './entry/library/service.ts';
 import { type ClusterOptions, startCluster } from './entry/library/start-cluster.ts';
 import type { FaultAwareWatch, Watch } from './entry/library/watch.ts';
+import type { ServiceTest } from './features/service/library.ts';
 
 // Booting a cluster takes longer than vitest's five seconds. This applies to the file that imports the
 // fixture.

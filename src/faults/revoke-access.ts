@@ -4,13 +4,13 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
+import { hasFallenSilent } from '../features/service/run/faults/service-damage.ts';
 import { createAcls, isAclKnown, listAllowed } from '../kafka/requests/acls.ts';
 import { denial } from '../kafka/requests/repair.ts';
 import { accessThrough } from '../model/cluster/access.ts';
 import type { KafkaRepair } from '../model/cluster/repairs.ts';
 import { applyDamage } from './damage.ts';
 import { defineFault, type FaultContext, NoEffectError } from './fault.ts';
-import { hasFallenSilent } from './service-damage.ts';
 import { storedChange } from './stored-change.ts';
 
 export const revokeAccess = defineFault({

@@ -1,12 +1,12 @@
 /** The last check before a session opens. A dry run ends after it, so both refuse the same. */
 import { StartError, UsageError } from '../base/errors.ts';
 import { explainMissingProgram } from '../base/missing-program.ts';
+import { listClusterNeeds } from '../features/service/run/experiment/service-requests.ts';
 import { explainUnmet } from '../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { type ClusterFacts, refuseRun } from '../runner/experiment/refuse-run.ts';
 import { inspectParticipants } from '../runner/participants/index.ts';
 import type { Planned } from '../runner/suite/plan.ts';
-import { listClusterNeeds } from '../runner/suite/service-requests.ts';
 import { readKafkaSettings, type Surroundings } from './ask-engine.ts';
 import { tryFaults } from './try-engine.ts';
 

@@ -4,14 +4,14 @@
  */
 
 import type { Say } from '../base/say.ts';
+import { readTeamService, type TeamService } from '../features/service/options/team-service.ts';
+import { attackEachService } from '../features/service/run/experiment/each-service.ts';
+import { resolveInputHosts } from '../features/service/run/session/compose-hosts.ts';
 import { readSetup, type SetupFiles } from '../kafka/setup/read-setup.ts';
-import { attackEachService } from '../runner/experiment/each-service.ts';
 import { fitToTeam } from '../runner/experiment/essential.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { EquippedExperiment } from '../runner/suite/plan.ts';
-import { resolveInputHosts } from './compose-hosts.ts';
 import type { CommandUse } from './options/setup-use.ts';
-import { readTeamService, type TeamService } from './options/team-service.ts';
 import { readWorkloadFlags, type WorkloadOptions } from './options/workload.ts';
 import type { Project } from './project/project.ts';
 import { assessRisks, type FullAssessment } from './risks/assess.ts';

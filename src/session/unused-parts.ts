@@ -1,9 +1,9 @@
 import type { Gap } from '../base/gap.ts';
+import { listServiceTopics } from '../features/service/options/service.ts';
+import { isOwnService, type TeamService } from '../features/service/options/team-service.ts';
 import type { SetupFiles } from '../kafka/setup/read-setup.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
-import { listServiceTopics } from './options/service.ts';
 import type { CommandUse } from './options/setup-use.ts';
-import { isOwnService, type TeamService } from './options/team-service.ts';
 import type { WorkloadOptions } from './options/workload.ts';
 import type { Project } from './project/project.ts';
 

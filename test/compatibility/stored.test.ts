@@ -20,6 +20,7 @@ import { readClusterFile } from '../../src/drivers/attached/cluster-file.ts';
 import { readArchive } from '../../src/drivers/docker/tar.ts';
 import { check } from '../../src/entry/commands/check.ts';
 import { commands } from '../../src/entry/commands/definitions/index.ts';
+import { expectGuarantee, type Service } from '../../src/features/service/run/experiment/service.ts';
 import { listServiceStatements } from '../../src/features/service/statements.ts';
 import { runSchema } from '../../src/index.ts';
 import { readSearch, writeSearch } from '../../src/jobs/explore/search-file.ts';
@@ -36,7 +37,6 @@ import { readUpgradeRequest, writeUpgradeRequest } from '../../src/judge/storage
 import { decide } from '../../src/judge/verdicts/checks/decision.ts';
 import { evaluate } from '../../src/judge/verdicts/evaluate.ts';
 import { healthOutage } from '../../src/runner/experiment/expectation.ts';
-import { expectGuarantee, type Service } from '../../src/runner/experiment/service.ts';
 import { readProjectFile } from '../../src/session/project/read-file.ts';
 import { execute } from '../entry/commands/execute.ts';
 import { terminalOf } from '../entry/commands/quiet-terminal.ts';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
+import { endSession } from '../../src/features/service/run/steps/end-session.ts';
 import { describeGroups } from '../../src/kafka/requests/group-members.ts';
 import { removeMembers, sendToCoordinator } from '../../src/kafka/requests/group-offsets.ts';
-import { endSession } from '../../src/runner/steps/end-session.ts';
 
 vi.mock('../../src/kafka/requests/group-members.ts');
 vi.mock('../../src/kafka/requests/group-offsets.ts');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type CommandName, getUse } from '../../src/entry/commands/definitions/index.ts';
-import { readTeamService } from '../../src/session/options/team-service.ts';
+import { readTeamService } from '../../src/features/service/options/team-service.ts';
 import { listUnusedParts } from '../../src/session/unused-parts.ts';
 
 const list = (command: CommandName, options: object, files = {}) =>

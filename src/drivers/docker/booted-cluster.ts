@@ -2,6 +2,7 @@
 
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
+import { startProject } from '../../features/service/run/project/start-project.ts';
 import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
 import { controlQuotas } from '../../kafka/requests/quotas.ts';
 import type { Abilities, MissingAbilities } from '../../model/cluster/abilities/index.ts';
@@ -39,7 +40,6 @@ import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
 import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
-import { startProject } from './project/start-project.ts';
 import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
 import { controlResolver } from './resolver.ts';

@@ -4,10 +4,10 @@
  */
 
 import { Document } from 'yaml';
+import { dnsOptions } from '../../features/service/compose/model.ts';
 import { listReleaseOptions } from '../../model/cluster/cluster-settings.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import { clients, isService, type Node } from '../../model/cluster/topology.ts';
-import { dnsOptions } from '../compose/model.ts';
 import { addressRange, type ComposeFileOptions, composeComment } from './compose-comment.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
 import { ensembleNames } from './ensemble-names.ts';

@@ -4,12 +4,12 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import type { Ending } from '../../base/launch.ts';
+import { controlContainer } from '../../features/service/run/project/instance.ts';
 import type { InstanceRequest, PipedProgram, ProgramContainers } from '../../model/cluster/built-program.ts';
 import type { ControlledProcess } from '../../model/cluster/service-control.ts';
 import { ignoreStatus } from './engine/docker-error.ts';
 import { ownerLabels } from './engine/ownership.ts';
 import type { ToolImage } from './images/tool-image.ts';
-import { controlContainer } from './project/instance.ts';
 import { attachTo } from './streams.ts';
 import { tarOf } from './tar.ts';
 

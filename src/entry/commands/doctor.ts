@@ -7,7 +7,6 @@ import { exitStatus } from '../../base/errors.ts';
 import { isInstalled } from '../../base/installation.ts';
 import { programName } from '../../base/program-name.ts';
 import { pluralize, wrapText } from '../../base/text/words.ts';
-import { findCompose } from '../../drivers/compose/command.ts';
 import { useAddress } from '../../drivers/docker/engine/address.ts';
 import { adviseInstall, type EngineConnection, reachEngine } from '../../drivers/docker/engine/engine.ts';
 import {
@@ -22,11 +21,12 @@ import { imageSourceVariable } from '../../drivers/docker/images/source.ts';
 import { hasToxiproxyImage, toxiproxyReference } from '../../drivers/docker/images/toxiproxy-image.ts';
 import { tryEngine } from '../../drivers/docker/trial.ts';
 import { findUnmetNeeds } from '../../drivers/docker/try-kernel.ts';
+import { findCompose } from '../../features/service/compose/command.ts';
+import { listClusterNeeds } from '../../features/service/run/experiment/service-requests.ts';
 import { findComposeFile } from '../../jobs/init/compose/find-project.ts';
 import { explainUnmet, type MissingAbilities, type Need } from '../../model/cluster/abilities/index.ts';
 import { adviseOnOffset, describeOffset } from '../../model/cluster/clock-offset.ts';
 import { loadAllExperiments } from '../../runner/experiment/load.ts';
-import { listClusterNeeds } from '../../runner/suite/service-requests.ts';
 import type { Command } from './definitions/index.ts';
 import { usualKafkaVersions } from './setup.ts';
 

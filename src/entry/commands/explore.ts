@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { exitStatus } from '../../base/errors.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
+import { hasRecords } from '../../features/service/options/team-service.ts';
 import { createExperiment } from '../../jobs/explore/create-experiment.ts';
 import { listChoices } from '../../jobs/explore/menu.ts';
 import { continueSearch, makeUpFirst } from '../../jobs/explore/search.ts';
@@ -17,7 +18,6 @@ import { rejectUnusedDefaults, topicSchema } from '../../runner/experiment/topic
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
-import { hasRecords } from '../../session/options/team-service.ts';
 import { chooseSeed } from '../../session/options/values.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../../session/running-cluster.ts';
 import { describeSession, openSession } from '../../session/session.ts';

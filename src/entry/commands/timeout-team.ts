@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { findServiceClients } from '../../features/service/run/session/find-service-clients.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
@@ -14,7 +15,6 @@ import { brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
 import type { Syntax } from '../../reports/timeouts/lines.ts';
 import { plainSyntax } from '../../reports/timeouts/lines.ts';
-import { findServiceClients } from '../../session/find-service-clients.ts';
 import { chooseLibrary } from '../../session/options/client-config.ts';
 import type { Project } from '../../session/project/project.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';

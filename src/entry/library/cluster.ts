@@ -5,6 +5,12 @@ import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { guardCall } from '../../base/secrets/guard-call.ts';
 import type { FaultKind } from '../../faults/index.ts';
+import {
+  type FaultAwareService,
+  type ServiceTest,
+  type ServiceTestOptions,
+  startServiceTest,
+} from '../../features/service/library.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { readAll } from '../../kafka/requests/final-reader.ts';
 import { decodeText } from '../../kafka/requests/partition-reader.ts';
@@ -15,12 +21,6 @@ import type { Mode } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { createRandom } from '../../runner/random.ts';
 import { type FaultScene, healAll, type InjectedFault, injectFault } from './inject.ts';
-import {
-  type FaultAwareService,
-  type ServiceTest,
-  type ServiceTestOptions,
-  startServiceTest,
-} from './service.ts';
 import type { FaultArguments } from './target.ts';
 import {
   acknowledgedBeforeRead,

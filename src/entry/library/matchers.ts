@@ -2,8 +2,8 @@
 
 import { formatDuration } from '../../base/text/words.ts';
 import { explainCause } from '../../features/service/causes/explain-cause.ts';
+import type { ServiceResult } from '../../features/service/library.ts';
 import type { TopicRecord } from './cluster.ts';
-import type { ServiceResult } from './service.ts';
 import { acknowledgedBeforeRead, type FaultAwareWatch, type WatchResult } from './watch.ts';
 
 export interface MatcherResult {

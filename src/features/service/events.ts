@@ -4,12 +4,12 @@
  */
 
 import type { Usage } from '../../base/process-usage.ts';
-import type { Chain } from '../../model/cluster/chain.ts';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
 import { type Oddity, oddities } from '../../model/cluster/service-control.ts';
 import type { WireEventBody } from '../../model/cluster/wire.ts';
 import { type OperationOutcome, outcomes } from '../../model/history/entry.ts';
 import type { EventFields } from '../../model/history/validate.ts';
+import type { Chain } from './chain.ts';
 
 export const instanceSignals = ['SIGTERM', 'SIGKILL', 'SIGSTOP'] as const;
 export type InstanceSignal = (typeof instanceSignals)[number];

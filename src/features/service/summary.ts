@@ -3,11 +3,11 @@
 import { formatCount, formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
 import { row, type SummaryRow } from '../../judge/extensions/view.ts';
-import { describeChain } from '../../model/cluster/chain.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
 import type { Oddity } from '../../model/cluster/service-control.ts';
 import { explainCause } from './causes/explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
+import { describeChain } from './chain.ts';
 import { hasInputCommand } from './endpoint.ts';
 import { explainDamage, findDamage, isStuckAtError, listGeneralRemedies, locateDamage } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';

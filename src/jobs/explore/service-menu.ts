@@ -1,8 +1,8 @@
 /** The faults of a service, of its store and of its requests. A correct service survives any mix of them. */
 import { findEndpoint } from '../../features/service/endpoint.ts';
+import type { Service } from '../../features/service/run/experiment/service.ts';
 import type { BrokerError } from '../../model/cluster/broker-errors.ts';
 import type { Api } from '../../model/cluster/requests.ts';
-import type { Service } from '../../runner/experiment/service.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 
 type Rule = CheckedUse['with'];

@@ -1,7 +1,7 @@
 /** What a search found, and how much it has seen, as Markdown that also reads well on a terminal. */
 
 import { formatCount, formatLongDuration, joinWithAnd, pluralize } from '../../base/text/words.ts';
-import type { Service } from '../../runner/experiment/service.ts';
+import type { Service } from '../../features/service/run/experiment/service.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { createCoverage, nameFault } from './coverage.ts';
 import { type Counterexample, hasResult, type Search } from './search-file.ts';

@@ -1,10 +1,10 @@
 /** Proposes the lines of the project file for the Compose project in the current folder or below it. */
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { shortenList } from '../../base/text/words.ts';
-import { findKafka, type ProjectKafka } from '../../drivers/compose/brokers.ts';
-import { nameFiles } from '../../drivers/compose/files.ts';
-import type { ComposeModel } from '../../drivers/compose/model.ts';
-import { selectServices } from '../../drivers/compose/plan.ts';
+import { findKafka, type ProjectKafka } from '../../features/service/compose/brokers.ts';
+import { nameFiles } from '../../features/service/compose/files.ts';
+import type { ComposeModel } from '../../features/service/compose/model.ts';
+import { selectServices } from '../../features/service/compose/plan.ts';
 import { type Connector, chooseChain } from './compose/chain.ts';
 import { type Client, listBuiltApplications, listClients } from './compose/clients.ts';
 import { findConnectors, hasRegistration, proposeRegistration } from './compose/connectors.ts';

@@ -3,6 +3,8 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import { describeServiceLoad } from '../../features/service/run/experiment/service.ts';
+import { loadRecord } from '../../features/service/run/experiment/service-record.ts';
 import { listTopics, requireTopic } from '../../features/service/run/topics.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
@@ -17,8 +19,6 @@ import { getThresholdNs } from '../../model/history/measures/windows.ts';
 import { intact } from '../../runner/experiment/expectation.ts';
 import { type Experiment, parseExperiment } from '../../runner/experiment/experiment.ts';
 import { refuseTokenlessClients } from '../../runner/experiment/refuse-tokenless-clients.ts';
-import { describeServiceLoad } from '../../runner/experiment/service.ts';
-import { loadRecord } from '../../runner/experiment/service-record.ts';
 import { countProbedPartitions, hasOwnGroup, listLibraries } from '../../runner/experiment/workload.ts';
 import { chooseSlowInterval } from '../../runner/loop/slow-start.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';

@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import type { AddedWorkloads } from '../../base/extension-types.ts';
 import { loadSchema } from '../../features/load/run/options.ts';
+import { serviceSchema } from '../../features/service/run/experiment/service.ts';
 import { findIgnoredSettings, type IgnoredSettings } from '../../kafka/clients/ignored-settings.ts';
 import { type ClientChoice, findLibrary, libraryNames } from '../../kafka/clients/index.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
@@ -13,7 +14,6 @@ import { findNodes, type Topology } from '../../model/cluster/topology.ts';
 import { thresholdIntervals } from '../../model/history/measures/windows.ts';
 import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
 import { milliseconds } from './data-file.ts';
-import { serviceSchema } from './service.ts';
 
 /** As in Kafka's producer. With "0", a record counts as acknowledged when the client has sent it. */
 const acks = z.enum(['all', '1', '0']);

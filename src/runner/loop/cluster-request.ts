@@ -1,13 +1,13 @@
 /** What a run needs of its cluster. */
 
 import { findFault } from '../../faults/index.ts';
+import { isServiceLocal } from '../../features/service/run/experiment/service-use.ts';
 import type { ClusterRequest } from '../../model/cluster/driver.ts';
 import { defaultDiskBytes } from '../../model/cluster/driver.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import { findCandidates, type NodeTarget } from '../../model/cluster/targets.ts';
 import type { Topology } from '../../model/cluster/topology.ts';
 import type { Experiment } from '../experiment/experiment.ts';
-import { isServiceLocal } from '../experiment/service-use.ts';
 import { mergeClientSettings } from '../experiment/workload.ts';
 import {
   allSteps,

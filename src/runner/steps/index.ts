@@ -1,17 +1,18 @@
 /** All kinds of steps. A new one is a file beside this one, and a line here. */
 
+export { awaitOutput } from '../../features/service/run/steps/await-output.ts';
+export { awaitPartitions } from '../../features/service/run/steps/await-partitions.ts';
+export { endSession } from '../../features/service/run/steps/end-session.ts';
+export { scaleInputs } from '../../features/service/run/steps/scale-inputs.ts';
 export { awaitClients } from './await-clients.ts';
 export { awaitInSync } from './await-in-sync.ts';
 export { awaitLoad } from './await-load.ts';
-export { awaitOutput } from './await-output.ts';
-export { awaitPartitions } from './await-partitions.ts';
 export { awaitStart } from './await-start.ts';
 export { awaitWritable } from './await-writable.ts';
 export { churnTopics } from './churn-topics.ts';
 export { command } from './command.ts';
 export { compareInventory } from './compare-inventory.ts';
 export { createTopics } from './create-topics.ts';
-export { endSession } from './end-session.ts';
 export { finalize } from './finalize.ts';
 export { heal } from './heal.ts';
 export { idleProducers } from './idle-producers.ts';
@@ -26,7 +27,6 @@ export { replace } from './replace.ts';
 export { restartBrokers } from './restart-brokers.ts';
 export { revert } from './revert.ts';
 export { roll } from './roll.ts';
-export { scaleInputs } from './scale-inputs.ts';
 export { schedule } from './schedule.ts';
 export { seed } from './seed.ts';
 export { tryConfiguration } from './try-configuration.ts';

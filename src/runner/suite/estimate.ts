@@ -1,8 +1,9 @@
 /** Estimates how long runs take. The constants are typical for a machine with two CPUs. */
+
+import { getGuarantee } from '../../features/service/run/experiment/service.ts';
 import { shareOfStragglers } from '../../features/service/run/late-outputs.ts';
 import { createTopology, findNodes } from '../../model/cluster/topology.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
-import { getGuarantee } from '../experiment/service.ts';
 import { expandMethod, listFaults, type Step } from '../method.ts';
 import { listDeclarations } from '../participants/index.ts';
 import type { Planned } from './plan.ts';

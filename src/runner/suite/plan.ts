@@ -4,6 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData, rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
+import { addServiceLinks, listClusterNeeds } from '../../features/service/run/experiment/service-requests.ts';
 import type { UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import { explainUnmet, isAbility } from '../../model/cluster/abilities/index.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
@@ -20,7 +21,6 @@ import { listSeededTopics } from '../method.ts';
 import { findRefusal, hasService, listDeclarations, participantKinds } from '../participants/index.ts';
 import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
-import { addServiceLinks, listClusterNeeds } from './service-requests.ts';
 import { leaveOutUnfitClients } from './unfit-clients.ts';
 
 /** An experiment with the team's clients and objectives. */

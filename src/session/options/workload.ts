@@ -3,6 +3,10 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
+import { readServiceFlags } from '../../features/service/options/service.ts';
+import { hasRecords, isOwnService, readTeamService } from '../../features/service/options/team-service.ts';
+import { loadRecord } from '../../features/service/run/experiment/service-record.ts';
+import { fitToService } from '../../features/service/run/experiment/service-use.ts';
 import {
   type ClientChoice,
   findLibrary,
@@ -14,8 +18,6 @@ import { defaultSizes } from '../../model/cluster/mode.ts';
 import { replicateTopics } from '../../model/cluster/settings.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { loadRecord } from '../../runner/experiment/service-record.ts';
-import { fitToService } from '../../runner/experiment/service-use.ts';
 import {
   fitToLimit,
   lightRates,
@@ -29,9 +31,7 @@ import { readTeamClients } from './client-config.ts';
 import { readLoadFlags } from './load.ts';
 import { readMirrorFlags } from './mirror.ts';
 import type { FlagsOf } from './option.ts';
-import { readServiceFlags } from './service.ts';
 import type { MirrorFlags, setup, sizeOptions, WorkloadFlags } from './shared-options.ts';
-import { hasRecords, isOwnService, readTeamService } from './team-service.ts';
 import { oneOf } from './values.ts';
 
 type SetupFlags = FlagsOf<typeof setup & typeof sizeOptions>;

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import type { LocalPort } from '../../../src/drivers/compose/published-ports.ts';
-import { serveLocalPorts } from '../../../src/drivers/docker/project/local-ports.ts';
+import type { LocalPort } from '../../../src/features/service/compose/published-ports.ts';
+import { serveLocalPorts } from '../../../src/features/service/run/project/local-ports.ts';
 
 async function listen(answer: string, port = 0, host = '127.0.0.1') {
   const server = createServer((client) => client.end(answer)).listen(port, host);

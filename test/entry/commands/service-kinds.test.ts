@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from './execute.ts';
 
-vi.mock('../../../src/drivers/compose/command.ts', async (importOriginal) => ({
+vi.mock('../../../src/features/service/compose/command.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
   runCompose: async () => '',
   readComposeFile: async () => ({

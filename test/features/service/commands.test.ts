@@ -5,7 +5,6 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test, vi } from 'vitest';
 import { maskText } from '../../../src/base/secrets/mask-text.ts';
-import { enterServices } from '../../../src/drivers/docker/project/enter-service.ts';
 import { parseCommand } from '../../../src/features/service/command.ts';
 import { prepareRenewal, runStep, type StepScene } from '../../../src/features/service/run/after-start.ts';
 import { openCommandSender } from '../../../src/features/service/run/command-sender.ts';
@@ -13,6 +12,7 @@ import { openHttpSender } from '../../../src/features/service/run/input-sender.t
 import { launchCommand } from '../../../src/features/service/run/launch-command.ts';
 import { followOutputs } from '../../../src/features/service/run/outputs.ts';
 import { trackPendingInputs } from '../../../src/features/service/run/pending-inputs.ts';
+import { enterServices } from '../../../src/features/service/run/project/enter-service.ts';
 import { createRecordFormat } from '../../../src/features/service/run/records.ts';
 import { trackReturnedIds } from '../../../src/features/service/run/returned-ids.ts';
 import { localReach } from '../../../src/model/cluster/service-control.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { describeChain } from '../../../src/features/service/chain.ts';
 import { type ChainClues, findHops } from '../../../src/features/service/run/find-chain.ts';
-import { describeChain } from '../../../src/model/cluster/chain.ts';
 
 /** @param services each with the topics that it reads, and those that it writes: "a b > c" */
 function findPath(services: Record<string, string>, clues: Partial<ChainClues>) {

@@ -1,8 +1,8 @@
 /** Services with a problem for which kafka-chaos names a setting. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ChaosCluster } from '../../../src/entry/library/cluster.ts';
-import type { ServiceTest } from '../../../src/entry/library/service.ts';
 import type { Guarantee } from '../../../src/features/service/events.ts';
+import type { ServiceTest } from '../../../src/features/service/library.ts';
 import type { Role, Values } from './read-advice.ts';
 
 type Fault = (service: ServiceTest, cluster: ChaosCluster) => Promise<unknown>;

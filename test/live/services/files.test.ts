@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { maskText } from '../../../src/base/secrets/mask-text.ts';
-import { checkProject, planProject } from '../../../src/drivers/compose/plan.ts';
+import { checkProject, planProject } from '../../../src/features/service/compose/plan.ts';
 import { createFolder } from '../../jobs/init/folder.ts';
 import { addToPath, findCompose } from '../find-compose.ts';
 

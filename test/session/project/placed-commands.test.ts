@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { commands } from '../../../src/entry/commands/definitions/index.ts';
+import { readServiceFlags } from '../../../src/features/service/options/service.ts';
 import {
   describeServiceLoad,
   loadServiceRecord,
   requestProject,
   type Service,
-} from '../../../src/runner/experiment/service.ts';
-import { describeSteps } from '../../../src/runner/experiment/service-commands.ts';
-import { readServiceFlags } from '../../../src/session/options/service.ts';
+} from '../../../src/features/service/run/experiment/service.ts';
+import { describeSteps } from '../../../src/features/service/run/experiment/service-commands.ts';
 import { readProjectFile } from '../../../src/session/project/read-file.ts';
 import { enterProject } from './in-project.ts';
 

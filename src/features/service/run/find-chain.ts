@@ -1,5 +1,5 @@
 /** Finds the path of the inputs through a Compose project, from the topics that each service uses. */
-import type { Hop } from '../../../model/cluster/chain.ts';
+import type { Hop } from '../chain.ts';
 import type { Traffic } from './record-wire.ts';
 
 export interface ChainClues {

@@ -3,7 +3,7 @@ import { crc32 } from 'node:zlib';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
-import { type Chain, describeChain, listInnerTopics } from '../../../model/cluster/chain.ts';
+import { type Chain, describeChain, listInnerTopics } from '../chain.ts';
 import type { CurrentRun } from './current-run.ts';
 import { type ChainClues, findHops } from './find-chain.ts';
 import type { ServiceParts } from './parts.ts';

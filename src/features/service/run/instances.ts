@@ -6,9 +6,9 @@ import { waitUntil } from '../../../base/promises.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { listForeignGroups } from '../../../kafka/requests/foreign-clients.ts';
 import type { GroupMembers } from '../../../kafka/requests/group-members.ts';
-import type { ServiceInstance } from '../../../model/cluster/compose-project.ts';
 import type { ControlledProcess, ServiceControl } from '../../../model/cluster/service-control.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
+import type { ServiceInstance } from '../compose/project.ts';
 import type { Runtime } from './runtime.ts';
 
 interface InstancesOptions {

@@ -2,7 +2,6 @@
 
 import { join as joinPath } from 'node:path';
 import { pluralize } from '../../../base/text/words.ts';
-import { checkProject } from '../../../drivers/compose/plan.ts';
 import { findFault } from '../../../faults/index.ts';
 import { findLibrary } from '../../../kafka/clients/index.ts';
 import type { ClientLibrary } from '../../../kafka/clients/library.ts';
@@ -10,6 +9,13 @@ import { toOwnNames } from '../../../kafka/clients/library-settings.ts';
 import { programLibrary } from '../../../kafka/clients/program.ts';
 import { openAdmin } from '../../../kafka/requests/admin.ts';
 import { isOwn } from '../../../kafka/requests/own-resources.ts';
+import { mergeClientSettings } from '../../../runner/experiment/workload.ts';
+import type { Scene } from '../../../runner/loop/scene.ts';
+import { listFaults } from '../../../runner/method.ts';
+import type { ParticipantKind } from '../../../runner/participants/participant.ts';
+import { checkProject } from '../compose/plan.ts';
+import { findBuiltInService } from './built-in/index.ts';
+import type { ServiceRun } from './current-run.ts';
 import {
   describeServiceLoad,
   expectGuarantee,
@@ -17,15 +23,9 @@ import {
   prepareService,
   requestProject,
   type Service,
-} from '../../../runner/experiment/service.ts';
-import { describeSteps } from '../../../runner/experiment/service-commands.ts';
-import { explainMissedService, validateServiceUse } from '../../../runner/experiment/service-use.ts';
-import { mergeClientSettings } from '../../../runner/experiment/workload.ts';
-import type { Scene } from '../../../runner/loop/scene.ts';
-import { listFaults } from '../../../runner/method.ts';
-import type { ParticipantKind } from '../../../runner/participants/participant.ts';
-import { findBuiltInService } from './built-in/index.ts';
-import type { ServiceRun } from './current-run.ts';
+} from './experiment/service.ts';
+import { describeSteps } from './experiment/service-commands.ts';
+import { explainMissedService, validateServiceUse } from './experiment/service-use.ts';
 import type { RunningService } from './running-service.ts';
 import { startService } from './service.ts';
 import type { ServiceOptions } from './service-options.ts';

@@ -1,8 +1,8 @@
 /** The way of the inputs: their topics, the group that reads them, and any chain. */
 import type { Admin } from '../../../kafka/requests/admin.ts';
-import { findObservedHop, findTestedHop } from '../../../model/cluster/chain.ts';
-import type { ProjectRequest } from '../../../model/cluster/compose-project.ts';
 import type { ServiceControl } from '../../../model/cluster/service-control.ts';
+import { findObservedHop, findTestedHop } from '../chain.ts';
+import type { ProjectRequest } from '../compose/project.ts';
 import { findEndpoint } from '../endpoint.ts';
 import { type ChainScene, type FollowedChain, followChain, openSharedTopics } from './follow-chain.ts';
 import { findJoinedReader, type NewGroups } from './group.ts';

@@ -1,6 +1,6 @@
 /** Chooses the services that a record passes. If several are equally likely, the team chooses. */
 import { shortenList } from '../../../base/text/words.ts';
-import type { ComposeModel } from '../../../drivers/compose/model.ts';
+import type { ComposeModel } from '../../../features/service/compose/model.ts';
 import { type Client, listTopics, type Topic } from './clients.ts';
 import type { Line } from './line.ts';
 

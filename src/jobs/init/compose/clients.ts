@@ -1,14 +1,18 @@
 /** Reads which services of a Compose project use Kafka, and what their settings say about topics. */
-import type { ProjectKafka } from '../../../drivers/compose/brokers.ts';
-import { type ComposeModel, type ComposeService, getCommand } from '../../../drivers/compose/model.ts';
+import type { ProjectKafka } from '../../../features/service/compose/brokers.ts';
+import {
+  type ComposeModel,
+  type ComposeService,
+  getCommand,
+} from '../../../features/service/compose/model.ts';
 import {
   classifyService,
   hasConsumerGroup,
   isBuilt,
   listServices,
   namesKafka,
-} from '../../../drivers/compose/roles.ts';
-import { listSettings, listWords } from '../../../drivers/compose/settings.ts';
+} from '../../../features/service/compose/roles.ts';
+import { listSettings, listWords } from '../../../features/service/compose/settings.ts';
 
 export interface Topic {
   name: string;

@@ -3,9 +3,9 @@ import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { formatCommand } from '../../../base/format-command.ts';
 import { shortenList } from '../../../base/text/words.ts';
-import { type ComposeModel, listHostNames } from '../../../drivers/compose/model.ts';
-import { readSmallFile } from '../../../drivers/compose/secrets.ts';
-import { listSettings } from '../../../drivers/compose/settings.ts';
+import { type ComposeModel, listHostNames } from '../../../features/service/compose/model.ts';
+import { readSmallFile } from '../../../features/service/compose/secrets.ts';
+import { listSettings } from '../../../features/service/compose/settings.ts';
 import type { Connector, Flow } from './chain.ts';
 import type { Line } from './line.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the version and the mode of the Kafka in a Compose project. */
-import { getSetting, isZooKeeper, listBrokers } from '../../../drivers/compose/brokers.ts';
-import { nameFiles } from '../../../drivers/compose/files.ts';
+import { getSetting, isZooKeeper, listBrokers } from '../../../features/service/compose/brokers.ts';
+import { nameFiles } from '../../../features/service/compose/files.ts';
 import { compareVersions, getRelease, translateConfluentVersion } from '../../../model/cluster/mode.ts';
 import type { DevelopmentKafka } from '../original.ts';
 import type { FoundProject } from './find-project.ts';

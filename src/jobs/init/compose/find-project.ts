@@ -2,12 +2,12 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
-import { findKafka, listBrokers } from '../../../drivers/compose/brokers.ts';
-import { readComposeFile } from '../../../drivers/compose/command.ts';
-import { findFiles } from '../../../drivers/compose/files.ts';
-import type { ComposeModel } from '../../../drivers/compose/model.ts';
-import { readSmallFile } from '../../../drivers/compose/secrets.ts';
-import type { ComposeFiles } from '../../../model/cluster/compose-project.ts';
+import { findKafka, listBrokers } from '../../../features/service/compose/brokers.ts';
+import { readComposeFile } from '../../../features/service/compose/command.ts';
+import { findFiles } from '../../../features/service/compose/files.ts';
+import type { ComposeModel } from '../../../features/service/compose/model.ts';
+import type { ComposeFiles } from '../../../features/service/compose/project.ts';
+import { readSmallFile } from '../../../features/service/compose/secrets.ts';
 import { listClients } from './clients.ts';
 
 export interface FoundProject {

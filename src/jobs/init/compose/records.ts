@@ -1,8 +1,12 @@
 /** Proposes where the inputs go, and where the results appear. */
 import { shortenList } from '../../../base/text/words.ts';
-import { type ComposeModel, type ComposeService, listHostNames } from '../../../drivers/compose/model.ts';
-import { listPublishedPorts } from '../../../drivers/compose/published-ports.ts';
-import { classifyService } from '../../../drivers/compose/roles.ts';
+import {
+  type ComposeModel,
+  type ComposeService,
+  listHostNames,
+} from '../../../features/service/compose/model.ts';
+import { listPublishedPorts } from '../../../features/service/compose/published-ports.ts';
+import { classifyService } from '../../../features/service/compose/roles.ts';
 import type { Flow } from './chain.ts';
 import { type Client, listTopics, type Topic } from './clients.ts';
 import type { Line } from './line.ts';

@@ -1,6 +1,6 @@
 /** Proposes a query for a database. It names variables, so no login gets into the project file. */
-import { type ComposeService, getImageName } from '../../../drivers/compose/model.ts';
-import { findStoreKind } from '../../../drivers/compose/roles.ts';
+import { type ComposeService, getImageName } from '../../../features/service/compose/model.ts';
+import { findStoreKind } from '../../../features/service/compose/roles.ts';
 
 /** @returns a command with placeholders */
 export function findQuery(service: ComposeService): string {

@@ -3,7 +3,7 @@
  * that it needs. No function waits until a started node is ready.
  */
 
-import type { ComposeProjects } from '../compose-project.ts';
+import type { ComposeProjects } from '../../../features/service/compose/project.ts';
 import type { LoadPods } from '../load-control.ts';
 import type { Java, JavaClients } from './java.ts';
 import type {

@@ -1,0 +1,152 @@
+/** A service in the test of another program, with the same records and the same verdict as in a run. */
+
+import { z } from 'zod';
+import type { OrEarlier } from '../../base/compatibility/library.ts';
+import { renameFault } from '../../base/compatibility/names.ts';
+import { UsageError } from '../../base/errors.ts';
+import { parseData } from '../../base/text/parse-data.ts';
+import { formatDuration } from '../../base/text/words.ts';
+import type { FaultScene, InjectedFault } from '../../entry/library/inject.ts';
+import type { FaultKind, ParametersOf } from '../../faults/index.ts';
+import type { TopicSpec } from '../../kafka/requests/topics.ts';
+import { startClock } from '../../model/history/clock.ts';
+import type { Entry, EventBody, Evidence } from '../../model/history/entry.ts';
+import type { Guarantee } from './events.ts';
+import { checkService, type MeasuredService } from './measure/index.ts';
+import { serviceFields, validateEnds, validateRecordOptions } from './run/experiment/service.ts';
+import { validateCommands } from './run/experiment/service-commands.ts';
+import { listSinks } from './run/outputs.ts';
+import type { RecordFunctions } from './run/records.ts';
+import { startService } from './run/service.ts';
+import { usualTemplate, validateTemplate } from './run/template.ts';
+import { describeService } from './statements.ts';
+
+const optionsSchema = z.strictObject({
+  ...serviceFields,
+  /** The shell command that starts the service. Omit it if the service is already running. */
+  start: z.string().min(1).optional(),
+  /**
+   * The format of the records: a template that contains `{id}`, or functions that create and identify
+   * records.
+   */
+  record: z
+    .custom<string | RecordFunctions>(
+      (record) =>
+        typeof record === 'string' ? record.includes('id}') : typeof record === 'object' && record !== null,
+      'must be a template that contains {id}, or an object with functions that create and identify records',
+    )
+    .superRefine((record, context) => {
+      const message = typeof record === 'string' ? validateTemplate(record) : undefined;
+      if (message !== undefined) context.addIssue({ code: 'custom', message });
+    })
+    .default(usualTemplate),
+  /**
+   * A file that receives the output of the first instance. Other instances append their number to the file
+   * name.
+   */
+  logFile: z.string().optional(),
+});
+/** The options of `cluster.service`. */
+export type ServiceTestOptions = z.input<typeof optionsSchema>;
+
+/**
+ * The `service` metrics (docs/reference/metrics.md), and a summary. Times are milliseconds since the
+ * service was started.
+ */
+export interface ServiceResult extends MeasuredService {
+  /** The result as a sentence, with the guarantee that held and the number of lost or duplicated inputs. */
+  answer: string;
+}
+
+type ServiceFault = Extract<FaultKind, `${string}-service`>;
+
+/**
+ * A service under test. `await using` stops the service at the end of the block; otherwise it is stopped
+ * when the vitest test ends or the cluster is removed.
+ */
+export interface ServiceTest extends AsyncDisposable {
+  /** Like `cluster.inject`, but injects a fault into the service. */
+  inject(kind: OrEarlier<ServiceFault>, parameters?: ParametersOf<ServiceFault>): Promise<InjectedFault>;
+  /**
+   * Waits until a new record from each input partition has appeared in the output.
+   * @throws Error if that takes longer than `patienceMs`
+   */
+  untilFlowing(): Promise<void>;
+  /**
+   * Stops writing input, waits until the service has caught up, and checks the output against the guarantee.
+   */
+  result(expect?: Guarantee): Promise<ServiceResult>;
+}
+
+export interface FaultAwareService extends ServiceTest {
+  faultBegins(): void;
+  recordFault(kind: FaultKind, evidence: Evidence): void;
+  faultsEnd(): void;
+}
+
+export async function startServiceTest(
+  scene: FaultScene & { shape: Omit<TopicSpec, 'name'> },
+  written: ServiceTestOptions,
+  inject: (scene: FaultScene, kind: FaultKind, fault: readonly unknown[]) => Promise<InjectedFault>,
+): Promise<FaultAwareService> {
+  const {
+    start,
+    input,
+    logFile,
+    abortedInput = true,
+    ...options
+  } = parseData(optionsSchema, written, 'service', 'option');
+  const problem =
+    validateEnds({ input, ...options }) ??
+    validateRecordOptions({ input, ...options }) ??
+    validateCommands(options);
+  if (problem !== undefined) throw new UsageError(problem);
+  const sinks = listSinks(options).join(', ');
+  const clock = startClock();
+  const entries: Entry[] = [];
+  const emit = (body: EventBody) => entries.push({ type: 'event', timeNs: clock.now(), ...body });
+  const end = new AbortController();
+  const service = await startService(
+    {
+      ...{ ...scene, clock },
+      signal: AbortSignal.any([scene.signal, end.signal]),
+      record: (entry) => entries.push(entry),
+      say: (sentence) => process.emitWarning(`service with output in ${sinks}: ${sentence}`),
+      logFileOf:
+        logFile === undefined ? undefined : (number) => (number === 1 ? logFile : `${logFile}.${number}`),
+    },
+    // The test names its guarantee only at the end, so the warm-up must accept what the weaker one allows.
+    { ...options, abortedInput, command: start, input: [input].flat(), expect: 'at-least-once' },
+  );
+  let finishing: Promise<void> | undefined;
+  const own: InjectedFault[] = [];
+  return {
+    faultBegins: () => emit({ kind: 'phase', name: 'fault' }),
+    recordFault: (fault, evidence) => emit({ kind: 'fault-injected', fault, nodes: [], links: [], evidence }),
+    faultsEnd: () => emit({ kind: 'fault-healed', fault: 'all', evidence: {} }),
+    async inject(kind, parameters) {
+      own.push(
+        await inject({ ...scene, service }, renameFault(kind) as ServiceFault, ['cluster', parameters]),
+      );
+      return own.at(-1)!;
+    },
+    async untilFlowing() {
+      if (await service.untilFlowing(options.patienceMs)) return;
+      throw new Error(`no new input arrived in ${sinks} within ${formatDuration(options.patienceMs)}`);
+    },
+    async result(expect = 'exactly-once') {
+      finishing ??= service.finish();
+      await finishing;
+      const checker = checkService();
+      for (const entry of entries)
+        checker.add(entry.kind === 'pipeline-began' ? { ...entry, expect } : entry);
+      const measured = checker.result()!;
+      return { ...measured, answer: describeService(measured) };
+    },
+    async [Symbol.asyncDispose]() {
+      end.abort();
+      await Promise.allSettled(own.map((fault) => fault.heal()));
+      await service[Symbol.asyncDispose]();
+    },
+  };
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { findServiceClients } from '../../../src/features/service/run/session/find-service-clients.ts';
+import { createFolder } from '../../jobs/init/folder.ts';
+import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
+import { shopRun, toNight } from '../../judge/diagnosis/shop-runs.ts';
+
+const own = {
+  clientId: 'billing',
+  software: 'librdkafka',
+  groupProtocol: 'classic',
+  sessionMs: 45_000,
+} as const;
+const neighbour = { clientId: 'connect', isOther: true, acks: 1 } as const;
+
+function find(consumer: Record<string, string>) {
+  const run = shopRun('service-crashes', { clients: [own, neighbour] });
+  run.workload.service!.command = './billing';
+  run.workload.clientSettings = { 'session.timeout.ms': '45000' };
+  const folder = createFolder({});
+  writeResults(folder, { ...toNight(run), selection: {} });
+  return findServiceClients('./billing', { producer: {}, consumer }, folder, () => {});
+}
+
+test('the last run shows the timeouts of the service, but not those of its neighbours', () => {
+  expect(find({ 'session.timeout.ms': '45000' })).toEqual([own]);
+});
+
+test('a timeout that has changed since then replaces what the run showed', () => {
+  expect(find({ 'session.timeout.ms': '15000' })).toEqual([
+    { clientId: 'billing', software: 'librdkafka', groupProtocol: 'classic' },
+  ]);
+});
+
+test('so does another group protocol', () => {
+  expect(find({ 'group.protocol': 'consumer' })).toEqual([{ clientId: 'billing', software: 'librdkafka' }]);
+});
