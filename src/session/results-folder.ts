@@ -16,9 +16,9 @@ import { resultsFolder } from '../base/installation.ts';
 import { tryLock } from '../base/lock.ts';
 import { shortenPath } from '../base/shorten-path.ts';
 import { createFolder, describeCause, removeFiles } from '../base/write-files.ts';
+import { upgradeFileName } from '../jobs/upgrade/model/upgrade-file.ts';
 import { baselineFileName } from '../judge/analysis/gate/baseline-file.ts';
 import { shortenName } from '../judge/formats/run-folder.ts';
-import { upgradeFileName } from '../judge/storage/upgrade-file.ts';
 import { riskFileNames } from './risks/risk-files.ts';
 
 /** A locked folder: no other kafka-chaos writes to it until it is disposed, or this process ends. */

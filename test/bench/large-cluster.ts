@@ -5,6 +5,7 @@
  */
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { commitOffsets } from '../../src/jobs/upgrade/run/seed-cluster.ts';
 import { compareSurveys } from '../../src/jobs/watch/differences.ts';
 import { computeMedianInterval } from '../../src/judge/numbers/median.ts';
 import { acl, createAcls, deleteAcls } from '../../src/kafka/requests/acls.ts';
@@ -12,7 +13,6 @@ import { type Admin, openAdmin } from '../../src/kafka/requests/admin.ts';
 import { sendRequest } from '../../src/kafka/requests/apis.ts';
 import { requestCoordinator } from '../../src/kafka/requests/inventory.ts';
 import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
-import { commitOffsets } from '../../src/kafka/requests/seed.ts';
 import { surveyCluster } from '../../src/kafka/requests/survey.ts';
 import { findFreePort, host, startKafka } from '../live/real-world/kafka-process.ts';
 import { runWatch } from '../live/real-world/run-cli.ts';

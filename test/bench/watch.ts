@@ -12,8 +12,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntil } from '../../src/base/promises.ts';
 import { startCluster } from '../../src/index.ts';
+import { commitOffsets } from '../../src/jobs/upgrade/run/seed-cluster.ts';
 import { openAdmin } from '../../src/kafka/requests/admin.ts';
-import { commitOffsets } from '../../src/kafka/requests/seed.ts';
 import { createTopics, openBulkConnections } from '../../src/kafka/requests/topics.ts';
 
 const measuredMs = 60_000;

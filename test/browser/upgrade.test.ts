@@ -1,9 +1,9 @@
 /** The report of an upgrade in Chromium. */
 import { describe, expect, it } from 'vitest';
+import { readUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
 import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
 import { renderHtml } from '../../src/jobs/upgrade/pages/render.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
-import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
 import { evaluateRehearsal } from '../jobs/upgrade/checks/evaluate-rehearsal.ts';
 import { availability, literalUpgrade, request, window } from '../jobs/upgrade/checks/literal-upgrade.ts';
 import { refuseMigration, rehearseMigration } from '../jobs/upgrade/pages/team-migration.ts';

@@ -24,6 +24,7 @@ import { expectGuarantee, type Service } from '../../src/features/service/run/ex
 import { listServiceStatements } from '../../src/features/service/statements.ts';
 import { runSchema } from '../../src/index.ts';
 import { readSearch, writeSearch } from '../../src/jobs/explore/search-file.ts';
+import { readUpgradeRequest, writeUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
 import { listFailed } from '../../src/judge/analysis/compare/new-damage.ts';
 import { readBaseline } from '../../src/judge/analysis/gate/read-baseline.ts';
 import { prepareSchema, withDatabase } from '../../src/judge/analysis/trend/database.ts';
@@ -33,7 +34,6 @@ import type { Result } from '../../src/judge/formats/suite-json.ts';
 import { listValues } from '../../src/judge/numbers/measures.ts';
 import { listMetrics } from '../../src/judge/numbers/metrics.ts';
 import { addTimeline, readResults, readRunFile } from '../../src/judge/storage/read-results.ts';
-import { readUpgradeRequest, writeUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
 import { decide } from '../../src/judge/verdicts/checks/decision.ts';
 import { evaluate } from '../../src/judge/verdicts/evaluate.ts';
 import { healthOutage } from '../../src/runner/experiment/expectation.ts';

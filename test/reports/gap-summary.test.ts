@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { translate } from '../../src/base/compatibility/formats.ts';
+import { readUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
 import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
 import { renderMarkdown } from '../../src/jobs/upgrade/pages/render.ts';
 import { formatVerdict } from '../../src/jobs/upgrade/pages/terminal.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
-import { readUpgradeRequest } from '../../src/judge/storage/upgrade-file.ts';
 import { summarizeGaps } from '../../src/reports/gap-summary.ts';
 import type { RealSetup } from '../../src/session/risks/rule.ts';
 import { listUnknowns } from '../../src/session/risks/unknowns.ts';

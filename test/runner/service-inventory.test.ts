@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { ignoreServiceProgress } from '../../src/jobs/upgrade/run/compare-inventory.ts';
+import { seededGroup } from '../../src/jobs/upgrade/run/seed-cluster.ts';
 import { compareInventories } from '../../src/kafka/requests/compare-inventory.ts';
 import type { Inventory } from '../../src/kafka/requests/inventory.ts';
-import { seededGroup } from '../../src/kafka/requests/seed.ts';
-import { ignoreServiceProgress } from '../../src/runner/steps/compare-inventory.ts';
 
 const before: Inventory = {
   topics: { orders: { 'partition 0': '1,2,3' } },

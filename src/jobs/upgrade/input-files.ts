@@ -7,7 +7,7 @@ import { maskSetting } from '../../base/secrets/mask-settings.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { secretEnding } from '../../base/secrets/names.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
-import type { InputFile } from '../../judge/formats/upgrade-json.ts';
+import type { InputFile } from './model/upgrade-json.ts';
 
 /** @param paths by option */
 export const describeInputFiles = (paths: Readonly<Record<string, string | undefined>>): InputFile[] =>

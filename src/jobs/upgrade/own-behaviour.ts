@@ -1,10 +1,10 @@
 /** What the user's file says about the behaviour of the cluster after an upgrade. */
 
 import { maskSetting } from '../../base/secrets/mask-settings.ts';
-import type { OwnBehaviour } from '../../judge/formats/upgrade-json.ts';
-import type { Properties } from '../../model/cluster/edit.ts';
 import { reachesVersion } from '../../model/cluster/mode.ts';
 import { sessionKeys } from '../../model/cluster/session.ts';
+import type { Properties } from './model/edit.ts';
+import type { OwnBehaviour } from './model/upgrade-json.ts';
 import { splitList, type Upgrade } from './preflight/finding.ts';
 import { successors } from './preflight/upgrade-notes.ts';
 

@@ -2,11 +2,11 @@
 
 import type { Gap } from '../../base/gap.ts';
 import { maskSetting } from '../../base/secrets/mask-settings.ts';
-import type { ConfigurationSummary, Finding } from '../../judge/formats/upgrade-json.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { addHiddenSettings, findManager, findRealState } from '../../kafka/setup/real-state.ts';
-import type { Properties } from '../../model/cluster/edit.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
+import type { Properties } from './model/edit.ts';
+import type { ConfigurationSummary, Finding } from './model/upgrade-json.ts';
 import { listNames, type SetupProblem, unknownValue } from './preflight/finding.ts';
 
 interface RunbookInput extends SetupFiles {

@@ -17,9 +17,9 @@ import {
   listLogDirectories,
   maxLogDirectories,
 } from '../../model/cluster/cluster-settings.ts';
-import type { Properties } from '../../model/cluster/edit.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import { type ClusterSettings, getSecurity } from '../../model/cluster/security.ts';
+import type { Properties } from './model/edit.ts';
 import { needsDynamicQuorum } from './preflight/controller-quorum.ts';
 import { listNames, splitList, type Upgrade } from './preflight/finding.ts';
 

@@ -14,7 +14,6 @@ import {
   type KafkaImage,
 } from '../../drivers/docker/images/kafka-image.ts';
 import type { Assessment } from '../../judge/formats/risks.ts';
-import type { ConfigurationSummary, Preflight, UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import {
   type BrokerConfig,
@@ -38,6 +37,7 @@ import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { findEngine } from '../../session/ask-engine.ts';
+import type { ConfigurationSummary, Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release } from './preflight/ask-kafka.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';

@@ -11,6 +11,7 @@ import { renameExperiment, renameLabel } from '../../base/compatibility/names.ts
 import type { AddedResults } from '../../base/extension-types.ts';
 import { gapSchema } from '../../base/gap.ts';
 import { once } from '../../base/memoize.ts';
+import { upgradeRequest } from '../../jobs/upgrade/model/upgrade-json.ts';
 import { storedModes } from '../../model/cluster/mode.ts';
 import { outcome, verdict } from '../../model/history/checkers/checker.ts';
 import { client } from '../../model/history/measures/client.ts';
@@ -27,7 +28,6 @@ import { processorLoad, stallList } from '../../model/history/measures/stalls.ts
 import { availability, window } from '../../model/history/measures/windows.ts';
 import { listFeatureSchemas } from '../extensions/installed.ts';
 import { objectives, setup } from './objectives.ts';
-import { upgradeRequest } from './upgrade-json.ts';
 
 const acks = z.enum(['all', '1', '0']);
 const interval = (description: string) => z.number().positive().describe(`${description}, in ms`);

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { defineEarlierRunFields } from '../../base/compatibility/library.ts';
 import { UsageError } from '../../base/errors.ts';
+import { readUpgradeRequest } from '../../jobs/upgrade/model/upgrade-file.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import { runFolder } from '../formats/run-folder.ts';
 import { getRunSchema, type Run, runSchemaVersion } from '../formats/run-json.ts';
@@ -22,7 +23,6 @@ import { getValue } from '../numbers/measures.ts';
 import { decideRun } from '../verdicts/decide-run.ts';
 import { shareSettings } from './share-settings.ts';
 import { readStored } from './stored-file.ts';
-import { readUpgradeRequest } from './upgrade-file.ts';
 
 /**
  * Reads the results in a folder: those of its suite.json, or without one those of all suites and single runs

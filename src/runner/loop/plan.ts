@@ -1,8 +1,8 @@
 /** What the loop gets from its caller. */
 
+import type { UpgradeRequest } from '../../jobs/upgrade/model/upgrade-json.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
-import type { UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
 import type { Representative } from '../../kafka/setup/representative-topics.ts';
 import type { PartitionStatus } from '../../kafka/workloads/probe.ts';
 import type { ClusterRequest, Report } from '../../model/cluster/driver.ts';

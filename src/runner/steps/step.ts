@@ -5,7 +5,7 @@
 import type { z } from 'zod';
 import { EnvironmentError, HarnessError, isDiskFull, UsageError } from '../../base/errors.ts';
 import type { FaultContext } from '../../faults/fault.ts';
-import type { RestartFailure } from '../../jobs/upgrade/procedures/rolling-restart.ts';
+import type { RestartFailure } from '../../jobs/upgrade/run/rolling-restart.ts';
 import type { Inventory, Properties } from '../../kafka/requests/inventory.ts';
 import type { Probe } from '../../kafka/workloads/probe.ts';
 import type { AbilityName } from '../../model/cluster/abilities/index.ts';

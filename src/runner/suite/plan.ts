@@ -5,7 +5,7 @@ import type { Say } from '../../base/say.ts';
 import { maskData, rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { addServiceLinks, listClusterNeeds } from '../../features/service/run/experiment/service-requests.ts';
-import type { UpgradeRequest } from '../../judge/formats/upgrade-json.ts';
+import type { UpgradeRequest } from '../../jobs/upgrade/model/upgrade-json.ts';
 import { explainUnmet, isAbility } from '../../model/cluster/abilities/index.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
 import { explainUnsupported, type Mode, type Sizes } from '../../model/cluster/mode.ts';

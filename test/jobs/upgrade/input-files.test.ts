@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { describeInputFiles } from '../../../src/jobs/upgrade/input-files.ts';
-import type { InputFile } from '../../../src/judge/formats/upgrade-json.ts';
+import type { InputFile } from '../../../src/jobs/upgrade/model/upgrade-json.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'input-files-'));
 afterAll(() => rmSync(folder, { recursive: true }));

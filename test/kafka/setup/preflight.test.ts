@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
+import type { Properties } from '../../../src/jobs/upgrade/model/edit.ts';
 import type { Release } from '../../../src/jobs/upgrade/preflight/ask-kafka.ts';
 import { writeDiff } from '../../../src/jobs/upgrade/preflight/edits.ts';
 import type { Upgrade } from '../../../src/jobs/upgrade/preflight/finding.ts';
@@ -9,7 +10,6 @@ import { compareTraits } from '../../../src/jobs/upgrade/traits.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readDescribedPartitions } from '../../../src/kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../src/kafka/setup/read-setup.ts';
-import type { Properties } from '../../../src/model/cluster/edit.ts';
 import { assessRisks } from '../../../src/session/risks/assess.ts';
 
 const upgrade: Upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' };

@@ -32,7 +32,7 @@ function broken(file: string, text: string, instead: string): string {
 test.each([
   {
     mutant: 'a restart without waiting for the ISR',
-    file: 'src/jobs/upgrade/procedures/rolling-restart.ts',
+    file: 'src/jobs/upgrade/run/rolling-restart.ts',
     // Without waiting for the node either, because it may be in sync before the next check.
     text: 'await restartUntilServing(context, node);',
     instead: "context.recordAction({ ...action, node: node.name, detail: '' }); return;",
@@ -41,7 +41,7 @@ test.each([
   },
   {
     mutant: 'a skipped broker',
-    file: 'src/jobs/upgrade/procedures/rolling-restart.ts',
+    file: 'src/jobs/upgrade/run/rolling-restart.ts',
     text: 'for (const node of order) {',
     instead: 'for (const node of order.slice(1)) {',
     mode: 'kraft-combined',

@@ -1,6 +1,5 @@
 /** Compares the behaviour of the cluster before and after an upgrade. The verdict does not depend on it. */
 
-import type { ConfigurationSummary } from '../../../judge/formats/upgrade-json.ts';
 import { getLeastSessionMs } from '../../../model/cluster/failover.ts';
 import {
   createKRaftSession,
@@ -11,6 +10,7 @@ import {
   type Values,
 } from '../../../model/cluster/session.ts';
 import type { SettingsInEffect } from '../../../model/history/measures/settings-in-effect.ts';
+import type { ConfigurationSummary } from '../model/upgrade-json.ts';
 import type { Rehearsal } from './rehearsal.ts';
 
 export type ChangedSetting = ConfigurationSummary['newDefaults'][number];

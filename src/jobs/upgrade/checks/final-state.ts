@@ -1,8 +1,8 @@
 /** In which state the rehearsal left the cluster, and the step that failed. */
 
 import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
-import type { PlannedStep } from '../../../model/cluster/upgrade-plan.ts';
-import { findStage, getStageKind } from '../../../model/cluster/upgrade-stages.ts';
+import type { PlannedStep } from '../model/plan.ts';
+import { findStage, getStageKind } from '../model/stages.ts';
 import type { Execution } from './execution.ts';
 import { isMigrationStep } from './step-names.ts';
 

@@ -1,15 +1,15 @@
 /** Compares the steps that were executed with the plan. */
 
 import type { Run } from '../../../judge/formats/run-json.ts';
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import {
   listSteps,
   type PlannedStep,
   planMigration,
   planRollingUpgrade,
   type UpgradePlan,
-} from '../../../model/cluster/upgrade-plan.ts';
-import { findStage } from '../../../model/cluster/upgrade-stages.ts';
+} from '../model/plan.ts';
+import { findStage } from '../model/stages.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 
 export function planRequest(request: UpgradeRequest): UpgradePlan {
   if (request.mode !== 'zk-to-kraft') return planRollingUpgrade(request);

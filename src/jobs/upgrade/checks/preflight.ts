@@ -2,7 +2,7 @@
 
 import { pluralize } from '../../../base/text/words.ts';
 import type { Statement } from '../../../judge/extensions/statement.ts';
-import type { Preflight } from '../../../judge/formats/upgrade-json.ts';
+import type { Preflight } from '../model/upgrade-json.ts';
 
 export const changesTitle = 'What must change first';
 export const preflightTitle = 'Checks of your files before the rehearsal';

@@ -4,10 +4,10 @@ import { isEarlierCondition, rewordGround } from '../../../base/compatibility/se
 import { renameSteps } from '../../../base/compatibility/step-names.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import type { Result } from '../../../judge/formats/suite-json.ts';
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { type Decision, describeGaps } from '../../../judge/verdicts/checks/decision.ts';
 import type { Outages } from '../../../judge/verdicts/checks/unavailability.ts';
 import { getFinalResults } from '../../../judge/verdicts/outcomes.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { traceExecution } from './execution.ts';
 import { checkPreflight } from './preflight.ts';
 import { listRollbacks, type RollbackOption } from './rollback-cost.ts';

@@ -7,9 +7,9 @@ import {
   type Unavailability,
 } from '../../../judge/verdicts/checks/unavailability.ts';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../../model/cluster/migration.ts';
-import { listSteps } from '../../../model/cluster/upgrade-plan.ts';
-import { listStages } from '../../../model/cluster/upgrade-stages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
+import { listSteps } from '../model/plan.ts';
+import { listStages } from '../model/stages.ts';
 import type { Execution } from './execution.ts';
 import { isSameStep } from './match-steps.ts';
 import { isIrreversible, type Step } from './steps.ts';

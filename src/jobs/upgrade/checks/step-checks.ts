@@ -2,8 +2,8 @@
 
 import { joinWithAnd, pluralize } from '../../../base/text/words.ts';
 import type { Statement } from '../../../judge/extensions/statement.ts';
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import type { PlannedStep } from '../../../model/cluster/upgrade-plan.ts';
+import type { PlannedStep } from '../model/plan.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import type { Execution } from './execution.ts';
 import {
   type FailedStep,

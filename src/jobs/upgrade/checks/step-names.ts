@@ -1,8 +1,8 @@
 /** Names of steps for people. */
 
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import type { MigrationPhase } from '../../../model/cluster/migration.ts';
-import type { PlannedStep } from '../../../model/cluster/upgrade-plan.ts';
+import type { PlannedStep } from '../model/plan.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import type { StepGroup } from './match-steps.ts';
 
 type MigrationStep = Extract<PlannedStep, { phase: unknown }>;

@@ -4,7 +4,6 @@
  */
 
 import type { Timeline } from '../../../judge/formats/timeline-json.ts';
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
 import {
   type Bounds,
@@ -13,9 +12,10 @@ import {
   type Outages,
   type Span,
 } from '../../../judge/verdicts/checks/unavailability.ts';
-import type { PlannedStep } from '../../../model/cluster/upgrade-plan.ts';
-import { getStageKind } from '../../../model/cluster/upgrade-stages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
+import type { PlannedStep } from '../model/plan.ts';
+import { getStageKind } from '../model/stages.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { nameStep } from './step-names.ts';
 
 /** null means unknown. */

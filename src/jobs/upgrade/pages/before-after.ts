@@ -9,7 +9,6 @@ import { cellName } from '../../../judge/analysis/compare/cells.ts';
 import { compareFolders } from '../../../judge/analysis/compare/compare.ts';
 import { verdicts } from '../../../judge/analysis/compare/judge.ts';
 import type { Results } from '../../../judge/formats/suite-json.ts';
-import type { FailureComparison, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { readResults } from '../../../judge/storage/read-results.ts';
 import { countVerdicts } from '../../../reports/compare/comparison.ts';
 import {
@@ -19,6 +18,7 @@ import {
   formatNeededRuns,
 } from '../../../reports/compare/formats.ts';
 import { listSuspicions, listWorsenings } from '../../../reports/compare/worsened.ts';
+import type { FailureComparison, UpgradeRequest } from '../model/upgrade-json.ts';
 
 /** @throws UsageError if a folder has no results, or the two have no experiment in common */
 export function compareBeforeAfter(

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { writeWholeFile } from '../../../base/write-files.ts';
 import type { Result } from '../../../judge/formats/suite-json.ts';
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { addTimeline } from '../../../judge/storage/read-results.ts';
-import { writeUpgradeRequest } from '../../../judge/storage/upgrade-file.ts';
 import { describeRehearsal, type Rehearsal } from '../checks/rehearsal.ts';
+import { writeUpgradeRequest } from '../model/upgrade-file.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { renderRunbookHtml, renderRunbookMarkdown } from '../runbook/render.ts';
 import { writeRunbook } from '../runbook/runbook.ts';
 import { renderHtml, renderMarkdown } from './render.ts';

@@ -1,7 +1,7 @@
 /** The stages of an upgrade, for the terminal. */
 
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import { listStages, type Stage } from '../../../model/cluster/upgrade-stages.ts';
+import { listStages, type Stage } from '../model/stages.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 
 /** @returns an empty text if there is only one stage */
 export function formatStages(request: UpgradeRequest): string {

@@ -1,9 +1,9 @@
 /** The verdict of a rehearsal and its lists, in the words of the document. */
 
 import { indent, wrapListItem, wrapParagraph, wrapText } from '../../../base/text/words.ts';
-import type { ConfigurationSummary, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { summarizeGaps } from '../../../reports/gap-summary.ts';
 import type { Rehearsal } from '../checks/rehearsal.ts';
+import type { ConfigurationSummary, UpgradeRequest } from '../model/upgrade-json.ts';
 import type { Section } from './section.ts';
 import { summarizeBehaviour } from './sections/behaviour.ts';
 import { writeEdits, writeOptionalChanges, writeRequiredChanges } from './sections/changes.ts';

@@ -3,7 +3,7 @@
 import { stringify } from 'dot-properties';
 import { EnvironmentError } from '../../../base/errors.ts';
 import type { KnownSettings } from '../../../kafka/setup/fit-setup.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
+import type { Properties } from '../model/edit.ts';
 
 export interface Release extends KnownSettings {
   /**

@@ -1,8 +1,8 @@
 /** Looks up the classes of a configuration in Kafka's jars. All other classes are plug-ins. */
 
 import type { Gap } from '../../../base/gap.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer } from '../../../model/cluster/migration.ts';
+import type { Properties } from '../model/edit.ts';
 import { hasClass, type Releases } from './ask-kafka.ts';
 import { type Inspection, type SetupProblem, splitList } from './finding.ts';
 

@@ -2,8 +2,8 @@
 
 import { listMechanisms } from '../../../kafka/setup/broker-security.ts';
 import { listVoterIds } from '../../../kafka/setup/real-nodes.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { findListenerProtocol } from '../../../model/cluster/listeners.ts';
+import type { Properties } from '../model/edit.ts';
 import { type SetupProblem, splitList, type Upgrade, unknownValue } from './finding.ts';
 
 const mechanismKey = 'sasl.mechanism.controller.protocol';

@@ -1,8 +1,8 @@
 /** Finds what keeps the user's controllers from forming a quorum again after they restart. */
 
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { compareVersions } from '../../../model/cluster/mode.ts';
+import type { Properties } from '../model/edit.ts';
 import { type SetupProblem, type Upgrade, unknownValue } from './finding.ts';
 
 /** The controllers of a dynamic quorum (KIP-853) find the voters in their log, and not in their settings. */

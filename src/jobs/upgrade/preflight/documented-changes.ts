@@ -1,12 +1,12 @@
 /** Compares settings with what both versions document. Unlike the parser, this finds all problems at once. */
 
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import {
   type DocumentedSettings,
   findBrokenRule,
   findExceededLimit,
 } from '../../../model/cluster/settings.ts';
+import type { Properties } from '../model/edit.ts';
 import { formatSetting, type SetupProblem, unknownValue } from './finding.ts';
 
 export interface Documentation {

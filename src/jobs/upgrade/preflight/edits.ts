@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import { applyEdit, type Edit, type Properties } from '../../../model/cluster/edit.ts';
+import { applyEdit, type Edit, type Properties } from '../model/edit.ts';
 import { formatSetting, type SetupProblem } from './finding.ts';
 
 /** @param topic undefined for the brokers */

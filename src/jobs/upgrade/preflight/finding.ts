@@ -3,11 +3,11 @@
 import type { Gap } from '../../../base/gap.ts';
 import { maskSetting } from '../../../base/secrets/mask-settings.ts';
 import { shortenList } from '../../../base/text/words.ts';
-import type { Finding } from '../../../judge/formats/upgrade-json.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import type { Edit } from '../../../model/cluster/edit.ts';
 import { getRelease, type Mode } from '../../../model/cluster/mode.ts';
+import type { Edit } from '../model/edit.ts';
+import type { Finding } from '../model/upgrade-json.ts';
 
 export interface Upgrade {
   from: string;

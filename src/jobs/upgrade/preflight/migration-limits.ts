@@ -2,10 +2,10 @@
 
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { findListenerProtocol } from '../../../model/cluster/listeners.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer } from '../../../model/cluster/migration.ts';
 import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
+import type { Properties } from '../model/edit.ts';
 import { type SetupProblem, splitList, type Upgrade, unknownValue } from './finding.ts';
 import { withBridgeProtocol } from './protocol-version.ts';
 

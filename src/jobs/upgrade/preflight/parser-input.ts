@@ -5,10 +5,10 @@
 import { isIP } from 'node:net';
 import { isReference } from '../../../kafka/setup/broker-config.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { defaultProtocols } from '../../../model/cluster/listeners.ts';
 import { type Coordination, zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import { type DocumentedSetting, reservedKafkaKeys } from '../../../model/cluster/settings.ts';
+import type { Properties } from '../model/edit.ts';
 import type { Releases } from './ask-kafka.ts';
 import { splitList } from './finding.ts';
 

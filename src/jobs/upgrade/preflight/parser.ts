@@ -2,8 +2,8 @@
 
 import { maskSetting } from '../../../base/secrets/mask-settings.ts';
 import type { BrokerConfigFile } from '../../../kafka/setup/read-setup.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import type { Coordination } from '../../../model/cluster/migration.ts';
+import type { Properties } from '../model/edit.ts';
 import { findRefusal, type Release, type Releases } from './ask-kafka.ts';
 import { type Inspection, listNames, type SetupProblem, type Upgrade } from './finding.ts';
 import { completeConfiguration, listenerKeys, omitKeys, selectParsable } from './parser-input.ts';

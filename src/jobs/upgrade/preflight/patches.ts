@@ -1,8 +1,8 @@
 /** Finds newer patches of the chosen versions, and known bugs that the test cluster would not run into. */
 
 import { listMechanisms } from '../../../kafka/setup/broker-security.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { compareVersions, completeVersion, getRelease } from '../../../model/cluster/mode.ts';
+import type { Properties } from '../model/edit.ts';
 import type { SetupProblem, Upgrade } from './finding.ts';
 
 export function checkPatches(settings: Properties, { from, via = from, to, mode }: Upgrade): SetupProblem[] {

@@ -4,7 +4,7 @@ import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../../kafka/setup/real-nodes.ts';
 import { findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
-import { commands, fillIn } from '../../../model/cluster/upgrade-commands.ts';
+import { commands, fillIn } from '../model/commands.ts';
 import { listNames, raisesMetadataVersion, type SetupProblem, type Upgrade } from './finding.ts';
 
 export function checkPresentState(files: SetupFiles, upgrade: Upgrade): SetupProblem[] {

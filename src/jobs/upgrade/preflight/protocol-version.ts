@@ -1,9 +1,9 @@
 /** During an upgrade with ZooKeeper, old and new brokers must speak the same protocol. */
 
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
-import { findStage, protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import type { Properties } from '../model/edit.ts';
+import { findStage, protocolKey } from '../model/stages.ts';
 import type { SetupProblem, Upgrade } from './finding.ts';
 
 export function checkProtocolVersion({ brokerConfig }: SetupFiles, upgrade: Upgrade): SetupProblem[] {

@@ -6,8 +6,8 @@ import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../../kafka/setup/real-nodes.ts';
 import { findManager, findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease, reachesVersion } from '../../../model/cluster/mode.ts';
-import { commands } from '../../../model/cluster/upgrade-commands.ts';
-import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import { commands } from '../model/commands.ts';
+import { protocolKey } from '../model/stages.ts';
 import { raisesMetadataVersion, type Upgrade } from './finding.ts';
 
 export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {

@@ -3,8 +3,8 @@
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';
+import type { Properties } from '../model/edit.ts';
 import { inspectTopics, listNames, type SetupProblem, splitList, type Upgrade } from './finding.ts';
 import { omitKeys } from './parser-input.ts';
 

@@ -14,13 +14,13 @@ import {
   explainUnsupported,
   getRelease,
 } from '../../../model/cluster/mode.ts';
-import { planMigration } from '../../../model/cluster/upgrade-plan.ts';
 import {
   type Experiment,
   type ExperimentInput,
   parseExperiment,
 } from '../../../runner/experiment/experiment.ts';
 import type { StepInput } from '../../../runner/method.ts';
+import { planMigration } from '../model/plan.ts';
 import { createMethod } from './rehearsal-method.ts';
 import { keepProtocol, unchangedInventory, upgradeExpectations, usualTopic } from './upgrade-experiment.ts';
 

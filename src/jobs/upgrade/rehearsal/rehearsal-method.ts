@@ -1,6 +1,7 @@
 /** The method that rehearses the plan of an upgrade or a migration. */
-import type { Part, UpgradePlan } from '../../../model/cluster/upgrade-plan.ts';
+
 import type { StepInput } from '../../../runner/method.ts';
+import type { Part, UpgradePlan } from '../model/plan.ts';
 
 /**
  * What happens beside the parts of a plan, by their names: `controllers`, `brokers`, `features`,

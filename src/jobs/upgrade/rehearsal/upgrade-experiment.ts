@@ -4,12 +4,6 @@ import { UsageError } from '../../../base/errors.ts';
 import { comparedMs } from '../../../features/load/measure/phase.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import { compareVersions, explainUnsupported, getRelease, type Mode } from '../../../model/cluster/mode.ts';
-import {
-  planRollingUpgrade,
-  type RollbackPoint,
-  rollbackPoints,
-} from '../../../model/cluster/upgrade-plan.ts';
-import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
 import { intact, type WrittenExpectation } from '../../../runner/experiment/expectation.ts';
 import {
   type Experiment,
@@ -18,6 +12,8 @@ import {
 } from '../../../runner/experiment/experiment.ts';
 import { lightWorkload } from '../../../runner/experiment/workload.ts';
 import type { Step, StepInput } from '../../../runner/method.ts';
+import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../model/plan.ts';
+import { protocolKey } from '../model/stages.ts';
 import { createMethod } from './rehearsal-method.ts';
 
 export const upgradeParts = [...rollbackPoints, 'features'] as const;

@@ -1,11 +1,11 @@
 /** How the brokers' configuration file changes from step to step. */
 
-import type { Finding, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import { applyEdit, type Edit, type Properties } from '../../../model/cluster/edit.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer, zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
-import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import { applyEdit, type Edit, type Properties } from '../model/edit.ts';
+import { protocolKey } from '../model/stages.ts';
+import type { Finding, UpgradeRequest } from '../model/upgrade-json.ts';
 import { chooseControllerListener, getPrefix, removeControllerListener } from './controller-listener.ts';
 import { findStepOfFinding, listFindings, type OutlinedStep } from './outline.ts';
 import { removeKeys, showValue } from './properties.ts';

@@ -1,9 +1,9 @@
 /** controller.properties for the new controllers of a migration. */
 
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { topicDefaultKeys } from '../../../model/cluster/settings.ts';
+import type { Properties } from '../model/edit.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { addSuperUsers, migrationKey, replaceAuthorizer } from './broker-file.ts';
 import { type ControllerListener, getPrefix } from './controller-listener.ts';
 import { formatLines, selectKeys } from './properties.ts';

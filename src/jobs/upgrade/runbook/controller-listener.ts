@@ -4,14 +4,14 @@
  * login from being weaker than the one between the brokers.
  */
 
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import { applyEdit, type Edit, type Properties } from '../../../model/cluster/edit.ts';
 import {
   defaultProtocols,
   findInterBrokerListener,
   findListenerProtocol,
   splitNames,
 } from '../../../model/cluster/listeners.ts';
+import { applyEdit, type Edit, type Properties } from '../model/edit.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { listFindings } from './outline.ts';
 import { removeKeys, selectKeys, showValue } from './properties.ts';
 import { readBrokerSettings } from './stored-settings.ts';

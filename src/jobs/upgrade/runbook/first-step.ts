@@ -1,7 +1,7 @@
 /** What must be true before anything is changed. */
 
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { capitalize } from '../../../reports/risks.ts';
+import type { Properties } from '../model/edit.ts';
 import { type Block, type Check, check, type Instructions, place, text } from './blocks.ts';
 import { areReplicasInSync, canUseZooKeeper, isRunningVersion, topicsTool } from './commands.ts';
 import { findStepOfFinding, listFindings } from './outline.ts';

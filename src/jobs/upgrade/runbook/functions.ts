@@ -1,7 +1,7 @@
 /** The shell functions that the steps call. They follow the variables. */
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these placeholders are those of the shell
 
-import type { Properties } from '../../../model/cluster/edit.ts';
+import type { Properties } from '../model/edit.ts';
 import { processFunctions, stopZooKeeperFunction } from './processes.ts';
 import { isUsed } from './variables.ts';
 

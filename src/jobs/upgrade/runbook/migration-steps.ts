@@ -1,6 +1,6 @@
 /** The instructions for the migration from ZooKeeper to KRaft. */
 
-import { applyEdit, type Properties } from '../../../model/cluster/edit.ts';
+import { applyEdit, type Properties } from '../model/edit.ts';
 import { check, type Instructions, place, shell, text } from './blocks.ts';
 import { areReplicasInSync, passGate, topicsTool } from './commands.ts';
 import { formatDiff, removeKeys } from './properties.ts';

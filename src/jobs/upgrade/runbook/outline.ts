@@ -1,10 +1,10 @@
 /** The numbered steps of the runbook. They follow the plan that the rehearsal executes. */
 
-import type { Finding, UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
-import type { ForwardPart } from '../../../model/cluster/upgrade-plan.ts';
-import { getStageKind, listStages, protocolKey, type Stage } from '../../../model/cluster/upgrade-stages.ts';
 import { planRequest } from '../checks/match-steps.ts';
+import type { ForwardPart } from '../model/plan.ts';
+import { getStageKind, listStages, protocolKey, type Stage } from '../model/stages.ts';
+import type { Finding, UpgradeRequest } from '../model/upgrade-json.ts';
 
 export type StepId =
   | 'start'

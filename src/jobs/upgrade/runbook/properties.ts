@@ -2,7 +2,7 @@
 
 import { stringify } from 'dot-properties';
 import { placeholder } from '../../../base/secrets/names.ts';
-import type { Edit, Properties } from '../../../model/cluster/edit.ts';
+import type { Edit, Properties } from '../model/edit.ts';
 
 export const selectKeys = (settings: Properties, isSelected: (key: string) => boolean): Properties =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => isSelected(key)));

@@ -1,4 +1,4 @@
-/** Makes a broker the controller again, with the same steps as src/jobs/upgrade/procedures/rollback.ts. */
+/** Makes a broker the controller again, with the same steps as src/jobs/upgrade/run/rollback.ts. */
 
 import { type Block, check, place, shell, text } from './blocks.ts';
 import { stopKafka } from './commands.ts';

@@ -1,8 +1,8 @@
 /** The runbook: the steps of the rehearsal, as an operator executes them on the team's own cluster. */
 
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
 import { verdictWords } from '../../../reports/run/verdict-word.ts';
 import type { Rehearsal } from '../checks/rehearsal.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { nameRehearsal } from '../pages/sections/verdict.ts';
 import { type Block, shell, text } from './blocks.ts';
 import { changeBrokerFile, describePresentFile } from './broker-file.ts';

@@ -1,7 +1,7 @@
 /** The first step of a migration. */
 
-import type { Properties } from '../../../model/cluster/edit.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
+import type { Properties } from '../model/edit.ts';
 import { type Block, type Check, check, type Instructions, place, shell, text } from './blocks.ts';
 import {
   canUseZooKeeper,

@@ -1,5 +1,5 @@
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
+import type { Properties } from '../model/edit.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import type { Instructions } from './blocks.ts';
 import type { ControllerListener } from './controller-listener.ts';
 import type { OutlinedStep } from './outline.ts';

@@ -1,7 +1,7 @@
 /** The user's settings, as the rehearsal has stored them. */
 
-import type { UpgradeRequest } from '../../../judge/formats/upgrade-json.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
+import type { Properties } from '../model/edit.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 
 /** Earlier versions stored only the settings that the controllers need. */
 export const readBrokerSettings = ({ configuration }: UpgradeRequest): Properties =>

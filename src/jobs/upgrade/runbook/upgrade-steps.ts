@@ -1,9 +1,9 @@
 /** The instructions for a rolling upgrade, with ZooKeeper or in KRaft mode. */
 
 import { formatCommand } from '../../../base/format-command.ts';
-import type { Finding } from '../../../judge/formats/upgrade-json.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
-import { protocolKey } from '../../../model/cluster/upgrade-stages.ts';
+import { protocolKey } from '../model/stages.ts';
+import type { Finding } from '../model/upgrade-json.ts';
 import { type Block, check, type Instructions, place, shell, text } from './blocks.ts';
 import { configsTool, connect, requireValue } from './commands.ts';
 import { listFindings } from './outline.ts';

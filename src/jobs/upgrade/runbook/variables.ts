@@ -1,7 +1,7 @@
 /** What only the team knows. The runbook begins with the variables that its steps use. */
 
 import { formatCommand } from '../../../base/format-command.ts';
-import type { Properties } from '../../../model/cluster/edit.ts';
+import type { Properties } from '../model/edit.ts';
 
 const ofCluster = {
   BOOTSTRAP: 'the inter-broker listeners of several brokers, as HOST:PORT,HOST:PORT',

@@ -1,7 +1,7 @@
 /** Successful migrations from ZooKeeper to KRaft as plain data. Tests change what they are about. */
 
+import type { MigrationRequest } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
-import type { MigrationRequest } from '../../../../src/judge/formats/upgrade-json.ts';
 import {
   type MigrationPhase,
   migrationPhases,

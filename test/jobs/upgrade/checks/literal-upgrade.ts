@@ -1,7 +1,8 @@
 /** Successful upgrades as plain data. Tests change what they are about. */
+
+import type { RollingUpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { type Timeline, timelineVersion } from '../../../../src/judge/formats/timeline-json.ts';
-import type { RollingUpgradeRequest } from '../../../../src/judge/formats/upgrade-json.ts';
 import { literalRun } from '../../../judge/literal-results.ts';
 
 export const request: RollingUpgradeRequest = {

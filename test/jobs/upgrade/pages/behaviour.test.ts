@@ -4,11 +4,11 @@ import {
   type Rehearsal,
   refuseUpgrade,
 } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
+import type { UpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
 import { describeOwnBehaviour } from '../../../../src/jobs/upgrade/own-behaviour.ts';
 import { renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
 import { formatVerdict } from '../../../../src/jobs/upgrade/pages/terminal.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
-import type { UpgradeRequest } from '../../../../src/judge/formats/upgrade-json.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import { literalMigration, migrateUntil, request as migration, timed } from '../checks/literal-migration.ts';
 import { literalUpgrade, request as rolling } from '../checks/literal-upgrade.ts';

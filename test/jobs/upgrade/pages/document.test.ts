@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { describeRehearsal, refuseUpgrade } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
+import type { ConfigurationSummary } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
 import { renderHtml, renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
-import type { ConfigurationSummary } from '../../../../src/judge/formats/upgrade-json.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import {
   actionsOf,

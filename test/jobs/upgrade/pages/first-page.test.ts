@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { renameSteps } from '../../../../src/base/compatibility/step-names.ts';
 import { describeRehearsal, type Rehearsal } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
+import { readUpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-file.ts';
 import { readRehearsal } from '../../../../src/jobs/upgrade/pages/files.ts';
 import { renderHtml, renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
 import { writeVerdict } from '../../../../src/jobs/upgrade/pages/sections/verdict.ts';
@@ -8,7 +9,6 @@ import { formatVerdict } from '../../../../src/jobs/upgrade/pages/terminal.ts';
 import { outlineRunbook } from '../../../../src/jobs/upgrade/runbook/outline.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { readResults } from '../../../../src/judge/storage/read-results.ts';
-import { readUpgradeRequest } from '../../../../src/judge/storage/upgrade-file.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import {
   fullMigration,

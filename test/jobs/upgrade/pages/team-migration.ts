@@ -5,13 +5,13 @@ import {
   type Rehearsal,
   refuseUpgrade,
 } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
-import { describeOwnBehaviour } from '../../../../src/jobs/upgrade/own-behaviour.ts';
-import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import type {
   ConfigurationSummary,
   Finding,
   UpgradeRequest,
-} from '../../../../src/judge/formats/upgrade-json.ts';
+} from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
+import { describeOwnBehaviour } from '../../../../src/jobs/upgrade/own-behaviour.ts';
+import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import { addUpgrade, fullMigration, literalMigration, request, timed } from '../checks/literal-migration.ts';
 import { availability, window } from '../checks/literal-upgrade.ts';

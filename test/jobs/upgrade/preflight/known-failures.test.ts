@@ -1,11 +1,11 @@
 /** Failures that the test cluster avoids, so that only a check of the files can find them. */
 
 import { expect, test } from 'vitest';
+import type { Properties } from '../../../../src/jobs/upgrade/model/edit.ts';
 import { applyFindings } from '../../../../src/jobs/upgrade/preflight/edits.ts';
 import type { Upgrade } from '../../../../src/jobs/upgrade/preflight/finding.ts';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
 import { findSecurity } from '../../../../src/kafka/setup/broker-security.ts';
-import type { Properties } from '../../../../src/model/cluster/edit.ts';
 
 const upgrade: Upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' };
 const migration: Upgrade = { ...upgrade, mode: 'zk-to-kraft' };

@@ -1,14 +1,14 @@
 /** Writes the runbook of a rehearsal that has passed, and reads its parts. */
 
 import type { Rehearsal } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
+import type { Properties } from '../../../../src/jobs/upgrade/model/edit.ts';
+import type { UpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
 import { renderRunbookMarkdown } from '../../../../src/jobs/upgrade/runbook/render.ts';
 import { writeRunbook } from '../../../../src/jobs/upgrade/runbook/runbook.ts';
 import { describeForRunbook, maskFinding } from '../../../../src/jobs/upgrade/runbook-input.ts';
-import type { UpgradeRequest } from '../../../../src/judge/formats/upgrade-json.ts';
 import { listControllerSettings } from '../../../../src/kafka/setup/broker-config.ts';
 import { addHiddenSettings } from '../../../../src/kafka/setup/real-state.ts';
-import type { Properties } from '../../../../src/model/cluster/edit.ts';
 
 export const migration = { from: '3.9.2', to: '4.4.0', mode: 'zk-to-kraft', maxOutageMs: 1_000 } as const;
 export const rolling = { ...migration, mode: 'kraft' } as const;

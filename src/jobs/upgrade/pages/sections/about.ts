@@ -10,8 +10,8 @@ import {
   pluralize,
 } from '../../../../base/text/words.ts';
 import type { Run } from '../../../../judge/formats/run-json.ts';
-import type { InputFile } from '../../../../judge/formats/upgrade-json.ts';
 import type { Rehearsal } from '../../checks/rehearsal.ts';
+import type { InputFile } from '../../model/upgrade-json.ts';
 import type { Section } from '../section.ts';
 
 export function writeAbout({ request: { invocation }, report, command }: Rehearsal): Section[] {

@@ -2,7 +2,6 @@
 
 import type { Table } from '../../../../base/text/table.ts';
 import { formatDuration, formatLongDuration, joinWithAnd, shortenList } from '../../../../base/text/words.ts';
-import type { UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
 import { type Session, sessionKeys } from '../../../../model/cluster/session.ts';
 import {
   type Behaviour,
@@ -11,6 +10,7 @@ import {
   findEquivalentSession,
 } from '../../checks/behaviour.ts';
 import type { Rehearsal } from '../../checks/rehearsal.ts';
+import type { UpgradeRequest } from '../../model/upgrade-json.ts';
 
 type Row = [subject: string, before: string, after: string];
 

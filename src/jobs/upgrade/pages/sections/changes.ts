@@ -2,11 +2,11 @@
 
 import { shortenList } from '../../../../base/text/words.ts';
 import type { Run } from '../../../../judge/formats/run-json.ts';
-import type { Finding, UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
 import { isMeasuredTopicFragile, listFragileTopics } from '../../../../judge/numbers/fragile-topics.ts';
 import { adviceOnReplicas } from '../../../../judge/verdicts/checks/topics.ts';
 import { changesTitle } from '../../checks/preflight.ts';
 import type { Rehearsal } from '../../checks/rehearsal.ts';
+import type { Finding, UpgradeRequest } from '../../model/upgrade-json.ts';
 import { findStepOfFinding, listFindings } from '../../runbook/outline.ts';
 import type { Section } from '../section.ts';
 import { endSentence } from '../sentences.ts';

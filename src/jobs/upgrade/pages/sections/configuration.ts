@@ -2,9 +2,9 @@
 
 import type { Table } from '../../../../base/text/table.ts';
 import { formatCount, formatKnown, joinWithAnd, pluralize } from '../../../../base/text/words.ts';
-import type { ConfigurationSummary } from '../../../../judge/formats/upgrade-json.ts';
 import { type ChangedSetting, compareBehaviour } from '../../checks/behaviour.ts';
 import type { Rehearsal } from '../../checks/rehearsal.ts';
+import type { ConfigurationSummary } from '../../model/upgrade-json.ts';
 
 /** QuorumController has a periodic task for it, whereas the ZooKeeper controller reacts to the change. */
 const aboutUncleanElections =

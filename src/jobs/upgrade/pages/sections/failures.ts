@@ -3,8 +3,8 @@
 import type { Table } from '../../../../base/text/table.ts';
 import { formatDuration, pluralize } from '../../../../base/text/words.ts';
 import type { Run } from '../../../../judge/formats/run-json.ts';
-import type { UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
 import type { Step } from '../../checks/steps.ts';
+import type { UpgradeRequest } from '../../model/upgrade-json.ts';
 
 export function writeFaults(faults: Run['faults'], steps: readonly Step[]): Table[] {
   const rows = faults.map(({ kind, nodes, links, injectedAtMs, healedAtMs }) => {

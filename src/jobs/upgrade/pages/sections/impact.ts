@@ -9,7 +9,6 @@ import {
   pluralize,
 } from '../../../../base/text/words.ts';
 import { stateService } from '../../../../features/service/statements.ts';
-import type { UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
 import type { listApplications } from '../../../../judge/numbers/activities.ts';
 import {
   getOutageMs,
@@ -28,6 +27,7 @@ import { describeNoOutage, listGroupWaits } from '../../checks/judgement.ts';
 import type { UpgradeReport } from '../../checks/rehearsal.ts';
 import { describeTime } from '../../checks/step-names.ts';
 import { findStep } from '../../checks/steps.ts';
+import type { UpgradeRequest } from '../../model/upgrade-json.ts';
 import { endSentence } from '../sentences.ts';
 
 /** What the owners of clients have to expect. */

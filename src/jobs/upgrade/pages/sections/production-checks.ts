@@ -1,9 +1,9 @@
 /** What the test cluster cannot show, so that people have to check it in production. */
 
-import type { UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
 import { reachesVersion } from '../../../../model/cluster/mode.ts';
-import { commands } from '../../../../model/cluster/upgrade-commands.ts';
 import type { Step } from '../../checks/steps.ts';
+import { commands } from '../../model/commands.ts';
+import type { UpgradeRequest } from '../../model/upgrade-json.ts';
 import { listUpgradeNotes } from './upgrade-notes.ts';
 
 export function writeProductionChecks(request: UpgradeRequest, steps: readonly Step[]) {

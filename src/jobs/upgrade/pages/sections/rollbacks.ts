@@ -1,12 +1,12 @@
 /** The point of no return of each stage, and what the way back costs before it. */
 
 import { formatDuration } from '../../../../base/text/words.ts';
-import type { UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
 import { formatUnavailability } from '../../../../judge/verdicts/checks/unavailability.ts';
 import type { ReversiblePhase } from '../../../../model/cluster/migration.ts';
-import { findStage, protocolKey } from '../../../../model/cluster/upgrade-stages.ts';
 import type { UpgradeReport } from '../../checks/rehearsal.ts';
 import { formatRollback, type RollbackOption } from '../../checks/rollback-cost.ts';
+import { findStage, protocolKey } from '../../model/stages.ts';
+import type { UpgradeRequest } from '../../model/upgrade-json.ts';
 import { findManager, outlineRunbook } from '../../runbook/outline.ts';
 import type { Section } from '../section.ts';
 

@@ -8,11 +8,11 @@ import {
   type Outages,
 } from '../../../../judge/verdicts/checks/unavailability.ts';
 import { migrationPhases } from '../../../../model/cluster/migration.ts';
-import { findStage, getStageKind, type Route } from '../../../../model/cluster/upgrade-stages.ts';
 import { isSameStep } from '../../checks/match-steps.ts';
 import type { Rehearsal, UpgradeReport } from '../../checks/rehearsal.ts';
 import { phaseResults } from '../../checks/step-names.ts';
 import type { Step } from '../../checks/steps.ts';
+import { findStage, getStageKind, type Route } from '../../model/stages.ts';
 
 export const stepsTitle = 'Steps of the rehearsal';
 

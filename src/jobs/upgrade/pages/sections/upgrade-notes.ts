@@ -1,9 +1,9 @@
 /** The items of Kafka's upgrade notes and migration guide that the user's files cannot settle. */
 
-import type { UpgradeRequest } from '../../../../judge/formats/upgrade-json.ts';
 import { reachesVersion } from '../../../../model/cluster/mode.ts';
-import { commands } from '../../../../model/cluster/upgrade-commands.ts';
-import { findStage } from '../../../../model/cluster/upgrade-stages.ts';
+import { commands } from '../../model/commands.ts';
+import { findStage } from '../../model/stages.ts';
+import type { UpgradeRequest } from '../../model/upgrade-json.ts';
 
 type Check = [check: string, how: string];
 

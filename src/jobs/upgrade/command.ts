@@ -1,0 +1,152 @@
+/**
+ * `upgrade`: rehearses a rolling upgrade, or a migration to KRaft, on a test cluster under load, and decides
+ * go or no-go.
+ */
+
+import { join } from 'node:path';
+import { exitStatus } from '../../base/errors.ts';
+import { unlessAborted } from '../../base/promises.ts';
+import type { Say } from '../../base/say.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
+import { version } from '../../base/version.ts';
+import { type Command, getUse } from '../../entry/commands/definitions/index.ts';
+import { formatRepeatCommand } from '../../entry/commands/repeat-command.ts';
+import { printTotals } from '../../entry/commands/report.ts';
+import { hasRecords, isOwnService } from '../../features/service/options/team-service.ts';
+import type { Result } from '../../judge/formats/suite-json.ts';
+import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
+import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
+import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
+import { findManager } from '../../kafka/setup/real-state.ts';
+import { mergeSettings } from '../../model/cluster/settings.ts';
+import { writeCiReports } from '../../reports/write-reports.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { plan } from '../../runner/suite/plan.ts';
+import { readClusterFlags } from '../../session/options/cluster.ts';
+import { chooseSeed } from '../../session/options/values.ts';
+import { writeRiskFiles } from '../../session/risks/risk-files.ts';
+import { tryToWrite } from '../../session/run-and-report.ts';
+import { describeSession, openSession } from '../../session/session.ts';
+import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
+import { addSecurity } from '../../session/test-cluster.ts';
+import { listBlockers } from './checks/preflight.ts';
+import { refuseUpgrade } from './checks/rehearsal.ts';
+import { describeInputFiles } from './input-files.ts';
+import { writeUpgradeRequest } from './model/upgrade-file.ts';
+import type { UpgradeRequest } from './model/upgrade-json.ts';
+import { readRehearsal, writeUpgradeDocuments } from './pages/files.ts';
+import { formatStages } from './pages/stages.ts';
+import { formatEdits, formatPreflight, formatVerdict } from './pages/terminal.ts';
+import { readUpgrade } from './read-upgrade.ts';
+import { prepareComparison, seedTopics, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
+import { copyTraits } from './traits.ts';
+import {
+  addMetadataVersion,
+  checkConfiguration,
+  previewConfiguration,
+  provideNewImage,
+} from './upgrade-configuration.ts';
+
+/** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
+export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {
+  const signal = handleSignals();
+  const { maxOutage = defaultPlannedOutageMs } = flags;
+  const setup = await resolveSetup(getUse('upgrade'), { ...flags, maxOutage }, { project, say });
+  const inputs = describeInputFiles({
+    '--broker-config': flags.brokerConfig,
+    '--topics': flags.topics,
+    '--client-config': flags.clientConfig,
+    '--config': project?.path,
+  });
+  const { clients, equip } = setup;
+  const files = fitReplicasOfTopics(setup.files, flags.brokers);
+  const { request, experiment, settingsAfter } = readUpgrade(flags, { files, cluster: setup.cluster });
+  const { mode, from } = request;
+  const requested = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
+  const versionOption = flags.from === 'zk' ? '--kafka' : '--from';
+  const cluster = {
+    ...copyTraits(addMetadataVersion(addSecurity(requested, files), files), files, request),
+    versionOption,
+  };
+  const hasOwnService = isOwnService(setup.service) && hasRecords(setup.service);
+  const hasOwnClients = project !== undefined && (clients.length > 0 || hasOwnService);
+  const isLight = hasOwnClients && (flags.load ?? flags.maxGroupWait) === undefined;
+  const changeWorkload = (original: Experiment) =>
+    prepareComparison(equip(isLight ? useLightWorkload(original) : original));
+  const planned = plan([changeWorkload(experiment)], cluster, { say });
+  const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed), planned, cluster };
+  const differences = listDifferences(setup.files, cluster, request.to);
+  const assessment = setup.assessment && {
+    ...setup.assessment,
+    notChecked: [...setup.assessment.notChecked, ...differences],
+  };
+  if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
+  process.stdout.write(formatStages(request));
+  const user = { ...files, assessment, settingsAfter, cluster };
+  if (flags.dryRun) {
+    const steps = await describeSession(wanted, say, signal);
+    const preview = await previewConfiguration(request, user, flags);
+    process.stdout.write(
+      describeUserFiles(preview.files, preview.fitted) +
+        formatPreflight(request, { preflight: preview.preflight, managedBy: findManager(files) }),
+    );
+    const isBlocked = listBlockers(preview.preflight).length > 0;
+    process.stdout.write(
+      isBlocked ? 'No-go because of the blocking findings. Nothing was started.\n' : steps,
+    );
+    return isBlocked ? exitStatus.failed : exitStatus.passed;
+  }
+  const invocation = {
+    command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),
+    version,
+    startedAt: new Date().toISOString(),
+    inputs,
+  };
+  await using session = await openSession(wanted, say, signal);
+  const { folder } = session;
+  for (const path of assessment ? writeRiskFiles(folder, assessment) : []) say(`wrote ${shortenPath(path)}`);
+  const driver = await session.boot(cluster);
+  const newImage = await unlessAborted(provideNewImage(request, flags, driver, say), signal);
+  const checked = await checkConfiguration(request, user, { ...driver, newImage }, say);
+  const checkedRequest = { ...request, configuration: checked.configuration, invocation };
+  signal.throwIfAborted();
+  process.stdout.write(formatEdits(checkedRequest));
+  const blockers = listBlockers(checked.configuration.preflight);
+  if (blockers.length > 0) {
+    const results = [refuseUpgrade(experiment.name, checkedRequest, blockers)];
+    const about = { what: wanted.what, seed: wanted.seed, startedAt: invocation.startedAt, parallel: 1 };
+    tryToWrite(() => writeCiReports(folder, { ...about, results }), say);
+    return conclude(folder, checkedRequest, results, say);
+  }
+
+  // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
+  const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
+    ...run,
+    upgrade: checkedRequest,
+    // The service needs its topics before the rehearsal seeds the cluster.
+    topics: files.topics && checked.topics.map((topic) => ({ ...topic, others: 0 })),
+    command: invocation.command,
+    settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
+  }));
+  // With this file, `report` can write the documents of a rehearsal that was interrupted.
+  tryToWrite(() => writeUpgradeRequest(folder, checkedRequest), say);
+  const ended = await session.run(seeded, driver, { retry: flags.retry });
+  if (signal.aborted && getFinalResults(ended.suite.results).some(({ run }) => run === undefined)) {
+    printTotals(ended);
+    return exitStatus.inconclusive;
+  }
+  const status = conclude(folder, checkedRequest, ended.suite.results, say);
+  process.stdout.write(`  Details  ${join(shortenPath(folder), 'report.html')}\n`);
+  return status;
+};
+
+/** Prints the verdict and writes the documents. @returns the exit status */
+function conclude(folder: string, request: UpgradeRequest, results: readonly Result[], say: Say): number {
+  const rehearsal = readRehearsal(folder, request, results);
+  process.stdout.write(formatVerdict(rehearsal));
+  const isWritten = tryToWrite(() => writeUpgradeDocuments(folder, rehearsal), say);
+  if (!isWritten) return exitStatus.inconclusive;
+  process.stdout.write(`  Report   ${join(shortenPath(folder), 'upgrade.html')}\n`);
+  process.stdout.write(`  Runbook  ${join(shortenPath(folder), 'runbook.html')}\n`);
+  return exitStatus[getSuiteOutcome(results)];
+}

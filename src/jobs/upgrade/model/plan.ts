@@ -1,0 +1,142 @@
+/**
+ * What an upgrade or a migration does, in order, rollbacks included. The method of a rehearsal and its
+ * judgement both follow from this plan.
+ */
+import {
+  type MigrationPhase,
+  migrationPhases,
+  type ReversiblePhase,
+} from '../../../model/cluster/migration.ts';
+import { getRelease, type Mode } from '../../../model/cluster/mode.ts';
+
+/** As a method executes it. */
+export type Part = ForwardPart | { do: 'revert'; from: ReversiblePhase };
+
+export type ForwardPart =
+  | { do: 'roll'; role: 'controller' | 'broker'; kafka: string }
+  | { do: 'finalize' }
+  | { do: 'raise-protocol'; protocol: string }
+  | { do: 'migrate'; phase: MigrationPhase; kafka?: string };
+
+export interface UpgradePlan {
+  /** The upgrade that an old cluster needs before it can migrate. */
+  preparation: ForwardPart[];
+  /** What is done to be undone; empty without a rehearsed rollback. */
+  attempt: Part[];
+  rollback: Part[];
+  final: ForwardPart[];
+}
+
+/** A rollback can begin when all controllers have the new version, or when all nodes have it. */
+export const rollbackPoints = ['controllers', 'brokers'] as const;
+export type RollbackPoint = (typeof rollbackPoints)[number];
+
+export function planRollingUpgrade({
+  mode,
+  from,
+  to,
+  rollbackAfter,
+}: {
+  mode: Mode;
+  from: string;
+  to: string;
+  rollbackAfter?: RollbackPoint | undefined;
+}): UpgradePlan {
+  const upgrade = roll(mode, to);
+  const counts = { controllers: 1, brokers: upgrade.length };
+  const attempt = rollbackAfter === undefined ? [] : upgrade.slice(0, counts[rollbackAfter]);
+  return {
+    preparation: [],
+    attempt,
+    // The role that was upgraded last is rolled back first.
+    rollback: attempt.map((part) => ({ ...part, kafka: from })).reverse(),
+    final: upgradeCompletely(mode, to),
+  };
+}
+
+export function planMigration({
+  rollbackAfter,
+  via,
+  thenUpgradeTo,
+}: {
+  /** The version of an upgrade before the migration. */
+  via?: string | undefined;
+  rollbackAfter?: ReversiblePhase | undefined;
+  /** The version of an upgrade after the migration. */
+  thenUpgradeTo?: string | undefined;
+}): UpgradePlan {
+  const phases = migrationPhases.map(
+    (phase): ForwardPart => ({ do: 'migrate', phase, ...(via && phase === 'controllers' && { kafka: via }) }),
+  );
+  const upgrade = thenUpgradeTo === undefined ? [] : upgradeCompletely('kraft', thenUpgradeTo);
+  return {
+    preparation: via === undefined ? [] : upgradeCompletely('zk', via),
+    attempt: rollbackAfter === undefined ? [] : phases.slice(0, migrationPhases.indexOf(rollbackAfter) + 1),
+    rollback: rollbackAfter === undefined ? [] : [{ do: 'revert', from: rollbackAfter }],
+    final: [...phases, ...upgrade],
+  };
+}
+
+const upgradeCompletely = (mode: Mode, kafka: string): ForwardPart[] => [
+  ...roll(mode, kafka),
+  mode === 'zk' ? { do: 'raise-protocol', protocol: getRelease(kafka) } : { do: 'finalize' },
+];
+
+/**
+ * Controllers first, then brokers, as Kafka's documentation does it; other orders work too. Only the mode
+ * `kraft` has separate controllers.
+ */
+function roll(mode: Mode, kafka: string) {
+  const roles = mode === 'kraft' ? (['controller', 'broker'] as const) : (['broker'] as const);
+  return roles.map((role) => ({ do: 'roll' as const, role, kafka }));
+}
+
+/**
+ * What happens to one node. In a migration, a step without a node is the end of a phase or of its rollback.
+ */
+export type PlannedStep =
+  | { what: 'roll'; node: string; kafka: string }
+  | { what: 'finalize'; node?: undefined }
+  | { what: 'raise-protocol'; node?: undefined }
+  | { what: 'migrate'; phase: MigrationPhase; node?: string | undefined }
+  | { what: 'revert'; phase: MigrationPhase; node?: undefined }
+  | { what: 'revert'; phase: MigrationPhase; node: string; into: 'migration mode' | 'ZooKeeper' };
+
+/** @returns groups of steps; those of a group may come in any order */
+export function listSteps(
+  parts: readonly Part[],
+  nodes: readonly { name: string; roles: readonly string[] }[],
+): PlannedStep[][] {
+  const namesOf = (role: string) => nodes.filter(({ roles }) => roles.includes(role)).map(({ name }) => name);
+  const restarted: Partial<Record<MigrationPhase, string>> = {
+    'migration-mode': 'broker',
+    'kraft-brokers': 'broker',
+    finalized: 'controller',
+  };
+  const list = (part: Part): PlannedStep[][] => {
+    if (part.do === 'finalize' || part.do === 'raise-protocol') return [[{ what: part.do }]];
+    if (part.do === 'roll')
+      return [namesOf(part.role).map((node) => ({ what: 'roll', node, kafka: part.kafka }))];
+    if (part.do === 'revert') return listRollback(part.from, namesOf('broker'));
+    const { phase } = part;
+    return [
+      namesOf(restarted[phase] ?? '').map((node) => ({ what: 'migrate', phase, node })),
+      [{ what: 'migrate', phase }],
+    ];
+  };
+  return parts.flatMap(list).filter((group) => group.length > 0);
+}
+
+/**
+ * KRaft brokers restart twice: with ZooKeeper alone they would not find the KRaft controllers, which still
+ * run then.
+ */
+export function listRollback(phase: ReversiblePhase, brokers: readonly string[]): PlannedStep[][] {
+  const restart = (into: 'migration mode' | 'ZooKeeper') =>
+    brokers.map((node): PlannedStep => ({ what: 'revert', phase, node, into }));
+  return [
+    phase === 'kraft-brokers' ? restart('migration mode') : [],
+    phase === 'controllers' ? [] : restart('ZooKeeper'),
+    [{ what: 'revert', phase }],
+  ];
+}

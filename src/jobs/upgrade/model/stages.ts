@@ -1,0 +1,39 @@
+/** The stages on the way from one version to another. In production, each is a change of its own. */
+import type { Mode } from '../../../model/cluster/mode.ts';
+import type { PlannedStep } from './plan.ts';
+
+/** With ZooKeeper, this setting has the role that the feature `metadata.version` has in KRaft. */
+export const protocolKey = 'inter.broker.protocol.version';
+
+export interface Route {
+  mode: Mode;
+  from: string;
+  to: string;
+  /** The version on which a migration runs, if `from` is too old for it. */
+  via?: string | undefined;
+}
+
+export interface Stage {
+  kind: 'zookeeper-upgrade' | 'migration' | 'upgrade';
+  from: string;
+  to: string;
+}
+
+export function listStages({ mode, from, to, via = from }: Route): Stage[] {
+  if (mode !== 'zk-to-kraft') return [{ kind: mode === 'zk' ? 'zookeeper-upgrade' : 'upgrade', from, to }];
+  const stages: Stage[] = [
+    { kind: 'zookeeper-upgrade', from, to: via },
+    { kind: 'migration', from: via, to: via },
+    { kind: 'upgrade', from: via, to },
+  ];
+  return stages.filter((stage) => stage.kind === 'migration' || stage.from !== stage.to);
+}
+
+export const findStage = (route: Route, kind: Stage['kind']): Stage | undefined =>
+  listStages(route).find((stage) => stage.kind === kind);
+
+export function getStageKind(step: PlannedStep, { mode, via }: Route): Stage['kind'] {
+  if (step.what === 'migrate' || step.what === 'revert') return 'migration';
+  const hasZooKeeper = step.what === 'roll' ? mode === 'zk' || step.kafka === via : step.what !== 'finalize';
+  return hasZooKeeper ? 'zookeeper-upgrade' : 'upgrade';
+}

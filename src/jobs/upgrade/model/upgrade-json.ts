@@ -1,0 +1,134 @@
+/** What the user requested of a rehearsal. The header of its history, run.json and upgrade.json have it. */
+import { z } from 'zod';
+import { gapSchema } from '../../../base/gap.ts';
+import { isReversible, migrationPhases } from '../../../model/cluster/migration.ts';
+import { modes } from '../../../model/cluster/mode.ts';
+import { count, ms } from '../../../model/history/measures/schema.ts';
+import { rollbackPoints } from './plan.ts';
+
+const texts = z.array(z.string());
+
+/** The worst first. */
+export const severities = ['blocking', 'required', 'optional'] as const;
+
+const maskedSettings = z.record(z.string(), z.string());
+
+const finding = z.object({
+  severity: z.enum(severities),
+  problem: z.string(),
+  remedy: z.string(),
+  step: z
+    .enum(['preparation', 'controllers', 'kraft-brokers', 'topics', 'new-version', 'features'])
+    .optional()
+    .describe('When the runbook makes the change; missing if the user has to make it first'),
+  edit: z.record(z.string(), z.string().nullable()).optional().describe('New values; null removes a setting'),
+  topics: texts.optional().describe('The topics to which the edit applies, instead of the brokers'),
+});
+export type Finding = z.output<typeof finding>;
+
+const preflight = z.object({
+  findings: z.array(finding),
+  diff: texts.describe("The changes to the user's settings, as the lines of a diff"),
+  notChecked: z.array(gapSchema),
+});
+export type Preflight = z.output<typeof preflight>;
+
+const behaviour = z.object({
+  timeouts: z.record(z.string(), z.string()).describe('The settings for the session of a broker'),
+  retired: z
+    .array(z.object({ key: z.string(), instead: z.string() }))
+    .describe('The settings that lose their effect, each with a phrase on what replaces it'),
+  logDirectories: count('Number of log directories of a broker'),
+});
+export type OwnBehaviour = z.output<typeof behaviour>;
+
+const configuration = z.object({
+  file: z.string().nullable().describe("The user's configuration file; null for Kafka's defaults"),
+  kept: count("Number of settings that the test cluster had with the file's values"),
+  replaced: texts.describe('Settings for which the test cluster has its own values, such as addresses'),
+  leftOut: texts.describe('Settings that the test cluster ran without'),
+  copied: texts.optional().describe("Traits of the user's brokers that the test cluster had too, as phrases"),
+  security: z.string().optional().describe('Protocol and login of the brokers'),
+  behaviour: behaviour.optional().describe('What the file says about the behaviour after the upgrade'),
+  newDefaults: z
+    .array(z.object({ key: z.string(), before: z.string().nullable(), after: z.string().nullable() }))
+    .describe('Settings that the file does not have, and whose default changes'),
+  preparations: texts
+    .optional()
+    .describe('Required changes, as phrases; newer results list them as findings'),
+  settings: z
+    .object({ brokers: maskedSettings, controllers: maskedSettings, withNewVersion: maskedSettings })
+    .optional()
+    .describe('The settings of the file, of --set and of --set-after, without secrets'),
+  managedBy: z.string().optional().describe('The operator or provider that restarts the nodes'),
+  controllerSettings: texts.optional().describe('Settings of the file that separate controllers need too'),
+  preflight: preflight.optional().describe("What was found in the user's files before the cluster booted"),
+  topics: z
+    .object({ count: z.int(), leftOut: texts })
+    .optional()
+    .describe("The number of the user's topics, and their settings that the test cluster did not use"),
+});
+export type ConfigurationSummary = z.output<typeof configuration>;
+
+const failureComparison = z.object({
+  before: z.string(),
+  after: z.string(),
+  alarms: texts.describe('What got worse after the upgrade, as sentences'),
+  missing: texts.optional().describe('Why the results are too incomplete to compare, as phrases'),
+  undecided: texts.optional().describe('What looks worse, but may be due to chance'),
+  news: z
+    .array(texts)
+    .describe('Significant differences, worst first: experiment, metric, before, after, difference, verdict'),
+  counts: z.string().describe('Such as "2 worse, 1 better, 97 inconclusive"'),
+  remarks: texts,
+});
+export type FailureComparison = z.output<typeof failureComparison>;
+
+const inputFile = z.object({
+  option: z.string().describe('Such as --broker-config'),
+  path: z.string(),
+  sha256: z.string().optional().describe('The checksum of the file; missing for a pipe'),
+  secretLines: z.array(z.int()).optional().describe('The lines that the checksum leaves out, from 1'),
+});
+export type InputFile = z.output<typeof inputFile>;
+
+const invocation = z.object({
+  command: z.string().optional().describe('Without the name of the program, and without secrets'),
+  version: z.string().describe('The version of kafka-chaos'),
+  startedAt: z.iso.datetime(),
+  inputs: z.array(inputFile),
+});
+
+const common = z.object({
+  from: z.string().describe('The Kafka version at the start'),
+  via: z.string().optional().describe('The Kafka version of a migration, if the brokers are upgraded first'),
+  to: z.string().describe('The Kafka version at the end'),
+  maxOutageMs: ms('The longest accepted outage'),
+  maxReadOutageMs: ms('The longest accepted outage of reads; by default, maxOutageMs').optional(),
+  maxGroupWaitMs: ms('The longest time that records may wait for any consumer group').optional(),
+  configuration: configuration.optional(),
+  invocation: invocation.optional().describe('The command of the rehearsal, and the files that it read'),
+  beforeAfter: failureComparison.optional().describe('The same experiments before and after the upgrade'),
+});
+
+const rollingUpgrade = common.extend({
+  mode: z.enum(modes).exclude(['zk-to-kraft']),
+  rollbackAfter: z
+    .enum(rollbackPoints)
+    .optional()
+    .describe('A rollback to the old version is rehearsed once these nodes are upgraded'),
+});
+export type RollingUpgradeRequest = z.output<typeof rollingUpgrade>;
+
+/** From ZooKeeper to KRaft on version `via` or `from`, then to version `to` if it differs. */
+const migration = common.extend({
+  mode: z.literal('zk-to-kraft'),
+  rollbackAfter: z
+    .enum(migrationPhases.filter(isReversible))
+    .optional()
+    .describe('A rollback to ZooKeeper is rehearsed after this phase'),
+});
+export type MigrationRequest = z.output<typeof migration>;
+
+export const upgradeRequest = z.discriminatedUnion('mode', [rollingUpgrade, migration]);
+export type UpgradeRequest = z.output<typeof upgradeRequest>;

@@ -1,0 +1,43 @@
+/** What `upgrade` does with a rehearsal. The cluster and the run are made up. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { upgrade } from '../../../src/jobs/upgrade/command.ts';
+import type { Result } from '../../../src/judge/formats/suite-json.ts';
+import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
+import { openSession } from '../../../src/session/session.ts';
+import { literalResult, literalResults } from '../../judge/literal-results.ts';
+import { createFolder } from '../init/folder.ts';
+import { literalUpgrade, request } from './checks/literal-upgrade.ts';
+
+vi.mock('../../../src/session/session.ts');
+vi.mock('../../../src/jobs/upgrade/upgrade-configuration.ts', async (original) => ({
+  ...(await original<object>()),
+  provideNewImage: async () => ({}),
+  checkConfiguration: async () => ({ configuration: {}, settings: {}, topics: [] }),
+}));
+afterEach(() => vi.restoreAllMocks());
+
+async function pressCtrlC(result: Result): Promise<{ status: number; hasRunbook: boolean }> {
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  const [folder, interruption] = [createFolder({}), new AbortController()];
+  const run = async () => {
+    interruption.abort();
+    return { suite: literalResults([result]), folder, hasReports: true, status: 2 };
+  };
+  const session = { folder, run, boot: async () => ({}), async [Symbol.asyncDispose]() {} };
+  vi.mocked(openSession).mockResolvedValue(session as never);
+  const terminal = { say() {}, handleSignals: () => interruption.signal };
+  const status = await upgrade({ from: request.from, to: request.to, mode: ['kraft'] } as never, terminal);
+  return { status, hasRunbook: existsSync(join(folder, 'runbook.html')) };
+}
+
+test('Ctrl-C after the rehearsal keeps its verdict and its runbook', async () => {
+  const run = decideRun({ ...literalUpgrade(), upgrade: request }, undefined);
+  expect(await pressCtrlC(literalResult({ run }))).toEqual({ status: 0, hasRunbook: true });
+});
+
+test('Ctrl-C during the rehearsal gives no verdict', async () => {
+  const interrupted = literalResult({ outcome: 'not run', run: undefined, isInterrupted: true });
+  expect(await pressCtrlC(interrupted)).toEqual({ status: 2, hasRunbook: false });
+});

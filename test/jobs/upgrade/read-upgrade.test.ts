@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import { readUpgrade } from '../../../src/jobs/upgrade/read-upgrade.ts';
+import { plan } from '../../../src/runner/suite/plan.ts';
+import { readClusterFlags } from '../../../src/session/options/cluster.ts';
+import { readTeamCluster } from '../../../src/session/team-cluster.ts';
+
+const read = (flags: object, files = {}) =>
+  readUpgrade(flags as never, { files, cluster: readTeamCluster(flags, files) });
+const withZooKeeper = {
+  brokerConfig: { path: 'a.properties', settings: { 'zookeeper.connect': 'zk:2181' } },
+};
+
+test.each([
+  { mode: ['zk'], from: '3.6.2', to: '4.4.0' },
+  { from: 'zk', kafka: '3.6.2', to: '4.4.0' },
+])('an old ZooKeeper cluster goes the whole way: %j', (flags) => {
+  const { request, experiment } = read(flags);
+  expect(request).toMatchObject({ mode: 'zk-to-kraft', from: '3.6.2', via: '3.9.2', to: '4.4.0' });
+  expect(experiment.settings.broker).toEqual({ 'inter.broker.protocol.version': '3.6' });
+  expect(experiment.method.filter((step) => 'kafka' in step || 'protocol' in step)).toMatchObject([
+    { do: 'roll', role: 'broker', kafka: '3.9.2' },
+    { do: 'raise-protocol', protocol: '3.9' },
+    { do: 'migrate', phase: 'controllers', kafka: '3.9.2' },
+    { do: 'roll', role: 'controller', kafka: '4.4.0' },
+    { do: 'roll', role: 'broker', kafka: '4.4.0' },
+  ]);
+});
+
+test('a file with ZooKeeper is upgraded with ZooKeeper, and keeps --set-after in the last restart', () => {
+  const flags = { from: '3.6.2', to: '3.9.2', rollbackAfter: 'brokers', setAfter: ['broker:a=1'] };
+  const { request, experiment } = read(flags, withZooKeeper);
+  expect(request.mode).toBe('zk');
+  expect(experiment.method).toMatchObject([
+    ...['3.9.2', '3.6.2', '3.9.2'].map((kafka) => ({ do: 'roll', kafka })),
+    { do: 'raise-protocol', brokerSettings: { a: '1' } },
+    { do: 'wait' },
+  ]);
+});
+
+test.each([{}, { topics: [{ name: 'a', partitions: 1, replicationFactor: 2, config: {} }] }])(
+  'two brokers are enough: %j',
+  (files) => {
+    const { experiment } = read({ from: '3.9.2', to: '4.4.0', brokers: 2 }, files);
+    expect(plan([experiment], readClusterFlags({ brokers: 2 }, ['kraft']))).toHaveLength(1);
+  },
+);
+
+test('a fault in the phase controllers does not strike again in the upgrade after the migration', () => {
+  const { experiment } = read({ from: 'zk', to: '4.4.0', faultIn: ['controllers=kill:broker-1'] });
+  const withFault = experiment.method.filter((step) => JSON.stringify(step).includes('kill'));
+  expect(withFault).toMatchObject([{ do: 'migrate', phase: 'controllers' }]);
+});
+
+test('the plan has the protocol version of the file', () => {
+  const settings = { 'inter.broker.protocol.version': '2.7' };
+  const { experiment } = read({ mode: ['zk'], from: '3.6.2', to: '3.9.2' }, { brokerConfig: { settings } });
+  expect(experiment.settings.broker).toEqual(settings);
+});
+
+test('--kafka must not contradict the version in --from', () => {
+  const flags = { from: '3.6.2', to: 'kraft' };
+  expect(() => read({ ...flags, kafka: '3.8.1' })).toThrow('--from 3.6.2 contradicts --kafka 3.8.1');
+  expect(read({ ...flags, kafka: '3.6.2' }).request.from).toBe('3.6.2');
+});
+
+test.each([
+  ['zk-to-kraft', { 'zookeeper.connection.timeout.ms': '6000' }, undefined],
+  ['zk-to-kraft', { 'broker.id.generation.enable': 'true' }, undefined],
+  ['kraft', { 'zookeeper.session.timeout.ms': '6000', 'node.id': '1' }, undefined],
+  ['kraft', { 'zookeeper.session.timeout.ms': '6000' }, 'Amazon MSK'],
+  ['kraft', { 'num.io.threads': '8' }, undefined],
+])(
+  'a file without zookeeper.connect and process.roles is rehearsed as %s: %j',
+  (mode, settings, provider) => {
+    const files = { brokerConfig: { path: 'a.properties', settings }, provider };
+    expect(read({ from: '3.9.2', to: '4.4.0' }, files).request.mode).toBe(mode);
+  },
+);
