@@ -7,7 +7,7 @@ import type { AttachOptions } from './entry/library/attach-cluster.ts';
 import type { ChaosCluster } from './entry/library/cluster.ts';
 import type { ExperimentResult, RunOptions } from './entry/library/run-experiments.ts';
 import type { ClusterOptions } from './entry/library/start-cluster.ts';
-import type { WatchClusterOptions, WatchedChange, WatchTarget } from './entry/library/watch-cluster.ts';
+import type { WatchClusterOptions, WatchedChange, WatchTarget } from './jobs/watch/watch-cluster.ts';
 import type { MeasureOptions } from './judge/extensions/measure-options.ts';
 import { type ReadOptions, readHistory as readEntries } from './judge/formats/read-history.ts';
 import { measureHistory as measure } from './judge/numbers/measure-history.ts';
@@ -22,12 +22,6 @@ export { type Run, runSchema } from './entry/library/run-schema.ts';
 export type { ClusterOptions } from './entry/library/start-cluster.ts';
 export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './entry/library/target.ts';
 export type { Watch, WatchOptions, WatchResult } from './entry/library/watch.ts';
-export type {
-  ChangeResult,
-  WatchClusterOptions,
-  WatchedChange,
-  WatchTarget,
-} from './entry/library/watch-cluster.ts';
 export type { FaultKind } from './faults/index.ts';
 export type {
   ServiceResult,
@@ -62,6 +56,12 @@ export {
   /** The earlier name of `UpgradeOptions`. */
   type UpgradeOptions as UpgradeAsked,
 } from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
+export type {
+  ChangeResult,
+  WatchClusterOptions,
+  WatchedChange,
+  WatchTarget,
+} from './jobs/watch/watch-cluster.ts';
 export type { MeasureOptions } from './judge/extensions/measure-options.ts';
 export { defaultPauseMs } from './model/cluster/failover.ts';
 export { migrationPhases } from './model/cluster/migration.ts';
@@ -172,6 +172,6 @@ export async function watchCluster(
   options?: WatchClusterOptions,
 ): Promise<WatchedChange> {
   await loadExtensions();
-  const library = await import('./entry/library/watch-cluster.ts');
+  const library = await import('./jobs/watch/watch-cluster.ts');
   return await guardCall(target, () => library.watchCluster(target, options));
 }

@@ -5,6 +5,7 @@
 
 import { stripVTControlCharacters, styleText } from 'node:util';
 import { formatCount, formatDuration, formatLongDuration } from '../base/text/words.ts';
+import { describeHappening, formatHappenings } from '../jobs/watch/pages/text.ts';
 import { hasSilentLeader } from '../judge/diagnosis/failover.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
@@ -16,7 +17,6 @@ import { formatImpact } from './impact/table.ts';
 import type { ObjectivesAnswer } from './objectives/answer.ts';
 import { omitRepeatedRows } from './objectives/omit-repeated.ts';
 import { formatRows, labelRows, type Row } from './rows.ts';
-import { describeHappening, formatHappenings } from './run/change.ts';
 import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';
 import { detailRun } from './run/details.ts';
 import { describeFault } from './run/fault-rows.ts';

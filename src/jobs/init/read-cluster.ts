@@ -2,6 +2,7 @@
 
 import type { Say } from '../../base/say.ts';
 import { accessAt } from '../../drivers/attached/access.ts';
+import { type FoundCluster, findClusterWith } from '../../drivers/attached/find-cluster.ts';
 import type { Kubectl } from '../../drivers/attached/kubernetes/kubectl.ts';
 import {
   findNamespaceAccess,
@@ -17,7 +18,6 @@ import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
 import type { ClusterState } from '../../kafka/setup/cluster-state.ts';
 import type { StrimziCluster } from '../../kafka/setup/strimzi/kafka.ts';
 import { defaultMaxMessageBytes } from '../../session/risks/real-topics.ts';
-import { type FoundCluster, findClusterWith } from '../watch/find-cluster.ts';
 import type { Properties } from './original.ts';
 import { type ReadState, readState } from './read-state.ts';
 

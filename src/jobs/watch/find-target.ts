@@ -4,9 +4,9 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { accessAt, type Sources } from '../../drivers/attached/access.ts';
 import { readClusterFile, serversOf } from '../../drivers/attached/cluster-file.ts';
+import { type FoundCluster, findClusterWith } from '../../drivers/attached/find-cluster.ts';
 import { findNamespaceAccess } from '../../drivers/attached/kubernetes/namespace-access.ts';
 import type { Access } from '../../model/cluster/access.ts';
-import { type FoundCluster, findClusterWith } from './find-cluster.ts';
 import { findOperator, type Operator } from './follow-operator.ts';
 
 export interface WantedTarget {

@@ -9,6 +9,7 @@ import { listTopics, requireTopic } from '../../features/service/run/topics.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { mayUseGroup } from '../../kafka/requests/group-offsets.ts';
+import { explainUnsupported } from '../../kafka/requests/needed-requests.ts';
 import { nameResources, watchPrefix } from '../../kafka/requests/own-resources.ts';
 import { payloadBytes } from '../../kafka/requests/payload.ts';
 import { findVisibility, type Visibility } from '../../kafka/requests/visibility.ts';
@@ -24,7 +25,6 @@ import { chooseSlowInterval } from '../../runner/loop/slow-start.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';
 import type { TeamSetup } from '../../session/team-setup.ts';
 import { findTarget, type Target, type WantedTarget } from './find-target.ts';
-import { explainUnsupported } from './needed-requests.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';
 
 export interface WatchRequest extends WantedTarget {

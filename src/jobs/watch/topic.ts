@@ -1,17 +1,17 @@
 /** The topic of a watch: a new one with a leader on every broker, or one that the user names. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../../base/errors.ts';
+import type { FoundCluster } from '../../drivers/attached/find-cluster.ts';
 import { listAllowed } from '../../kafka/requests/acls.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { isOffered } from '../../kafka/requests/apis.ts';
 import { describeConfig } from '../../kafka/requests/configuration.ts';
 import { endOffsets } from '../../kafka/requests/final-reader.ts';
 import { findLeaders } from '../../kafka/requests/log-requests.ts';
+import { requireSupported } from '../../kafka/requests/needed-requests.ts';
 import { isLastRecordForeign } from '../../kafka/requests/partition-reader.ts';
 import { ifAvailable } from '../../kafka/requests/request.ts';
 import { explainRefusedTopic } from '../../kafka/requests/topics.ts';
-import type { FoundCluster } from './find-cluster.ts';
-import { requireSupported } from './needed-requests.ts';
 import { countPlacedByKafka, type SpreadTopic } from './placement.ts';
 
 export interface WatchedTopic extends SpreadTopic {

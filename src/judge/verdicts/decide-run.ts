@@ -1,11 +1,11 @@
 /** The one decision about a run. The exit status and all reports only show it. */
 
 import { judgeUpgrade } from '../../jobs/upgrade/checks/judgement.ts';
+import { judgeChange } from '../../jobs/watch/checks/index.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Timeline } from '../formats/timeline-json.ts';
 import type { UndecidedRun } from '../numbers/measures.ts';
-import { judgeChange } from './checks/change.ts';
 import { type Decision, decide } from './checks/decision.ts';
 import { listExperimentStatements } from './checks/experiment.ts';
 

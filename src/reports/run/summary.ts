@@ -1,6 +1,7 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
+import { describeDifferences, explainLongestOutage, introduceChange } from '../../jobs/watch/pages/text.ts';
 import { askFeatures, hasLeftCluster } from '../../judge/extensions/installed.ts';
 import { inTable, row, type SummaryParts, type SummaryRow } from '../../judge/extensions/view.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -35,7 +36,6 @@ import {
 } from '../impact/figures.ts';
 import { labelRows, type Row } from '../rows.ts';
 import { describeBudget, describeWidenedBounds } from './budget.ts';
-import { describeDifferences, explainLongestOutage, introduceChange } from './change.ts';
 import { describeDelays, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions } from './describe.ts';
 import { listExpectedFindings } from './expected-findings.ts';

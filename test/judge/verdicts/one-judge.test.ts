@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { getUse } from '../../../src/entry/commands/definitions/index.ts';
 import { judge as judgeSchedule } from '../../../src/jobs/explore/judge.ts';
+import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
 import { listFeatures, splitMeasure } from '../../../src/judge/extensions/installed.ts';
 import type { Objectives } from '../../../src/judge/formats/objectives.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
@@ -15,7 +16,6 @@ import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
 import { addObjectives } from '../../../src/judge/verdicts/objectives/expectations.ts';
 import { listReasons } from '../../../src/judge/verdicts/reasons.ts';
-import type { MeasuredChange } from '../../../src/model/history/measures/change.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { intact } from '../../../src/runner/experiment/expectation.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';

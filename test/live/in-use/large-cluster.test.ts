@@ -5,12 +5,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { collectEvidence } from '../../../src/jobs/watch/evidence/index.ts';
+import { measureChange } from '../../../src/jobs/watch/measure.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { decide } from '../../../src/judge/verdicts/checks/decision.ts';
 import { checkObjectives } from '../../../src/judge/verdicts/checks/objectives.ts';
 import { checkWatchedTopics } from '../../../src/judge/verdicts/checks/topics.ts';
 import { createEmit, startClock } from '../../../src/model/history/clock.ts';
-import { measureChange } from '../../../src/model/history/measures/change.ts';
 import { combineFolds } from '../../../src/model/history/measures/fold.ts';
 import { measureOtherTopics } from '../../../src/model/history/measures/other-topics.ts';
 import { formatRows } from '../../../src/reports/rows.ts';

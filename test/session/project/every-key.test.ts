@@ -15,9 +15,9 @@ import { type CommandName, commands, getUse } from '../../../src/entry/commands/
 import { runProgram } from '../../../src/entry/commands/program.ts';
 import * as background from '../../../src/entry/library/background.ts';
 import { runExperiments } from '../../../src/entry/library/run-experiments.ts';
-import { watchCluster } from '../../../src/entry/library/watch-cluster.ts';
 import * as compose from '../../../src/features/service/compose/command.ts';
 import * as watching from '../../../src/jobs/watch/plan.ts';
+import { watchCluster } from '../../../src/jobs/watch/watch-cluster.ts';
 import { intact } from '../../../src/runner/experiment/expectation.ts';
 import { parseExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { listOptions } from '../../../src/session/options/option.ts';

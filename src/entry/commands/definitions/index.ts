@@ -1,5 +1,6 @@
 /** All commands as data. `load-command.ts` has what they do. */
 
+import { watchCommands } from '../../../jobs/watch/index.ts';
 import type { AddedCommand } from '../../../session/extension.ts';
 import type { CommandDefinition, RequestOf, Terminal } from '../../../session/options/command.ts';
 import type { CommandUse } from '../../../session/options/setup-use.ts';
@@ -8,7 +9,6 @@ import { clusterCommands } from './clusters.ts';
 import { experimentCommands } from './experiments.ts';
 import { initCommands } from './init.ts';
 import { resultCommands } from './results.ts';
-import { watchCommands } from './watch.ts';
 
 const ownCommands = {
   ...initCommands,

@@ -1,11 +1,11 @@
 /** Whether Kafka serves at the end of a planned change, whatever the limits are. */
 
 import { pluralize } from '../../../base/text/words.ts';
+import { statements } from '../../../jobs/watch/checks/findings.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
 import type { Statement } from '../../extensions/statement.ts';
 import { weighEvidence } from '../../extensions/statement.ts';
 import type { MeasuredRun } from '../../numbers/measures.ts';
-import { statements } from './findings.ts';
 import { explainInexactness } from './inexactness.ts';
 import { getReads } from './unavailability.ts';
 

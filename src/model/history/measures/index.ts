@@ -5,8 +5,8 @@
  */
 
 import type { z } from 'zod';
+import { change, measureChange } from '../../../jobs/watch/measure.ts';
 import { budget, measureBudget } from './budget.ts';
-import { change, measureChange } from './change.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
 import { combineFolds, type Fold } from './fold.ts';

@@ -4,6 +4,7 @@
  */
 
 import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
+import { changeSections, checkTable } from '../../../jobs/watch/pages/html.ts';
 import { listGrounds } from '../../../judge/verdicts/checks/decision.ts';
 import { nameVariant } from '../../../judge/verdicts/outcomes.ts';
 import type { Row } from '../../rows.ts';
@@ -19,7 +20,6 @@ import { causeBoxesOfRun } from './objectives.ts';
 import { judgedOutages } from './outage-bars.ts';
 import { pictureSection } from './picture.ts';
 import { recoveryStairs } from './recovery.ts';
-import { changeSections, checkTable } from './run-change.ts';
 import { delayBreakdown } from './run-delays.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
 import { alertTable, clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';

@@ -2,13 +2,13 @@
  * The timeline of a run: events in rows, the metrics below them, and the faults as bands behind everything.
  */
 
+import { listAbsences } from '../../../jobs/watch/pages/text.ts';
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';
 import { findHealingStartMs, measureRecoveryMs } from '../../../judge/numbers/recovery-time.ts';
 import type { Timeline } from '../../../judge/numbers/timeline.ts';
 import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
 import { brokerName } from '../../../model/cluster/broker-name.ts';
 import { hasKafkaFault } from '../../impact/figures.ts';
-import { listAbsences } from '../../run/change.ts';
 import type { PageRun } from '../page-data.ts';
 import type { DrawnTimeline } from '../run-view.ts';
 import { colour, type Pen } from './canvas.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
-import { measureChange } from '../../../../src/model/history/measures/change.ts';
+import { measureChange } from '../../../../src/jobs/watch/measure.ts';
 import { type Log, leadersOf } from './logs.ts';
 import { createScene, partition, silence, snapshot } from './scene.ts';
 

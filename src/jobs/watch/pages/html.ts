@@ -1,9 +1,10 @@
 /** The parts of a run's page that only a watch has. */
-import type { MeasuredChange } from '../../../model/history/measures/change.ts';
-import { listHappenings } from '../../run/change.ts';
-import type { PageRun } from '../page-data.ts';
-import { aside, h, section, table } from './dom.ts';
-import { outcomeMark, shortList, timeText } from './run-text.ts';
+
+import { aside, h, section, table } from '../../../reports/html/page/dom.ts';
+import { outcomeMark, shortList, timeText } from '../../../reports/html/page/run-text.ts';
+import type { PageRun } from '../../../reports/html/page-data.ts';
+import type { MeasuredChange } from '../measure.ts';
+import { listHappenings } from './text.ts';
 
 export function changeSections(run: PageRun, change: MeasuredChange): HTMLElement {
   const rows = listHappenings(run, change).map(({ atMs, text }) => [timeText(run, atMs), text]);

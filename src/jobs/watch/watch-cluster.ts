@@ -5,17 +5,17 @@ import { addEarlierRunFields } from '../../base/compatibility/library.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import { maskLines } from '../../base/secrets/mask-text.ts';
 import { parseData } from '../../base/text/parse-data.ts';
-import { finishInterruptedWatches } from '../../jobs/watch/finish-interrupted.ts';
-import { operatorBeginsWithinMs } from '../../jobs/watch/follow-operator.ts';
-import { cleanMark } from '../../jobs/watch/marks.ts';
-import { narrate } from '../../jobs/watch/narrate.ts';
-import { announceWatch, planWatch } from '../../jobs/watch/plan.ts';
-import { type Changer, type Ending, watchChange } from '../../jobs/watch/watch-change.ts';
+import { getUse } from '../../entry/commands/definitions/index.ts';
+import { addProjectFile } from '../../entry/library/project-options.ts';
+import type { Run } from '../../entry/library/run-schema.ts';
 import { ownServiceRecords, serviceOptions } from '../../session/options/shared-options.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
-import { getUse } from '../commands/definitions/index.ts';
-import { addProjectFile } from './project-options.ts';
-import type { Run } from './run-schema.ts';
+import { finishInterruptedWatches } from './finish-interrupted.ts';
+import { operatorBeginsWithinMs } from './follow-operator.ts';
+import { cleanMark } from './marks.ts';
+import { narrate } from './narrate.ts';
+import { announceWatch, planWatch } from './plan.ts';
+import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
 const targetSchema = z.strictObject({
   /** `host:port` of any broker. With a namespace, it can be the name of Strimzi's Kafka, or be omitted. */

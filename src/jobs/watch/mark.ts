@@ -1,8 +1,8 @@
 /** `mark`: adds a line to the timeline of a watch. */
 
 import { exitStatus, UsageError } from '../../base/errors.ts';
-import { addMark, cleanMark } from '../../jobs/watch/marks.ts';
-import type { Command } from './definitions/index.ts';
+import type { Command } from '../../entry/commands/definitions/index.ts';
+import { addMark, cleanMark } from './marks.ts';
 
 /** Succeeds without a watch, too, so that scripts can keep their marks. */
 export const mark: Command<'mark'> = async ({ text: words }, { say }) => {

@@ -3,13 +3,13 @@
  * of Node's.
  */
 
-import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../base/text/words.ts';
-import type { Run } from '../../judge/formats/run-json.ts';
-import { explainBlindness } from '../../judge/verdicts/checks/blind-spots.ts';
-import { findLongestOutage, measureUnavailability } from '../../judge/verdicts/checks/unavailability.ts';
-import { nameBroker } from '../../model/cluster/watched.ts';
-import type { Happening, MeasuredChange } from '../../model/history/measures/change.ts';
-import { labelRows, type Row } from '../rows.ts';
+import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../../base/text/words.ts';
+import type { Run } from '../../../judge/formats/run-json.ts';
+import { findLongestOutage, measureUnavailability } from '../../../judge/verdicts/checks/unavailability.ts';
+import { nameBroker } from '../../../model/cluster/watched.ts';
+import { labelRows, type Row } from '../../../reports/rows.ts';
+import { explainBlindness } from '../checks/blind-spots.ts';
+import type { Happening, MeasuredChange } from '../measure.ts';
 
 /** The verdict with its grounds, and what the change was. The reasons of a no-go come before these rows. */
 export function introduceChange(run: Run, change: MeasuredChange): Row[] {

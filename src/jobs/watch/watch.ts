@@ -6,26 +6,21 @@ import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { maskCommand, maskText } from '../../base/secrets/mask-text.ts';
 import { wrapText } from '../../base/text/words.ts';
-import {
-  ignoresHangup,
-  type RunningCommand,
-  requireProgram,
-  startCommand,
-} from '../../jobs/watch/command.ts';
-import { operatorBeginsWithinMs } from '../../jobs/watch/follow-operator.ts';
-import { marksVariable } from '../../jobs/watch/marks.ts';
-import { narrate } from '../../jobs/watch/narrate.ts';
-import { announceWatch, planWatch, type WatchRequest } from '../../jobs/watch/plan.ts';
-import { type Changer, type Ending, watchChange } from '../../jobs/watch/watch-change.ts';
+import { type Command, getUse } from '../../entry/commands/definitions/index.ts';
+import { wrapForTerminal } from '../../entry/commands/layout.ts';
+import { formatRepeatCommand } from '../../entry/commands/repeat-command.ts';
+import { printTotals } from '../../entry/commands/report.ts';
 import { formatResults } from '../../reports/terminal.ts';
 import { describeObjectives } from '../../runner/suite/describe-runs.ts';
 import { checkServices } from '../../session/check-runs.ts';
 import { showPartitions } from '../../session/display.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
-import { type Command, getUse } from './definitions/index.ts';
-import { wrapForTerminal } from './layout.ts';
-import { formatRepeatCommand } from './repeat-command.ts';
-import { printTotals } from './report.ts';
+import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from './command.ts';
+import { operatorBeginsWithinMs } from './follow-operator.ts';
+import { marksVariable } from './marks.ts';
+import { narrate } from './narrate.ts';
+import { announceWatch, planWatch, type WatchRequest } from './plan.ts';
+import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
 /** @returns the exit status: that of the command if it failed, or else that of the verdict */
 export const watch: Command<'watch'> = async (

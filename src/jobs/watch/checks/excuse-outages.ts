@@ -1,10 +1,10 @@
 /** Outages of the test topic that say nothing about the user's topics. */
 import { shortenList } from '../../../base/text/words.ts';
+import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
+import { findLongestOutage } from '../../../judge/verdicts/checks/unavailability.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import type { MeasuredChange } from '../../../model/history/measures/change.ts';
 import type { Availability, Window } from '../../../model/history/measures/windows.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
-import { findLongestOutage } from './unavailability.ts';
+import type { MeasuredChange } from '../measure.ts';
 
 /** @returns the run without these outages of the test topic. An unaffected `produce` is the same object. */
 export function excuseOutages(

@@ -1,10 +1,10 @@
 /** If only kafka-chaos may have been locked out, its outage proves nothing about the user's clients. */
 import { formatDuration } from '../../../base/text/words.ts';
-import type { MeasuredChange } from '../../../model/history/measures/change.ts';
+import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
+import { findLongest } from '../../../judge/verdicts/checks/unavailability.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
+import type { MeasuredChange } from '../measure.ts';
 import { excuseOutages } from './excuse-outages.ts';
-import { findLongest } from './unavailability.ts';
 
 /** For noticing the silence, and for connecting again. */
 const marginMs = 5_000;

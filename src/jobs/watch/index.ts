@@ -1,10 +1,10 @@
 /** Commands that measure a change of somebody else. */
 
-import type { CommandDefinition } from '../../../session/options/command.ts';
-import { commaSeparated, list, option, text, yes } from '../../../session/options/option.ts';
-import { newFolder, ownServiceRecords, serviceOptions } from '../../../session/options/shared-options.ts';
-import { atMostOneDay, duration, rate } from '../../../session/options/values.ts';
-import { clusterCommands } from './clusters.ts';
+import { clusterCommands } from '../../entry/commands/definitions/clusters.ts';
+import type { CommandDefinition } from '../../session/options/command.ts';
+import { commaSeparated, list, option, text, yes } from '../../session/options/option.ts';
+import { newFolder, ownServiceRecords, serviceOptions } from '../../session/options/shared-options.ts';
+import { atMostOneDay, duration, rate } from '../../session/options/values.ts';
 
 const { attach } = clusterCommands;
 const { namespace, context, kafkaUser } = attach.options;

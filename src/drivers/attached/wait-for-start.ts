@@ -6,7 +6,6 @@
 import { waitUntil } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize, shortenList } from '../../base/text/words.ts';
-import { ClosedPortError, requireReachable } from '../../drivers/attached/reach.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { describeConfig } from '../../kafka/requests/configuration.ts';
 import { fetchClusterState } from '../../kafka/requests/partitions.ts';
@@ -14,6 +13,7 @@ import { fetchQuorum, findFetchingObservers } from '../../kafka/requests/quorum.
 import { ifAvailable } from '../../kafka/requests/request.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
+import { ClosedPortError, requireReachable } from './reach.ts';
 
 /**
  * A broker that is down for good looks the same as one whose process has not started yet, so the watch begins

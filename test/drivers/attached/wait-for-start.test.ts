@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { findListeningAddress } from '../../../src/jobs/watch/wait-for-start.ts';
+import { findListeningAddress } from '../../../src/drivers/attached/wait-for-start.ts';
 
 async function listen(serve: (socket: Socket) => void) {
   const server = createServer((socket) => serve(socket.on('error', () => {}))).listen(0, '127.0.0.1');

@@ -3,9 +3,9 @@
  * one, nothing is proved.
  */
 
+import type { Statement } from '../../../judge/extensions/statement.ts';
+import { weighEvidence } from '../../../judge/extensions/statement.ts';
 import type { Finding, StatementName } from '../../../model/history/entry.ts';
-import type { Statement } from '../../extensions/statement.ts';
-import { weighEvidence } from '../../extensions/statement.ts';
 
 interface Wording {
   title: string;

@@ -3,13 +3,7 @@
  * lack some of them.
  */
 import { UsageError } from '../../base/errors.ts';
-import {
-  type ApiName,
-  describeMissing,
-  findVersion,
-  isOffered,
-  type Offer,
-} from '../../kafka/requests/apis.ts';
+import { type ApiName, describeMissing, findVersion, isOffered, type Offer } from './apis.ts';
 
 const needs = {
   probe: ['Metadata', 'Produce', 'Fetch', 'ListOffsets'],

@@ -4,13 +4,13 @@ import type { Say } from '../../base/say.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { fetchOffer, type Offer } from '../../kafka/requests/apis.ts';
 import { findRelease, hasQuorum } from '../../kafka/requests/kafka-version.ts';
+import { requireSupported } from '../../kafka/requests/needed-requests.ts';
 import { findOtherService } from '../../kafka/requests/other-services.ts';
 import { fetchQuorum } from '../../kafka/requests/quorum.ts';
 import { fetchMetadata, formatServer, ifAllowed } from '../../kafka/requests/request.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import type { Node, Topology } from '../../model/cluster/topology.ts';
 import { type BrokerAddress, nameBroker } from '../../model/cluster/watched.ts';
-import { requireSupported } from './needed-requests.ts';
 import { findListeningAddress, waitUntilStarted } from './wait-for-start.ts';
 
 export interface FoundCluster {

@@ -1,17 +1,17 @@
 /** Judges a change that somebody else made. */
 
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { StatementName } from '../../../model/history/entry.ts';
-import type { MeasuredChange } from '../../../model/history/measures/change.ts';
-import type { Statement } from '../../extensions/statement.ts';
-import { weighEvidence } from '../../extensions/statement.ts';
-import { getOutageMs, listAcceptedTopics, listFragileTopics } from '../../numbers/fragile-topics.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
-import { getValue } from '../../numbers/measures.ts';
-import { listJudgedOutages } from '../objectives/limits.ts';
-import { checkServing } from './availability.ts';
-import { excuseBlindSpots } from './blind-spots.ts';
-import { checkHealthAfter, checkHealthBefore, checkInventory } from './cluster.ts';
+import type { Statement } from '../../../judge/extensions/statement.ts';
+import { weighEvidence } from '../../../judge/extensions/statement.ts';
+import { getOutageMs, listAcceptedTopics, listFragileTopics } from '../../../judge/numbers/fragile-topics.ts';
+import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
+import { getValue } from '../../../judge/numbers/measures.ts';
+import { checkServing } from '../../../judge/verdicts/checks/availability.ts';
+import {
+  checkHealthAfter,
+  checkHealthBefore,
+  checkInventory,
+} from '../../../judge/verdicts/checks/cluster.ts';
 import {
   claiming,
   collectReasons,
@@ -20,14 +20,18 @@ import {
   doubtFailure,
   isObjection,
   leaveUnchecked,
-} from './decision.ts';
+} from '../../../judge/verdicts/checks/decision.ts';
+import { checkFeatureResults } from '../../../judge/verdicts/checks/features.ts';
+import type { Judged } from '../../../judge/verdicts/checks/objectives.ts';
+import { checkObjectives, qualifyDecision } from '../../../judge/verdicts/checks/objectives.ts';
+import { checkWatchedTopics } from '../../../judge/verdicts/checks/topics.ts';
+import { checkTestRecords, checkUserClients } from '../../../judge/verdicts/checks/user-clients.ts';
+import { listJudgedOutages } from '../../../judge/verdicts/objectives/limits.ts';
+import type { StatementName } from '../../../model/history/entry.ts';
+import type { MeasuredChange } from '../measure.ts';
+import { excuseBlindSpots } from './blind-spots.ts';
 import { excuseDrainedBrokers } from './excuse-outages.ts';
-import { checkFeatureResults } from './features.ts';
 import { checkStatement } from './findings.ts';
-import type { Judged } from './objectives.ts';
-import { checkObjectives, qualifyDecision } from './objectives.ts';
-import { checkWatchedTopics } from './topics.ts';
-import { checkTestRecords, checkUserClients } from './user-clients.ts';
 
 export function judgeChange(measured: MeasuredRun, change: MeasuredChange): Decision {
   const run = { ...measured, change };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { describeDifferences, formatHappenings } from '../../../src/reports/run/change.ts';
-import { describeOtherTopics } from '../../../src/reports/run/other-topics.ts';
-import { literalRun } from '../../judge/literal-results.ts';
+import { describeDifferences, formatHappenings } from '../../../../src/jobs/watch/pages/text.ts';
+import { describeOtherTopics } from '../../../../src/reports/run/other-topics.ts';
+import { literalRun } from '../../../judge/literal-results.ts';
 
 test('a long list of events keeps a late mark of the user, in its place', () => {
   const restarts = Array.from({ length: 20 }, (_, i) => ({
