@@ -15,8 +15,8 @@ import { claimsInTerminal, claimsMd } from '../../reports/claims.ts';
 import { writeTextFile } from '../../session/options/arguments.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
 import type { Command } from './definitions/index.ts';
-import { defaultModes, runSelected } from './run-selected.ts';
-import { referenceFolder } from './stored-studies.ts';
+import { defaultModes, runSelected } from '../../session/run-selected.ts';
+import { referenceFolder } from '../../session/stored-studies.ts';
 
 /** @returns the exit status: 2 if `--run` was inconclusive, otherwise 0: a refuted claim is no failure */
 export const claims: Command<'claims'> = async (

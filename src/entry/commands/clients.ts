@@ -5,7 +5,7 @@ import { formatClients } from '../../reports/clients.ts';
 import { intact } from '../../runner/experiment/expectation.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { Command } from './definitions/index.ts';
-import { runSelected } from './run-selected.ts';
+import { runSelected } from '../../session/run-selected.ts';
 
 /** Many clients share the machine with the cluster. */
 const probeIntervalMs = 100;

@@ -10,7 +10,7 @@ import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { getToleratedPauseMs } from '../../judge/analysis/tradeoff/pauses.ts';
 import { analyzeTradeoff } from '../../judge/analysis/tradeoff/recommend.ts';
 import { readResults } from '../../judge/storage/read-results.ts';
-import { findStudyOfSetting, nameSettingOfStudy, referenceFolder } from './stored-studies.ts';
+import { findStudyOfSetting, nameSettingOfStudy, referenceFolder } from '../../session/stored-studies.ts';
 
 /** For the answer of a study. */
 export const mentionComputedAdvice = (study: string): string =>

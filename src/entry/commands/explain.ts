@@ -14,7 +14,7 @@ import { type Culprit, describeProof, findCulprit, formatDivision } from '../../
 import { isPath } from '../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { Command, Request } from './definitions/index.ts';
-import { runSelected } from './run-selected.ts';
+import { runSelected } from '../../session/run-selected.ts';
 
 /** @returns the exit status of the first run, or of the proof if that is worse */
 export const explain: Command<'run'> = async (flags, terminal) => {

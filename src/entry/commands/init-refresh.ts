@@ -24,7 +24,7 @@ import { findOutageRisks } from '../../session/risks/outage-risks.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
-import { addProjectFile } from '../library/project-options.ts';
+import { addProjectFile } from '../../session/project/project-options.ts';
 import type { Request } from './definitions/index.ts';
 
 /** Reads the project in this folder as `run` does. */

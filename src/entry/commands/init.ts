@@ -15,7 +15,7 @@ import { referToFiles } from '../../jobs/init/refer-to-files.ts';
 import { draftWorkflow, type JobOptions, jobOptionNames, type Workflow } from '../../jobs/init/workflow.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { formatRows } from '../../reports/rows.ts';
-import { addProjectFile } from '../library/project-options.ts';
+import { addProjectFile } from '../../session/project/project-options.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { formatNote, formatProjectRisks, readProjectSetup, refreshProject } from './init-refresh.ts';
 

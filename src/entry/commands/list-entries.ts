@@ -1,7 +1,7 @@
 /** What `list` lists, and how it lays out several entries. */
 
 import type { Row } from '../../reports/rows.ts';
-import { formatTerm, getTextWidth } from './layout.ts';
+import { formatTerm, getTextWidth } from '../../session/layout.ts';
 
 export interface Entry {
   name: string;

@@ -6,7 +6,7 @@ import { wrapText } from '../../base/text/words.ts';
 import { type Counterparts, findCounterparts, isOfNight } from '../../runner/experiment/counterparts.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { searchExperiments } from '../../runner/experiment/search.ts';
-import { getTextWidth, wrapForTerminal } from './layout.ts';
+import { getTextWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { Entry } from './list-entries.ts';
 
 /** They fit on one screen. */

@@ -24,7 +24,7 @@ import { suitePurposes, suites } from '../../runner/experiment/suites.ts';
 import { allSteps, listFaults, stepKinds } from '../../runner/method.ts';
 import type { Project } from '../../session/project/project.ts';
 import type { Command } from './definitions/index.ts';
-import { getTextWidth, wrapForTerminal } from './layout.ts';
+import { getTextWidth, wrapForTerminal } from '../../session/layout.ts';
 import {
   detailExperiment,
   detailParameters,
@@ -36,7 +36,7 @@ import {
 import { type Entry, formatEntries, listGroups } from './list-entries.ts';
 import { formatOverview } from './list-overview.ts';
 import { listTargets, targetsNote } from './list-targets.ts';
-import { listStoredStudies } from './stored-studies.ts';
+import { listStoredStudies } from '../../session/stored-studies.ts';
 
 const modeSummaries: Record<Mode, string> = {
   zk: 'brokers with a ZooKeeper ensemble (up to Kafka 3.9)',

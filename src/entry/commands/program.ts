@@ -26,7 +26,7 @@ import { loadExtensions, loadResults } from '../extensions.ts';
 import { type CommandName, commandGroups, commands } from './definitions/index.ts';
 import { findHint } from './hints.ts';
 import { refuseIgnoredOptions } from './ignored-options.ts';
-import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from './layout.ts';
+import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from '../../session/layout.ts';
 import { loadCommand } from './load-command.ts';
 import { formatShortHelp, formatShortOverview } from './short-help.ts';
 

@@ -19,7 +19,7 @@ import { listFaults } from '../../runner/method.ts';
 import type { Requests } from '../library/background.ts';
 import { readFault } from '../library/inject.ts';
 import { readTarget } from '../library/target.ts';
-import { formatCommandLine, getTextWidth } from './layout.ts';
+import { formatCommandLine, getTextWidth } from '../../session/layout.ts';
 import { formatTypedTarget, readTypedTarget } from './typed-target.ts';
 
 /** @throws UsageError if the fault, its target or its parameters are invalid */

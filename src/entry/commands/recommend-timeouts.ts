@@ -23,7 +23,7 @@ import type { Terminal } from '../../session/options/command.ts';
 import { assessRisks } from '../../session/risks/assess.ts';
 import { compareWithStudy } from './compare-with-study.ts';
 import type { Request } from './definitions/index.ts';
-import { formatCommandLine } from './layout.ts';
+import { formatCommandLine } from '../../session/layout.ts';
 import { readTeam } from './timeout-team.ts';
 
 /** @returns the exit status: 1 if no set of timeouts meets the objective */

@@ -22,7 +22,7 @@ import { writeTextFile } from '../../session/options/arguments.ts';
 import { isSettingName } from '../../session/options/setting-name.ts';
 import { mentionComputedAdvice } from './compare-with-study.ts';
 import type { Command, Request } from './definitions/index.ts';
-import { wrapForTerminal } from './layout.ts';
+import { wrapForTerminal } from '../../session/layout.ts';
 import { recommendTimeouts } from './recommend-timeouts.ts';
 import {
   describeOrigin,
@@ -30,7 +30,7 @@ import {
   findStoredStudy,
   findStudyOfSetting,
   referenceFolder,
-} from './stored-studies.ts';
+} from '../../session/stored-studies.ts';
 
 const statuses: Record<Recommendation['kind'], number> = {
   recommended: exitStatus.passed,

@@ -5,7 +5,7 @@ import { findLastFailed } from '../../session/last-failed.ts';
 import type { Terminal } from '../../session/options/command.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { explain } from './explain.ts';
-import { runSelected } from './run-selected.ts';
+import { runSelected } from '../../session/run-selected.ts';
 
 export const run: Command<'run'> = async (flags, terminal) => {
   if (flags.lastFailed || flags.lastFailedIn !== undefined) return await repeatLastFailed(flags, terminal);

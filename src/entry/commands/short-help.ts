@@ -4,7 +4,7 @@ import { programName } from '../../base/program-name.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { listOptions, nameOnCommandLine } from '../../session/options/option.ts';
 import { commandGroups } from './definitions/index.ts';
-import { formatExamples, formatTerm, getTextWidth, wrapForTerminal } from './layout.ts';
+import { formatExamples, formatTerm, getTextWidth, wrapForTerminal } from '../../session/layout.ts';
 
 type Row = readonly [term: string, help: string];
 

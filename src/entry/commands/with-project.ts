@@ -8,7 +8,7 @@ import type { Commands } from '../../session/project/option-keys.ts';
 import { type Entry, loadProjectFile, type ProjectFile } from '../../session/project/read-file.ts';
 import { describeSelection, selectValues } from '../../session/project/select-values.ts';
 import { type CommandName, commands, getUse } from './definitions/index.ts';
-import { wrapForTerminal } from './layout.ts';
+import { wrapForTerminal } from '../../session/layout.ts';
 
 /** @returns the exit status */
 export async function executeWithProject(

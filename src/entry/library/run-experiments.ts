@@ -26,7 +26,7 @@ import { openSession } from '../../session/session.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster, listNamingSettings } from '../../session/test-cluster.ts';
 import { getUse } from '../commands/definitions/index.ts';
-import { addProjectFile } from './project-options.ts';
+import { addProjectFile } from '../../session/project/project-options.ts';
 import type { Run } from './run-schema.ts';
 
 const values = z.record(z.string(), z.string()).optional();

@@ -40,12 +40,7 @@ import { formatEdits, formatPreflight, formatVerdict } from './pages/terminal.ts
 import { readUpgrade } from './read-upgrade.ts';
 import { prepareComparison, seedTopics, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
 import { copyTraits } from './traits.ts';
-import {
-  addMetadataVersion,
-  checkConfiguration,
-  previewConfiguration,
-  provideNewImage,
-} from './upgrade-configuration.ts';
+import { addMetadataVersion, checkConfiguration, previewConfiguration, provideNewImage } from './upgrade-configuration.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
 export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {

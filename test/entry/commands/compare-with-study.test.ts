@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listStoredStudies, nameSettingOfStudy } from '../../../src/entry/commands/stored-studies.ts';
+import { listStoredStudies, nameSettingOfStudy } from '../../../src/session/stored-studies.ts';
 import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
 import { execute } from './execute.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { summarizeSuite } from '../../../src/entry/commands/summarize-suite.ts';
+import { summarizeSuite } from '../../../src/session/summarize-suite.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';

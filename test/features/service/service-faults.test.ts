@@ -1,6 +1,6 @@
 /** Which faults can hit which kind of service. */
 import { expect, test } from 'vitest';
-import { explainUnsuitable } from '../../../src/entry/commands/select-experiments.ts';
+import { explainUnsuitable } from '../../../src/session/select-experiments.ts';
 import { explainLocalData } from '../../../src/features/service/run/experiment/service-commands.ts';
 import { addServiceLinks } from '../../../src/features/service/run/experiment/service-requests.ts';
 import { findLinks } from '../../../src/model/cluster/link-targets.ts';

@@ -6,7 +6,7 @@ import type { CommandName, Request } from '../../../src/entry/commands/definitio
 import { getUse } from '../../../src/entry/commands/definitions/index.ts';
 import { loadCommand } from '../../../src/entry/commands/load-command.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
-import { addRepeatCommands } from '../../../src/entry/commands/repeat-command.ts';
+import { addRepeatCommands } from '../../../src/session/repeat-command.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
 import type { Terminal } from '../../../src/session/options/command.ts';

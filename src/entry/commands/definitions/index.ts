@@ -5,7 +5,7 @@ import type { AddedCommand } from '../../../session/extension.ts';
 import type { CommandDefinition, RequestOf, Terminal } from '../../../session/options/command.ts';
 import type { CommandUse } from '../../../session/options/setup-use.ts';
 import { extensions } from '../../extensions.ts';
-import { clusterCommands } from './clusters.ts';
+import { clusterCommands } from '../../../session/options/cluster-commands.ts';
 import { experimentCommands } from './experiments.ts';
 import { initCommands } from './init.ts';
 import { resultCommands } from './results.ts';

@@ -1,13 +1,13 @@
 /** The results of studies that ship with kafka-chaos, so that `recommend` works without a sweep. */
 import { existsSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
-import { UsageError } from '../../base/errors.ts';
-import { packageFolder } from '../../base/installation.ts';
-import { programName } from '../../base/program-name.ts';
-import { pluralize } from '../../base/text/words.ts';
-import type { Results } from '../../judge/formats/suite-json.ts';
-import { findSuiteFile } from '../../judge/storage/read-results.ts';
-import { studyFiles } from '../../runner/experiment/load.ts';
+import { UsageError } from '../base/errors.ts';
+import { packageFolder } from '../base/installation.ts';
+import { programName } from '../base/program-name.ts';
+import { pluralize } from '../base/text/words.ts';
+import type { Results } from '../judge/formats/suite-json.ts';
+import { findSuiteFile } from '../judge/storage/read-results.ts';
+import { studyFiles } from '../runner/experiment/load.ts';
 
 export const referenceFolder = join(packageFolder, 'results/reference');
 

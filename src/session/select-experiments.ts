@@ -1,25 +1,25 @@
 /** The experiments of `run`: those that the user names, or those of a suite that fit the request. */
 
-import { renameSuite } from '../../base/compatibility/names.ts';
-import { UsageError } from '../../base/errors.ts';
-import { programName } from '../../base/program-name.ts';
-import { hasRecords, isOwnService, type TeamService } from '../../features/service/options/team-service.ts';
-import { maxPartitions } from '../../features/service/run/experiment/service.ts';
-import { splitAttackName } from '../../judge/formats/attack-name.ts';
-import { findFaultDurationMs } from '../../judge/formats/fault-duration.ts';
-import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { explainFixedDuration } from '../../runner/experiment/fault-duration.ts';
-import { removeDuplicates } from '../../runner/experiment/load.ts';
-import { missedService, missesService } from '../../runner/experiment/service-reach.ts';
-import { suites } from '../../runner/experiment/suites.ts';
-import { exceedsTolerance } from '../../runner/experiment/tolerance.ts';
-import { listFaults } from '../../runner/method.ts';
-import { loadExperiments } from '../../session/options/arguments.ts';
-import { oneOf } from '../../session/options/values.ts';
-import { loadKnownExperiments } from '../../session/project/known-experiments.ts';
-import type { Project } from '../../session/project/project.ts';
-import type { TeamSetup } from '../../session/team-setup.ts';
-import type { Request } from './definitions/index.ts';
+import { renameSuite } from '../base/compatibility/names.ts';
+import { UsageError } from '../base/errors.ts';
+import { programName } from '../base/program-name.ts';
+import { hasRecords, isOwnService, type TeamService } from '../features/service/options/team-service.ts';
+import { maxPartitions } from '../features/service/run/experiment/service.ts';
+import { splitAttackName } from '../judge/formats/attack-name.ts';
+import { findFaultDurationMs } from '../judge/formats/fault-duration.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { explainFixedDuration } from '../runner/experiment/fault-duration.ts';
+import { removeDuplicates } from '../runner/experiment/load.ts';
+import { missedService, missesService } from '../runner/experiment/service-reach.ts';
+import { suites } from '../runner/experiment/suites.ts';
+import { exceedsTolerance } from '../runner/experiment/tolerance.ts';
+import { listFaults } from '../runner/method.ts';
+import { loadExperiments } from './options/arguments.ts';
+import { oneOf } from './options/values.ts';
+import { loadKnownExperiments } from './project/known-experiments.ts';
+import type { Project } from './project/project.ts';
+import type { TeamSetup } from './team-setup.ts';
+import type { Request } from '../entry/commands/definitions/index.ts';
 
 export interface Selection {
   experiments: Experiment[];

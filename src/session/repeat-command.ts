@@ -4,17 +4,17 @@
  */
 
 import { join, resolve, sep } from 'node:path';
-import { resultsFolder } from '../../base/installation.ts';
-import { maskCommand } from '../../base/secrets/mask-text.ts';
-import { shortenPath } from '../../base/shorten-path.ts';
-import { splitAttackName } from '../../judge/formats/attack-name.ts';
-import { type Results, unknownFolder } from '../../judge/formats/suite-json.ts';
-import { omitOverridden } from '../../model/cluster/settings.ts';
-import { isPath } from '../../runner/experiment/data-file.ts';
-import { loadExperiment } from '../../runner/experiment/load.ts';
-import type { Planned } from '../../runner/suite/plan.ts';
-import type { TypedCommand } from '../../session/options/command.ts';
-import type { Request } from './definitions/index.ts';
+import { resultsFolder } from '../base/installation.ts';
+import { maskCommand } from '../base/secrets/mask-text.ts';
+import { shortenPath } from '../base/shorten-path.ts';
+import { splitAttackName } from '../judge/formats/attack-name.ts';
+import { type Results, unknownFolder } from '../judge/formats/suite-json.ts';
+import { omitOverridden } from '../model/cluster/settings.ts';
+import { isPath } from '../runner/experiment/data-file.ts';
+import { loadExperiment } from '../runner/experiment/load.ts';
+import type { Planned } from '../runner/suite/plan.ts';
+import type { TypedCommand } from './options/command.ts';
+import type { Request } from '../entry/commands/definitions/index.ts';
 
 /**
  * These select other runs, name a folder that is now in use, or give a consent that the next reader must give

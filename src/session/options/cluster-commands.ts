@@ -1,7 +1,7 @@
 /** Commands for clusters that keep running, and for this machine. */
 
-import type { CommandDefinition } from '../../../session/options/command.ts';
-import { commaSeparated, list, option, text, yes } from '../../../session/options/option.ts';
+import type { CommandDefinition } from './command.ts';
+import { commaSeparated, list, option, text, yes } from './option.ts';
 import {
   clusterSetup,
   image,
@@ -10,8 +10,8 @@ import {
   security,
   setupHeading,
   zones,
-} from '../../../session/options/shared-options.ts';
-import { versions } from '../../../session/options/values.ts';
+} from './shared-options.ts';
+import { versions } from './values.ts';
 
 const control = {
   cluster: text(

@@ -1,8 +1,8 @@
 /** Fits help texts and lists into the terminal. */
 
-import { programName } from '../../base/program-name.ts';
-import { maskText } from '../../base/secrets/mask-text.ts';
-import { wrapText } from '../../base/text/words.ts';
+import { programName } from '../base/program-name.ts';
+import { maskText } from '../base/secrets/mask-text.ts';
+import { wrapText } from '../base/text/words.ts';
 
 export const getTerminalWidth = (): number => process.stdout.columns || Number(process.env.COLUMNS) || 80;
 

@@ -1,23 +1,23 @@
 /** Plans the runs of `run`. A suite skips the experiments that do not fit, so that the others can run. */
 
-import { UsageError } from '../../base/errors.ts';
-import type { Say } from '../../base/say.ts';
-import { requireMirror } from '../../features/mirror/run/participant.ts';
-import { splitAttackName } from '../../judge/formats/attack-name.ts';
-import type { Results } from '../../judge/formats/suite-json.ts';
-import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { changePauses } from '../../runner/experiment/fault-duration.ts';
-import { explainUnfit } from '../../runner/experiment/fits.ts';
-import { loadExperiment } from '../../runner/experiment/load.ts';
-import { suites } from '../../runner/experiment/suites.ts';
-import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../../runner/suite/plan.ts';
-import type { Terminal } from '../../session/options/command.ts';
-import { assignRisks } from '../../session/risks/assign-risks.ts';
-import { type ChosenCluster, selectFit } from '../../session/running-cluster.ts';
-import type { TeamSetup } from '../../session/team-setup.ts';
-import { listNamingSettings } from '../../session/test-cluster.ts';
-import { planForEngine } from '../../session/try-engine.ts';
-import type { Request } from './definitions/index.ts';
+import { UsageError } from '../base/errors.ts';
+import type { Say } from '../base/say.ts';
+import { requireMirror } from '../features/mirror/run/participant.ts';
+import { splitAttackName } from '../judge/formats/attack-name.ts';
+import type { Results } from '../judge/formats/suite-json.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { changePauses } from '../runner/experiment/fault-duration.ts';
+import { explainUnfit } from '../runner/experiment/fits.ts';
+import { loadExperiment } from '../runner/experiment/load.ts';
+import { suites } from '../runner/experiment/suites.ts';
+import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../runner/suite/plan.ts';
+import type { Terminal } from './options/command.ts';
+import { assignRisks } from './risks/assign-risks.ts';
+import { type ChosenCluster, selectFit } from './running-cluster.ts';
+import type { TeamSetup } from './team-setup.ts';
+import { listNamingSettings } from './test-cluster.ts';
+import { planForEngine } from './try-engine.ts';
+import type { Request } from '../entry/commands/definitions/index.ts';
 import { wrapForTerminal } from './layout.ts';
 import { explainUnsuitable, type Selection } from './select-experiments.ts';
 

@@ -1,11 +1,11 @@
 /** The option `config` of the library: a project file, read as the command line reads it. */
 
 import type { Say } from '../../base/say.ts';
-import type { Values } from '../../session/project/conflicts.ts';
-import type { Project } from '../../session/project/project.ts';
-import { loadProjectFile } from '../../session/project/read-file.ts';
-import { describeSelection, selectValues } from '../../session/project/select-values.ts';
-import { commands, getUse, type Request } from '../commands/definitions/index.ts';
+import type { Values } from './conflicts.ts';
+import type { Project } from './project.ts';
+import { loadProjectFile } from './read-file.ts';
+import { describeSelection, selectValues } from './select-values.ts';
+import { commands, getUse, type Request } from '../../entry/commands/definitions/index.ts';
 
 /**
  * @param given the options of the program, by their names on the command line. They override the file
