@@ -3,7 +3,10 @@ import { alerts } from '../features/alerts/index.ts';
 import { load } from '../features/load/index.ts';
 import { mirror } from '../features/mirror/index.ts';
 import { service } from '../features/service/index.ts';
-import type { Extension } from '../session/extension.ts';
+import type { AddedCommand, Extension } from '../session/extension.ts';
+import { type CommandDefinition, installedCommands } from '../session/options/command.ts';
+import type { CommandUse } from '../session/options/setup-use.ts';
+import { ownCommands } from './commands/definitions/index.ts';
 
 /** The help and the reports show them in this order. */
 export const extensions: readonly Extension[] = [
@@ -32,3 +35,41 @@ export async function loadExtensions(): Promise<void> {
   ]);
   for (const { run } of loaded) installSession(run);
 }
+
+export const addedCommands: Readonly<Record<string, AddedCommand>> = Object.assign(
+  {},
+  ...extensions.map(({ commands }) => commands),
+);
+
+/** All commands by name, each with the options that extensions add to it. */
+export const commands: Readonly<Record<string, CommandDefinition>> = Object.fromEntries(
+  [
+    ...Object.entries(ownCommands),
+    ...Object.entries(addedCommands).map(([name, { definition }]) => [name, definition] as const),
+  ].map(([name, definition]) => [name, addOptions(name, definition)]),
+);
+Object.assign(installedCommands, commands);
+
+function addOptions(name: string, definition: CommandDefinition): CommandDefinition {
+  const { 'Output:': output, ...own } = definition.options ?? {};
+  const added = extensions.map(({ options }) => options?.[name]);
+  return { ...definition, options: Object.assign(own, ...added, output && { 'Output:': output }) };
+}
+
+/** What a command takes from the team's setup. */
+export const getUse = (name: string): CommandUse => commands[name]!.setup ?? { name, system: 'test-cluster' };
+
+type Group = Readonly<Record<string, CommandDefinition>>;
+
+const pick = (...names: string[]): Group =>
+  Object.fromEntries(names.flatMap((name) => (commands[name] ? [[name, commands[name]]] : [])));
+
+/** By the heading of their group, in the order of the help. */
+export const commandGroups: Readonly<Record<string, Group>> = {
+  'Main commands:': pick('init', 'run', 'upgrade', 'watch', 'recommend'),
+  'More experiments:': pick('list', 'sweep', 'clients', 'alerts', 'explore', 'bisect'),
+  'Results (no Docker needed):': pick('report', 'compare', 'trend', 'claims', 'check'),
+  'Existing clusters:': pick('attach', 'mark'),
+  'Test clusters that you control:': pick('up', 'inject', 'heal', 'status', 'down', 'compose'),
+  'This machine:': pick('doctor', 'setup', 'clean'),
+};

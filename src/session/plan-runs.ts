@@ -11,15 +11,15 @@ import { explainUnfit } from '../runner/experiment/fits.ts';
 import { loadExperiment } from '../runner/experiment/load.ts';
 import { suites } from '../runner/experiment/suites.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../runner/suite/plan.ts';
+import { wrapForTerminal } from './layout.ts';
 import type { Terminal } from './options/command.ts';
+import type { RunRequest } from './options/run-command.ts';
 import { assignRisks } from './risks/assign-risks.ts';
 import { type ChosenCluster, selectFit } from './running-cluster.ts';
+import { explainUnsuitable, type Selection } from './select-experiments.ts';
 import type { TeamSetup } from './team-setup.ts';
 import { listNamingSettings } from './test-cluster.ts';
 import { planForEngine } from './try-engine.ts';
-import type { Request } from '../entry/commands/definitions/index.ts';
-import { wrapForTerminal } from './layout.ts';
-import { explainUnsuitable, type Selection } from './select-experiments.ts';
 
 export interface PlanVariation {
   /** Selects runs of the plan. Experiments that fit no mode are then left out instead of refused. */
@@ -33,7 +33,7 @@ type Skipped = NonNullable<Results['skipped']>;
 
 /** @throws UsageError if options contradict each other, or leave no run */
 export async function planRuns(
-  request: Request<'run'>,
+  request: RunRequest,
   { what, experiments: selected }: Selection,
   { cluster, setup, signal }: { cluster: ChosenCluster; setup: TeamSetup; signal: AbortSignal },
   { say, project, typed }: Terminal,

@@ -14,7 +14,7 @@ import { isPath } from '../runner/experiment/data-file.ts';
 import { loadExperiment } from '../runner/experiment/load.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import type { TypedCommand } from './options/command.ts';
-import type { Request } from '../entry/commands/definitions/index.ts';
+import type { RunRequest } from './options/run-command.ts';
 
 /**
  * These select other runs, name a folder that is now in use, or give a consent that the next reader must give
@@ -105,7 +105,7 @@ const referToFile = ({ project, values }: NonNullable<TypedCommand['file']>): Re
 export async function addRepeatCommands(
   runs: readonly Planned[],
   typed: TypedCommand | undefined,
-  { experiment: names, set = [], seed, image, cluster }: Request<'run'>,
+  { experiment: names, set = [], seed, image, cluster }: RunRequest,
   { kafkaVersion }: { kafkaVersion: string },
 ): Promise<readonly Planned[]> {
   if (!typed?.args.includes('experiment')) return runs;

@@ -34,35 +34,36 @@ import type { Planned } from '../runner/suite/plan.ts';
 import { planSharing } from '../runner/suite/share-clusters.ts';
 import { readGate } from './gate-options.ts';
 import type { Terminal } from './options/command.ts';
+import { type RunRequest, runCommand } from './options/run-command.ts';
+import type { CommandUse } from './options/setup-use.ts';
 import { chooseSeed } from './options/values.ts';
+import { type PlanVariation, planRuns } from './plan-runs.ts';
 import { checkAcceptedNames } from './project/known-experiments.ts';
+import { addRepeatCommands, describeRepetition } from './repeat-command.ts';
 import { addUntested } from './risks/assign-risks.ts';
 import { addOutageRisks, findPlannedOutageRisks, listUnestimated } from './risks/outage-risks.ts';
 import { writeRiskFiles } from './risks/risk-files.ts';
 import type { EndedSuite } from './run-and-report.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from './running-cluster.ts';
+import { selectExperiments } from './select-experiments.ts';
 import { describeSession, openSession } from './session.ts';
+import { formatSummaryEnd, outlineSuite, summarizeSuite } from './summarize-suite.ts';
 import type { TeamSetup } from './team-setup.ts';
 import { resolveSetup } from './team-setup.ts';
 import { chooseTestCluster } from './test-cluster.ts';
-import { getUse, type Request } from '../entry/commands/definitions/index.ts';
-import { type PlanVariation, planRuns } from './plan-runs.ts';
-import { addRepeatCommands, describeRepetition } from './repeat-command.ts';
-import { selectExperiments } from './select-experiments.ts';
-import { formatSummaryEnd, outlineSuite, summarizeSuite } from './summarize-suite.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
 export const defaultModes = ['zk', 'kraft'] as const;
 
 /** How a command that is based on `run` differs from it. */
 interface Variation extends PlanVariation {
-  command?: 'clients' | 'alerts';
+  use?: CommandUse;
   format?: typeof formatResults;
 }
 
 /** @returns the exit status, and the results; a dry run has none */
 export async function runSelected(
-  flags: Request<'run'>,
+  flags: RunRequest,
   terminal: Terminal,
   variation: Variation = {},
 ): Promise<{ status: number; results: readonly Result[] }> {
@@ -72,7 +73,7 @@ export async function runSelected(
   const { out, yes, parallel, retry = true, keep = false, verbose, json } = request;
   const attached =
     request.cluster === undefined ? undefined : await readRunningCluster(request.cluster, request);
-  const setup = await resolveSetup(getUse(variation.command ?? 'run'), request, terminal);
+  const setup = await resolveSetup(variation.use ?? runCommand.setup, request, terminal);
   const selection = await selectExperiments(request, project, setup.service);
   await checkAcceptedNames(project, selection.experiments);
   const cluster = attached ?? (await chooseCluster(request, setup, selection.experiments, say, signal));
@@ -103,7 +104,7 @@ export async function runSelected(
   }
 
   // A dry run does not wait for the code of the reports.
-  const { printTotals } = await import('../entry/commands/report.ts');
+  const { printTotals } = await import('./print-totals.ts');
   const experiments = [...new Set(runs.map(({ experiment }) => experiment))];
   if (cluster.running !== undefined) await requireConsent(experiments, cluster.running, { yes, say });
   await using session = await openSession(wanted, say, signal);
@@ -187,7 +188,7 @@ function formatSuite(
 }
 
 /** `--fault-for` is the short form of a setting, which the results record. */
-function addFaultDuration(request: Request<'run'>): Request<'run'> {
+function addFaultDuration(request: RunRequest): RunRequest {
   const { faultFor, set = [] } = request;
   if (faultFor === undefined) return request;
   if (findFaultDurationMs(request) !== undefined)
@@ -206,7 +207,7 @@ function printUnchecked(runs: readonly Planned[], kafkaVersion: string, stream: 
 }
 
 async function chooseCluster(
-  request: Request<'run'>,
+  request: RunRequest,
   setup: TeamSetup,
   experiments: readonly Experiment[],
   say: Say,
@@ -237,7 +238,7 @@ const needsZooKeeper = ({ modes, workload }: Experiment): boolean =>
 /** An upgrade cannot begin with the newest version. */
 const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;
 
-function readAlerts({ alerts, cluster, clusters }: Request<'run'>): RuleFile[] | undefined {
+function readAlerts({ alerts, cluster, clusters }: RunRequest): RuleFile[] | undefined {
   if (alerts === undefined) return undefined;
   const rules = readRuleFiles(alerts);
   if (cluster !== undefined) {

@@ -15,11 +15,11 @@ import { suites } from '../runner/experiment/suites.ts';
 import { exceedsTolerance } from '../runner/experiment/tolerance.ts';
 import { listFaults } from '../runner/method.ts';
 import { loadExperiments } from './options/arguments.ts';
+import type { RunRequest } from './options/run-command.ts';
 import { oneOf } from './options/values.ts';
 import { loadKnownExperiments } from './project/known-experiments.ts';
 import type { Project } from './project/project.ts';
 import type { TeamSetup } from './team-setup.ts';
-import type { Request } from '../entry/commands/definitions/index.ts';
 
 export interface Selection {
   experiments: Experiment[];
@@ -28,7 +28,7 @@ export interface Selection {
 }
 
 export async function selectExperiments(
-  request: Request<'run'>,
+  request: RunRequest,
   project: Project | undefined,
   service: TeamService | undefined,
 ): Promise<Selection> {
@@ -83,7 +83,7 @@ const needsRecords =
 /** @returns why a suite skips the experiment with these options; undefined if it can run */
 export function explainUnsuitable(
   experiment: Experiment,
-  request: Request<'run'>,
+  request: RunRequest,
   { clients, service }: TeamSetup,
 ): string | undefined {
   const { suite, partitions = 0 } = request;

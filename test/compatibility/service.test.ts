@@ -1,7 +1,8 @@
 /** Up to 0.2.0, the service was called `pipeline` and `app`. The compiler checks the earlier types here. */
+
 import { expect, expectTypeOf, test } from 'vitest';
 import { translate } from '../../src/base/compatibility/formats.ts';
-import { commands } from '../../src/entry/commands/definitions/index.ts';
+import { commands } from '../../src/entry/extensions.ts';
 import { operateCluster } from '../../src/entry/library/cluster.ts';
 import { readFault } from '../../src/entry/library/inject.ts';
 import type * as library from '../../src/index.ts';

@@ -19,7 +19,7 @@ import { UsageError } from '../../src/base/errors.ts';
 import { readClusterFile } from '../../src/drivers/attached/cluster-file.ts';
 import { readArchive } from '../../src/drivers/docker/tar.ts';
 import { check } from '../../src/entry/commands/check.ts';
-import { commands } from '../../src/entry/commands/definitions/index.ts';
+import { commands } from '../../src/entry/extensions.ts';
 import { expectGuarantee, type Service } from '../../src/features/service/run/experiment/service.ts';
 import { listServiceStatements } from '../../src/features/service/statements.ts';
 import { runSchema } from '../../src/index.ts';

@@ -1,6 +1,6 @@
 /** The reference of commands and options, from the definitions that the help and the project file use. */
 
-import { commandGroups } from '../../src/entry/commands/definitions/index.ts';
+import { commandGroups } from '../../src/entry/extensions.ts';
 import type { CommandDefinition } from '../../src/session/options/command.ts';
 import { isOption, listOptions, nameOnCommandLine } from '../../src/session/options/option.ts';
 import { typedOnly } from '../../src/session/project/option-keys.ts';

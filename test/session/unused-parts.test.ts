@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type CommandName, getUse } from '../../src/entry/commands/definitions/index.ts';
+import type { CommandName } from '../../src/entry/commands/definitions/index.ts';
+import { getUse } from '../../src/entry/extensions.ts';
 import { readTeamService } from '../../src/features/service/options/team-service.ts';
 import { listUnusedParts } from '../../src/session/unused-parts.ts';
 

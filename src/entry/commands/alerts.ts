@@ -2,12 +2,13 @@
 import { exitStatus } from '../../base/errors.ts';
 import { decideAlertGate } from '../../judge/verdicts/alerts.ts';
 import { explainInconclusiveGate } from '../../reports/alerts.ts';
-import type { Command } from './definitions/index.ts';
 import { runSelected } from '../../session/run-selected.ts';
+import { getUse } from '../extensions.ts';
+import type { Command } from './definitions/index.ts';
 
 export const alerts: Command<'alerts'> = async ({ file, suite = 'smoke', gate, ...flags }, terminal) => {
   const { status, results } = await runSelected({ ...flags, experiment: [], suite, alerts: file }, terminal, {
-    command: 'alerts',
+    use: getUse('alerts'),
   });
   if (!gate || flags.dryRun) return status;
   const decided = decideAlertGate(results);

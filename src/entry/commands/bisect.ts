@@ -40,7 +40,8 @@ import { describeSession, openSession, type Session } from '../../session/sessio
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { addSetup } from '../../session/test-cluster.ts';
-import { type Command, getUse, type Request } from './definitions/index.ts';
+import { getUse } from '../extensions.ts';
+import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */
 export const bisect: Command<'bisect'> = async (

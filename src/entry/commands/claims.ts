@@ -14,9 +14,9 @@ import { readResults, removeCopies } from '../../judge/storage/read-results.ts';
 import { claimsInTerminal, claimsMd } from '../../reports/claims.ts';
 import { writeTextFile } from '../../session/options/arguments.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
-import type { Command } from './definitions/index.ts';
 import { defaultModes, runSelected } from '../../session/run-selected.ts';
 import { referenceFolder } from '../../session/stored-studies.ts';
+import type { Command } from './definitions/index.ts';
 
 /** @returns the exit status: 2 if `--run` was inconclusive, otherwise 0: a refuted claim is no failure */
 export const claims: Command<'claims'> = async (

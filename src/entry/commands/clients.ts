@@ -4,8 +4,9 @@ import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts'
 import { formatClients } from '../../reports/clients.ts';
 import { intact } from '../../runner/experiment/expectation.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
-import type { Command } from './definitions/index.ts';
 import { runSelected } from '../../session/run-selected.ts';
+import { getUse } from '../extensions.ts';
+import type { Command } from './definitions/index.ts';
 
 /** Many clients share the machine with the cluster. */
 const probeIntervalMs = 100;
@@ -18,7 +19,7 @@ export const clients: Command<'clients'> = async (flags, terminal) => {
     clusters: 'fresh',
     ...(flags.experiment.length === 0 && { suite: 'clients' as const }),
   } as const;
-  const variation = { change: compareOnly, format: formatClients, command: 'clients' } as const;
+  const variation = { change: compareOnly, format: formatClients, use: getUse('clients') } as const;
   return (await runSelected({ ...defaults, ...flags }, terminal, variation)).status;
 };
 

@@ -13,8 +13,8 @@ import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts'
 import { type Culprit, describeProof, findCulprit, formatDivision } from '../../reports/run/delays.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
-import type { Command, Request } from './definitions/index.ts';
 import { runSelected } from '../../session/run-selected.ts';
+import type { Command, Request } from './definitions/index.ts';
 
 /** @returns the exit status of the first run, or of the proof if that is worse */
 export const explain: Command<'run'> = async (flags, terminal) => {

@@ -24,7 +24,8 @@ import { describeSession, openSession } from '../../session/session.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
 import { planForEngine } from '../../session/try-engine.ts';
-import { type Command, getUse } from './definitions/index.ts';
+import { getUse } from '../extensions.ts';
+import type { Command } from './definitions/index.ts';
 import { describeOptions, fitToStoredSearch } from './explore-options.ts';
 import { clusterForMs, createSeeker } from './explore-runs.ts';
 

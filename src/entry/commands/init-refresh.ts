@@ -19,12 +19,13 @@ import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatRows } from '../../reports/rows.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
+import { runCommand } from '../../session/options/run-command.ts';
+import { addProjectFile } from '../../session/project/project-options.ts';
 import { assessRisks } from '../../session/risks/assess.ts';
 import { findOutageRisks } from '../../session/risks/outage-risks.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
-import { addProjectFile } from '../../session/project/project-options.ts';
 import type { Request } from './definitions/index.ts';
 
 /** Reads the project in this folder as `run` does. */
@@ -41,9 +42,9 @@ export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
   return { files, assessment: { ...assessRisks(files, options, project), outageRisks } };
 }
 
-const readProjectOptions = (): ReturnType<typeof addProjectFile<'run'>> =>
+const readProjectOptions = (): ReturnType<typeof addProjectFile<typeof runCommand>> =>
   addProjectFile(
-    'run',
+    runCommand,
     projectPath,
     {},
     [

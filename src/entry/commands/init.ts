@@ -15,6 +15,7 @@ import { referToFiles } from '../../jobs/init/refer-to-files.ts';
 import { draftWorkflow, type JobOptions, jobOptionNames, type Workflow } from '../../jobs/init/workflow.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { formatRows } from '../../reports/rows.ts';
+import { runCommand } from '../../session/options/run-command.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { formatNote, formatProjectRisks, readProjectSetup, refreshProject } from './init-refresh.ts';
@@ -59,7 +60,7 @@ async function startProject({ ci, ...sources }: Request<'init'>, say: Say): Prom
 
 async function readJobOptions(): Promise<JobOptions> {
   const names = [...jobOptionNames, 'serviceHealth', 'input'];
-  return (await addProjectFile('run', projectPath, {}, names, () => {})).options;
+  return (await addProjectFile(runCommand, projectPath, {}, names, () => {})).options;
 }
 
 async function formatTasks(workflow: Workflow | undefined): Promise<string> {

@@ -22,9 +22,10 @@ import { formatRows, labelRows, type Row } from '../../reports/rows.ts';
 import { loadAbout, loadAllExperiments } from '../../runner/experiment/load.ts';
 import { suitePurposes, suites } from '../../runner/experiment/suites.ts';
 import { allSteps, listFaults, stepKinds } from '../../runner/method.ts';
-import type { Project } from '../../session/project/project.ts';
-import type { Command } from './definitions/index.ts';
 import { getTextWidth, wrapForTerminal } from '../../session/layout.ts';
+import type { Project } from '../../session/project/project.ts';
+import { listStoredStudies } from '../../session/stored-studies.ts';
+import type { Command } from './definitions/index.ts';
 import {
   detailExperiment,
   detailParameters,
@@ -36,7 +37,6 @@ import {
 import { type Entry, formatEntries, listGroups } from './list-entries.ts';
 import { formatOverview } from './list-overview.ts';
 import { listTargets, targetsNote } from './list-targets.ts';
-import { listStoredStudies } from '../../session/stored-studies.ts';
 
 const modeSummaries: Record<Mode, string> = {
   zk: 'brokers with a ZooKeeper ensemble (up to Kafka 3.9)',

@@ -1,6 +1,7 @@
 /** The file of each command. It is loaded when the command runs, so that `--help` is fast. */
 import type { AddedCommand } from '../../session/extension.ts';
-import { addedCommands, type Command, type CommandName } from './definitions/index.ts';
+import { addedCommands } from '../extensions.ts';
+import type { Command, CommandName } from './definitions/index.ts';
 
 const own: { [Name in CommandName]: () => Promise<Record<Name, Command<Name>>> } = {
   init: () => import('./init.ts'),

@@ -14,6 +14,7 @@ import { version } from '../../base/version.ts';
 import { findInterrupted } from '../../drivers/attached/damage-file.ts';
 import { listWatches } from '../../jobs/watch/running-watches.ts';
 import { deferValidators } from '../../kafka/clients/defer-validators.ts';
+import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from '../../session/options/command.ts';
 import {
   isOption,
@@ -22,11 +23,10 @@ import {
   type Option as OptionOfUser,
 } from '../../session/options/option.ts';
 import { findProjectFile, projectFileName } from '../../session/project/find-file.ts';
-import { loadExtensions, loadResults } from '../extensions.ts';
-import { type CommandName, commandGroups, commands } from './definitions/index.ts';
+import { commandGroups, commands, loadExtensions, loadResults } from '../extensions.ts';
+import type { CommandName } from './definitions/index.ts';
 import { findHint } from './hints.ts';
 import { refuseIgnoredOptions } from './ignored-options.ts';
-import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from '../../session/layout.ts';
 import { loadCommand } from './load-command.ts';
 import { formatShortHelp, formatShortOverview } from './short-help.ts';
 

@@ -16,10 +16,10 @@ import { parseValue } from '../../runner/experiment/fault-parameters.ts';
 import { loadExperiment } from '../../runner/experiment/load.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { listFaults } from '../../runner/method.ts';
+import { formatCommandLine, getTextWidth } from '../../session/layout.ts';
 import type { Requests } from '../library/background.ts';
 import { readFault } from '../library/inject.ts';
 import { readTarget } from '../library/target.ts';
-import { formatCommandLine, getTextWidth } from '../../session/layout.ts';
 import { formatTypedTarget, readTypedTarget } from './typed-target.ts';
 
 /** @throws UsageError if the fault, its target or its parameters are invalid */

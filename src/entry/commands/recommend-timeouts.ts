@@ -18,12 +18,12 @@ import { omitOverridden } from '../../model/cluster/settings.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { describeRemark } from '../../reports/timeouts/sentences.ts';
 import { describeSetting, formatAdvice } from '../../reports/timeouts/text.ts';
+import { formatCommandLine } from '../../session/layout.ts';
 import { writeTextFile } from '../../session/options/arguments.ts';
 import type { Terminal } from '../../session/options/command.ts';
 import { assessRisks } from '../../session/risks/assess.ts';
 import { compareWithStudy } from './compare-with-study.ts';
 import type { Request } from './definitions/index.ts';
-import { formatCommandLine } from '../../session/layout.ts';
 import { readTeam } from './timeout-team.ts';
 
 /** @returns the exit status: 1 if no set of timeouts meets the objective */

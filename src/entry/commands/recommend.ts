@@ -18,12 +18,9 @@ import { mergeResults, readResults } from '../../judge/storage/read-results.ts';
 import { tradeoffSvg } from '../../reports/tradeoff/chart.ts';
 import { explainIncomparable } from '../../reports/tradeoff/sentences.ts';
 import { formatTradeoff, tradeoffMarkdown } from '../../reports/tradeoff/text.ts';
+import { wrapForTerminal } from '../../session/layout.ts';
 import { writeTextFile } from '../../session/options/arguments.ts';
 import { isSettingName } from '../../session/options/setting-name.ts';
-import { mentionComputedAdvice } from './compare-with-study.ts';
-import type { Command, Request } from './definitions/index.ts';
-import { wrapForTerminal } from '../../session/layout.ts';
-import { recommendTimeouts } from './recommend-timeouts.ts';
 import {
   describeOrigin,
   describeStoredStudies,
@@ -31,6 +28,9 @@ import {
   findStudyOfSetting,
   referenceFolder,
 } from '../../session/stored-studies.ts';
+import { mentionComputedAdvice } from './compare-with-study.ts';
+import type { Command, Request } from './definitions/index.ts';
+import { recommendTimeouts } from './recommend-timeouts.ts';
 
 const statuses: Record<Recommendation['kind'], number> = {
   recommended: exitStatus.passed,

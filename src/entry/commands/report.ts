@@ -3,39 +3,35 @@
 import { cpSync, existsSync, mkdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
-import { formatCommand } from '../../base/format-command.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
-import { pluralize, shortenList } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 import { readUpgradeRequest } from '../../jobs/upgrade/model/upgrade-file.ts';
 import { readRehearsal, writeUpgradeDocuments } from '../../jobs/upgrade/pages/files.ts';
 import { formatVerdict } from '../../jobs/upgrade/pages/terminal.ts';
-import { type ComparedFolders, compareFolders, isRegression } from '../../judge/analysis/compare/compare.ts';
+import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
 import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
 import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
 import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
 import { patchName } from '../../judge/formats/patch.ts';
-import { listMissedRisks } from '../../judge/formats/risks.ts';
 import { maskFolder } from '../../judge/formats/run-folder.ts';
 import { serializeRun } from '../../judge/formats/run-json.ts';
 import { type Result, type Results, serializeSuite } from '../../judge/formats/suite-json.ts';
 import { copyMasked } from '../../judge/storage/copy-masked.ts';
 import { findSuiteFile, findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
-import { formatOutcomeCounts, getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
+import { getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
 import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
 import { formatImpact } from '../../reports/impact/table.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
-import { githubAnnotations } from '../../reports/suite/ci.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
 import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
+import { printTotals } from '../../session/print-totals.ts';
 import { createResultsFolder, lockResultsFolder, writeInto } from '../../session/results-folder.ts';
 import { riskFileNames } from '../../session/risks/risk-files.ts';
-import type { EndedSuite } from '../../session/run-and-report.ts';
 import type { Command } from './definitions/index.ts';
 
 /**
@@ -155,30 +151,4 @@ function copyRuns(sources: readonly Source[], to: string, { results, ...about }:
   }));
   const head = { ...about, kafkaVersion: results[0]!.kafkaVersion, planned };
   writeWholeFile(join(to, 'suite.json'), serializeSuite(head, results));
-}
-
-/**
- * Prints the totals of several runs, where the report is, and on GitHub annotations for runs that did not
- * pass.
- */
-export function printTotals(
-  { suite, folder, hasReports, compared }: Omit<EndedSuite, 'status'>,
-  stream: NodeJS.WritableStream = process.stdout,
-): void {
-  const path = shortenPath(folder);
-  const worse = compared && isRegression(compared) ? '; worse than before' : '';
-  // The answer above counts experiments, not runs.
-  const repeats = isSingleExperiment(suite) ? [] : getFinalResults(suite.results).filter(({ n }) => n > 1);
-  const repeated = repeats.length > 0 ? `, including ${pluralize(repeats.length, 'repetition')}` : '';
-  const missed = [...new Set(listMissedRisks(suite.assessment).map(({ name }) => name))];
-  const lines = [
-    ...(missed.length > 0 ? [`  Risks   ${shortenList(missed.join(', '), 3)} (see above)`] : []),
-    ...(suite.results.length > 1
-      ? [`  Runs    ${formatOutcomeCounts(suite.results)}${repeated}${worse}`]
-      : []),
-    ...(suite.patched ? [`  Patch   ${formatCommand(['git', 'apply', join(path, patchName)])}`] : []),
-    hasReports ? `  Report  ${join(path, 'report.html')}` : `  Files   ${path}`,
-    ...(process.env.GITHUB_ACTIONS === 'true' ? githubAnnotations(suite, compared) : []),
-  ];
-  stream.write(`${lines.join('\n')}\n`);
 }

@@ -3,9 +3,9 @@
 import { UsageError } from '../../base/errors.ts';
 import { findLastFailed } from '../../session/last-failed.ts';
 import type { Terminal } from '../../session/options/command.ts';
+import { runSelected } from '../../session/run-selected.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { explain } from './explain.ts';
-import { runSelected } from '../../session/run-selected.ts';
 
 export const run: Command<'run'> = async (flags, terminal) => {
   if (flags.lastFailed || flags.lastFailedIn !== undefined) return await repeatLastFailed(flags, terminal);

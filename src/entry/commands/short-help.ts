@@ -1,10 +1,10 @@
 /** `-h`: the help on one screen. `--help` lists everything. */
 
 import { programName } from '../../base/program-name.ts';
+import { formatExamples, formatTerm, getTextWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { listOptions, nameOnCommandLine } from '../../session/options/option.ts';
-import { commandGroups } from './definitions/index.ts';
-import { formatExamples, formatTerm, getTextWidth, wrapForTerminal } from '../../session/layout.ts';
+import { commandGroups } from '../extensions.ts';
 
 type Row = readonly [term: string, help: string];
 

@@ -26,13 +26,14 @@ import { loadExperiments } from '../../session/options/arguments.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
 import type { Terminal } from '../../session/options/command.ts';
 import { chooseSeed } from '../../session/options/values.ts';
+import { printTotals } from '../../session/print-totals.ts';
 import { findCompletedRuns, readEarlierResults } from '../../session/resume.ts';
 import { describeSession, openSession } from '../../session/session.ts';
 import { chooseModes, isOfOtherMode } from '../../session/team-cluster.ts';
 import { resolveSetup, type TeamSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
-import { type Command, getUse, type Request } from './definitions/index.ts';
-import { printTotals } from './report.ts';
+import { getUse } from '../extensions.ts';
+import type { Command, Request } from './definitions/index.ts';
 
 /** Without `--points`, a larger grid is sampled. */
 const maxPoints = 32;

@@ -1,14 +1,16 @@
 /** Executes a command with a project file. It is loaded only if there is one. */
+
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import { wrapForTerminal } from '../../session/layout.ts';
 import type { Terminal, TypedCommand } from '../../session/options/command.ts';
 import { listOptions } from '../../session/options/option.ts';
 import type { Values } from '../../session/project/conflicts.ts';
 import type { Commands } from '../../session/project/option-keys.ts';
 import { type Entry, loadProjectFile, type ProjectFile } from '../../session/project/read-file.ts';
 import { describeSelection, selectValues } from '../../session/project/select-values.ts';
-import { type CommandName, commands, getUse } from './definitions/index.ts';
-import { wrapForTerminal } from '../../session/layout.ts';
+import { commands, getUse } from '../extensions.ts';
+import type { CommandName } from './definitions/index.ts';
 
 /** @returns the exit status */
 export async function executeWithProject(

@@ -17,16 +17,17 @@ import { type ExperimentInput, parseExperiment } from '../../runner/experiment/e
 import { loadExperiment, removeDuplicates } from '../../runner/experiment/load.ts';
 import type { RunReporter } from '../../runner/run.ts';
 import { plan } from '../../runner/suite/plan.ts';
+import { runCommand } from '../../session/options/run-command.ts';
 import * as shared from '../../session/options/shared-options.ts';
 import { checkAcceptedNames } from '../../session/project/known-experiments.ts';
+import { addProjectFile } from '../../session/project/project-options.ts';
 import { addUntested, assignRisks } from '../../session/risks/assign-risks.ts';
 import { addOutageRisks, findPlannedOutageRisks } from '../../session/risks/outage-risks.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { openSession } from '../../session/session.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster, listNamingSettings } from '../../session/test-cluster.ts';
-import { getUse } from '../commands/definitions/index.ts';
-import { addProjectFile } from '../../session/project/project-options.ts';
+import { getUse } from '../extensions.ts';
 import type { Run } from './run-schema.ts';
 
 const values = z.record(z.string(), z.string()).optional();
@@ -111,7 +112,7 @@ export async function runExperiments(
     mode: rest.mode && [mode],
     zones: formatZones(zones),
   };
-  const { options: flags, project } = await addProjectFile('run', config, given, projectOptions, say);
+  const { options: flags, project } = await addProjectFile(runCommand, config, given, projectOptions, say);
   const load = (each: string | ExperimentInput) =>
     typeof each === 'string' ? loadExperiment(each) : parseExperiment(each, `experiment "${each.name}"`);
   const chosen = removeDuplicates(await Promise.all(experiments.map(load)));

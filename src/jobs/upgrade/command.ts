@@ -9,9 +9,8 @@ import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { version } from '../../base/version.ts';
-import { type Command, getUse } from '../../entry/commands/definitions/index.ts';
-import { formatRepeatCommand } from '../../entry/commands/repeat-command.ts';
-import { printTotals } from '../../entry/commands/report.ts';
+import type { Command } from '../../entry/commands/definitions/index.ts';
+import { getUse } from '../../entry/extensions.ts';
 import { hasRecords, isOwnService } from '../../features/service/options/team-service.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
@@ -24,6 +23,8 @@ import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
 import { chooseSeed } from '../../session/options/values.ts';
+import { printTotals } from '../../session/print-totals.ts';
+import { formatRepeatCommand } from '../../session/repeat-command.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { tryToWrite } from '../../session/run-and-report.ts';
 import { describeSession, openSession } from '../../session/session.ts';
@@ -40,7 +41,12 @@ import { formatEdits, formatPreflight, formatVerdict } from './pages/terminal.ts
 import { readUpgrade } from './read-upgrade.ts';
 import { prepareComparison, seedTopics, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
 import { copyTraits } from './traits.ts';
-import { addMetadataVersion, checkConfiguration, previewConfiguration, provideNewImage } from './upgrade-configuration.ts';
+import {
+  addMetadataVersion,
+  checkConfiguration,
+  previewConfiguration,
+  provideNewImage,
+} from './upgrade-configuration.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
 export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {

@@ -1,6 +1,6 @@
 /** Commands that measure a change of somebody else. */
 
-import { clusterCommands } from '../../entry/commands/definitions/clusters.ts';
+import { clusterCommands } from '../../session/options/cluster-commands.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { commaSeparated, list, option, text, yes } from '../../session/options/option.ts';
 import { newFolder, ownServiceRecords, serviceOptions } from '../../session/options/shared-options.ts';
@@ -99,7 +99,7 @@ export const watchCommands = {
       'watch localhost:9092 --for 10m --max-outage 5s',
       'watch --namespace kafka --kafka-user admin --wait-for-operator -- kubectl apply -f kafka.yaml',
     ],
-    setup: { system: 'existing', objectives: 'change' },
+    setup: { name: 'watch', system: 'existing', objectives: 'change' },
   },
   mark: {
     summary: 'Add a note to the timeline of a running "watch".',

@@ -1,17 +1,19 @@
 /** `watch` for programs: measures how clients are affected while the program changes a cluster. */
+
 import { join } from 'node:path';
 import { z } from 'zod';
 import { addEarlierRunFields } from '../../base/compatibility/library.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import { maskLines } from '../../base/secrets/mask-text.ts';
 import { parseData } from '../../base/text/parse-data.ts';
-import { getUse } from '../../entry/commands/definitions/index.ts';
-import { addProjectFile } from '../../entry/library/project-options.ts';
+import { getUse } from '../../entry/extensions.ts';
 import type { Run } from '../../entry/library/run-schema.ts';
 import { ownServiceRecords, serviceOptions } from '../../session/options/shared-options.ts';
+import { addProjectFile } from '../../session/project/project-options.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
 import { finishInterruptedWatches } from './finish-interrupted.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
+import { watchCommands } from './index.ts';
 import { cleanMark } from './marks.ts';
 import { narrate } from './narrate.ts';
 import { announceWatch, planWatch } from './plan.ts';
@@ -116,7 +118,13 @@ export async function watchCluster(
       ? { address: target }
       : parseData(targetSchema, target, 'watchCluster', 'option');
   const given = { allow, clientConfig, maxOutage: maxOutageMs };
-  const { options: flags, project } = await addProjectFile('watch', config, given, projectOptions, say);
+  const { options: flags, project } = await addProjectFile(
+    watchCommands.watch,
+    config,
+    given,
+    projectOptions,
+    say,
+  );
   const { maxOutage = defaultPlannedOutageMs } = flags;
   const request = {
     ...wanted,

@@ -2,15 +2,7 @@
 
 import type { CommandDefinition } from './command.ts';
 import { commaSeparated, list, option, text, yes } from './option.ts';
-import {
-  clusterSetup,
-  image,
-  json,
-  nodesOnly,
-  security,
-  setupHeading,
-  zones,
-} from './shared-options.ts';
+import { clusterSetup, image, json, nodesOnly, security, setupHeading, zones } from './shared-options.ts';
 import { versions } from './values.ts';
 
 const control = {
@@ -73,7 +65,7 @@ export const clusterCommands = {
       'Output:': json,
     },
     examples: ['up', 'up --mode zk', 'up --kafka 4.3.1 --brokers 5'],
-    setup: { system: 'nodes' },
+    setup: { name: 'up', system: 'nodes' },
   },
   down: {
     summary: 'Remove your clusters that "up" or "run --keep" left running.',
@@ -141,7 +133,7 @@ export const clusterCommands = {
       ...image,
     },
     examples: ['setup', 'setup --kafka 4.3.1'],
-    setup: { system: 'test-cluster' },
+    setup: { name: 'setup', system: 'test-cluster' },
   },
   clean: {
     summary: 'Remove the Docker resources that interrupted runs left behind.',

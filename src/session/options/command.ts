@@ -2,7 +2,7 @@
 
 import type { Project } from '../project/project.ts';
 import type { FlagsOf, OptionGroups } from './option.ts';
-import type { SetupUse } from './setup-use.ts';
+import type { CommandUse } from './setup-use.ts';
 
 /** A command as the user typed it. */
 export interface TypedCommand {
@@ -48,7 +48,7 @@ export interface CommandDefinition {
   /** Without the name of the program. `-h` shows the first four. */
   examples: readonly string[];
   /** What it takes from the team's setup. With this, it has a section in kafka-chaos.yaml. */
-  setup?: SetupUse;
+  setup?: CommandUse;
   /** Whether it reads only the suites of kafka-chaos.yaml. It then also works with a broken file. */
   listsSuites?: boolean;
   /** Whether the request has nothing to do with the project, so that the file is not read. */
@@ -79,3 +79,9 @@ type ArgumentsOf<Definition> = Definition extends { arguments: infer Arguments }
 /** The arguments and options that a user has given, checked. */
 export type RequestOf<Definition> = ArgumentsOf<Definition> &
   (Definition extends { options: infer Groups } ? FlagsOf<Groups> : object);
+
+/** What a command does. @returns the exit status */
+export type CommandOf<Definition> = (request: RequestOf<Definition>, terminal: Terminal) => Promise<number>;
+
+/** All commands by name, with the options that extensions add. The entry installs them. */
+export const installedCommands: Record<string, CommandDefinition> = {};

@@ -1,5 +1,7 @@
 /** What a command takes from a team's setup. Each command declares this, so shared code tests no names. */
-export interface SetupUse {
+export interface CommandUse {
+  /** The command's name, and its section in the project file. For a change, also its key under `accept`. */
+  name: string;
   /**
    * `test-cluster`: it boots a cluster, with topics, clients and the service.
    * `nodes`: it boots only the nodes, so the settings of topics and clients do not apply.
@@ -22,9 +24,4 @@ export interface SetupUse {
   upgrades?: true;
   /** Whether `--set` has the values to compare, so that it cannot also have the team's settings. */
   comparesSettings?: true;
-}
-
-export interface CommandUse extends SetupUse {
-  /** The command's section in the project file. For a change, this is also its key under `accept`. */
-  name: string;
 }

@@ -2,13 +2,13 @@
 import { parseSettings } from '../../model/cluster/settings.ts';
 import { isVersion } from '../options/bisect-candidates.ts';
 import { listOptions, nameOnCommandLine, type Option, type OptionGroups } from '../options/option.ts';
-import type { SetupUse } from '../options/setup-use.ts';
+import type { CommandUse } from '../options/setup-use.ts';
 import { type Field, readItems, readNames, readSwitch, readValue } from './field.ts';
 import { relocateCommand, relocateNameOrPath, relocatePath } from './paths.ts';
 
 /** The definitions of all commands, by name. */
 export type Commands = Readonly<
-  Record<string, { summary: string; options?: OptionGroups; setup?: SetupUse }>
+  Record<string, { summary: string; options?: OptionGroups; setup?: CommandUse }>
 >;
 
 export interface NamedOption {

@@ -1,30 +1,30 @@
 /** The option `config` of the library: a project file, read as the command line reads it. */
 
 import type { Say } from '../../base/say.ts';
+import { installedCommands, type RequestOf } from '../options/command.ts';
+import type { CommandUse } from '../options/setup-use.ts';
 import type { Values } from './conflicts.ts';
 import type { Project } from './project.ts';
 import { loadProjectFile } from './read-file.ts';
 import { describeSelection, selectValues } from './select-values.ts';
-import { commands, getUse, type Request } from '../../entry/commands/definitions/index.ts';
 
 /**
  * @param given the options of the program, by their names on the command line. They override the file
  * @param names the options of the command that the function supports
  * @throws UsageError if the file is not valid
  */
-export async function addProjectFile<Name extends 'run' | 'watch'>(
-  command: Name,
+export async function addProjectFile<Definition extends { setup: CommandUse }>(
+  { setup: use }: Definition,
   path: string | undefined,
-  given: Partial<Request<Name>>,
+  given: Partial<RequestOf<Definition>>,
   names: readonly string[],
   say: Say,
-): Promise<{ options: Partial<Request<Name>>; project?: Project }> {
+): Promise<{ options: Partial<RequestOf<Definition>>; project?: Project }> {
   if (path === undefined) return { options: given };
   const typed: Values = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
-  const use = getUse(command);
-  const selection = await selectValues(await loadProjectFile(path, commands), use, names, typed);
+  const selection = await selectValues(await loadProjectFile(path, installedCommands), use, names, typed);
   for (const line of describeSelection(selection, use)) say(line);
   const { values, project } = selection;
   const options: Values = { ...values, ...typed, set: [...project.set, ...(typed.set ?? [])] };
-  return { options: options as Partial<Request<Name>>, project };
+  return { options: options as Partial<RequestOf<Definition>>, project };
 }

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
+import { commands } from '../../../src/entry/extensions.ts';
 import { listOptions, nameOnCommandLine } from '../../../src/session/options/option.ts';
 import { terminalOf } from './quiet-terminal.ts';
 

@@ -1,7 +1,8 @@
 /** No part of a command line is dropped without a word. */
+
 import { beforeEach, expect, test } from 'vitest';
-import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { createProgram } from '../../../src/entry/commands/program.ts';
+import { commands } from '../../../src/entry/extensions.ts';
 import { listOptions, nameOnCommandLine } from '../../../src/session/options/option.ts';
 import type { Commands } from '../../../src/session/project/option-keys.ts';
 import { enterProject } from '../../session/project/in-project.ts';

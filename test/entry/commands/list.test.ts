@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { list as command, listNames } from '../../../src/entry/commands/list.ts';
+import { commands } from '../../../src/entry/extensions.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { terminalOf } from './quiet-terminal.ts';
 import '../../with-extensions.ts';

@@ -8,9 +8,9 @@ import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
 import { resultsFolder } from '../../../src/base/installation.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
-import { describeRepetition, formatRepeatCommand } from '../../../src/session/repeat-command.ts';
 import { mergeResults } from '../../../src/judge/storage/read-results.ts';
 import { explainHowToContinue, splitSuggestion } from '../../../src/reports/objectives/next-steps.ts';
+import { describeRepetition, formatRepeatCommand } from '../../../src/session/repeat-command.ts';
 import { runAndReport } from '../../../src/session/run-and-report.ts';
 import { terminalOf } from './quiet-terminal.ts';
 

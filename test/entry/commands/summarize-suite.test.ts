@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { summarizeSuite } from '../../../src/session/summarize-suite.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
+import { summarizeSuite } from '../../../src/session/summarize-suite.ts';
 
 const cluster = wantCluster(['kraft'], { kafka: '3.9.2' }, {});
 const safe = { name: 'nothing is lost', measure: 'safety.lost', equals: 0 };

@@ -2,14 +2,15 @@
  * Writes terminal.txt: what people see of each command in a terminal with 80 columns. `--update` brings it up
  * to date.
  */
+
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { exitStatus } from '../../../src/base/errors.ts';
 import { programName } from '../../../src/base/program-name.ts';
-import { commands } from '../../../src/entry/commands/definitions/index.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
+import { commands } from '../../../src/entry/extensions.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
 import { getSuiteOutcome } from '../../../src/judge/verdicts/outcomes.ts';

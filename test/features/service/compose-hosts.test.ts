@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { getUse } from '../../../src/entry/commands/definitions/index.ts';
+import { getUse } from '../../../src/entry/extensions.ts';
 import type { Service } from '../../../src/features/service/run/experiment/service.ts';
 import { explainMissedService } from '../../../src/features/service/run/experiment/service-use.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getUse } from '../../../src/entry/commands/definitions/index.ts';
+import { getUse } from '../../../src/entry/extensions.ts';
 import { splitAttackName } from '../../../src/judge/formats/attack-name.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { resolveSetup } from '../../../src/session/team-setup.ts';

@@ -1,6 +1,5 @@
 /** Which faults can hit which kind of service. */
 import { expect, test } from 'vitest';
-import { explainUnsuitable } from '../../../src/session/select-experiments.ts';
 import { explainLocalData } from '../../../src/features/service/run/experiment/service-commands.ts';
 import { addServiceLinks } from '../../../src/features/service/run/experiment/service-requests.ts';
 import { findLinks } from '../../../src/model/cluster/link-targets.ts';
@@ -11,6 +10,7 @@ import { listFaults } from '../../../src/runner/method.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
 import { loadExperiments } from '../../../src/session/options/arguments.ts';
 import { readWorkloadFlags, type WorkloadOptions } from '../../../src/session/options/workload.ts';
+import { explainUnsuitable } from '../../../src/session/select-experiments.ts';
 import '../../with-extensions.ts';
 
 const sink = { input: 'orders', outputCommand: 'cat rows' };

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { getUse } from '../../../src/entry/commands/definitions/index.ts';
+import { getUse } from '../../../src/entry/extensions.ts';
 import { serviceSchema } from '../../../src/features/service/run/experiment/service.ts';
 import { nameFault } from '../../../src/jobs/explore/coverage.ts';
 import { createExperiment } from '../../../src/jobs/explore/create-experiment.ts';

@@ -1,7 +1,7 @@
 /** `run`, `upgrade` and `watch` judge the same numbers alike. The cases come from the declared metrics. */
 
 import { describe, expect, test } from 'vitest';
-import { getUse } from '../../../src/entry/commands/definitions/index.ts';
+import { getUse } from '../../../src/entry/extensions.ts';
 import { judge as judgeSchedule } from '../../../src/jobs/explore/judge.ts';
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
 import { listFeatures, splitMeasure } from '../../../src/judge/extensions/installed.ts';

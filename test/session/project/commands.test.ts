@@ -3,13 +3,13 @@
 import { mkdirSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { CommandName, Request } from '../../../src/entry/commands/definitions/index.ts';
-import { getUse } from '../../../src/entry/commands/definitions/index.ts';
 import { loadCommand } from '../../../src/entry/commands/load-command.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
-import { addRepeatCommands } from '../../../src/session/repeat-command.ts';
+import { getUse } from '../../../src/entry/extensions.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
 import type { Terminal } from '../../../src/session/options/command.ts';
+import { addRepeatCommands } from '../../../src/session/repeat-command.ts';
 import { resolveSetup } from '../../../src/session/team-setup.ts';
 import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
 import { enterProject, teamFiles, teamYaml } from './in-project.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commands } from '../../../src/entry/commands/definitions/index.ts';
+import { commands } from '../../../src/entry/extensions.ts';
 import { readServiceFlags } from '../../../src/features/service/options/service.ts';
 import {
   describeServiceLoad,

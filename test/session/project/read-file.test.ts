@@ -1,7 +1,7 @@
 import { execSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { commands } from '../../../src/entry/commands/definitions/index.ts';
+import { commands } from '../../../src/entry/extensions.ts';
 import { loadProjectFile, readProjectFile } from '../../../src/session/project/read-file.ts';
 import { enterProject, teamFiles, teamYaml } from './in-project.ts';
 import '../../with-extensions.ts';

@@ -1,9 +1,10 @@
 /** Generates the JSON Schema of the project file from the definitions of the commands. */
+
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { renameKey } from '../../../src/base/compatibility/names.ts';
-import { commands } from '../../../src/entry/commands/definitions/index.ts';
+import { commands } from '../../../src/entry/extensions.ts';
 import type { Option } from '../../../src/session/options/option.ts';
 import type { acceptanceKeys } from '../../../src/session/project/objectives.ts';
 import { type Commands, listKeys, listSections } from '../../../src/session/project/option-keys.ts';

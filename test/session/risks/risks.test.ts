@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { getUse } from '../../../src/entry/commands/definitions/index.ts';
+import { getUse } from '../../../src/entry/extensions.ts';
 import { compareFolders } from '../../../src/judge/analysis/compare/compare.ts';
 import { getNightOutcome, needsRepetition } from '../../../src/judge/analysis/gate/gate.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';

@@ -6,8 +6,8 @@ import { defaultKafkaVersion } from '../../../model/cluster/mode.ts';
 import { suites } from '../../../runner/experiment/suites.ts';
 import type { CommandDefinition } from '../../../session/options/command.ts';
 import { commaSeparated, list, no, option, text, yes } from '../../../session/options/option.ts';
+import { runCommand, verbose } from '../../../session/options/run-command.ts';
 import {
-  advice,
   bothModes,
   clients,
   image,
@@ -29,118 +29,10 @@ import {
   testCluster,
   zones,
 } from '../../../session/options/shared-options.ts';
-import {
-  atMostOneDay,
-  count,
-  duration,
-  listOfModes,
-  oneOf,
-  versions,
-} from '../../../session/options/values.ts';
-
-const verbose = yes('show all details of each run; with --dry-run, show all steps of a suite');
+import { count, duration, listOfModes, oneOf, versions } from '../../../session/options/values.ts';
 
 export const experimentCommands = {
-  run: {
-    summary: 'Run experiments and measure the impact on clients.',
-    details:
-      'kafka-chaos starts a test cluster, injects the faults of the experiment, checks its expectations, and removes the cluster. With a project file and no experiment, it runs the suite essentials.',
-    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
-    commonOptions: {
-      suite: 'run a suite (default in a project: essentials)',
-      mode: 'one or more of zk, kraft and kraft-combined',
-      kafka: 'Kafka version',
-      client: 'also measure these client libraries, such as java',
-      maxOutage: 'fail if an outage is longer than this, such as 15s',
-      since: 'compare with the earlier results in this folder',
-      lastFailed: 'repeat what did not pass in the newest results',
-      out: 'new folder for the results',
-      dryRun: 'print the plan without starting anything',
-    },
-    options: {
-      'Runs:': {
-        suite: option(
-          '<name>',
-          'run all experiments of a suite, such as core, essentials, extended or one of your own (see "list suites")',
-          renameSuite,
-        ),
-        faultFor: option(
-          '<duration>',
-          'heal the fault after this time, such as 20s. Expectations that were written for the original duration are not checked. The experiment must have exactly one period with a fault; a suite skips all other experiments',
-          atMostOneDay,
-        ),
-        ...runOptions,
-        clusters: option(
-          '<how>',
-          '"shared" (default) reuses the cluster for the next run if an experiment left the cluster unchanged; "fresh" starts a new cluster and a new service for every run',
-          oneOf(['fresh', 'shared']),
-        ),
-        shard: text(
-          '<i/n>',
-          'split the runs into n parts and run only part i, such as 1/4; "report" combines the results',
-        ),
-        keep: yes(
-          'leave the cluster running after the last run, so that you can inspect it; "down" removes it',
-        ),
-      },
-      'Nightly runs:': {
-        since: text(
-          '<dir>',
-          'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 if something got worse, or if a risk or a missed objective is neither fixed nor accepted. On the first night, the folder must be empty, or contain --out',
-        ),
-        lastFailed: yes(
-          'run only the experiments that did not pass, did not run, or got worse in the newest results in results/ or --since. Repeat any other options that you used then',
-        ),
-        lastFailedIn: text('<dir>', 'like --last-failed, for the results in this folder'),
-        acceptWorse: list(
-          '<names>',
-          'use the new results of these experiments as their baseline, even if they are worse; a comma-separated list, or "all"',
-        ),
-      },
-      'Cluster:': { ...bothModes, ...testCluster },
-      'Your own cluster:': ownCluster,
-      [setupHeading]: setup,
-      'Clients:': clients,
-      'Load:': load,
-      'Your service:': serviceOptions,
-      'Your objectives:': {
-        maxOutage: option(
-          '<duration>',
-          'fail if Kafka, a library of --client or your service is unavailable for longer than this, such as 15s. With --service-health and without your setup, it limits only the service (default: no limit)',
-          duration,
-        ),
-        longestPause: option(
-          '<duration>',
-          'the longest pause of a broker that your timeouts must tolerate, such as 3s; without it, the advice keeps the session timeout of brokers, and the experiment broker-pauses pauses for 2 s',
-          atMostOneDay,
-        ),
-        ...advice,
-      },
-      [recordsHeading]: serviceRecords,
-      [mirrorHeading]: mirror,
-      'Your alerts:': {
-        alerts: list('<file>', 'Prometheus alert rules to evaluate during each run; can be repeated'),
-      },
-      'Output:': {
-        out: newFolder,
-        verbose,
-        json: yes('print the results as JSON'),
-        explain: yes(
-          'if a client recovers later than the cluster, find the client setting that caused the delay, and confirm the cause with a second run that uses a different value',
-        ),
-      },
-    },
-    examples: [
-      'run kill-leader',
-      'run --suite core',
-      'run kill-leader --mode kraft --kafka 4.3.1 --repeat 3',
-      'run --since nights --out nights/tuesday',
-      'run pause-leader --fault-for 20s',
-      'run kill-leader --load 10MB/s',
-      'run --suite smoke --out results/smoke',
-    ],
-    setup: { system: 'test-cluster', objectives: 'failures', assessesRisks: true, ownsTopLevel: true },
-  },
+  run: runCommand,
   sweep: {
     summary: 'Compare several values of a setting, such as a timeout.',
     details:
@@ -206,7 +98,7 @@ export const experimentCommands = {
       'sweep kill-leader --against leader-pauses --set controller:broker.session.timeout.ms=4000,9000',
       'sweep service-instance-crashes --measure service.silenceMs --set consumer:session.timeout.ms=10000,45000',
     ],
-    setup: { system: 'test-cluster', objectives: 'comparison', comparesSettings: true },
+    setup: { name: 'sweep', system: 'test-cluster', objectives: 'comparison', comparesSettings: true },
   },
   explore: {
     summary: 'Search for combinations of faults that break Kafka or your service.',
@@ -240,7 +132,7 @@ export const experimentCommands = {
       [recordsHeading]: serviceRecords,
     },
     examples: ['explore', 'explore --for 2h --mode zk', 'explore --set topic:min.insync.replicas=1'],
-    setup: { system: 'test-cluster', objectives: 'comparison' },
+    setup: { name: 'explore', system: 'test-cluster', objectives: 'comparison' },
   },
   bisect: {
     summary: 'Find the Kafka release or the setting that made an outage longer.',
@@ -290,7 +182,7 @@ export const experimentCommands = {
       'bisect kill-leader --good 3.9.2 --bad 4.4.0',
       'bisect kill-leader --good old.properties --bad new.properties',
     ],
-    setup: { system: 'test-cluster', objectives: 'comparison' },
+    setup: { name: 'bisect', system: 'test-cluster', objectives: 'comparison' },
   },
   clients: {
     summary: 'Compare how client libraries handle the same failures.',
@@ -321,7 +213,7 @@ export const experimentCommands = {
       verbose,
     },
     examples: ['clients', 'clients kill-leader --client java,librdkafka', 'clients --mode kraft --repeat 3'],
-    setup: { system: 'test-cluster', objectives: 'comparison' },
+    setup: { name: 'clients', system: 'test-cluster', objectives: 'comparison' },
   },
   alerts: {
     summary: 'Test which of your alert rules fire in a failure, and how soon.',
@@ -354,7 +246,7 @@ export const experimentCommands = {
       `alerts ${docsPath('alerts/kafka.rules.yml')}`,
       'alerts "rules/*.yml" --suite extended --gate',
     ],
-    setup: { system: 'test-cluster', objectives: 'comparison' },
+    setup: { name: 'alerts', system: 'test-cluster', objectives: 'comparison' },
   },
   upgrade: {
     summary: 'Rehearse an upgrade or a KRaft migration, and get a Go or No-go.',
@@ -457,6 +349,12 @@ export const experimentCommands = {
       'upgrade --from 3.9.2 --to 4.4.0 --load 10MB/s',
       'upgrade --mode zk --from 3.6.2 --to 4.4.0 --dry-run',
     ],
-    setup: { system: 'test-cluster', objectives: 'change', assessesRisks: true, upgrades: true },
+    setup: {
+      name: 'upgrade',
+      system: 'test-cluster',
+      objectives: 'change',
+      assessesRisks: true,
+      upgrades: true,
+    },
   },
 } satisfies Readonly<Record<string, CommandDefinition>>;

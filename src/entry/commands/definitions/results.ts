@@ -93,7 +93,7 @@ export const resultCommands = {
     summary: 'Recommend timeouts that keep outages within your objective.',
     details:
       'It prints the settings to change for controllers, brokers, producers and consumers, and the command that tests them. With a study or the folder of a sweep, it chooses among the values that were measured there.',
-    setup: { system: 'test-cluster', objectives: 'advice' },
+    setup: { name: 'recommend', system: 'test-cluster', objectives: 'advice' },
     ignoresProject: ({ dir }: { dir: string[] }) => !dir.every(isSettingName),
     arguments: {
       '[dir...]':
