@@ -1,6 +1,5 @@
 /** What experiments, and programs that build on kafka-chaos, import. */
 
-import { addEarlierFields, type EarlierOptions, renameMeasureOptions } from './base/compatibility/library.ts';
 import { guardCall } from './base/secrets/guard-call.ts';
 import { loadExtensions, loadResults } from './entry/extensions.ts';
 import type { AttachOptions } from './entry/library/attach-cluster.ts';
@@ -25,21 +24,13 @@ export type { Watch, WatchOptions, WatchResult } from './entry/library/watch.ts'
 export type { FaultKind } from './faults/index.ts';
 export type {
   ServiceResult,
-  /** @deprecated use `ServiceResult` */
-  ServiceResult as PipelineResult,
   ServiceTest,
-  /** @deprecated use `ServiceTest` */
-  ServiceTest as PipelineTest,
   ServiceTestOptions,
-  /** @deprecated use `ServiceTestOptions` */
-  ServiceTestOptions as PipelineTestOptions,
 } from './features/service/library.ts';
 export type {
   NumberedInput,
   RecordFunctions,
   ServiceRecord,
-  /** @deprecated use `ServiceRecord` */
-  ServiceRecord as PipelineRecord,
 } from './features/service/run/records.ts';
 export { defineStudy, type StudyInput } from './jobs/sweep/study.ts';
 export {
@@ -53,8 +44,6 @@ export {
   rollingUpgrade,
   /** The options of `rollingUpgrade`. */
   type UpgradeOptions,
-  /** The earlier name of `UpgradeOptions`. */
-  type UpgradeOptions as UpgradeAsked,
 } from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
 export type {
   ChangeResult,
@@ -90,10 +79,10 @@ export async function* readHistory(path: string, options?: ReadOptions): AsyncGe
 /** Computes the measurements of run.json from a history, and checks its records. It does not need Docker. */
 export async function measureHistory(
   entries: AsyncIterable<Entry> | Iterable<Entry>,
-  options: MeasureOptions & EarlierOptions,
+  options: MeasureOptions,
 ) {
   await loadResults();
-  return addEarlierFields(await measure(entries, renameMeasureOptions(options)));
+  return await measure(entries, options);
 }
 /** The metrics that `measureHistory` returns (docs/reference/metrics.md). */
 export type Measured = Awaited<ReturnType<typeof measureHistory>>;

@@ -1,7 +1,6 @@
 /** The parameters of the fault `request`, and the rule that a proxy makes of them. */
 
 import { z } from 'zod';
-import { renameClient } from '../base/compatibility/names.ts';
 import { UsageError } from '../base/errors.ts';
 import { fetchMetadata } from '../kafka/requests/request.ts';
 import { encodeMetadata } from '../kafka/requests/stored-metadata.ts';
@@ -36,7 +35,7 @@ const fields = z.strictObject({
   client: z
     .string()
     .min(1)
-    .overwrite(renameClient)
+
     .optional()
     .describe(
       `the client whose requests are affected: a client id, the name of a client library in the run, "probe" or "transactions" (built-in clients of kafka-chaos), "${eachLibrary}" (every client library in the run that sends such requests), or "service" (all clients that do not belong to kafka-chaos)`,

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { mergeExperiment } from '../base/compatibility/names.ts';
 import { UsageError } from '../base/errors.ts';
 import { resultsFolder } from '../base/installation.ts';
 import type { Say } from '../base/say.ts';
@@ -93,6 +94,6 @@ export function findLastFailed(since: string | undefined, say: Say, only?: strin
     hadOwnService: red.some(
       ({ run }) => run?.workload.service?.command ?? run?.workload.service?.composeService,
     ),
-    experiments: all.filter((name) => names.has(name) || earlier.has(name)),
+    experiments: all.filter((name) => names.has(name) || earlier.has(name)).map(mergeExperiment),
   };
 }

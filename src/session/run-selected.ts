@@ -3,7 +3,6 @@
  * are based on it.
  */
 
-import { addEarlierRunFields } from '../base/compatibility/library.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { describeGap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
@@ -20,8 +19,7 @@ import { modeNames } from '../model/cluster/mode.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
 import { formatAlerts } from '../reports/alerts.ts';
 import { formatWorsened } from '../reports/compare/worsened.ts';
-import type { ObjectivesAnswer } from '../reports/objectives/answer.ts';
-import { answerNight } from '../reports/objectives/answer.ts';
+import { answerNight, type ObjectivesAnswer } from '../reports/objectives/answer.ts';
 import { explainHowToContinue } from '../reports/objectives/next-steps.ts';
 import { formatAnswer } from '../reports/objectives/text.ts';
 import { formatRisks } from '../reports/risks.ts';
@@ -48,8 +46,7 @@ import { type ChosenCluster, readRunningCluster, requireConsent } from './runnin
 import { selectExperiments } from './select-experiments.ts';
 import { describeSession, openSession } from './session.ts';
 import { formatSummaryEnd, outlineSuite, summarizeSuite } from './summarize-suite.ts';
-import type { TeamSetup } from './team-setup.ts';
-import { resolveSetup } from './team-setup.ts';
+import { resolveSetup, type TeamSetup } from './team-setup.ts';
 import { chooseTestCluster } from './test-cluster.ts';
 
 /** Without `--mode`. An experiment that fits neither runs in its own modes. */
@@ -254,6 +251,5 @@ function readAlerts({ alerts, cluster, clusters }: RunRequest): RuleFile[] | und
 
 function formatJson({ suite, folder, compared }: EndedSuite): string {
   const { results, ...about } = suite;
-  const complete = results.map((each) => ({ ...each, run: each.run && addEarlierRunFields(each.run) }));
-  return `${JSON.stringify({ ...about, folder, diagnosis: diagnose(suite, compared), results: complete }, null, 2)}\n`;
+  return `${JSON.stringify({ ...about, folder, diagnosis: diagnose(suite, compared), results }, null, 2)}\n`;
 }

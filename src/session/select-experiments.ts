@@ -1,6 +1,5 @@
 /** The experiments of `run`: those that the user names, or those of a suite that fit the request. */
 
-import { renameSuite } from '../base/compatibility/names.ts';
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import { hasRecords, isOwnService, type TeamService } from '../features/service/options/team-service.ts';
@@ -42,9 +41,7 @@ export async function selectExperiments(
       `specify an experiment, such as "${programName} run kill-leader"; "${programName} list" shows more`,
     );
   }
-  const named = [...suites, ...Object.keys(project?.suites ?? {})].find((each) =>
-    names.map(renameSuite).includes(each),
-  );
+  const named = [...suites, ...Object.keys(project?.suites ?? {})].find((each) => names.includes(each));
   if (named !== undefined) throw new UsageError(`${named} is a suite; use --suite ${named}`);
   const experiments = await loadExperiments(names.map((name) => splitAttackName(name).experiment));
   return { experiments, what: experiments.map(({ name }) => name).join(', ') };

@@ -1,6 +1,5 @@
 /** Which of a team's objectives and accepted weaknesses apply to an experiment. */
 
-import { findSuccessor } from '../base/compatibility/names.ts';
 import type { Gap } from '../base/gap.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import type { Objectives } from '../judge/formats/objectives.ts';
@@ -65,9 +64,7 @@ function listAccepted(
     .map((each) => (isPlanned ? { ...each, isGeneral: true } : each));
   // A night reports these topics once, as an accepted risk.
   const ofReplicas = use.objectives === 'failures' ? [] : find('too-few-replicas');
-  const earlierNames = Object.keys(accept).filter((each) => findSuccessor(each) === name);
-  const keys =
-    use.objectives === 'change' ? [use.name] : [splitAttackName(name).experiment, ...earlierNames, name];
+  const keys = use.objectives === 'change' ? [use.name] : [splitAttackName(name).experiment, name];
   return [...general, ...ofReplicas, ...[...new Set(keys)].flatMap(find)];
 }
 

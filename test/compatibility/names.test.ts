@@ -1,101 +1,86 @@
-/** Names of earlier versions in files and on the command line. */
+/** Stored files get the present names. Users can give the earlier ones to their own suites and experiments. */
+import { expect, test } from 'vitest';
+import { translate, translateHeader } from '../../src/base/compatibility/formats.ts';
+import { commands } from '../../src/entry/commands/definitions/index.ts';
+import { serializeSuite } from '../../src/judge/formats/suite-json.ts';
+import { readProjectFile } from '../../src/session/project/read-file.ts';
+import { execute } from '../entry/commands/execute.ts';
+import { enterProject } from '../session/project/in-project.ts';
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
-import { runProgram } from '../../src/entry/commands/program.ts';
-import { measureHistory, migration } from '../../src/index.ts';
-import { readMeasure } from '../../src/judge/analysis/trend/series.ts';
-import { describeExpectation } from '../../src/judge/verdicts/checks/experiment.ts';
-import { loadExperiment } from '../../src/runner/experiment/load.ts';
-import { checkExperiment } from '../../src/runner/experiment/validate-mode.ts';
-import { terminalOf } from '../entry/commands/quiet-terminal.ts';
-import { operation } from '../model/history/literals.ts';
+const health = 'http://shop.invalid/';
 
-const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-names-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-test('an experiment file of the first version is valid, and means the same', async () => {
-  const target = '{ leaderOf: 0 }';
-  const about = "name: 'mine', shows: 'x'";
-  const write = (name: string, text: string) => {
-    writeFileSync(join(folder, name), `export default { ${about}, ${text} }`);
-    return loadExperiment(join(folder, name));
-  };
-  const earlier = await write(
-    'earlier.ts',
-    `decides: ['a-claim'], coincidence: true, workload: { newcomers: {}, maxInFlight: 9 },
-    method: [
-      { do: 'inject', fault: 'kill', target: ${target}, orSkip: true },
-      { do: 'hold', durationMs: 5 },
-      { do: 'random', holdMs: { atLeast: 1, atMost: 2 } },
+test('a project file of an earlier release gets the present keys, limits, suites and experiments', () => {
+  enterProject({
+    'kafka-chaos.yaml': `app: ./shop
+app-health: ${health}
+suite: applications
+suites: { merge: [broker-disk-full, zk-majority-down], quick: 'three-zones, kill-leader' }
+upgrade: { pipeline: streams }
+limits: { app.longestMs: 5s }
+accept: { app-freezes: { why: known, limits: { pipeline.duplicated: 9 } } }`,
+  });
+  expect(readProjectFile('kafka-chaos.yaml', commands)).toMatchObject({
+    entries: [
+      { name: 'serviceCommand', value: './shop' },
+      { name: 'serviceHealth', value: health, line: 2 },
+      { name: 'suite', value: 'service-operations' },
+      { name: 'builtInService', value: 'streams', section: 'upgrade' },
     ],
-    expectations: [{ name: 'y', measure: 'newcomers.longestMs', atMost: 5 }]`,
-  );
-  const present = await write(
-    'present.ts',
-    `allowOtherRoles: true, workload: { newClients: {} },
-    method: [
-      { do: 'inject', fault: 'kill', target: ${target}, optional: true },
-      { do: 'wait', durationMs: 5 },
-      { do: 'random', waitMs: { atLeast: 1, atMost: 2 } },
-    ],
-    expectations: [{ name: 'y', measure: 'newClients.longestMs', atMost: 5 }]`,
-  );
-  expect(earlier).toEqual(present);
+    suites: { merge: ['fill-disk', 'drop-quorum'], quick: ['add-latency', 'kill-leader'] },
+    limits: { 'serviceHealth.longestMs': 5_000 },
+    accept: { 'service-freezes': { limits: { 'service.duplicated': 9 } } },
+  });
 });
 
-test('a migration has its earlier options', () => {
-  const about = { name: 'mine', shows: 'x', maxOutageMs: 5 };
-  const earlier = { ...about, onTo: '4.3.1', forgotten: { copied: ['broker-1'] }, endByThemselves: 1 };
-  const present = { ...about, thenUpgradeTo: '4.3.1', skippedNodes: { copied: ['broker-1'] }, crashes: 1 };
-  expect(checkExperiment(migration(earlier), 'x')).toEqual(checkExperiment(migration(present), 'x'));
+test("a team's own suite nightly runs its own experiment three-zones", async () => {
+  enterProject({
+    'three-zones.ts': `export default {
+      name: 'three-zones', shows: 'Our own.', method: [],
+      expectations: [{ name: 'nothing is lost', measure: 'safety.lost', equals: 0 }],
+    }`,
+    'kafka-chaos.yaml': `suite: nightly
+suites: { nightly: [./three-zones.ts] }
+accept: { three-zones: { why: known, limits: { safety.lost: 1 } } }`,
+  });
+  expect(readProjectFile('kafka-chaos.yaml', commands).accept).toHaveProperty('three-zones');
+  const { status, stdout, stderr } = await execute(['run', '--dry-run', '--verbose']);
+  expect(status, stderr).toBe(0);
+  expect(stdout).toMatch(/^three-zones kraft: Our own/m);
+  expect(stdout).not.toContain('add-latency');
 });
 
-test('measureHistory has its earlier option, and its earlier results', async () => {
-  const arrivals = [1_500, 2_500].map((atMs) => operation(atMs, atMs + 20, { kind: 'connect' }));
-  const measured = await measureHistory(arrivals, { intervalMs: 20, newcomersEveryMs: 1_000 });
-  expect(measured).toMatchObject({ newcomers: { ok: 2 }, newClients: { ok: 2 }, isWhole: false, stalls: [] });
-});
-
-test('an expectation that counts on the earlier rate of the probe names the option for it', () => {
-  const expectation = {
-    name: 'x',
-    measure: 'produce.ok',
-    bound: '≥ 2500',
-    measured: 533,
-    outcome: 'failed',
-  } as const;
-  expect(describeExpectation(expectation)).toContain('--interval-ms');
-});
-
-test('measures have their earlier names', () => {
-  expect(readMeasure('processes.endedByThemselves')).toBe('processes.crashes');
-  expect(() => readMeasure('newcomers.longest')).toThrow(/no metric "newClients.longest"/);
+const createSuite = (suite: string, experiment: string) => ({
+  selection: { suite },
+  accepted: [experiment],
+  planned: [{ experiment }],
+  excluded: [{ experiment }],
+  runs: [{ experiment, command: `run ${experiment} --seed 1` }],
+  repetition: { args: `--suite ${suite}` },
 });
 
 test.each([
-  'compare results/reference/compared/nine results/reference/compared/four-1',
-  'recommend results/reference/broker-session-timeout',
-])('--file is --out in: %s', async (command) => {
-  const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const [earlier, present] = [join(folder, 'earlier.md'), join(folder, 'present.md')];
-  await runProgram([...command.split(' '), '--file', earlier], terminalOf());
-  await runProgram([...command.split(' '), '--out', present], terminalOf());
-  print.mockRestore();
-  expect(readFileSync(earlier, 'utf8')).toBe(readFileSync(present, 'utf8'));
+  ['suite/4', createSuite('pipelines', 'app-freezes'), createSuite('service-guarantees', 'service-freezes')],
+  ['suite/5', createSuite('nightly', 'three-zones'), createSuite('extended', 'add-latency')],
+])('a suite or baseline of an earlier release gets the present names: %s', (format, stored, present) => {
+  expect(translate({ schema: `kafka-chaos/${format}`, ...stored })).toMatchObject(present);
 });
 
-test('options and experiments have their earlier names', async () => {
-  const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const terminal = { say: vi.fn(), handleSignals: () => new AbortController().signal };
-  const execute = (command: string) => runProgram(command.split(' '), terminal);
-  expect(await execute('run zk-all-down-newcomers --no-again --dry-run')).toBe(0);
-  expect(await execute('run kill-leader --client java --partitions 50 --dry-run')).toBe(0);
-  const migration = 'upgrade --from zk --to kraft --kafka 3.9.2';
-  expect(await execute(`${migration} --forget=broker-3 --dry-run`)).toBe(0);
-  expect(await execute('upgrade --from zk --to kraft --forget broker-2 --dry-run')).toBe(0);
-  expect(print.mock.calls.join('')).toMatch(/^zk-all-down-new-clients zk: /);
-  print.mockRestore();
+test('a suite that this version writes keeps its names', () => {
+  const planned = [{ index: 0, experiment: 'three-zones', mode: 'kraft', n: 1 } as const];
+  const about = { what: 'x', startedAt: '2027-01-01T00:00:00Z', seed: 1, parallel: 1, kafkaVersion: '4.4.0' };
+  const stored = JSON.parse(serializeSuite({ ...about, planned, selection: { suite: 'nightly' } }, []));
+  expect(translate(stored)).toMatchObject({ planned, selection: { suite: 'nightly' } });
+});
+
+test.each([
+  ['0.3.0', 'add-latency'],
+  ['0.4.0', 'three-zones'],
+  ['0.10.0', 'three-zones'],
+])('a run and a history of three-zones by %s belong to %s', (version, experiment) => {
+  const harness = { version };
+  const run = { schema: 'kafka-chaos/run/4', experiment: 'three-zones', harness };
+  expect(translate(run)).toMatchObject({ experiment });
+  expect(translateHeader({ version: 4, experiment: 'three-zones', facts: { harness } })).toMatchObject({
+    experiment,
+  });
 });

@@ -215,13 +215,15 @@ test('a run/4 of a lasting service has the numbers that its history gives', asyn
   expect((await evaluate(join(root, 'run-4/history.ndjson.gz'))).service).toMatchObject(numbers);
 });
 
-test('programs find the earlier fields in a run.json of 0.2.0 and of this version', () => {
+test('programs find the service in a run.json of 0.2.0 and of this version', () => {
   const folder = join(root, 'run-3-compose/night/service-crashes/kraft-combined-3.9.2-1');
   const earlier = JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8'));
   const present = JSON.parse(serializeRun(readRunFile(folder)));
-  const { pipeline, app, workload } = earlier;
   for (const run of [present, runSchema.parse(earlier), runSchema.parse(present)])
-    expect(run).toMatchObject({ pipeline, app, workload, service: pipeline });
+    expect(run).toMatchObject({
+      service: earlier.pipeline,
+      workload: { service: { composeService: earlier.workload.pipeline.service } },
+    });
 });
 
 test('a trend database shows the present label of a metric', async () => {
@@ -229,6 +231,8 @@ test('a trend database shows the present label of a metric', async () => {
   const label = await withDatabase(file, async (db) => {
     await prepareSchema(db, file);
     await db.run("INSERT INTO labels VALUES ('service.lost', 'inputs lost by the pipeline')");
+    await db.run('UPDATE kafka_chaos SET schema = 5');
+    await prepareSchema(db, file);
     return await readLabel(db, 'service.lost');
   });
   expect(label).toBe('inputs lost by the service');

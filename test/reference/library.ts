@@ -18,7 +18,7 @@ const baseTypes: Record<string, string> = {
 const compareNames = (a: ts.Symbol, b: ts.Symbol): number => a.name.localeCompare(b.name, 'en');
 
 const formatParameters = ({ parameters }: ts.SignatureDeclaration): string =>
-  `(${parameters.map((each) => each.getText().replace(/OrEarlier<(\w+)>/, '$1')).join(', ')})`;
+  `(${parameters.map((each) => each.getText()).join(', ')})`;
 
 function formatType(member: ts.Symbol, node: ts.Declaration): string {
   if (ts.isMethodSignature(node)) return `${formatParameters(node)} => ${node.type!.getText()}`;
@@ -80,10 +80,8 @@ function describeExport(exported: ts.Symbol): string[] {
 
 const isType = (exported: ts.Symbol): boolean => (resolveAlias(exported).flags & ts.SymbolFlags.Type) !== 0;
 
-const isPresent = ({ declarations = [] }: ts.Symbol): boolean => !declarations.some(ts.getJSDocDeprecatedTag);
-
 export function describeLibrary(): string[] {
-  const all = listExports('index').filter(isPresent).toSorted(compareNames);
+  const all = listExports('index').toSorted(compareNames);
   const { statements } = getSource('vitest').statements.find(ts.isModuleDeclaration)!.body as ts.ModuleBlock;
   const matchers = checker.getSymbolAtLocation(statements.find(ts.isInterfaceDeclaration)!.name)!;
   return [

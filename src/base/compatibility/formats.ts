@@ -1,10 +1,14 @@
 /** Reads stored files of earlier versions. Each step translates one version of a format to the next one. */
 import {
+  renameCommand,
   renameExperiment,
   renameFields,
   renameGroupMeasure,
   renameGuarantee,
+  renameLabel,
+  renameMeasurePart,
   renameOutcome,
+  renameService,
   renameStoredOption,
   renameSuite,
 } from './names.ts';
@@ -14,8 +18,8 @@ import {
   readSelection,
   readSentences,
   type Stored,
+  update,
 } from './sentences.ts';
-import { renameService } from './service.ts';
 
 const steps: Readonly<Record<string, (stored: Stored) => Stored>> = {
   'kafka-chaos/run/1': translateRun1,
@@ -31,10 +35,55 @@ const steps: Readonly<Record<string, (stored: Stored) => Stored>> = {
 export function translate(stored: Stored): Stored {
   const step = steps[stored?.schema];
   if (step !== undefined) return translate(step(stored));
-  // The first files of suite/5 have no selection either.
-  const isSuite = stored?.schema === 'kafka-chaos/suite/5';
-  return readGapSentences(isSuite ? { ...readSelection(stored.what, stored.runs), ...stored } : stored);
+  if (stored?.schema === 'kafka-chaos/run/4') return translateEarlyRun4(stored);
+  if (stored?.schema === 'kafka-chaos/suite/5') return translateEarlySuite5(stored);
+  if (stored?.schema === 'kafka-chaos/search/1') return translateSearch(stored);
+  return readGapSentences(stored);
 }
+
+type Renames = Readonly<Record<string, (name: string) => string>>;
+
+/** @param renames by the path of a text, which can lead through lists */
+const renameTexts = (stored: Stored, renames: Renames): Stored =>
+  Object.entries(renames).reduce(
+    (file, [path, rename]) => update(file, path, (text) => (typeof text === 'string' ? rename(text) : text)),
+    stored,
+  );
+
+/** 0.4.0 renamed experiments and suites without a new format. Since then, users can have the old names. */
+const isBeforeNewNames = (version: Stored): boolean => /^0\.[0-3]\./.test(version ?? '0.0.');
+
+function translateEarlyRun4(run: Stored): Stored {
+  if (!isBeforeNewNames(run.harness?.version)) return run;
+  return renameTexts(readGapSentences(run), {
+    experiment: renameExperiment,
+    'expectations.name': renameLabel,
+    'decision.checklist.title': renameLabel,
+  });
+}
+
+function translateEarlySuite5(suite: Stored): Stored {
+  if (!isBeforeNewNames(suite.version)) return suite;
+  const lists = ['planned', 'runs', 'excluded', 'skipped'];
+  return renameTexts(readGapSentences({ ...readSelection(suite.what, suite.runs), ...suite }), {
+    ...Object.fromEntries(lists.map((list) => [`${list}.experiment`, renameExperiment])),
+    'sweep.speed': renameExperiment,
+    'sweep.steadiness': renameExperiment,
+    accepted: renameExperiment,
+    'selection.suite': renameSuite,
+    'runs.command': renameCommand,
+    'repetition.args': renameCommand,
+  });
+}
+
+/** A search has only one version. Its options are compared as text. */
+const translateSearch = (search: Stored): Stored =>
+  renameTexts(search, {
+    request: (request) => request.replaceAll(/(?<=[{,]")\w+(?=":)/g, renameStoredOption),
+    'findings.guarantee': renameLabel,
+    'findings.client.name': renameLabel,
+    'findings.client.measure': renameMeasurePart,
+  });
 
 // A damaged file may lack any field. The schema of the present version reports the first one.
 function translateRun1(stored: Stored): Stored {
@@ -87,20 +136,18 @@ const translateExpectation = (expectation: Stored) =>
     ? expectation
     : { ...expectation, measure: renameGroupMeasure(expectation.measure) };
 
-/** Translates the facts in the header of a history. Version 3 has the measures of run/3. */
-export function translateFacts(version: number, facts: Stored): Stored {
-  const renamed = readGapSentences(readSentences(renameService(renameFields(facts))));
-  if (version >= 3) return renamed;
-  return { ...renamed, expectations: renamed?.expectations?.map(translateExpectation) };
+/** Translates the first line of a history. Version 3 has the measures of run/3. */
+export function translateHeader(header: Stored): Stored {
+  let { facts } = header;
+  if (header.version < 3) facts = update(renameFields(facts), 'expectations', translateExpectation);
+  if (header.version < 4) facts = readSentences(renameService(facts));
+  const { experiment, ...present } = translateEarlyRun4({ ...facts, experiment: header.experiment });
+  return { ...header, experiment, facts: facts && present };
 }
 
 /** Translates an entry of a history before version 4. */
 export const translateEntry = <T extends { kind: string }>(entry: T): T =>
   entry.kind.startsWith('fault-') ? renameService(entry) : readEventSentences(entry);
-
-/** Translates the options of a search, which are compared as text. */
-export const translateRequest = (request: string): string =>
-  request.replaceAll(/(?<=[{,]")\w+(?=":)/g, renameStoredOption);
 
 function translateSuite2(stored: Stored): Stored {
   const { sweep, runs, ...suite } = renameFields(stored);
@@ -130,6 +177,6 @@ function translateSuite4({ runs, ...suite }: Stored): Stored {
     schema: 'kafka-chaos/suite/5',
     what,
     // A packed run has a version of its own.
-    runs: runs?.map?.((each: Stored) => ({ ...each, experiment: renameExperiment(each?.experiment) })),
+    runs,
   };
 }

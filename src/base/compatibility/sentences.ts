@@ -107,13 +107,20 @@ const readGap: Reader = ({ subject, reason }) => {
   return { ...(needs && { needs }), ...(isMinorInUpgrade && { isMinorInUpgrade }) };
 };
 
-/** Adds fields to an item, or to each item of a list. What is missing or damaged stays as it is. */
-function addFields(stored: Stored, [field, ...path]: readonly string[], read: Reader): Stored {
-  if (Array.isArray(stored) && field === undefined) return stored.map((each) => addFields(each, [], read));
-  if (typeof stored !== 'object' || stored === null) return stored;
-  if (field === undefined) return { ...read(stored), ...stored };
-  return field in stored ? { ...stored, [field]: addFields(stored[field], path, read) } : stored;
+/** Changes the value at a path, or each item of a list there. What is missing or damaged stays as it is. */
+export function update(stored: Stored, path: string, change: (value: Stored) => Stored): Stored {
+  if (Array.isArray(stored)) return stored.map((each) => update(each, path, change));
+  if (path === '') return change(stored);
+  const [field = '', ...rest] = path.split('.');
+  return isObject(stored) && field in stored
+    ? { ...stored, [field]: update(stored[field], rest.join('.'), change) }
+    : stored;
 }
+
+const isObject = (value: Stored): boolean => typeof value === 'object' && value !== null;
+
+const addFields = (stored: Stored, path: string, read: Reader): Stored =>
+  update(stored, path, (item) => (isObject(item) ? { ...read(item), ...item } : item));
 
 const places: Record<string, Reader> = {
   actions: readers.action,
@@ -127,17 +134,17 @@ const places: Record<string, Reader> = {
 
 /** For run.json, suite.json, and the facts in the header of a history. */
 export const readSentences = (file: Stored): Stored =>
-  Object.entries(places).reduce((stored, [path, read]) => addFields(stored, path.split('.'), read), file);
+  Object.entries(places).reduce((stored, [path, read]) => addFields(stored, path, read), file);
 
 /** In origin.json, suite.json, upgrade.json, and run.json or the facts of a history. */
 const gapPlaces = ['', 'assessment.', 'configuration.preflight.', 'objectives.', 'decision.'];
 
 /** The formats kept their versions when gaps got these fields. */
 export const readGapSentences = (file: Stored): Stored =>
-  gapPlaces.reduce((stored, place) => addFields(stored, `${place}notChecked`.split('.'), readGap), file);
+  gapPlaces.reduce((stored, place) => addFields(stored, `${place}notChecked`, readGap), file);
 
 export const readEventSentences = <T extends { kind: string }>(entry: T): T =>
-  entry.kind in readers ? addFields(entry, [], readers[entry.kind as keyof typeof readers]) : entry;
+  entry.kind in readers ? addFields(entry, '', readers[entry.kind as keyof typeof readers]) : entry;
 
 /** From the title of a suite, and the commands of its runs. */
 export function readSelection(what: Stored, runs: Stored): object {

@@ -1,6 +1,5 @@
 /** What a colleague would say about a command line that commander refuses. */
 import type { Command, CommanderError } from 'commander';
-import { renameSuite } from '../../base/compatibility/names.ts';
 import { programName } from '../../base/program-name.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { suites } from '../../runner/experiment/suites.ts';
@@ -41,8 +40,8 @@ export async function findHint(
   if (option === first && suggestNames(first.slice(2), ['version']) !== '')
     return `unknown option '${first}'; did you mean --version?`;
   if (code !== 'commander.unknownCommand') return undefined;
-  if (suites.some((suite) => suite === renameSuite(first))) {
-    return `${first} is a suite; run it: ${programName} run --suite ${renameSuite(first)}`;
+  if (suites.some((suite) => suite === first)) {
+    return `${first} is a suite; run it: ${programName} run --suite ${first}`;
   }
   const { isPath } = await import('../../runner/experiment/data-file.ts');
   const isExperiment = isPath(first) || listExperimentNames().includes(first);

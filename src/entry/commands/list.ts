@@ -4,7 +4,6 @@
  */
 
 import type { z } from 'zod';
-import { renameListed, renameSuite } from '../../base/compatibility/names.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { pluralize } from '../../base/text/words.ts';
@@ -195,24 +194,22 @@ async function formatAnswer(words: readonly string[], project: Project | undefin
       formatHint('experiments'),
     ].join('\n');
   const query = words.join(' ');
-  const name = renameListed(query);
-  const renamed = name === query ? '' : `${wrapForTerminal(`${query} is now called ${name}.`)}\n\n`;
-  if (listNames.includes(name))
-    return `${renamed}${formatEntries(await lists[name]!(project))}\n\n${formatHint(name)}`;
+  if (listNames.includes(query))
+    return `${formatEntries(await lists[query]!(project))}\n\n${formatHint(query)}`;
 
   const all: Record<string, Entry[]> = {};
   for (const each of listNames) all[each] = await lists[each]!(project);
   const groups = new Map(listGroups(all.experiments!));
-  const group = groups.get(first === 'experiments' ? renameSuite(rest.join(' ')) : name);
+  const group = groups.get(first === 'experiments' ? rest.join(' ') : query);
   const entry = Object.values(all)
     .flat()
-    .find((each) => each.name === name);
+    .find((each) => each.name === query);
   // Some names are both a suite and a group.
   const parts = [
     entry && formatDetails(entry),
     group && `${formatEntries(group)}\n\n${formatHint('experiments')}`,
   ];
-  if (entry !== undefined || group !== undefined) return renamed + parts.filter(Boolean).join('\n\n');
+  if (entry !== undefined || group !== undefined) return parts.filter(Boolean).join('\n\n');
 
   const { formatSearch } = await import('./list-search.ts');
   const experiments = await loadAllExperiments();

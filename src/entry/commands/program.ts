@@ -1,7 +1,6 @@
 /** The command line: makes commands of their definitions, and sentences of their errors. */
 
 import { Command, CommanderError, Help, Option } from 'commander';
-import { renameOption } from '../../base/compatibility/names.ts';
 import { explainError } from '../../base/defect.ts';
 import { causes, exitStatus, UsageError } from '../../base/errors.ts';
 import { formatCommand } from '../../base/format-command.ts';
@@ -59,17 +58,12 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
       status = await executeWithProject(path, request, { ...terminal, typed }, act);
     }
   }, isHelpShort);
-  // What follows `--` belongs to the user's command.
-  const isOwn = (index: number) => !args.slice(0, index).includes('--');
   // For `help rnu`, commander would print the general help instead of suggesting a command.
   const isUnknownTopic =
     args[0] === 'help' && /^(?!help$)\w/.test(args[1] ?? '') && !Object.hasOwn(commands, args[1]!);
   const words = isUnknownTopic ? [args[1]!] : args;
   try {
-    await program.parseAsync(
-      words.map((each, i) => (isOwn(i) ? renameOption(each, args[0]) : each)),
-      { from: 'user' },
-    );
+    await program.parseAsync(words, { from: 'user' });
     return status;
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return exitStatus.passed;

@@ -1,7 +1,5 @@
 /** Reads the arguments of `inject`, and answers a mistake with what to type instead. */
 
-import { renameFault } from '../../base/compatibility/names.ts';
-import { renameService } from '../../base/compatibility/service.ts';
 import { UsageError } from '../../base/errors.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import { programName } from '../../base/program-name.ts';
@@ -28,7 +26,7 @@ export async function readInjection(
   typedTarget: string | undefined,
   typedParameters: readonly string[],
 ): Promise<Requests['inject']['arguments']> {
-  const fault = faults.find(({ kind }) => kind === renameFault(name));
+  const fault = faults.find(({ kind }) => kind === name);
   if (fault === undefined) throw new UsageError(await explainUnknownFault(name, typedTarget));
   const [target, parameters] = [readTypedTarget(typedTarget), readParameters(typedParameters)];
   if (!acceptsTarget(fault, target)) throw new UsageError(explainTarget(fault, typedTarget));
@@ -60,7 +58,7 @@ export function readParameters(texts: readonly string[]): Record<string, unknown
 
 /** @throws UsageError if the target lacks a topic or a group */
 function acceptsTarget(fault: Fault, written: unknown): boolean {
-  const target = renameService(readTarget(written).target, 'target');
+  const target = readTarget(written).target;
   if (target === 'cluster') return fault.target === 'cluster' || fault.defaultTarget !== undefined;
   if (fault.target === 'partition') return Object.hasOwn(Object(target), 'partition');
   if (fault.target === 'cluster') return false;

@@ -5,7 +5,6 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { renameExperiment } from '../../base/compatibility/names.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { resultsFolder } from '../../base/installation.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
@@ -60,12 +59,11 @@ export const trend: Command<'trend'> = async (request, { say, handleSignals }) =
   });
   if (points.length === 0) throw nothing;
 
-  const name = experiment && renameExperiment(experiment);
   const isWanted = (run: Pick<TrendPoint, 'experiment' | 'mode' | 'kafkaVersion'>) =>
-    run.experiment === (name ?? run.experiment) &&
+    run.experiment === (experiment ?? run.experiment) &&
     (mode?.some((each) => each === run.mode) ?? true) &&
     run.kafkaVersion === (kafka ?? run.kafkaVersion);
-  const wanted = (name === undefined ? points : pointsOf(name, points)).filter(isWanted);
+  const wanted = (experiment === undefined ? points : pointsOf(experiment, points)).filter(isWanted);
   if (wanted.length === 0) throw new UsageError('no runs match the selected Kafka version and mode');
   if (wanted.every(({ value }) => value === null)) {
     throw new UsageError(`none of these runs has a value for ${measure}`);

@@ -1,6 +1,5 @@
 /** A running cluster for the tests of other programs, which break it and remove it by a few calls. */
 
-import { addEarlierMethods, type EarlierMethods } from '../../base/compatibility/library.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { guardCall } from '../../base/secrets/guard-call.ts';
@@ -51,9 +50,7 @@ export interface TopicRecord {
  * A running Kafka cluster. `await using` removes it at the end of the block. An attached cluster is not
  * removed: its faults are healed, and the topics of kafka-chaos are deleted.
  */
-export interface ChaosCluster
-  extends EarlierMethods<(options: ServiceTestOptions) => Promise<ServiceTest>>,
-    AsyncDisposable {
+export interface ChaosCluster extends AsyncDisposable {
   /** The cluster's container names start with `kafka-chaos-`, followed by this id. */
   id: string;
   mode: Mode;
@@ -178,7 +175,7 @@ export function operateCluster(
     }
   };
 
-  return addEarlierMethods<Omit<ChaosCluster, keyof EarlierMethods<unknown>>>({
+  return {
     id: cluster.id,
     mode: topology.mode,
     kafkaVersion: cluster.kafkaVersion,
@@ -266,5 +263,5 @@ export function operateCluster(
       await admin.close();
       await cluster.release();
     },
-  });
+  };
 }

@@ -1,6 +1,5 @@
 /** Injects a fault into a running cluster, with the targets and the proofs of experiments. */
 
-import { renameService } from '../../base/compatibility/service.ts';
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { parseData } from '../../base/text/parse-data.ts';
@@ -51,7 +50,7 @@ const schema = useSchema({});
 export function readFault(kind: string, written: unknown, parameters: unknown = {}) {
   const { target, topic, names } = readTarget(written);
   const data = { fault: kind, ...(target !== 'cluster' && { target }), with: parameters };
-  return { use: parseData(schema, renameService(data), `inject ${kind}`, 'fault'), topic, names };
+  return { use: parseData(schema, data, `inject ${kind}`, 'fault'), topic, names };
 }
 
 /**

@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { z } from 'zod';
-import { addEarlierRunFields } from '../../base/compatibility/library.ts';
 import type { Say } from '../../base/say.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
@@ -148,7 +147,7 @@ export async function runExperiments(
     experiment: result.experiment,
     outcome: result.outcome,
     reason: explainOutcome(result),
-    run: result.run && addEarlierRunFields(result.run),
+    run: result.run,
     folder: join(session.folder, result.folder),
   }));
 }

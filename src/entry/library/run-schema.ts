@@ -1,8 +1,7 @@
-/** run.json for other programs, which may use earlier fields, and read the files of earlier versions. */
+/** run.json for other programs, which also read the files of earlier versions. */
 
 import { z } from 'zod';
 import { translate } from '../../base/compatibility/formats.ts';
-import { addEarlierRunFields, getEarlierFields } from '../../base/compatibility/library.ts';
 import { alerts } from '../../features/alerts/results.ts';
 import { load } from '../../features/load/results.ts';
 import { mirror } from '../../features/mirror/results.ts';
@@ -24,7 +23,6 @@ const present = createRunSchema({
   mirror: mirror.schema,
   alerts: alerts.schema,
 });
-const { service, serviceHealth, workload } = present.shape;
 
 /** The Zod schema of run.json. */
 export const runSchema = present
@@ -34,12 +32,5 @@ export const runSchema = present
       'kafka-chaos/run/3',
       present.shape.schema.value,
     ]) as unknown as typeof present.shape.schema,
-    ...getEarlierFields({ service, serviceHealth }),
-    workload: workload.extend(
-      getEarlierFields({
-        ...workload.shape,
-        service: workload.shape.service.unwrap().extend({ service: z.string().optional() }).optional(),
-      }),
-    ),
   })
-  .overwrite((run) => addEarlierRunFields(translate(run)));
+  .overwrite(translate);

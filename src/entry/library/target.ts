@@ -3,7 +3,6 @@
  * target names the user's: `{ leaderOf: { topic: 'orders', partition: 0 } }`.
  */
 
-import type { OrEarlier } from '../../base/compatibility/library.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Catalogue, FaultKind, ParametersOf } from '../../faults/index.ts';
 import type { LinkTarget } from '../../model/cluster/link-targets.ts';
@@ -26,7 +25,7 @@ type Named<Target> = Target extends 'group-coordinator'
       ? { isolate: Named<Nodes>; clients?: boolean; service?: PortKind }
       : Target extends object
         ? { [Key in keyof Target]: Key extends PartitionRole ? TopicPartition : Named<Target[Key]> }
-        : OrEarlier<Target>;
+        : Target;
 
 /** A target that selects nodes, such as `'active-controller'`. `kafka-chaos list targets` shows all forms. */
 export type NamedNodes = Named<NodeTarget>;

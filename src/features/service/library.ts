@@ -1,8 +1,6 @@
 /** A service in the test of another program, with the same records and the same verdict as in a run. */
 
 import { z } from 'zod';
-import type { OrEarlier } from '../../base/compatibility/library.ts';
-import { renameFault } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import { formatDuration } from '../../base/text/words.ts';
@@ -66,7 +64,7 @@ type ServiceFault = Extract<FaultKind, `${string}-service`>;
  */
 export interface ServiceTest extends AsyncDisposable {
   /** Like `cluster.inject`, but injects a fault into the service. */
-  inject(kind: OrEarlier<ServiceFault>, parameters?: ParametersOf<ServiceFault>): Promise<InjectedFault>;
+  inject(kind: ServiceFault, parameters?: ParametersOf<ServiceFault>): Promise<InjectedFault>;
   /**
    * Waits until a new record from each input partition has appeared in the output.
    * @throws Error if that takes longer than `patienceMs`
@@ -125,9 +123,7 @@ export async function startServiceTest(
     recordFault: (fault, evidence) => emit({ kind: 'fault-injected', fault, nodes: [], links: [], evidence }),
     faultsEnd: () => emit({ kind: 'fault-healed', fault: 'all', evidence: {} }),
     async inject(kind, parameters) {
-      own.push(
-        await inject({ ...scene, service }, renameFault(kind) as ServiceFault, ['cluster', parameters]),
-      );
+      own.push(await inject({ ...scene, service }, kind, ['cluster', parameters]));
       return own.at(-1)!;
     },
     async untilFlowing() {

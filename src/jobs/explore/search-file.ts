@@ -2,8 +2,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { translateRequest } from '../../base/compatibility/formats.ts';
-import { renameLabel, renameMeasurePart } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
@@ -20,15 +18,13 @@ export type Judgement = z.output<typeof judgement>;
 
 const finding = z.object({
   /** The guarantee, as the experiment names it. */
-  guarantee: z.string().overwrite(renameLabel),
+  guarantee: z.string(),
   /** Identifies the guarantee. Earlier versions stored only its name. */
   id: z.string().optional(),
   /** What the first run measured. */
   what: z.string(),
   /** The client that did not come back, if the finding is about one. */
-  client: z
-    .object({ name: z.string().overwrite(renameLabel), measure: z.string().overwrite(renameMeasurePart) })
-    .optional(),
+  client: z.object({ name: z.string(), measure: z.string() }).optional(),
   /** Why the service violated its guarantee, and what to do. */
   cause: z.array(z.string()).optional(),
   /** The position of the fault during which the first input was lost. */
@@ -53,7 +49,7 @@ const search = z.object({
   seed: z.int(),
   kafkaVersion: z.string(),
   /** The options of the command line that change the runs. */
-  request: z.string().overwrite(translateRequest),
+  request: z.string(),
   /** Whether the records of a service are checked. Schedules then consist of rounds (rounds.ts). */
   hasService: z.boolean().optional(),
   /** How long the search has worked. */

@@ -4,7 +4,6 @@
  */
 import { basename, resolve } from 'node:path';
 import { z } from 'zod';
-import type { WithEarlierNames } from '../../base/compatibility/library.ts';
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { parseData } from '../../base/text/parse-data.ts';
@@ -47,7 +46,7 @@ export const studySchema = z.strictObject({
 });
 
 /** A sweep with a name. docs/reference/experiment-format.md lists its fields. */
-export type StudyInput = WithEarlierNames<z.input<typeof studySchema>>;
+export type StudyInput = z.input<typeof studySchema>;
 export type Study = z.output<typeof studySchema>;
 
 /** For the default export of a study file. It only gives the editor the types. */

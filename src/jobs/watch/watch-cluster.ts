@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { z } from 'zod';
-import { addEarlierRunFields } from '../../base/compatibility/library.ts';
 import { EnvironmentError } from '../../base/errors.ts';
 import { maskLines } from '../../base/secrets/mask-text.ts';
 import { parseData } from '../../base/text/parse-data.ts';
@@ -162,7 +161,7 @@ export async function watchCluster(
       verdict,
       reasons,
       notChecked,
-      run: addEarlierRunFields(run),
+      run,
       report: join(folder, 'report.html'),
     };
   });

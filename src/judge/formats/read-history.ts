@@ -3,10 +3,11 @@
  * wrong results. Errors name the line, from 1, and the byte of the decompressed text, from 0.
  * Secrets that an earlier version has recorded are masked.
  */
+
 import { createReadStream } from 'node:fs';
 import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { translateEntry } from '../../base/compatibility/formats.ts';
+import { translateEntry, translateHeader } from '../../base/compatibility/formats.ts';
 import { UsageError } from '../../base/errors.ts';
 import { refuseNewer } from '../../base/format-version.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
@@ -125,7 +126,7 @@ function parseHeader(path: string, line: string): JournalHeader {
       `${path} has version ${header.version} of the history format (line 1, byte 0); this version of kafka-chaos reads version ${journalVersion}`,
     );
   }
-  return maskData(header as JournalHeader);
+  return maskData(translateHeader(header));
 }
 
 function getByte(block: Block, index: number): number {

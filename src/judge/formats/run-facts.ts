@@ -1,8 +1,6 @@
 /** Facts that are needed to evaluate a history. Its header contains them, so no other file is needed. */
 
 import { z } from 'zod';
-import { translateFacts } from '../../base/compatibility/formats.ts';
-import { renameLabel } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { once } from '../../base/memoize.ts';
 import type { JournalHeader } from '../../model/history/journal.ts';
@@ -14,7 +12,7 @@ export const rulesVersion = 7;
 
 /** Bounds of a measure. At least one is given, and the measure has to keep all of them. */
 export const storedExpectation = z.object({
-  name: z.string().overwrite(renameLabel),
+  name: z.string(),
   measure: z.string() as z.ZodType<Measure>,
   atMost: z.number().optional(),
   atLeast: z.number().optional(),
@@ -46,7 +44,7 @@ export type RunFacts = z.output<ReturnType<typeof getFactsSchema>>;
 
 /** @throws UsageError if the header of a history lacks any of them */
 export function parseRunFacts(path: string, header: JournalHeader): RunFacts {
-  const parsed = getFactsSchema().safeParse(translateFacts(header.version, header.facts));
+  const parsed = getFactsSchema().safeParse(header.facts);
   if (parsed.success) return parsed.data;
   const { path: field, message } = parsed.error.issues[0]!;
   throw new UsageError(`${path} is damaged at line 1 (byte 0): facts.${field.join('.')}: ${message}`);

@@ -6,8 +6,6 @@
  */
 
 import { z } from 'zod';
-import { addEarlierRunFields } from '../../base/compatibility/library.ts';
-import { renameExperiment, renameLabel } from '../../base/compatibility/names.ts';
 import type { AddedResults } from '../../base/extension-types.ts';
 import { gapSchema } from '../../base/gap.ts';
 import { once } from '../../base/memoize.ts';
@@ -152,7 +150,7 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
   z
     .object({
       schema: z.literal(runSchemaVersion).describe('Format and version of this file'),
-      experiment: z.string().overwrite(renameExperiment).describe('Name of the experiment'),
+      experiment: z.string().describe('Name of the experiment'),
       mode: z
         .enum(storedModes)
         .describe(
@@ -252,7 +250,7 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
         .describe('The predicted outage; null if the experiment has no prediction'),
       expectations: z.array(
         z.object({
-          name: z.string().overwrite(renameLabel),
+          name: z.string(),
           measure: z
             .string()
             .optional()
@@ -296,7 +294,7 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
                 .string()
                 .optional()
                 .describe('Identifies the check; can be missing in files of earlier versions'),
-              title: z.string().overwrite(renameLabel),
+              title: z.string(),
               passed: z.boolean().nullable(),
               finding: z.string(),
             }),
@@ -336,5 +334,5 @@ export type JudgedExpectation = Run['expectations'][number];
 
 /** @throws ZodError if the run does not match the schema, which is a bug */
 export function serializeRun(run: Run): string {
-  return `${JSON.stringify(addEarlierRunFields(getRunSchema().parse(run)), null, 2)}\n`;
+  return `${JSON.stringify(getRunSchema().parse(run), null, 2)}\n`;
 }

@@ -1,7 +1,8 @@
 /** The results of a suite and their format in `suite.json`, which is written again after every run. */
+
 import { z } from 'zod';
 import { translate } from '../../base/compatibility/formats.ts';
-import { renameExperiment, renameSuite } from '../../base/compatibility/names.ts';
+import { version } from '../../base/version.ts';
 import { storedModes } from '../../model/cluster/mode.ts';
 import type { Measure } from '../numbers/measures.ts';
 import { patchedFile, unpatchedPart } from './patch.ts';
@@ -11,7 +12,7 @@ import type { Timeline } from './timeline-json.ts';
 
 export const suiteSchemaVersion = 'kafka-chaos/suite/5';
 
-const experiment = z.string().overwrite(renameExperiment);
+const experiment = z.string();
 
 const plannedRun = z.object({
   /** The position in the plan of the whole suite. A shard keeps these positions. */
@@ -78,7 +79,7 @@ const suite = z.object({
   /** The name of the suite: `kill-leader`, `suite core`. */
   what: z.string(),
   /** What `run` was asked for: a suite, or else experiments by name. `--last-failed` needs it. */
-  selection: z.object({ suite: z.string().overwrite(renameSuite).optional() }).optional(),
+  selection: z.object({ suite: z.string().optional() }).optional(),
   /** For the command that repeats what failed. */
   repetition: z
     .object({
@@ -115,6 +116,8 @@ const suite = z.object({
 
 export const suiteSchema = z.object({
   schema: z.literal(suiteSchemaVersion),
+  /** Of kafka-chaos. It is missing up to 0.4.0. */
+  version: z.string().optional(),
   ...suite.shape,
   kafkaVersion: z.string(),
   /** The runs of this machine. */
@@ -140,11 +143,18 @@ export interface Results extends z.output<typeof suite> {
 /** @param head everything that is known before the first run */
 export function serializeSuite(head: Omit<SuiteJson, 'schema' | 'runs'>, results: readonly Result[]): string {
   const runs = results.map(({ run: _, timeline: __, ...listed }) => listed);
-  return `${JSON.stringify(suiteSchema.parse({ schema: suiteSchemaVersion, ...head, runs }), null, 2)}\n`;
+  return `${JSON.stringify(suiteSchema.parse({ schema: suiteSchemaVersion, ...head, version, runs }), null, 2)}\n`;
 }
 
 /** Lists the results without the files of their folders. Planned runs that did not start are `not run`. */
-export function listResults({ schema: _, kafkaVersion, planned, runs, ...about }: SuiteJson): Results {
+export function listResults({
+  schema: _,
+  version: __,
+  kafkaVersion,
+  planned,
+  runs,
+  ...about
+}: SuiteJson): Results {
   const started = new Set(runs.map(({ index }) => index));
   const missing = planned
     .filter(({ index }) => !started.has(index))

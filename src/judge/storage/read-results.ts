@@ -4,7 +4,6 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { defineEarlierRunFields } from '../../base/compatibility/library.ts';
 import { UsageError } from '../../base/errors.ts';
 import { readUpgradeRequest } from '../../jobs/upgrade/model/upgrade-file.ts';
 import { listMissedRisks } from '../formats/risks.ts';
@@ -32,9 +31,7 @@ import { readStored } from './stored-file.ts';
  * @throws UsageError if the folder has no results, or if they cannot be read
  */
 export function readResults(folder: string, damaged: 'refused' | 'not run' = 'refused'): Results {
-  const read = readListedRuns(folder, readResultList(folder), damaged);
-  for (const { run } of read.results) if (run !== undefined) defineEarlierRunFields(run);
-  return read;
+  return readListedRuns(folder, readResultList(folder), damaged);
 }
 
 /** Like `readResults`, for a caller that already has the list of `readResultList`. */

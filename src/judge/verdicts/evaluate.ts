@@ -2,7 +2,6 @@
  * Computes run.json from a history, after a run and for `check`.
  */
 
-import { renameExperiment } from '../../base/compatibility/names.ts';
 import { readHeader, readHistory } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
 import { type Run, runSchemaVersion } from '../formats/run-json.ts';
@@ -34,7 +33,7 @@ export async function evaluate(historyPath: string): Promise<Run> {
   });
   const run: MeasuredRun = {
     schema: runSchemaVersion,
-    experiment: renameExperiment(header.experiment),
+    experiment: header.experiment,
     startedAt: header.startedAt,
     ...facts,
     ...measured,

@@ -1,6 +1,5 @@
 /** The details of a run, as labelled lines of plain text. */
 
-import { renameLabel } from '../../base/compatibility/names.ts';
 import { formatCount, formatCounts, formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { type Activity, getAvailability, listActivities } from '../../judge/numbers/activities.ts';
@@ -61,7 +60,7 @@ function describeEvidence(fault: Run['faults'][number], index: number, all: Run[
 
 /** "broker-2 exitCode 137, partitions led 1". Links with the same evidence are counted. */
 function formatEvidence(evidence: Run['faults'][number]['evidence']): string {
-  const facts = Object.entries(evidence).map(([name, value]) => [renameLabel(name), value] as const);
+  const facts = Object.entries(evidence);
   const [links, others] = [
     facts.filter(([name]) => name.includes('->')),
     facts.filter(([name]) => !name.includes('->')),

@@ -3,7 +3,6 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { renameFields } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { importFile } from './import-file.ts';
 
@@ -50,5 +49,5 @@ export async function loadDefaultExport(path: string, hint: string): Promise<unk
     throw new UsageError(`${file} cannot be loaded: ${reason}${advice}`);
   }
   if (module.default === undefined) throw new UsageError(`${file} has no default export; ${hint}`);
-  return renameFields(module.default);
+  return module.default;
 }

@@ -1,9 +1,6 @@
 /** An experiment as data: the cluster, the load, the steps that break something, and the expected result. */
 
 import { z } from 'zod';
-import type { EarlierWorkload, WithEarlierNames } from '../../base/compatibility/library.ts';
-import { renameExperiment } from '../../base/compatibility/names.ts';
-import { renameService } from '../../base/compatibility/service.ts';
 import { UsageError } from '../../base/errors.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import { checkExpectation } from '../../judge/verdicts/expectations.ts';
@@ -20,7 +17,7 @@ const size = z.int().positive().optional();
 
 export const experimentSchema = z.strictObject({
   /** In kebab-case, such as `kill-leader`. */
-  name: kebabCase.overwrite(renameExperiment),
+  name: kebabCase,
   /** One sentence: what the experiment does, and what it shows. */
   shows: z.string().min(1),
   /** The modes in which the experiment can run. */
@@ -92,16 +89,10 @@ export const experimentSchema = z.strictObject({
   }),
 });
 
-type Fields = z.input<typeof experimentSchema>;
-/** Without a name, it is too long for the declaration of an experiment that extends another one. */
-export type WrittenStep = WithEarlierNames<StepInput>;
-
 /** An experiment. docs/reference/experiment-format.md lists its fields. */
-export type ExperimentInput = {
-  [Key in keyof Fields]: Key extends 'method' ? WrittenStep[] : WithEarlierNames<Fields[Key]>;
-} & {
-  workload?: EarlierWorkload<z.input<typeof workloadSchema>> | undefined;
-};
+export type ExperimentInput = Omit<z.input<typeof experimentSchema>, 'method'> & { method: WrittenStep[] };
+/** Without a name, it is too long for the declaration of an experiment that extends another one. */
+export type WrittenStep = StepInput & {};
 export type Experiment = z.output<typeof experimentSchema>;
 
 /** For the default export of an experiment file. It only gives the editor the types. */
@@ -116,7 +107,7 @@ export function defineExperiment(experiment: ExperimentInput): ExperimentInput {
  * @throws UsageError with one sentence about the first problem
  */
 export function parseExperiment(data: unknown, source: string): Experiment {
-  const experiment = parseData(experimentSchema, renameService(data), source, 'experiment');
+  const experiment = parseData(experimentSchema, data, source, 'experiment');
   checkClusterSettings(experiment.settings);
   // The predicted bound is not known yet, and can have any length.
   for (const each of experiment.expectations) checkExpectation(withBound(each, Number.MAX_SAFE_INTEGER));

@@ -3,7 +3,6 @@
  * still valid then.
  */
 
-import { renameLabel } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { findFault } from '../../faults/index.ts';
 import { getTraits } from '../../judge/numbers/measures.ts';
@@ -86,7 +85,7 @@ const getMinimum = ({ atLeast = 0, equals = 0 }: WrittenExpectation) => Math.max
  */
 function isValidForAnyDuration(expectation: WrittenExpectation): boolean {
   const { name, measure, atMost } = expectation;
-  if (renameLabel(name) === healthOutage.name) return true;
+  if (name === healthOutage.name) return true;
   if (getMinimum(expectation) > 0) return false;
   if (measure === 'processes.down' || measure === 'recovery.afterHealingMs') return true;
   return isAboutRecords(expectation) || (measure === 'produce.longestMs' && atMost === 'predicted');

@@ -3,7 +3,6 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { findSuccessor, mergedExperiments } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
@@ -12,7 +11,7 @@ import { findFaultDurationMs } from '../../judge/formats/fault-duration.ts';
 import type { AboutExperiment, PlannedRun } from '../../judge/formats/suite-json.ts';
 import { isPath, loadDefaultExport, UnknownExperimentError } from './data-file.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
-import { qualifyDescription, resizeFault } from './fault-duration.ts';
+import { qualifyDescription } from './fault-duration.ts';
 
 const experimentsFolder = fileURLToPath(new URL('../../../experiments', import.meta.url));
 /** Studies are sweeps as data, not experiments. */
@@ -73,15 +72,9 @@ export async function loadAbout(
  */
 export async function loadExperiment(nameOrPath: string): Promise<Experiment> {
   if (isPath(nameOrPath)) return await loadFile(resolve(nameOrPath));
-  const file = experimentFiles().find((path) => basename(path, extname(path)) === findSuccessor(nameOrPath));
+  const file = experimentFiles().find((path) => basename(path, extname(path)) === nameOrPath);
   if (file === undefined) throw await addSuggestions(new UnknownExperimentError(nameOrPath));
-  const experiment = await loadFile(file);
-  const merged = mergedExperiments.get(nameOrPath);
-  if (merged === undefined) return experiment;
-  const { mode, faultForMs } = merged;
-  const shows = qualifyDescription(experiment.shows, [faultForMs]);
-  const method = resizeFault(experiment, faultForMs);
-  return { ...experiment, name: nameOrPath, shows, modes: [mode], suites: [], method };
+  return await loadFile(file);
 }
 
 /** Completes the error with the experiments that a search for the unknown name finds. */

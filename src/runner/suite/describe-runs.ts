@@ -1,6 +1,5 @@
 /** What each run of a plan would do, in words, for `--dry-run`. */
 
-import { explainReads } from '../../base/compatibility/names.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { boundOf } from '../../base/text/quantity.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
@@ -175,11 +174,10 @@ function describeExpectation(
   experiment: Experiment,
 ): { name: string; line: string; isWarning: boolean } {
   const bound = boundOf({ ...others, atMost: atMost === 'predicted' ? 'the predicted outage' : atMost });
-  const hint = explainReads(measure, bound);
   const missing = findMissingClient(measure, experiment);
   const obstacle = missing === undefined ? '' : `: cannot be measured without ${missing}`;
-  const line = `${name} (${measure} ${formatBound(measure, bound)}${hint})${obstacle}`;
-  return { name, line, isWarning: hint + obstacle !== '' };
+  const line = `${name} (${measure} ${formatBound(measure, bound)})${obstacle}`;
+  return { name, line, isWarning: obstacle !== '' };
 }
 
 function describeClientSettings(

@@ -1,6 +1,5 @@
 /** The definition of `run`. Other commands are based on it, and the library takes its options. */
 
-import { renameSuite } from '../../base/compatibility/names.ts';
 import type { CommandDefinition, RequestOf } from './command.ts';
 import { list, option, text, yes } from './option.ts';
 import {
@@ -45,7 +44,7 @@ export const runCommand = {
       suite: option(
         '<name>',
         'run all experiments of a suite, such as core, essentials, extended or one of your own (see "list suites")',
-        renameSuite,
+        String,
       ),
       faultFor: option(
         '<duration>',

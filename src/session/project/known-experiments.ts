@@ -1,6 +1,5 @@
 /** The experiments that a project file can refer to. */
 
-import { findSuccessor } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';
@@ -36,7 +35,7 @@ export async function checkAcceptedNames(
   if (others.length === 0) return;
   const { builtIn, own } = await loadKnownExperiments(project);
   const names = [...general, ...[...builtIn, ...own].map(({ name }) => name)];
-  const unknown = others.find((name) => !names.includes(findSuccessor(name)));
+  const unknown = others.find((name) => !names.includes(name));
   if (unknown === undefined) return;
   throw new UsageError(
     `${project.path}: "accept" names ${unknown}, but there is no such experiment; ${suggestNames(unknown, names) || 'if it is your own, add its file to "suites"'}`,

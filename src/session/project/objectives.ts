@@ -1,6 +1,5 @@
 /** The keys `limits` and `accept` of the project file. */
 
-import { renameMeasurePart } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { parseBytes, parseRate } from '../../base/text/bytes.ts';
@@ -26,12 +25,12 @@ import type { Acceptance, Limits } from './project.ts';
 export function readLimits(field: Field): Limits {
   const limits: Record<string, number> = {};
   for (const limit of readMap(field)) {
-    const key = renameMeasurePart(limit.key);
+    const { key } = limit;
     const problem = explainUnknownMeasure(key);
     if (problem !== undefined) throw lineError(limit.line, problem);
     // An acceptance has to replace the limit of an error, however each of them spells it.
     const measure = normalizeMeasure(key);
-    limits[measure] = Math.min(readValue({ ...limit, key }, readLimit), limits[measure] ?? Infinity);
+    limits[measure] = Math.min(readValue(limit, readLimit), limits[measure] ?? Infinity);
   }
   return limits;
 }

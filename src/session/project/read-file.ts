@@ -2,13 +2,6 @@
 
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import {
-  findSuccessor,
-  laterSuites,
-  renameExperiment,
-  renameKey,
-  renameSuite,
-} from '../../base/compatibility/names.ts';
 import { nameInErrors, UsageError } from '../../base/errors.ts';
 import { docsPath } from '../../base/installation.ts';
 import { rememberSecrets } from '../../base/secrets/mask-data.ts';
@@ -19,6 +12,7 @@ import { suitePurposes } from '../../runner/experiment/suites.ts';
 import { listExperimentNames } from '../options/experiment-names.ts';
 import { duration } from '../options/values.ts';
 import { type Field, parseFields, readMap, readNames, readValue, refuse, refuseUnknown } from './field.ts';
+import { migrateProject } from './migrate.ts';
 import { readAcceptance, readLimits } from './objectives.ts';
 import { type Commands, listKeys, listSections, readOption, typedOnly } from './option-keys.ts';
 import { relocateNameOrPath } from './paths.ts';
@@ -59,8 +53,7 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
   const text = readTextFile(path, { maxMegabytes: 1 });
   const folder = dirname(path);
   const readEntry = (field: Field, section?: string): Entry => {
-    const { line } = field;
-    const key = renameKey(field.key);
+    const { key, line } = field;
     const command = commands[section ?? topLevelCommand]!;
     const named = listKeys(command).get(key);
     if (named === undefined) throw refuseKey(field, section, commands);
@@ -75,7 +68,7 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
   };
   return nameInErrors(path, () => {
     const file: ProjectFile = { path, suites: {}, limits: {}, accept: {}, entries: [] };
-    const fields = readMap(parseFields(text));
+    const fields = readMap(migrateProject(parseFields(text)));
     if (fields.length === 0)
       throw new UsageError('the file has no keys; describe your setup in it, or remove it');
     for (const field of fields) {
@@ -85,7 +78,7 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
       if (isSection) file.entries.push(...readMap(field).map((each) => readEntry(each, key)));
       else if (key === 'suites') file.suites = readEach(field, (suite) => readSuite(suite, folder));
       else if (key === 'limits') file.limits = readLimits(field);
-      else if (key === 'accept') file.accept = readEach(field, readAcceptance, renameExperiment);
+      else if (key === 'accept') file.accept = readEach(field, readAcceptance);
       else if (key === 'max-planned-outage')
         file.entries.push({
           name: 'maxPlannedOutage',
@@ -100,15 +93,14 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
   });
 }
 
-const readEach = <Value>(
-  field: Field,
-  read: (child: Field) => Value,
-  rename = (key: string) => key,
-): Record<string, Value> =>
-  Object.fromEntries(readMap(field).map((child) => [rename(child.key), read(child)]));
+const readEach = <Value>(field: Field, read: (child: Field) => Value): Record<string, Value> =>
+  Object.fromEntries(readMap(field).map((child) => [child.key, read(child)]));
+
+/** These built-in suites are newer than project files, whose own suites of the same name take precedence. */
+const laterSuites = ['core', 'extended'];
 
 function readSuite(field: Field, folder: string): string[] {
-  if (Object.hasOwn(suitePurposes, renameSuite(field.key)) && !laterSuites.includes(field.key))
+  if (Object.hasOwn(suitePurposes, field.key) && !laterSuites.includes(field.key))
     throw refuse(field, 'is a built-in suite; choose another name');
   if (!kebabCase.safeParse(field.key).success)
     throw refuse(field, 'is not a valid name for a suite; use kebab-case, such as before-merge');
@@ -117,7 +109,7 @@ function readSuite(field: Field, folder: string): string[] {
     const experiment = relocateNameOrPath(written, folder);
     if (isPath(experiment)) {
       if (!existsSync(experiment)) throw new UsageError(`there is no file ${experiment}`);
-    } else if (!builtIn.includes(findSuccessor(experiment))) throw new UnknownExperimentError(experiment);
+    } else if (!builtIn.includes(experiment)) throw new UnknownExperimentError(experiment);
     return experiment;
   });
 }

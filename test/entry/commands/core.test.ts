@@ -36,16 +36,6 @@ test('the expected latency follows the latency that is added', async () => {
   expect(text.match(/latencyMs\.during\.p50 [^)]*/)?.[0]).toBe('latencyMs.during.p50 ≥ 400 ms');
 });
 
-test.each([
-  ['three-zones', ['add-latency kraft', 'add-latency zk']],
-  ['broker-disk-full', ['fill-disk kraft', 'fill-disk zk']],
-  ['min-isr-refuses-then-heals', ['not-enough-replicas kraft', 'not-enough-replicas zk']],
-  ['zk-majority-down', ['zk-majority-down zk']],
-  ['controller-majority-down', ['controller-majority-down kraft']],
-])('the earlier name %s still runs', async (name, runs) => {
-  expect((await dryRun(name)).runs).toEqual(runs);
-});
-
 test.each(['zk', 'kraft', 'kraft-combined'])('a night in %s has the last three, too', async (mode) => {
   const { runs, text } = await dryRun(...project(['kafka: 3.9.2', `mode: ${mode}`, 'max-outage: 30s']));
   for (const name of ['drop-quorum', 'add-latency', 'not-enough-replicas'])
@@ -87,7 +77,7 @@ test.each(['--set topic:min.insync.replicas=1', '--acks 1'])(
 
 test('what was accepted for an experiment of one mode is accepted for drop-quorum', async () => {
   const accept = 'accept: { zk-majority-down: { limits: { safety.lost: 5 }, why: a test } }';
-  const since = ['--since', createFolder({}), '--accept-worse', 'zk-majority-down'];
+  const since = ['--since', createFolder({}), '--accept-worse', 'drop-quorum'];
   const { text } = await dryRun('drop-quorum', ...project(['mode: zk', accept]), ...since);
   expect(text).toContain('accepted instead: safety.lost ≤ 5');
 });

@@ -146,11 +146,6 @@ test('a claim is labelled in a search and in its details', async () => {
   expect(printed).toContain('A claim from an article, which may be refuted.');
 });
 
-test('nightly is now called extended, and is not a night', async () => {
-  await list('nightly');
-  expect(printed).toMatch(/^nightly is now called extended\..*A night runs the suite essentials/s);
-});
-
 test.each(['constructor', 'clock skew', '', '?'])('a search for "%s" finds nothing', async (query) => {
   const attempt = list(query);
   await expect(attempt).rejects.toThrow(UsageError);

@@ -90,8 +90,8 @@ test.each<[string, string[], RegExp]>([
     ['run', '--suite', 'replacements', '--fault-for', '5s'],
     /never comes back.*no experiment of the suite replacements/,
   ],
-  ['a suite without --suite', ['run', 'nightly'], /extended is a suite; use --suite extended/],
-  ['a suite without "run"', ['nightly'], /run it: npm run chaos -- run --suite extended/],
+  ['a suite without --suite', ['run', 'extended'], /extended is a suite; use --suite extended/],
+  ['a suite without "run"', ['extended'], /run it: npm run chaos -- run --suite extended/],
   [
     'an option before the command',
     ['--mode', 'kraft', 'run', 'kill-leader'],
@@ -312,9 +312,9 @@ test('the security of --broker-config decides which faults an upgrade can have',
   expect(secured).toMatchObject({ status: 0, stdout: expect.stringContaining('with cluster:security=SSL') });
 });
 
-test('nightly skips its service experiment for an application that is no service', async () => {
+test('extended skips its service experiment for an application that is no service', async () => {
   const app = ['--service-command', 'node shop.js', '--service-health', 'http://127.0.0.1:3000/health'];
-  const { status, stderr } = await execute(['run', '--suite', 'nightly', ...app, '--dry-run']);
+  const { status, stderr } = await execute(['run', '--suite', 'extended', ...app, '--dry-run']);
   expect(status).toBe(0);
   expect(stderr).toMatch(
     /skipped .*kafkajs-service-dies-before-commit.*because experiments that check the records/,

@@ -38,7 +38,7 @@ async function dryRun(line: string): Promise<string> {
 }
 
 test.each([
-  ['options', '--app ./billing --input orders --output invoices'],
+  ['options', '--service-command ./billing --input orders --output invoices'],
   ['a project file', `--config ${config}`],
   ['a project with TLS', `--config ${config} --security SSL`],
 ])('D2: explore tests the service of %s', async (_, options) => {

@@ -29,7 +29,6 @@ import { expectExit, listResources } from './stand-ins/situation.ts';
 import { logIn } from './stand-ins/user.ts';
 
 const official = `apache/kafka:${version}`;
-const earlierName = 'kafka-chaos/toxiproxy:2.5.0';
 const setup = `setup --kafka ${version}`;
 const storeLogin = (password: string): DockerConfig => ({
   auths: { [registry]: { auth: btoa(`${account.username}:${password}`) } },
@@ -107,24 +106,18 @@ test('missing helper programs are compiled in the Go image of the mirror, with G
   const [go, kafka] = [`${prefix}/library/${goImage}`, `${prefix}/${official}`];
   expect(await listImages()).toEqual([kafka, go]);
 
-  await pushOutline(earlierName, '/toxiproxy');
+  await pushOutline(toxiproxyReference, '/toxiproxy');
   const output = await expectExit(createUser(loggedIn, { GOPROXY }).start(setup));
-  await push(engine, earlierName, earlierName);
+  await push(engine, toxiproxyReference, toxiproxyReference);
   expect(output).toContain('another version of kafka-chaos built it');
   expect(output).not.toMatch(/pulling \S+golang/);
-  expect(await listImages()).toEqual([
-    kafka,
-    `${prefix}/${earlierName}`,
-    go,
-    toxiproxyReference,
-    earlierName,
-  ]);
+  expect(await listImages()).toEqual([kafka, `${prefix}/${toxiproxyReference}`, go, toxiproxyReference]);
 });
 
-test('missing helper programs come from the mirror, also under the earlier name of their image', async () => {
+test('missing helper programs come from the mirror', async () => {
   using _ = hideCompiledPrograms();
   expect(await expectExit(createUser().start(setup))).not.toContain('compiling');
-  for (const name of [toxiproxyReference, earlierName]) await engine.docker.getImage(name).remove();
+  await engine.docker.getImage(toxiproxyReference).remove();
   expect(await expectExit(createUser({}).start(setup))).not.toContain('pulling');
 });
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { renameKey } from '../../../src/base/compatibility/names.ts';
+import { renameOption } from '../../../src/base/compatibility/names.ts';
 import { commands } from '../../../src/entry/extensions.ts';
 import type { Option } from '../../../src/session/options/option.ts';
 import type { acceptanceKeys } from '../../../src/session/project/objectives.ts';
@@ -30,7 +30,7 @@ function describeOptions(command: string): Record<string, z.ZodType> {
       return [key, shared.get(option)!];
     }),
   );
-  const earlier = ['app', 'app-health', 'pipeline'].filter((key) => renameKey(key) in present);
+  const earlier = ['app', 'app-health', 'pipeline'].filter((key) => renameOption(key) in present);
   return { ...present, ...Object.fromEntries(earlier.map((key) => [key, earlierKey])) };
 }
 

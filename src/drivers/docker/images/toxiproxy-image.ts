@@ -29,9 +29,6 @@ import { readImageSources, tryInTurn } from './source.ts';
 /** Users' scripts name it, so the tag has only the major version of Toxiproxy. */
 export const toxiproxyReference = 'kafka-chaos/toxiproxy:2';
 
-/** The earlier name, for the scripts and Compose files that still use it. */
-const aliasReference = 'kafka-chaos/toxiproxy:2.5.0';
-
 const compiling = 'compiling the helper programs';
 
 function defineToxiproxyImage(): ImageDefinition {
@@ -65,7 +62,6 @@ export async function findToxiproxyImage(docker: Docker, { say }: { say: Say }):
     } else {
       await nameImage(docker, copy, reference);
     }
-    await nameImage(docker, (await docker.getImage(reference).inspect()).Id, aliasReference);
   });
   return reference;
 }
@@ -102,8 +98,8 @@ async function findCopy(
 ): Promise<string | undefined> {
   const { hash } = defineToxiproxyImage();
   const architecture = await readArchitecture(docker);
-  const inMirror = [toxiproxyReference, aliasReference].flatMap(listMirrorNames);
-  for (const reference of [aliasReference, ...inMirror]) {
+  const inMirror = listMirrorNames(toxiproxyReference);
+  for (const reference of inMirror) {
     const copy = await findBuiltImage(docker, { reference, hash });
     if (copy?.Architecture === architecture) return copy.Id;
   }

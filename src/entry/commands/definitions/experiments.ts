@@ -1,6 +1,5 @@
 /** Commands that run experiments. */
 
-import { renameSuite } from '../../../base/compatibility/names.ts';
 import { docsPath } from '../../../base/installation.ts';
 import { defaultKafkaVersion } from '../../../model/cluster/mode.ts';
 import { suites } from '../../../runner/experiment/suites.ts';
@@ -230,7 +229,7 @@ export const experimentCommands = {
     },
     options: {
       suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, (name, flag) =>
-        oneOf(suites)(renameSuite(name), flag),
+        oneOf(suites)(name, flag),
       ),
       ...bothModes,
       ...testCluster,

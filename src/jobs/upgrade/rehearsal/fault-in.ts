@@ -1,6 +1,5 @@
 /** The option `--fault-in`, which injects a fault during a phase: `dual-write=kill:active-controller:20s`. */
 
-import { renameService } from '../../../base/compatibility/service.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { docsPath } from '../../../base/installation.ts';
 import { programName } from '../../../base/program-name.ts';
@@ -33,7 +32,7 @@ export function readFaultIn<Phase extends string>(
       `--fault-in ${text}: there is no phase "${phaseText}"; the phases are ${phases.join(', ')}`,
     );
   }
-  const target = renameService(parseTarget(targetText), 'target');
+  const target = parseTarget(targetText);
   const inject = stepSchema.safeParse({ do: 'inject', fault, target });
   if (!inject.success) {
     throw new UsageError(`--fault-in ${text}: ${explain(fault, targetText, inject.error.issues)}`);

@@ -1,6 +1,5 @@
 /** Makes the experiment for a migration from ZooKeeper to KRaft, with rollbacks and failures on request. */
 
-import { renameFields } from '../../../base/compatibility/names.ts';
 import { UsageError } from '../../../base/errors.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import {
@@ -91,7 +90,7 @@ export function migration(input: MigrationInput): ExperimentInput {
     maxOutageMs,
     crashes,
     ...about
-  } = renameFields(input);
+  } = input;
   const method = createMethod(planMigration({ rollbackAfter, via, thenUpgradeTo }), {
     first: { meanwhile: meanwhileFirst },
     meanwhile,

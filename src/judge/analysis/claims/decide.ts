@@ -1,6 +1,6 @@
 /** Decides claims by the results of runs. Only conclusive runs count. */
 
-import { findSuccessor } from '../../../base/compatibility/names.ts';
+import { mergeExperiment } from '../../../base/compatibility/names.ts';
 import type { Mode } from '../../../model/cluster/mode.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { Result } from '../../formats/suite-json.ts';
@@ -100,7 +100,7 @@ function findEvidence(evidence: ClaimEvidence, results: readonly Result[]) {
   const settings = (evidence.at?.set ?? []).join(' ');
   const matching = filterConclusive(results).filter(
     ({ experiment, mode, set = [] }) =>
-      findSuccessor(experiment) === evidence.experiment &&
+      mergeExperiment(experiment) === evidence.experiment &&
       set.join(' ') === settings &&
       countsMode(evidence, mode),
   );

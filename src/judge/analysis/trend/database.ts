@@ -1,4 +1,5 @@
 /** The DuckDB database of `trend`. docs/reference/comparisons.md describes its tables. */
+
 import { existsSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { DuckDBConnection } from '@duckdb/node-api';
@@ -6,11 +7,12 @@ import {
   renameExperiment,
   renameField,
   renameGroupMeasure,
+  renameLabel,
   renameMeasure,
   renameMeasurePart,
   renameOutcome,
+  renameService,
 } from '../../../base/compatibility/names.ts';
-import { renameService } from '../../../base/compatibility/service.ts';
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
 import { findOptionalPackage } from '../../../base/optional-package.ts';
 import { describeInstallCommand } from '../../../base/program-name.ts';
@@ -170,6 +172,7 @@ const migrations: readonly (string | ((db: DuckDBConnection) => Promise<void>))[
   CREATE TABLE suites (digest VARCHAR PRIMARY KEY);
   `,
   renameServiceValues,
+  renameExperimentsAndLabels,
 ];
 
 /** Views contain no data, so they are created again after a migration. */
@@ -216,6 +219,11 @@ async function renameServiceValues(db: DuckDBConnection): Promise<void> {
   await renameValues(db, 'identities', 'identity', (text) => JSON.stringify(renameService(JSON.parse(text))));
 }
 
+async function renameExperimentsAndLabels(db: DuckDBConnection): Promise<void> {
+  await renameValues(db, 'runs', 'experiment', renameExperiment);
+  await renameValues(db, 'labels', 'label', renameLabel);
+}
+
 async function renameValues(
   db: DuckDBConnection,
   table: string,
@@ -247,8 +255,6 @@ export async function prepareSchema(db: DuckDBConnection, file: string): Promise
     );
   }
   if (current < migrations.length) await migrate(db, current);
-  // An experiment can get a new name without a new schema.
-  await renameValues(db, 'runs', 'experiment', renameExperiment);
 }
 
 async function migrate(db: DuckDBConnection, current: number): Promise<void> {

@@ -1,7 +1,6 @@
 /** One measure over many nights. */
 
 import type { DuckDBConnection } from '@duckdb/node-api';
-import { renameLabel, renameMeasure } from '../../../base/compatibility/names.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { maskData } from '../../../base/secrets/mask-data.ts';
 import { placeholder } from '../../../base/secrets/names.ts';
@@ -62,8 +61,7 @@ export interface Series
 }
 
 /** @throws UsageError for an unknown measure */
-export function readMeasure(text: string): Measure {
-  const measure = renameMeasure(text);
+export function readMeasure(measure: string): Measure {
   const unknown = explainUnknownMeasure(measure);
   if (unknown !== undefined) throw new UsageError(`--measure: ${unknown}`);
   return measure as Measure;
@@ -118,8 +116,7 @@ export async function readPoints(
 /** Only the metrics of runs have a label. */
 export async function readLabel(db: DuckDBConnection, measure: Measure): Promise<string | undefined> {
   const rows = await db.runAndReadAll('SELECT label FROM labels WHERE measure = $measure', { measure });
-  const label = rows.getRowsJS()[0]?.[0] as string | undefined;
-  return label && renameLabel(label);
+  return rows.getRowsJS()[0]?.[0] as string | undefined;
 }
 
 function splitSettings(text: string): string[] {

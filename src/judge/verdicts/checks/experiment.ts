@@ -1,6 +1,5 @@
 /** The statements about the run of an experiment: nothing disturbed it, and it met each expectation. */
 
-import { explainReads, explainWrites } from '../../../base/compatibility/names.ts';
 import { pluralize } from '../../../base/text/words.ts';
 import { merge, toSpan } from '../../../model/history/measures/time.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
@@ -87,7 +86,7 @@ export function describeExpectation(
   { name, measure, bound, measured }: JudgedExpectation,
   { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
 ): string {
-  const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}${explainReads(measure, bound)}${explainWrites(measure, bound)}`;
+  const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}`;
   if (measured === null) return `${name}: not measured, ${expected}`;
   const { part, field: error } = splitMeasure(measure);
   if (part !== 'errors') {

@@ -50,7 +50,7 @@ test('rolls back all changes after an error', async () => {
 test('creates the tables in an empty database', async () => {
   await withDatabase(file, async () => {});
   await prepared();
-  expect(await ask(file, 'SELECT schema FROM kafka_chaos')).toEqual([[5]]);
+  expect(await ask(file, 'SELECT schema FROM kafka_chaos')).toEqual([[6]]);
 });
 
 describe('with two programs at once', () => {
