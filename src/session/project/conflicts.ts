@@ -1,6 +1,6 @@
 /** Which values of the project file give way, because they contradict what the user asked for. */
 import { chooseKafkaVersion, explainUnsupported, type Mode } from '../../model/cluster/mode.ts';
-import { isVersion } from '../options/bisect-candidates.ts';
+import { isVersion } from '../../jobs/bisect/candidates.ts';
 import {
   bothModes,
   type ClusterFlags,

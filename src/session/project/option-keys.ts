@@ -1,6 +1,6 @@
 /** Options as keys of the project file. */
 import { parseSettings } from '../../model/cluster/settings.ts';
-import { isVersion } from '../options/bisect-candidates.ts';
+import { isVersion } from '../../jobs/bisect/candidates.ts';
 import { listOptions, nameOnCommandLine, type Option, type OptionGroups } from '../options/option.ts';
 import type { CommandUse } from '../options/setup-use.ts';
 import { type Field, readItems, readNames, readSwitch, readValue } from './field.ts';

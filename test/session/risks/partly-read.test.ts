@@ -1,6 +1,6 @@
 /** A file that was only partly read gets no ✓, and every command names the part that it did not read. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { readProjectSetup } from '../../../src/entry/commands/init-refresh.ts';
+import { readProjectSetup } from '../../../src/jobs/init/refresh.ts';
 import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
 import { summarizeGaps } from '../../../src/reports/gap-summary.ts';
 import { answerRisks } from '../../../src/reports/risks.ts';

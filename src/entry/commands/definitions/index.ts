@@ -4,7 +4,7 @@ import { watchCommands } from '../../../jobs/watch/index.ts';
 import { clusterCommands } from '../../../session/options/cluster-commands.ts';
 import type { CommandOf, RequestOf } from '../../../session/options/command.ts';
 import { experimentCommands } from './experiments.ts';
-import { initCommands } from './init.ts';
+import { initCommands } from '../../../jobs/init/definition.ts';
 import { resultCommands } from './results.ts';
 
 export const ownCommands = {

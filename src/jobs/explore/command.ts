@@ -5,12 +5,12 @@ import { exitStatus } from '../../base/errors.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 import { hasRecords } from '../../features/service/options/team-service.ts';
-import { createExperiment } from '../../jobs/explore/create-experiment.ts';
-import { listChoices } from '../../jobs/explore/menu.ts';
-import { continueSearch, makeUpFirst } from '../../jobs/explore/search.ts';
-import { createSearch, hasResult, hasSearch, readSearch } from '../../jobs/explore/search-file.ts';
-import { listServiceChoices } from '../../jobs/explore/service-menu.ts';
-import { summarizeSearch } from '../../jobs/explore/summary.ts';
+import { createExperiment } from './create-experiment.ts';
+import { listChoices } from './menu.ts';
+import { continueSearch, makeUpFirst } from './search.ts';
+import { createSearch, hasResult, hasSearch, readSearch } from './search-file.ts';
+import { listServiceChoices } from './service-menu.ts';
+import { summarizeSearch } from './summary.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import { explainUnfit } from '../../runner/experiment/fits.ts';
@@ -24,10 +24,10 @@ import { describeSession, openSession } from '../../session/session.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
 import { planForEngine } from '../../session/try-engine.ts';
-import { getUse } from '../extensions.ts';
-import type { Command } from './definitions/index.ts';
-import { describeOptions, fitToStoredSearch } from './explore-options.ts';
-import { clusterForMs, createSeeker } from './explore-runs.ts';
+import { getUse } from '../../entry/extensions.ts';
+import type { Command } from '../../entry/commands/definitions/index.ts';
+import { describeOptions, fitToStoredSearch } from '../../entry/commands/explore-options.ts';
+import { clusterForMs, createSeeker } from './runs.ts';
 
 /** @returns the exit status: failed if a guarantee was broken */
 export const explore: Command<'explore'> = async (given, { say, handleSignals, project }) => {

@@ -9,7 +9,7 @@ import {
   compareMeasure,
   bisect as findFirstBad,
   mostRuns,
-} from '../../judge/analysis/bisect.ts';
+} from './search.ts';
 import { defaultThreshold } from '../../judge/analysis/compare/compare.ts';
 import { readMeasure } from '../../judge/analysis/trend/series.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
@@ -32,7 +32,7 @@ import {
   listConfigurations,
   listReleases,
   readEnd,
-} from '../../session/options/bisect-candidates.ts';
+} from './candidates.ts';
 import { readClusterFlags, requireOneMode } from '../../session/options/cluster.ts';
 import { chooseSeed } from '../../session/options/values.ts';
 import { findCompletedRuns, readEarlierResults } from '../../session/resume.ts';
@@ -40,8 +40,8 @@ import { describeSession, openSession, type Session } from '../../session/sessio
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { addSetup } from '../../session/test-cluster.ts';
-import { getUse } from '../extensions.ts';
-import type { Command, Request } from './definitions/index.ts';
+import { getUse } from '../../entry/extensions.ts';
+import type { Command, Request } from '../../entry/commands/definitions/index.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */
 export const bisect: Command<'bisect'> = async (

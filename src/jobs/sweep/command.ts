@@ -8,9 +8,9 @@ import { programName } from '../../base/program-name.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { placeholder } from '../../base/secrets/names.ts';
 import { joinWithAnd, pluralize, wrapParagraph } from '../../base/text/words.ts';
-import { type Axis, type Combination, grid, gridSize, readAxes, sample } from '../../jobs/sweep/grid.ts';
-import { findSkipReason, planSweep, refuseUnprovenSettings } from '../../jobs/sweep/plan-sweep.ts';
-import { loadStudy, type Study, studySchema } from '../../jobs/sweep/study.ts';
+import { type Axis, type Combination, grid, gridSize, readAxes, sample } from './grid.ts';
+import { findSkipReason, planSweep, refuseUnprovenSettings } from './plan-sweep.ts';
+import { loadStudy, type Study, studySchema } from './study.ts';
 import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
 import { readMeasure } from '../../judge/analysis/trend/series.ts';
 import type { Result, Results, Sweep } from '../../judge/formats/suite-json.ts';
@@ -32,8 +32,8 @@ import { describeSession, openSession } from '../../session/session.ts';
 import { chooseModes, isOfOtherMode } from '../../session/team-cluster.ts';
 import { resolveSetup, type TeamSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
-import { getUse } from '../extensions.ts';
-import type { Command, Request } from './definitions/index.ts';
+import { getUse } from '../../entry/extensions.ts';
+import type { Command, Request } from '../../entry/commands/definitions/index.ts';
 
 /** Without `--points`, a larger grid is sampled. */
 const maxPoints = 32;

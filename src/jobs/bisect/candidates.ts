@@ -14,7 +14,7 @@ import {
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { findUnusedDefaults } from '../../runner/experiment/topic.ts';
-import { nameFileInErrors, readTextFile } from './arguments.ts';
+import { nameFileInErrors, readTextFile } from '../../session/options/arguments.ts';
 
 /** A version, or the good configuration with some settings of the bad one. */
 export interface Candidate {

@@ -1,10 +1,10 @@
 /** The command that starts a project. */
 
-import { clusterCommands } from '../../../session/options/cluster-commands.ts';
-import type { CommandDefinition } from '../../../session/options/command.ts';
-import { option, text, yes } from '../../../session/options/option.ts';
-import { clusterSetup } from '../../../session/options/shared-options.ts';
-import { oneOf } from '../../../session/options/values.ts';
+import { clusterCommands } from '../../session/options/cluster-commands.ts';
+import type { CommandDefinition } from '../../session/options/command.ts';
+import { option, text, yes } from '../../session/options/option.ts';
+import { clusterSetup } from '../../session/options/shared-options.ts';
+import { oneOf } from '../../session/options/values.ts';
 
 const { attach } = clusterCommands;
 const { namespace, context, kafkaUser } = attach.options;

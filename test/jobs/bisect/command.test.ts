@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { bisect } from '../../../src/entry/commands/bisect.ts';
+import { bisect } from '../../../src/jobs/bisect/command.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
-import { terminalOf } from './quiet-terminal.ts';
+import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
 
 /** A bisection whose two ends are measured: with a session timeout of 4 s, and with one of 9 s. */
 function storeEnds(): string {

@@ -5,11 +5,11 @@ import {
   type Difference,
   firstRuns,
   mostRuns,
-} from '../../../src/judge/analysis/bisect.ts';
+} from '../../../src/jobs/bisect/search.ts';
 import { defaultThreshold } from '../../../src/judge/analysis/compare/compare.ts';
 import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { createRandom } from '../../../src/runner/random.ts';
-import { literalResult, literalResults, literalRun } from '../literal-results.ts';
+import { literalResult, literalResults, literalRun } from '../../judge/literal-results.ts';
 
 /**
  * Points with an outage of so many seconds each. `isClear` says from how many runs on a difference can be

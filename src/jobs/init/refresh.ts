@@ -6,13 +6,13 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { wrapListItem } from '../../base/text/words.ts';
-import type { Reading } from '../../jobs/init/changes.ts';
-import { listChanges } from '../../jobs/init/changes.ts';
-import { copiedPaths, copiesFolder, copyCluster } from '../../jobs/init/copy-cluster.ts';
-import { draftOrigin } from '../../jobs/init/origin-file.ts';
-import { projectPath } from '../../jobs/init/project-file.ts';
-import { readCluster } from '../../jobs/init/read-cluster.ts';
-import { replaceCopies } from '../../jobs/init/replace-copies.ts';
+import type { Reading } from './changes.ts';
+import { listChanges } from './changes.ts';
+import { copiedPaths, copiesFolder, copyCluster } from './copy-cluster.ts';
+import { draftOrigin } from './origin-file.ts';
+import { projectPath } from './project-file.ts';
+import { readCluster } from './read-cluster.ts';
+import { replaceCopies } from './replace-copies.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { originName, readOrigin } from '../../kafka/setup/origin.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
@@ -26,7 +26,7 @@ import { findOutageRisks } from '../../session/risks/outage-risks.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
-import type { Request } from './definitions/index.ts';
+import type { Request } from '../../entry/commands/definitions/index.ts';
 
 /** Reads the project in this folder as `run` does. */
 export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
