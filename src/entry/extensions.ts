@@ -1,8 +1,13 @@
 /** The one list of features and jobs. */
+
 import { alerts } from '../features/alerts/index.ts';
 import { load } from '../features/load/index.ts';
 import { mirror } from '../features/mirror/index.ts';
 import { service } from '../features/service/index.ts';
+import { bisect } from '../jobs/bisect/index.ts';
+import { explore } from '../jobs/explore/index.ts';
+import { init } from '../jobs/init/index.ts';
+import { sweep } from '../jobs/sweep/index.ts';
 import type { AddedCommand, Extension } from '../session/extension.ts';
 import { type CommandDefinition, installedCommands } from '../session/options/command.ts';
 import type { CommandUse } from '../session/options/setup-use.ts';
@@ -15,6 +20,11 @@ export const extensions: readonly Extension[] = [
   load,
   mirror,
   alerts,
+  // Jobs
+  init,
+  sweep,
+  explore,
+  bisect,
 ];
 
 /** Enough to read, judge and show results. */

@@ -1,8 +1,11 @@
 /** A feature or a job: one folder, and one line in entry/extensions.ts. */
+
 import type { ResultsExtension } from '../judge/extensions/installed.ts';
+import type { Row } from '../reports/rows.ts';
 import type { SessionExtension } from './installed.ts';
 import type { CommandDefinition, Terminal } from './options/command.ts';
 import type { OptionGroups } from './options/option.ts';
+import type { Project } from './project/project.ts';
 
 /** The `index.ts` of its folder. `--help` reads it, so it imports only options, and loads the rest. */
 export interface Extension {
@@ -10,6 +13,8 @@ export interface Extension {
   commands?: Readonly<Record<string, AddedCommand>>;
   /** The options that it adds to other commands, by the name of the command. */
   options?: Readonly<Record<string, OptionGroups>>;
+  /** What `list` shows besides experiments, faults and steps, by the name of the list. */
+  lists?: Readonly<Record<string, () => Promise<List>>>;
   /** What needs no cluster: numbers, checks, causes and pages. */
   loadResults?(): Promise<{ results: ResultsExtension }>;
   /** What plans and executes runs: faults, steps and participants. */
@@ -20,4 +25,21 @@ export interface AddedCommand {
   definition: CommandDefinition;
   /** Its file exports a function with the name of the command, which returns the exit status. */
   load(): Promise<Record<string, (request: never, terminal: Terminal) => Promise<number>>>;
+}
+
+export interface List {
+  entries(project?: Project): Promise<Entry[]> | Entry[];
+  /** Says what an entry is, among the hits of a search. Without it, the list is not searched. */
+  hit?: { label: string; weight: number; isLast?: true };
+  /** Whether `list NAME WORDS` searches only this list. A name such as "clients" may also begin a failure. */
+  isSearchedAlone?: true;
+}
+
+export interface Entry {
+  name: string;
+  summary: string;
+  /** Entries of the same group are listed together. */
+  group?: string | undefined;
+  /** What `list NAME` shows below the summary. */
+  details?(): Row[];
 }

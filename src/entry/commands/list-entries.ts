@@ -1,16 +1,7 @@
 /** What `list` lists, and how it lays out several entries. */
 
-import type { Row } from '../../reports/rows.ts';
+import type { Entry } from '../../session/extension.ts';
 import { formatTerm, getTextWidth } from '../../session/layout.ts';
-
-export interface Entry {
-  name: string;
-  summary: string;
-  /** Entries of the same group are listed together. */
-  group?: string | undefined;
-  /** What `list NAME` shows below the summary. */
-  details?(): Row[];
-}
 
 const firstGroups = ['core', 'essentials'];
 const rankGroup = (group: string): number => [...firstGroups, group].indexOf(group);

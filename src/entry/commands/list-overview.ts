@@ -4,8 +4,9 @@ import { programName } from '../../base/program-name.ts';
 import { wrapText } from '../../base/text/words.ts';
 import { findShownCounterparts, isOfNight } from '../../runner/experiment/counterparts.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
+import type { Entry } from '../../session/extension.ts';
 import { getTextWidth, wrapForTerminal } from '../../session/layout.ts';
-import { type Entry, formatEntries, listGroups } from './list-entries.ts';
+import { formatEntries, listGroups } from './list-entries.ts';
 
 /** @param entries of the same experiments, with their groups */
 export function formatOverview(experiments: readonly Experiment[], entries: readonly Entry[]): string {

@@ -6,47 +6,28 @@ import { wrapText } from '../../base/text/words.ts';
 import { type Counterparts, findCounterparts, isOfNight } from '../../runner/experiment/counterparts.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { searchExperiments } from '../../runner/experiment/search.ts';
+import type { Entry, List } from '../../session/extension.ts';
 import { getTextWidth, wrapForTerminal } from '../../session/layout.ts';
-import type { Entry } from './list-entries.ts';
 
 /** They fit on one screen. */
 const maxHits = 8;
 
-/** By the name of a list: the label of its entries, which `run` does not take, and their weight. */
-const kinds: Record<string, [label: string, weight: number]> = {
-  suites: ['suite, for "run --suite"', 0.6],
-  faults: ['fault, for "inject" and your own experiments', 0.5],
-  studies: ['study, for "sweep --study"', 0.5],
-  claims: ['claim from an article, which may be refuted', 0.2],
-  clients: ['client library, for --client', 0.5],
-  services: ['built-in service, for --built-in-service', 0.3],
-  steps: ['step, for your own experiments', 0.2],
-  modes: ['mode, for --mode', 0.3],
-  groups: ['group of experiments, for "list"', 0.4],
-  lists: ['list, for "list"', 0.4],
-};
+/** An entry that is no experiment. */
+export type Item = Entry & NonNullable<List['hit']>;
 
-/**
- * @param others the entries that are no experiments, by the name of their list
- * @throws UsageError if nothing matches
- */
+/** @throws UsageError if nothing matches */
 export function formatSearch(
   query: string,
   experiments: readonly Experiment[],
-  others: Readonly<Record<string, readonly Entry[]>>,
+  items: readonly Item[],
 ): string {
-  const items = Object.entries(kinds).flatMap(([list, [label, weight]]) =>
-    (others[list] ?? []).map(({ name, summary }) => ({ name, summary, list, label, weight })),
-  );
   const counterparts = findCounterparts(experiments);
   const hits = searchExperiments(experiments, query, items)
     .slice(0, maxHits)
     .map((hit) =>
-      'list' in hit
-        ? hit
-        : { name: hit.name, summary: hit.shows, list: 'experiments', label: label(hit, counterparts) },
+      'label' in hit ? hit : { name: hit.name, summary: hit.shows, label: label(hit, counterparts) },
     )
-    .sort((a, b) => Number(a.list === 'claims') - Number(b.list === 'claims'));
+    .sort((a, b) => Number('isLast' in a) - Number('isLast' in b));
   if (hits.length === 0) {
     throw new UsageError(
       `there is no "${query}" to list; try other words, or "${programName} list experiments"`,

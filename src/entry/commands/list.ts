@@ -12,7 +12,6 @@ import { readClusterFile } from '../../drivers/attached/cluster-file.ts';
 import { faults } from '../../faults/index.ts';
 import { listPossibleFaults } from '../../faults/possible.ts';
 import { builtInServices } from '../../features/service/run/built-in/index.ts';
-import { loadStudies } from '../../jobs/sweep/study.ts';
 import { claims } from '../../judge/analysis/claims/claims.ts';
 import { libraries } from '../../kafka/clients/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
@@ -21,9 +20,10 @@ import { formatRows, labelRows, type Row } from '../../reports/rows.ts';
 import { loadAbout, loadAllExperiments } from '../../runner/experiment/load.ts';
 import { suitePurposes, suites } from '../../runner/experiment/suites.ts';
 import { allSteps, listFaults, stepKinds } from '../../runner/method.ts';
+import type { Entry, List } from '../../session/extension.ts';
 import { getTextWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { Project } from '../../session/project/project.ts';
-import { listStoredStudies } from '../../session/stored-studies.ts';
+import { extensions } from '../extensions.ts';
 import type { Command } from './definitions/index.ts';
 import {
   detailExperiment,
@@ -33,8 +33,9 @@ import {
   findExample,
   toStep,
 } from './list-details.ts';
-import { type Entry, formatEntries, listGroups } from './list-entries.ts';
+import { formatEntries, listGroups } from './list-entries.ts';
 import { formatOverview } from './list-overview.ts';
+import type { Item } from './list-search.ts';
 import { listTargets, targetsNote } from './list-targets.ts';
 
 const modeSummaries: Record<Mode, string> = {
@@ -44,122 +45,135 @@ const modeSummaries: Record<Mode, string> = {
   'zk-to-kraft': 'a ZooKeeper cluster that migrates to KRaft',
 };
 
-const lists: Record<string, (project?: Project) => Promise<Entry[]>> = {
-  experiments: async () => {
-    const about = await loadAbout();
-    const experiments = await loadAllExperiments();
-    return experiments.map((experiment) => ({
-      name: experiment.name,
-      summary: experiment.shows,
-      group: about.get(experiment.name)?.subject,
-      details: () => detailExperiment(experiment, experiments),
-    }));
+const lists: Record<string, List> = {
+  experiments: {
+    entries: async () => {
+      const about = await loadAbout();
+      const experiments = await loadAllExperiments();
+      return experiments.map((experiment) => ({
+        name: experiment.name,
+        summary: experiment.shows,
+        group: about.get(experiment.name)?.subject,
+        details: () => detailExperiment(experiment, experiments),
+      }));
+    },
   },
-  suites: async (project) => {
-    const experiments = await loadAllExperiments();
-    const builtIn = suites.map((name) => ({
-      name,
-      purpose: suitePurposes[name],
-      members: experiments.filter((each) => each.suites.includes(name)).map((each) => each.name),
-    }));
-    const own = Object.entries(project?.suites ?? {}).map(([name, members]) => ({
-      name,
-      purpose: `Your own suite, from ${project?.path}.`,
-      members,
-    }));
-    const unshadowed = builtIn.filter(({ name }) => own.every((each) => each.name !== name));
-    return [...own, ...unshadowed].map(({ name, purpose, members }) => {
-      return {
+  suites: {
+    hit: { label: 'suite, for "run --suite"', weight: 0.6 },
+    isSearchedAlone: true,
+    entries: async (project) => {
+      const experiments = await loadAllExperiments();
+      const builtIn = suites.map((name) => ({
         name,
-        summary: `${pluralize(members.length, 'experiment')}. ${purpose}`,
+        purpose: suitePurposes[name],
+        members: experiments.filter((each) => each.suites.includes(name)).map((each) => each.name),
+      }));
+      const own = Object.entries(project?.suites ?? {}).map(([name, members]) => ({
+        name,
+        purpose: `Your own suite, from ${project?.path}.`,
+        members,
+      }));
+      const unshadowed = builtIn.filter(({ name }) => own.every((each) => each.name !== name));
+      return [...own, ...unshadowed].map(({ name, purpose, members }) => {
+        return {
+          name,
+          summary: `${pluralize(members.length, 'experiment')}. ${purpose}`,
+          details: () => [
+            ...labelRows(
+              'Night',
+              name === 'extended' ? 'A night runs the suite essentials, not this one.' : [],
+            ),
+            ['Experiments', members.join(', ')],
+            ['Run it', `${programName} run --suite ${name}`],
+          ],
+        };
+      });
+    },
+  },
+  steps: {
+    hit: { label: 'step, for your own experiments', weight: 0.2 },
+    entries: async () => {
+      const uses = (await loadAllExperiments()).flatMap(({ method }) => allSteps(method));
+      return stepKinds.map(({ kind, summary, schema }) => ({
+        name: kind,
+        summary,
         details: () => [
-          ...labelRows(
-            'Night',
-            name === 'extended' ? 'A night runs the suite essentials, not this one.' : [],
-          ),
-          ['Experiments', members.join(', ')],
-          ['Run it', `${programName} run --suite ${name}`],
+          ...detailParameters(schema as z.ZodObject).filter(([name]) => name !== 'do'),
+          ...findExample(uses.filter((step) => step.do === kind)),
         ],
-      };
-    });
+      }));
+    },
   },
-  studies: async () =>
-    (await loadStudies()).map(({ name, shows, mode, set, speed, steadiness }) => ({
-      name,
-      summary: shows,
-      details: () => [
-        ['Mode', mode],
-        ...set.map((values): Row => ['Settings', values]),
-        ['Outage in', speed.join(', ')],
-        ['False failovers in', steadiness.join(', ') || '–'],
-        ['Run it', `${programName} sweep --study ${name}`],
-        ...labelRows(
-          'Stored results',
-          listStoredStudies().includes(name) ? `${programName} recommend ${name}` : [],
-        ),
-      ],
-    })),
-  steps: async () => {
-    const uses = (await loadAllExperiments()).flatMap(({ method }) => allSteps(method));
-    return stepKinds.map(({ kind, summary, schema }) => ({
-      name: kind,
-      summary,
-      details: () => [
-        ...detailParameters(schema as z.ZodObject).filter(([name]) => name !== 'do'),
-        ...findExample(uses.filter((step) => step.do === kind)),
-      ],
-    }));
-  },
-  faults: async () => {
-    const experiments = await loadAllExperiments();
-    const uses = experiments.flatMap(({ method }) => listFaults(method));
-    return faults.map(({ kind, summary, target, parameters }) => ({
-      name: kind,
-      summary,
-      details: () => [
-        ['Target', target],
-        ...detailParameters(parameters),
-        ...findExample(uses.filter(({ fault }) => fault === kind).map(toStep)),
-        ...detailUsers(kind, experiments),
-      ],
-    }));
-  },
-  targets: async () => listTargets(),
-  modes: async () => modes.map((mode) => ({ name: mode, summary: modeSummaries[mode] })),
-  clients: async () =>
-    libraries.map(({ name, summary, settings, since, write, read }) => ({
-      name,
-      summary,
-      details: () => [
-        ['Writes', write === undefined ? 'no' : 'yes'],
-        ['Reads', read === undefined ? 'no' : 'yes'],
-        ...(since === undefined ? [] : [['Needs', `Kafka ${since} or newer`] satisfies Row]),
-        ...detailSettings('Producer', settings.producer),
-        ...detailSettings('Consumer', settings.consumer),
-        ['Run it', `${programName} run kill-leader --client ${name}`],
-      ],
-    })),
-  services: async () =>
-    builtInServices.map(({ name, summary, promises }) => ({
-      name,
-      summary,
-      details: () => [
-        ['Guarantee', promises],
-        ['Run it', `${programName} run --suite service-guarantees --built-in-service ${name}`],
-      ],
-    })),
-  claims: async () =>
-    claims.map(({ id, says }) => ({
-      name: id,
-      summary: says,
-      details: () => [
-        [
-          'Kind',
-          `A claim from an article, which may be refuted. "${programName} claims" shows the verdicts.`,
+  faults: {
+    hit: { label: 'fault, for "inject" and your own experiments', weight: 0.5 },
+    isSearchedAlone: true,
+    entries: async () => {
+      const experiments = await loadAllExperiments();
+      const uses = experiments.flatMap(({ method }) => listFaults(method));
+      return faults.map(({ kind, summary, target, parameters }) => ({
+        name: kind,
+        summary,
+        details: () => [
+          ['Target', target],
+          ...detailParameters(parameters),
+          ...findExample(uses.filter(({ fault }) => fault === kind).map(toStep)),
+          ...detailUsers(kind, experiments),
         ],
-      ],
-    })),
+      }));
+    },
+  },
+  targets: { entries: async () => listTargets() },
+  modes: {
+    hit: { label: 'mode, for --mode', weight: 0.3 },
+    entries: async () => modes.map((mode) => ({ name: mode, summary: modeSummaries[mode] })),
+  },
+  clients: {
+    hit: { label: 'client library, for --client', weight: 0.5 },
+    entries: async () =>
+      libraries.map(({ name, summary, settings, since, write, read }) => ({
+        name,
+        summary,
+        details: () => [
+          ['Writes', write === undefined ? 'no' : 'yes'],
+          ['Reads', read === undefined ? 'no' : 'yes'],
+          ...(since === undefined ? [] : [['Needs', `Kafka ${since} or newer`] satisfies Row]),
+          ...detailSettings('Producer', settings.producer),
+          ...detailSettings('Consumer', settings.consumer),
+          ['Run it', `${programName} run kill-leader --client ${name}`],
+        ],
+      })),
+  },
+  services: {
+    hit: { label: 'built-in service, for --built-in-service', weight: 0.3 },
+    entries: async () =>
+      builtInServices.map(({ name, summary, promises }) => ({
+        name,
+        summary,
+        details: () => [
+          ['Guarantee', promises],
+          ['Run it', `${programName} run --suite service-guarantees --built-in-service ${name}`],
+        ],
+      })),
+  },
+  claims: {
+    hit: { label: 'claim from an article, which may be refuted', weight: 0.2, isLast: true },
+    isSearchedAlone: true,
+    entries: async () =>
+      claims.map(({ id, says }) => ({
+        name: id,
+        summary: says,
+        details: () => [
+          [
+            'Kind',
+            `A claim from an article, which may be refuted. "${programName} claims" shows the verdicts.`,
+          ],
+        ],
+      })),
+  },
 };
+
+for (const [name, load] of extensions.flatMap((each) => Object.entries(each.lists ?? {})))
+  lists[name] = await load();
 
 export const listNames = Object.keys(lists);
 
@@ -190,15 +204,15 @@ async function formatAnswer(words: readonly string[], project: Project | undefin
   const [first, ...rest] = words;
   if (first === undefined)
     return [
-      formatOverview(await loadAllExperiments(), await lists.experiments!()),
+      formatOverview(await loadAllExperiments(), await lists.experiments!.entries()),
       formatHint('experiments'),
     ].join('\n');
   const query = words.join(' ');
   if (listNames.includes(query))
-    return `${formatEntries(await lists[query]!(project))}\n\n${formatHint(query)}`;
+    return `${formatEntries(await lists[query]!.entries(project))}\n\n${formatHint(query)}`;
 
   const all: Record<string, Entry[]> = {};
-  for (const each of listNames) all[each] = await lists[each]!(project);
+  for (const each of listNames) all[each] = await lists[each]!.entries(project);
   const groups = new Map(listGroups(all.experiments!));
   const group = groups.get(first === 'experiments' ? rest.join(' ') : query);
   const entry = Object.values(all)
@@ -213,18 +227,23 @@ async function formatAnswer(words: readonly string[], project: Project | undefin
 
   const { formatSearch } = await import('./list-search.ts');
   const experiments = await loadAllExperiments();
-  if (first === 'experiments') return formatSearch(rest.join(' '), experiments, {});
-  // "clients" and "services" also begin the description of a failure.
-  if (['suites', 'studies', 'faults', 'claims'].includes(first))
-    return formatSearch(rest.join(' '), [], { [first]: all[first]! });
-  return formatSearch(query, experiments, {
-    ...all,
-    groups: Array.from(groups, ([name = '', { length }]) => ({
+  const toItems = (list: string): Item[] => {
+    const { hit } = lists[list]!;
+    return hit === undefined ? [] : all[list]!.map((entry) => ({ ...entry, ...hit }));
+  };
+  if (first === 'experiments') return formatSearch(rest.join(' '), experiments, []);
+  if (listNames.includes(first) && lists[first]!.isSearchedAlone)
+    return formatSearch(rest.join(' '), [], toItems(first));
+  return formatSearch(query, experiments, [
+    ...listNames.flatMap(toItems),
+    ...Array.from(groups, ([name = '', { length }]) => ({
       name,
       summary: `${pluralize(length, 'experiment')}.`,
+      label: 'group of experiments, for "list"',
+      weight: 0.4,
     })),
-    lists: listNames.map((name) => ({ name, summary: `All ${name}.` })),
-  });
+    ...listNames.map((name) => ({ name, summary: `All ${name}.`, label: 'list, for "list"', weight: 0.4 })),
+  ]);
 }
 
 const formatDetails = ({ name, summary, details }: Entry): string =>

@@ -4,11 +4,7 @@ import { addedCommands } from '../extensions.ts';
 import type { Command, CommandName } from './definitions/index.ts';
 
 const own: { [Name in CommandName]: () => Promise<Record<Name, Command<Name>>> } = {
-  init: () => import('../../jobs/init/command.ts'),
   run: () => import('./run.ts'),
-  sweep: () => import('../../jobs/sweep/command.ts'),
-  explore: () => import('../../jobs/explore/command.ts'),
-  bisect: () => import('../../jobs/bisect/command.ts'),
   clients: () => import('./clients.ts'),
   alerts: () => import('./alerts.ts'),
   upgrade: () => import('../../jobs/upgrade/command.ts'),

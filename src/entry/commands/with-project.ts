@@ -5,7 +5,7 @@ import { UsageError } from '../../base/errors.ts';
 import { wrapForTerminal } from '../../session/layout.ts';
 import type { Terminal, TypedCommand } from '../../session/options/command.ts';
 import { listOptions } from '../../session/options/option.ts';
-import type { Values } from '../../session/project/conflicts.ts';
+import type { Values } from '../../session/options/setup-use.ts';
 import type { Commands } from '../../session/project/option-keys.ts';
 import { type Entry, loadProjectFile, type ProjectFile } from '../../session/project/read-file.ts';
 import { describeSelection, selectValues } from '../../session/project/select-values.ts';

@@ -28,8 +28,6 @@ export interface Candidate {
 /** Of the runs with the good configuration. */
 export const goodFolder = '0-good';
 
-export const isVersion = (text: string) => /^\d+\.\d+(\.\d+)?$/.test(text);
-
 /** The last patch of each release between two versions, and both. */
 export function listReleases(good: string, bad: string, settings: Settings): Candidate[] {
   if (good === bad) throw new UsageError(`--good and --bad are both ${good}`);

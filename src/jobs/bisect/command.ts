@@ -4,12 +4,6 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { pluralize } from '../../base/text/words.ts';
-import {
-  type Bisection,
-  compareMeasure,
-  bisect as findFirstBad,
-  mostRuns,
-} from './search.ts';
 import { defaultThreshold } from '../../judge/analysis/compare/compare.ts';
 import { readMeasure } from '../../judge/analysis/trend/series.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
@@ -25,26 +19,20 @@ import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import { readKafkaSettings } from '../../session/ask-engine.ts';
 import { loadExperiments } from '../../session/options/arguments.ts';
-import {
-  type Candidate,
-  goodFolder,
-  isVersion,
-  listConfigurations,
-  listReleases,
-  readEnd,
-} from './candidates.ts';
 import { readClusterFlags, requireOneMode } from '../../session/options/cluster.ts';
-import { chooseSeed } from '../../session/options/values.ts';
+import type { CommandOf, RequestOf } from '../../session/options/command.ts';
+import { chooseSeed, isVersion } from '../../session/options/values.ts';
 import { findCompletedRuns, readEarlierResults } from '../../session/resume.ts';
 import { describeSession, openSession, type Session } from '../../session/session.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { addSetup } from '../../session/test-cluster.ts';
-import { getUse } from '../../entry/extensions.ts';
-import type { Command, Request } from '../../entry/commands/definitions/index.ts';
+import { type Candidate, goodFolder, listConfigurations, listReleases, readEnd } from './candidates.ts';
+import { bisectCommand } from './definition.ts';
+import { type Bisection, compareMeasure, bisect as findFirstBad, mostRuns } from './search.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */
-export const bisect: Command<'bisect'> = async (
+export const bisect: CommandOf<typeof bisectCommand> = async (
   { experiment: name, ...flags },
   { say, handleSignals, project },
 ) => {
@@ -57,7 +45,11 @@ export const bisect: Command<'bisect'> = async (
   const options = areVersions
     ? { ...flags, kafka: completeVersion(bad) }
     : { ...flags, brokerConfig: undefined };
-  const { files, equip, cluster: ofTeam } = await resolveSetup(getUse('bisect'), options, { project, say });
+  const {
+    files,
+    equip,
+    cluster: ofTeam,
+  } = await resolveSetup(bisectCommand.setup, options, { project, say });
   const experiment = equip(named!);
   const ofEnds = areVersions ? ofTeam : readTeamCluster(flags, { brokerConfig: readEnd('--bad', bad) });
   const requested = readClusterFlags({ ...flags, kafka: ofTeam.kafkaVersion }, chooseModes(ofEnds));
@@ -119,7 +111,7 @@ export const bisect: Command<'bisect'> = async (
   return found.isWorse ? exitStatus.passed : exitStatus.inconclusive;
 };
 
-function readEnds({ good, bad }: Pick<Request<'bisect'>, 'good' | 'bad'>): {
+function readEnds({ good, bad }: Pick<RequestOf<typeof bisectCommand>, 'good' | 'bad'>): {
   good: string;
   bad: string;
   areVersions: boolean;

@@ -1,13 +1,18 @@
 /** Finds the step at which a measure became worse, between a good and a bad end. */
 
+import { matchCells } from '../../judge/analysis/compare/cells.ts';
+import { compareValues, judgeAll, runsNeeded, type Threshold } from '../../judge/analysis/compare/judge.ts';
+import {
+  getCommonThresholdMs,
+  listComparedMeasures,
+  listOutages,
+  readValues,
+} from '../../judge/analysis/compare/measures.ts';
+import { findBrokenGuarantees } from '../../judge/analysis/compare/new-damage.ts';
+import { findLongerOutage } from '../../judge/analysis/compare/usual-range.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import type { Measure } from '../../judge/numbers/measures.ts';
 import { isDuration } from '../../judge/numbers/measures.ts';
-import { matchCells } from '../../judge/analysis/compare/cells.ts';
-import { compareValues, judgeAll, runsNeeded, type Threshold } from '../../judge/analysis/compare/judge.ts';
-import { getCommonThresholdMs, listComparedMeasures, listOutages, readValues } from '../../judge/analysis/compare/measures.ts';
-import { findBrokenGuarantees } from '../../judge/analysis/compare/new-damage.ts';
-import { findLongerOutage } from '../../judge/analysis/compare/usual-range.ts';
 
 /** One comparison at a time needs four runs on each side. */
 export const firstRuns = runsNeeded(1);

@@ -2,15 +2,10 @@
 
 import { join } from 'node:path';
 import { exitStatus } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 import { hasRecords } from '../../features/service/options/team-service.ts';
-import { createExperiment } from './create-experiment.ts';
-import { listChoices } from './menu.ts';
-import { continueSearch, makeUpFirst } from './search.ts';
-import { createSearch, hasResult, hasSearch, readSearch } from './search-file.ts';
-import { listServiceChoices } from './service-menu.ts';
-import { summarizeSearch } from './summary.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import { explainUnfit } from '../../runner/experiment/fits.ts';
@@ -18,24 +13,31 @@ import { rejectUnusedDefaults, topicSchema } from '../../runner/experiment/topic
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
+import type { CommandOf, RequestOf } from '../../session/options/command.ts';
+import { serviceRecords } from '../../session/options/shared-options.ts';
 import { chooseSeed } from '../../session/options/values.ts';
+import { omit } from '../../session/project/conflicts.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../../session/running-cluster.ts';
 import { describeSession, openSession } from '../../session/session.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
 import { planForEngine } from '../../session/try-engine.ts';
-import { getUse } from '../../entry/extensions.ts';
-import type { Command } from '../../entry/commands/definitions/index.ts';
-import { describeOptions, fitToStoredSearch } from '../../entry/commands/explore-options.ts';
+import { createExperiment } from './create-experiment.ts';
+import { exploreCommand } from './definition.ts';
+import { listChoices } from './menu.ts';
 import { clusterForMs, createSeeker } from './runs.ts';
+import { continueSearch, makeUpFirst } from './search.ts';
+import { createSearch, hasResult, hasSearch, readSearch } from './search-file.ts';
+import { listServiceChoices } from './service-menu.ts';
+import { summarizeSearch } from './summary.ts';
 
 /** @returns the exit status: failed if a guarantee was broken */
-export const explore: Command<'explore'> = async (given, { say, handleSignals, project }) => {
+export const explore: CommandOf<typeof exploreCommand> = async (given, { say, handleSignals, project }) => {
   const signal = handleSignals();
   const flags = project === undefined ? given : fitToStoredSearch(given, say);
   const { for: forMs = 60 * 60_000, seed, out, yes, dryRun, ...others } = flags;
   const attached = flags.cluster === undefined ? undefined : await readRunningCluster(flags.cluster, flags);
-  const setup = await resolveSetup(getUse('explore'), flags, { project, say });
+  const setup = await resolveSetup(exploreCommand.setup, flags, { project, say });
   const { equip } = setup;
   const hasService = hasRecords(setup.service);
   const cluster: ChosenCluster =
@@ -100,3 +102,27 @@ export const explore: Command<'explore'> = async (given, { say, handleSignals, p
   if (search.findings.length > 0) return exitStatus.failed;
   return signal.aborted || !hasResult(search) ? exitStatus.inconclusive : exitStatus.passed;
 };
+
+type Flags = RequestOf<typeof exploreCommand>;
+
+/**
+ * The options by which a stored search is recognized.
+ * As the first searches have stored them: numbers and modes as text, and no defaults.
+ */
+function describeOptions({ mode, abortedInput, ...others }: Flags): string {
+  const options = {
+    ...(mode && { mode: mode.join() }),
+    ...others,
+    ...(abortedInput === false && { abortedInput }),
+  };
+  return JSON.stringify(options, (_, value) => (typeof value === 'number' ? `${value}` : value));
+}
+
+/** Earlier versions left out the service of a project file. Their searches continue as they began. */
+function fitToStoredSearch(flags: Flags, say: Say): Flags {
+  const { out, input, builtInService, serviceHealth } = flags;
+  if ((input ?? builtInService) === undefined || out === undefined || !hasSearch(out)) return flags;
+  if (readSearch(out).hasService) return flags;
+  say(`the search in ${out} does not check the records of your service; to check them, choose a new folder`);
+  return omit(flags, [...Object.keys(serviceRecords), ...(serviceHealth ? [] : ['serviceCommand'])]) as Flags;
+}

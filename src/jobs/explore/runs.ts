@@ -4,12 +4,6 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
-import { createExperiment } from './create-experiment.ts';
-import { writeBugReport, writeExperiment } from './finding-files.ts';
-import { type Judged, judge } from './judge.ts';
-import { giveClientsTime } from './missing-client.ts';
-import type { Seeker } from './search.ts';
-import type { Counterexample } from './search-file.ts';
 import { readRunFile } from '../../judge/storage/read-results.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
@@ -22,6 +16,12 @@ import { applySetup } from '../../runner/suite/apply-setup.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import type { Session } from '../../session/session.ts';
 import type { TeamSetup } from '../../session/team-setup.ts';
+import { createExperiment } from './create-experiment.ts';
+import { writeBugReport, writeExperiment } from './finding-files.ts';
+import { type Judged, judge } from './judge.ts';
+import { giveClientsTime } from './missing-client.ts';
+import type { Seeker } from './search.ts';
+import type { Counterexample } from './search-file.ts';
 
 /** Enough to see whether a finding happens always, often or rarely. */
 const repeats = 5;

@@ -5,22 +5,23 @@ import { basename } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
+import { readClientFile } from '../../kafka/access/client-settings.ts';
+import { formatRows } from '../../reports/rows.ts';
+import type { CommandOf, RequestOf } from '../../session/options/command.ts';
+import { runCommand } from '../../session/options/run-command.ts';
+import { addProjectFile } from '../../session/project/project-options.ts';
 import { findComposeFile } from './compose/find-project.ts';
 import { copiedPaths, copyCluster } from './copy-cluster.ts';
+import type { initCommand } from './definition.ts';
 import { type Draft, refuseExisting, writeNewFiles } from './draft.ts';
 import { draftOrigin } from './origin-file.ts';
 import { draftProject, projectPath } from './project-file.ts';
 import { readCluster } from './read-cluster.ts';
 import { referToFiles } from './refer-to-files.ts';
-import { draftWorkflow, type JobOptions, jobOptionNames, type Workflow } from './workflow.ts';
-import { readClientFile } from '../../kafka/access/client-settings.ts';
-import { formatRows } from '../../reports/rows.ts';
-import { runCommand } from '../../session/options/run-command.ts';
-import { addProjectFile } from '../../session/project/project-options.ts';
-import type { Command, Request } from '../../entry/commands/definitions/index.ts';
 import { formatNote, formatProjectRisks, readProjectSetup, refreshProject } from './refresh.ts';
+import { draftWorkflow, type JobOptions, jobOptionNames, type Workflow } from './workflow.ts';
 
-export const init: Command<'init'> = async (request, { say }) => {
+export const init: CommandOf<typeof initCommand> = async (request, { say }) => {
   const { refresh, ci, brokerConfig, topics } = request;
   if (refresh && (ci ?? brokerConfig ?? topics) !== undefined)
     throw new UsageError(
@@ -32,7 +33,7 @@ export const init: Command<'init'> = async (request, { say }) => {
 };
 
 /** @returns the paragraphs of the answer */
-async function startProject({ ci, ...sources }: Request<'init'>, say: Say): Promise<string[]> {
+async function startProject({ ci, ...sources }: RequestOf<typeof initCommand>, say: Say): Promise<string[]> {
   const hasSources = Object.values(sources).some((value) => value !== undefined);
   const isNew = !existsSync(projectPath);
   if (!isNew && (hasSources || ci === undefined))
@@ -71,7 +72,7 @@ async function formatTasks(workflow: Workflow | undefined): Promise<string> {
   return ['Before the first night:', ...lines].join('\n');
 }
 
-async function readSources(sources: Omit<Request<'init'>, 'ci'>, say: Say): Promise<Draft> {
+async function readSources(sources: Omit<RequestOf<typeof initCommand>, 'ci'>, say: Say): Promise<Draft> {
   const { address, namespace, context, kafkaUser, brokerConfig, topics, clientConfig } = sources;
   if (namespace === undefined && (context ?? kafkaUser) !== undefined)
     throw new UsageError('--context and --kafka-user are for Kubernetes; add --namespace');

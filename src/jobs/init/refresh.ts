@@ -6,19 +6,13 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { wrapListItem } from '../../base/text/words.ts';
-import type { Reading } from './changes.ts';
-import { listChanges } from './changes.ts';
-import { copiedPaths, copiesFolder, copyCluster } from './copy-cluster.ts';
-import { draftOrigin } from './origin-file.ts';
-import { projectPath } from './project-file.ts';
-import { readCluster } from './read-cluster.ts';
-import { replaceCopies } from './replace-copies.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { originName, readOrigin } from '../../kafka/setup/origin.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatRows } from '../../reports/rows.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
+import type { RequestOf } from '../../session/options/command.ts';
 import { runCommand } from '../../session/options/run-command.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';
 import { assessRisks } from '../../session/risks/assess.ts';
@@ -26,7 +20,14 @@ import { findOutageRisks } from '../../session/risks/outage-risks.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
-import type { Request } from '../../entry/commands/definitions/index.ts';
+import type { Reading } from './changes.ts';
+import { listChanges } from './changes.ts';
+import { copiedPaths, copiesFolder, copyCluster } from './copy-cluster.ts';
+import type { initCommand } from './definition.ts';
+import { draftOrigin } from './origin-file.ts';
+import { projectPath } from './project-file.ts';
+import { readCluster } from './read-cluster.ts';
+import { replaceCopies } from './replace-copies.ts';
 
 /** Reads the project in this folder as `run` does. */
 export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
@@ -66,7 +67,7 @@ export const formatProjectRisks = ({ assessment }: Reading): string =>
 export const formatNote = (note: string): string => wrapListItem(maskText(note));
 
 /** @returns the paragraphs of the answer */
-export async function refreshProject(source: Request<'init'>, say: Say): Promise<string[]> {
+export async function refreshProject(source: RequestOf<typeof initCommand>, say: Say): Promise<string[]> {
   if (!existsSync(projectPath))
     throw new UsageError(`this folder has no ${projectPath}; run init without --refresh`);
   const { options } = await readProjectOptions();

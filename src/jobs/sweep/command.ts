@@ -8,9 +8,6 @@ import { programName } from '../../base/program-name.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { placeholder } from '../../base/secrets/names.ts';
 import { joinWithAnd, pluralize, wrapParagraph } from '../../base/text/words.ts';
-import { type Axis, type Combination, grid, gridSize, readAxes, sample } from './grid.ts';
-import { findSkipReason, planSweep, refuseUnprovenSettings } from './plan-sweep.ts';
-import { loadStudy, type Study, studySchema } from './study.ts';
 import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
 import { readMeasure } from '../../judge/analysis/trend/series.ts';
 import type { Result, Results, Sweep } from '../../judge/formats/suite-json.ts';
@@ -24,7 +21,7 @@ import { removeDuplicates } from '../../runner/experiment/load.ts';
 import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
 import { loadExperiments } from '../../session/options/arguments.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
-import type { Terminal } from '../../session/options/command.ts';
+import type { CommandOf, RequestOf, Terminal } from '../../session/options/command.ts';
 import { chooseSeed } from '../../session/options/values.ts';
 import { printTotals } from '../../session/print-totals.ts';
 import { findCompletedRuns, readEarlierResults } from '../../session/resume.ts';
@@ -32,13 +29,15 @@ import { describeSession, openSession } from '../../session/session.ts';
 import { chooseModes, isOfOtherMode } from '../../session/team-cluster.ts';
 import { resolveSetup, type TeamSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
-import { getUse } from '../../entry/extensions.ts';
-import type { Command, Request } from '../../entry/commands/definitions/index.ts';
+import { sweepCommand } from './definition.ts';
+import { type Axis, type Combination, grid, gridSize, readAxes, sample } from './grid.ts';
+import { findSkipReason, planSweep, refuseUnprovenSettings } from './plan-sweep.ts';
+import { loadStudy, type Study, studySchema } from './study.ts';
 
 /** Without `--points`, a larger grid is sampled. */
 const maxPoints = 32;
 
-export const sweep: Command<'sweep'> = async (flags, terminal) => {
+export const sweep: CommandOf<typeof sweepCommand> = async (flags, terminal) => {
   const { say, handleSignals, project } = terminal;
   const signal = handleSignals();
   const { out, parallel, retry } = flags;
@@ -111,7 +110,7 @@ interface SweepRequest extends Pick<Study, 'repeat' | 'defaults' | 'measure' | '
  * @param begun the first run of the sweep that is resumed. The defaults may have changed since then.
  */
 async function readSweep(
-  flags: Request<'sweep'>,
+  flags: RequestOf<typeof sweepCommand>,
   terminal: Terminal,
   begun: Result | undefined,
 ): Promise<SweepRequest> {
@@ -126,7 +125,7 @@ async function readSweep(
     kafka: flags.kafka ?? begun?.kafkaVersion,
     set: [...(terminal.project?.set ?? []), ...set],
   };
-  const setup = await resolveSetup(getUse('sweep'), options, terminal);
+  const setup = await resolveSetup(sweepCommand.setup, options, terminal);
   const fixedMode =
     flags.study === undefined ? standingModes.find((each) => each === begun?.mode) : study.mode;
   const modes = flags.mode ?? (fixedMode ? [fixedMode] : [...chooseModes(setup.cluster)]);

@@ -2,6 +2,7 @@
  * A study: a sweep as data, with a name. Some of its experiments measure how fast the cluster recovers from a
  * fault; others keep all nodes alive and count false failovers.
  */
+
 import { basename, resolve } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
@@ -12,8 +13,11 @@ import { usualMeasures } from '../../judge/formats/suite-json.ts';
 import { explainUnknownMeasure, type Measure } from '../../judge/numbers/measures.ts';
 import { libraryNames } from '../../kafka/clients/index.ts';
 import { modes } from '../../model/cluster/mode.ts';
+import { labelRows, type Row } from '../../reports/rows.ts';
 import { isPath, kebabCase, loadDefaultExport } from '../../runner/experiment/data-file.ts';
 import { studyFiles } from '../../runner/experiment/load.ts';
+import type { List } from '../../session/extension.ts';
+import { listStoredStudies } from '../../session/stored-studies.ts';
 
 const measure = z.string().refine((text) => explainUnknownMeasure(text) === undefined, {
   error: ({ input }) => explainUnknownMeasure(String(input)),
@@ -74,3 +78,24 @@ async function loadFile(path: string): Promise<Study> {
   const data = await loadDefaultExport(path, 'write `export default defineStudy({…})`');
   return parseData(studySchema, data, basename(path), 'study');
 }
+
+export const studyList: List = {
+  hit: { label: 'study, for "sweep --study"', weight: 0.5 },
+  isSearchedAlone: true,
+  entries: async () =>
+    (await loadStudies()).map(({ name, shows, mode, set, speed, steadiness }) => ({
+      name,
+      summary: shows,
+      details: () => [
+        ['Mode', mode],
+        ...set.map((values): Row => ['Settings', values]),
+        ['Outage in', speed.join(', ')],
+        ['False failovers in', steadiness.join(', ') || '–'],
+        ['Run it', `${programName} sweep --study ${name}`],
+        ...labelRows(
+          'Stored results',
+          listStoredStudies().includes(name) ? `${programName} recommend ${name}` : [],
+        ),
+      ],
+    })),
+};

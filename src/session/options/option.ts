@@ -11,6 +11,8 @@ export interface Option<Value = unknown> {
   isList?: true;
   /** Its text can have several values, separated by commas. */
   hasCommas?: true;
+  /** Its text is a path, unless it is a version of Kafka. */
+  isFileOrVersion?: true;
   /** A switch that is on unless `--no-…` is given. */
   isOnByDefault?: true;
   /**

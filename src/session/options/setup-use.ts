@@ -1,3 +1,8 @@
+import type { ClusterFlags } from './shared-options.ts';
+
+/** Arguments and options, by their names in the request. */
+export type Values = ClusterFlags & { from?: string; study?: string; [name: string]: unknown };
+
 /** What a command takes from a team's setup. Each command declares this, so shared code tests no names. */
 export interface CommandUse {
   /** The command's name, and its section in the project file. For a change, also its key under `accept`. */
@@ -22,6 +27,13 @@ export interface CommandUse {
   ownsTopLevel?: true;
   /** Whether the setup describes only the cluster at the start, before the command upgrades it. */
   upgrades?: true;
+  /**
+   * What the command decides for itself, such as the mode of a study. The file's values give way to it.
+   * @param upper its typed options, and those of its section
+   */
+  imply?(upper: Values): Promise<Values> | Values;
+  /** @returns the keys of the top level that its own options replace */
+  listReplaced?(upper: Values): string[];
   /** Whether `--set` has the values to compare, so that it cannot also have the team's settings. */
   comparesSettings?: true;
 }

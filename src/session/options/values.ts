@@ -84,3 +84,5 @@ export const listOfModes = (text: string, name: string): Mode[] =>
 
 /** "3.9" is its last patch. Several are separated by commas. */
 export const versions = (text: string) => text.split(',').map(completeVersion).join();
+
+export const isVersion = (text: string) => /^\d+\.\d+(\.\d+)?$/.test(text);

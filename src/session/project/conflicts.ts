@@ -1,18 +1,15 @@
 /** Which values of the project file give way, because they contradict what the user asked for. */
+
 import { chooseKafkaVersion, explainUnsupported, type Mode } from '../../model/cluster/mode.ts';
-import { isVersion } from '../../jobs/bisect/candidates.ts';
+import type { Values } from '../options/setup-use.ts';
 import {
   bothModes,
-  type ClusterFlags,
   clusterSetup,
   load,
   serviceOptions,
   serviceRecords,
   testCluster,
 } from '../options/shared-options.ts';
-
-/** Arguments and options, by their names in the request. */
-export type Values = ClusterFlags & { from?: string; good?: string; study?: string; [name: string]: unknown };
 
 export const omit = (values: Values, names: readonly string[]): Values =>
   Object.fromEntries(Object.entries(values).filter(([name]) => !names.includes(name)));
@@ -62,7 +59,6 @@ export function giveWay(lower: Values, upper: Values): Values {
   // A topic returns no id.
   if (upper.input && !String(upper.input).includes('://')) names.push('returnedId');
   if (upper.set?.some((each) => each.startsWith('cluster:security='))) names.push('security');
-  if (upper.good !== undefined) names.push(isVersion(upper.good) ? 'kafka' : 'brokerConfig');
   if (!canRun(upper, lower)) names.push('kafka', 'image');
   if (!canRun(lower, upper)) names.push('mode');
   return omit(lower, names);

@@ -1,8 +1,9 @@
 /** Options as keys of the project file. */
+
 import { parseSettings } from '../../model/cluster/settings.ts';
-import { isVersion } from '../../jobs/bisect/candidates.ts';
 import { listOptions, nameOnCommandLine, type Option, type OptionGroups } from '../options/option.ts';
 import type { CommandUse } from '../options/setup-use.ts';
+import { isVersion } from '../options/values.ts';
 import { type Field, readItems, readNames, readSwitch, readValue } from './field.ts';
 import { relocateCommand, relocateNameOrPath, relocatePath } from './paths.ts';
 
@@ -56,13 +57,13 @@ export function readOption(field: Field, named: NamedOption, folder: string): un
   return isList ? readItems(field).flatMap(readOne) : readOne(field);
 }
 
-function relocate(text: string, { name, option: { takes } }: NamedOption, folder: string): string {
+function relocate(text: string, { option: { takes, isFileOrVersion } }: NamedOption, folder: string): string {
   if (takes === '<command>') return relocateCommand(text, folder);
   if (takes === '<libraries>' || takes === '<experiment>') return relocateNameOrPath(text, folder);
   const isFile =
     takes === '<file>' ||
     takes === '<dir>' ||
     (takes === '<template>' && /^[^{}]+\.\w+$/.test(text)) ||
-    ((name === 'good' || name === 'bad') && !isVersion(text));
+    (isFileOrVersion && !isVersion(text));
   return isFile ? relocatePath(text, folder) : text;
 }

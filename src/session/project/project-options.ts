@@ -2,8 +2,7 @@
 
 import type { Say } from '../../base/say.ts';
 import { installedCommands, type RequestOf } from '../options/command.ts';
-import type { CommandUse } from '../options/setup-use.ts';
-import type { Values } from './conflicts.ts';
+import type { CommandUse, Values } from '../options/setup-use.ts';
 import type { Project } from './project.ts';
 import { loadProjectFile } from './read-file.ts';
 import { describeSelection, selectValues } from './select-values.ts';

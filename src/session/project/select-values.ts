@@ -2,9 +2,9 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { workloadRoles } from '../../model/cluster/settings.ts';
-import type { CommandUse } from '../options/setup-use.ts';
+import type { CommandUse, Values } from '../options/setup-use.ts';
 import { isRiskName } from '../risks/rules/index.ts';
-import { fitToExistingCluster, giveWay, omit, type Values } from './conflicts.ts';
+import { fitToExistingCluster, giveWay, omit } from './conflicts.ts';
 import type { Project } from './project.ts';
 import { topLevelCommand } from './project.ts';
 import type { Entry, ProjectFile } from './read-file.ts';
@@ -31,10 +31,16 @@ export async function selectValues(
   const given = { ...toValues(own), ...typed };
   const planned = findPlannedLimit(file, use, given);
   const inherited = listInherited(file, use, given, planned).filter(({ name }) => names.includes(name));
-  const [top, section] = [toValues(inherited), giveWay(toValues(own), typed)];
+  const [top, section] = [
+    toValues(inherited),
+    omit(giveWay(toValues(own), typed), use.listReplaced?.(typed) ?? []),
+  ];
   const upper = { ...section, ...typed };
   const implied = await findImplied(use, upper);
-  const remaining = omit(giveWay(top, { ...implied, ...upper }), Object.keys(implied));
+  const remaining = omit(giveWay(top, { ...implied, ...upper }), [
+    ...Object.keys(implied),
+    ...(use.listReplaced?.(upper) ?? []),
+  ]);
   const fitted = use.upgrades ? fitToUpgrade(remaining, top, upper, file) : remaining;
   let values = omit({ ...fitted, ...section }, ['set']);
   const request = { ...implied, ...values, ...typed };
@@ -169,13 +175,9 @@ const toValues = (entries: readonly Entry[]): Values =>
 const isMigration = ({ from, to }: Values): boolean => from === 'zk' || to === 'kraft';
 
 /** What a study or a migration decides for itself. */
-async function findImplied({ upgrades }: CommandUse, upper: Values): Promise<Values> {
+async function findImplied({ upgrades, imply }: CommandUse, upper: Values): Promise<Values> {
   if (upgrades && isMigration(upper)) return { mode: ['zk-to-kraft'] };
-  if (upper.study === undefined) return {};
-  // It loads the whole runner, which takes a second.
-  const { loadStudy } = await import('../../jobs/sweep/study.ts');
-  const { mode, clients } = await loadStudy(upper.study);
-  return { mode: [mode], ...(clients.length > 0 && { client: clients.join() }) };
+  return (await imply?.(upper)) ?? {};
 }
 
 /** The top level describes the cluster before the upgrade. */

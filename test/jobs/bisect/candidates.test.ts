@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { listConfigurations, listReleases } from '../../../src/jobs/bisect/candidates.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { topicSchema } from '../../../src/runner/experiment/topic.ts';
-import { listConfigurations, listReleases } from '../../../src/jobs/bisect/candidates.ts';
 
 test.each<[string, string, string]>([
   ['3.8.1', '4.1.2', '3.8.1 3.9.2 4.0.2 4.1.2'],

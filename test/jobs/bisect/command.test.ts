@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { bisect } from '../../../src/jobs/bisect/command.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
-import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
 import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
+import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
 
 /** A bisection whose two ends are measured: with a session timeout of 4 s, and with one of 9 s. */
 function storeEnds(): string {

@@ -3,8 +3,8 @@ import { parse } from 'yaml';
 import { runProgram } from '../../../src/entry/commands/program.ts';
 import { readCluster } from '../../../src/jobs/init/read-cluster.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
-import { createFolder, readFolder } from './folder.ts';
 import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
+import { createFolder, readFolder } from './folder.ts';
 
 vi.mock('../../../src/jobs/init/read-cluster.ts', async (load) => ({
   ...(await load<object>()),

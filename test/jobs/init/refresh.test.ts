@@ -2,9 +2,9 @@ import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { type ReadCluster, readCluster } from '../../../src/jobs/init/read-cluster.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
-import { readFolder } from './folder.ts';
-import { enterProject } from '../../session/project/in-project.ts';
 import { execute } from '../../entry/commands/execute.ts';
+import { enterProject } from '../../session/project/in-project.ts';
+import { readFolder } from './folder.ts';
 
 vi.mock('../../../src/jobs/init/read-cluster.ts', { spy: true });
 vi.mock('node:fs', async (load) => {

@@ -11,11 +11,7 @@ import {
   clients,
   image,
   load,
-  mirror,
-  mirrorHeading,
   newFolder,
-  oneMode,
-  ownCluster,
   recordsHeading,
   runOptions,
   security,
@@ -28,161 +24,10 @@ import {
   testCluster,
   zones,
 } from '../../../session/options/shared-options.ts';
-import { count, duration, listOfModes, oneOf, versions } from '../../../session/options/values.ts';
+import { duration, listOfModes, oneOf, versions } from '../../../session/options/values.ts';
 
 export const experimentCommands = {
   run: runCommand,
-  sweep: {
-    summary: 'Compare several values of a setting, such as a timeout.',
-    details:
-      'For each value, the experiments that you specify measure the outage after a failure. The experiments that you pass to --against count false failovers: elections that happen although no node has died. "recommend" then chooses a value from the results.',
-    arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
-    commonOptions: {
-      study: 'run a predefined sweep (see "list studies")',
-      set: 'a setting and the values to compare',
-      against: 'count false failovers with this experiment',
-      repeat: 'number of runs for each value',
-      mode: 'zk, kraft or kraft-combined',
-      kafka: 'Kafka version',
-      out: 'folder for the results; reuse it to resume',
-      dryRun: 'print the plan without starting anything',
-    },
-    options: {
-      'Sweep:': {
-        study: text('<name>', 'run a predefined sweep (see "list studies")'),
-        set: list('<role:key=a,b,…>', 'a setting and the values to compare; can be repeated'),
-        against: list(
-          '<experiment>',
-          'also run this experiment to count false failovers (elections although no node died). Choose an experiment in which no node dies, such as leader-pauses. Can be repeated',
-        ),
-        measure: text(
-          '<name>',
-          'the metric that measures the outage, as named in run.json (default: produce.longestMs, unless the study sets another metric)',
-        ),
-        points: option(
-          '<n>',
-          'maximum number of combinations of --set values to measure; if there are more combinations, a random sample is measured (default: 32)',
-          count,
-        ),
-      },
-      'Runs:': runOptions,
-      'Cluster:': {
-        mode: option(
-          '<mode>',
-          'zk, kraft or kraft-combined (default: as in the study or your setup, or kraft)',
-          listOfModes,
-        ),
-        kafka: oneMode.kafka,
-        ...sizeOptions,
-        ...zones,
-        ...security,
-        ...image,
-      },
-      [setupHeading]: setup,
-      'Clients:': clients,
-      'Load:': load,
-      'Your service:': serviceOptions,
-      [recordsHeading]: serviceRecords,
-      [mirrorHeading]: mirror,
-      'Output:': {
-        out: text(
-          '<dir>',
-          'folder for the results; use the same folder again to resume an interrupted sweep',
-        ),
-      },
-    },
-    examples: [
-      'sweep --study zookeeper-session-timeout --out timeouts',
-      'sweep --study broker-session-timeout --dry-run',
-      'sweep kill-leader --against leader-pauses --set controller:broker.session.timeout.ms=4000,9000',
-      'sweep service-instance-crashes --measure service.silenceMs --set consumer:session.timeout.ms=10000,45000',
-    ],
-    setup: { name: 'sweep', system: 'test-cluster', objectives: 'comparison', comparesSettings: true },
-  },
-  explore: {
-    summary: 'Search for combinations of faults that break Kafka or your service.',
-    details:
-      'It generates and runs random fault schedules. If a schedule loses records, or the cluster does not recover, kafka-chaos looks for the fewest faults that still cause the problem. With a service, it also breaks the service, its store and its requests, and checks its records.',
-    commonOptions: {
-      for: 'how long to search (default: 1h)',
-      mode: 'zk, kraft or kraft-combined',
-      kafka: 'Kafka version',
-      set: 'change a setting of Kafka or its clients',
-      seed: 'repeat the random choices of an earlier search',
-      out: 'folder for the findings; reuse it to resume',
-      dryRun: 'print the first fault schedule, and exit',
-    },
-    options: {
-      'Search:': {
-        for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
-        seed: runOptions.seed,
-        out: text(
-          '<dir>',
-          'folder for the findings; use the same folder again to resume an interrupted search',
-        ),
-        dryRun: yes('print the first fault schedule without starting anything'),
-      },
-      'Cluster:': { ...oneMode, ...testCluster },
-      'Your own cluster:': ownCluster,
-      [setupHeading]: setup,
-      'Clients:': clients,
-      'Load:': load,
-      'Your service:': serviceOptions,
-      [recordsHeading]: serviceRecords,
-    },
-    examples: ['explore', 'explore --for 2h --mode zk', 'explore --set topic:min.insync.replicas=1'],
-    setup: { name: 'explore', system: 'test-cluster', objectives: 'comparison' },
-  },
-  bisect: {
-    summary: 'Find the Kafka release or the setting that made an outage longer.',
-    details:
-      'Like git bisect, it measures --good and --bad first, and then does a binary search over the releases or settings between them.',
-    arguments: { '[experiment]': 'an experiment name (see "list"), or a file such as ./mine.ts' },
-    commonOptions: {
-      good: 'version or server.properties with the shorter outage',
-      bad: 'version or server.properties with the longer outage',
-      measure: 'the metric that got worse (default: produce.longestMs)',
-      mode: 'zk, kraft or kraft-combined',
-      out: 'folder for the results; reuse it to resume',
-      dryRun: 'print the plan without starting anything',
-    },
-    options: {
-      'Search:': {
-        good: text('<version>', 'the Kafka version or server.properties file that has the shorter outage'),
-        bad: text('<version>', 'the Kafka version or server.properties file that has the longer outage'),
-        measure: text(
-          '<name>',
-          'the metric that got worse, as named in run.json (default: produce.longestMs)',
-        ),
-        seed: runOptions.seed,
-        out: text(
-          '<dir>',
-          'folder for the results; use the same folder again to resume an interrupted search',
-        ),
-        dryRun: runOptions.dryRun,
-      },
-      'Cluster:': {
-        mode: oneMode.mode,
-        kafka: option(
-          '<version>',
-          'Kafka version to use if --good and --bad are server.properties files',
-          versions,
-        ),
-        ...sizeOptions,
-        ...zones,
-        ...settings,
-        ...security,
-      },
-      [setupHeading]: setup,
-      'Clients:': clients,
-      'Load:': load,
-    },
-    examples: [
-      'bisect kill-leader --good 3.9.2 --bad 4.4.0',
-      'bisect kill-leader --good old.properties --bad new.properties',
-    ],
-    setup: { name: 'bisect', system: 'test-cluster', objectives: 'comparison' },
-  },
   clients: {
     summary: 'Compare how client libraries handle the same failures.',
     details:

@@ -4,11 +4,9 @@ import { watchCommands } from '../../../jobs/watch/index.ts';
 import { clusterCommands } from '../../../session/options/cluster-commands.ts';
 import type { CommandOf, RequestOf } from '../../../session/options/command.ts';
 import { experimentCommands } from './experiments.ts';
-import { initCommands } from '../../../jobs/init/definition.ts';
 import { resultCommands } from './results.ts';
 
 export const ownCommands = {
-  ...initCommands,
   ...experimentCommands,
   ...watchCommands,
   ...resultCommands,
