@@ -33,7 +33,7 @@ const loadedOnce = [
   'features/(?![^/]+/(run/|index.ts|options.ts))',
   'jobs/[^/]+/(results.ts|checks/|pages/)',
   'reports/(?!write-reports)',
-  'base/(compatibility/|errors|memoize|secrets/|text/)',
+  'base/(compatibility/|document/|errors|memoize|secrets/|text/)',
 ].map((path) => new RegExp(`${escapedRoot}/src/${path}`));
 
 export default defineConfig({

@@ -1,5 +1,6 @@
 /** What alerts noticed in a suite: a matrix of failures and alerts, and the alerts that nobody can trust. */
 
+import { formatRows } from '../base/document/terminal.ts';
 import type { Table } from '../base/text/table.ts';
 import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../base/text/words.ts';
 import type { Alert } from '../features/alerts/measure.ts';
@@ -15,7 +16,6 @@ import {
   noticeableOutageMs,
   type RunWithAlerts,
 } from '../judge/verdicts/alerts.ts';
-import { formatRows } from './rows.ts';
 import { formatOutages } from './tables.ts';
 
 const nameRun = ({ experiment, mode, kafkaVersion }: Pick<Run, 'experiment' | 'mode' | 'kafkaVersion'>) =>

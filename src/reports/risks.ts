@@ -1,6 +1,8 @@
 /** The computed risks of a team's cluster, for the terminal, summary.md and report.html. */
 
 import { stripVTControlCharacters, styleText } from 'node:util';
+import { markdownSigns } from '../base/document/markdown.ts';
+import { terminalSigns } from '../base/document/terminal.ts';
 import { describeGap } from '../base/gap.ts';
 import { programName } from '../base/program-name.ts';
 import { escapeMarkdown } from '../base/text/markup.ts';
@@ -9,7 +11,6 @@ import type { Assessment, Risk } from '../judge/formats/risks.ts';
 import { isOpenRisk, listMissedRisks, stepsName } from '../judge/formats/risks.ts';
 import { summarizeGaps } from './gap-summary.ts';
 import { createOutageHeadline, describeOutageRisks } from './outage-risks.ts';
-import { markdownSigns, terminalSigns } from './signs.ts';
 
 export interface RiskAnswer {
   /** That of the worst risk. */

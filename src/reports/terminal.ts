@@ -4,6 +4,8 @@
  */
 
 import { stripVTControlCharacters, styleText } from 'node:util';
+import { labelRows, type Row } from '../base/document/blocks.ts';
+import { formatRows, renderTerminal, terminalSigns } from '../base/document/terminal.ts';
 import { formatCount, formatDuration, formatLongDuration } from '../base/text/words.ts';
 import { describeHappening, formatHappenings } from '../jobs/watch/pages/text.ts';
 import { hasSilentLeader } from '../judge/diagnosis/failover.ts';
@@ -16,7 +18,6 @@ import { describeLatency } from './impact/figures.ts';
 import { formatImpact } from './impact/table.ts';
 import type { ObjectivesAnswer } from './objectives/answer.ts';
 import { omitRepeatedRows } from './objectives/omit-repeated.ts';
-import { formatRows, labelRows, type Row } from './rows.ts';
 import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';
 import { detailRun } from './run/details.ts';
 import { describeFault } from './run/fault-rows.ts';
@@ -25,7 +26,7 @@ import { nameCluster, nameTargets } from './run/names.ts';
 import { describeClientOutages, warnOfSilentLeader } from './run/probe-timeout.ts';
 import { compareRuns, explainRuns, hasRepeats } from './run/side-by-side.ts';
 import { layOutSummary, listFeatureRows, listReasonTexts, listSummaryRows } from './run/summary.ts';
-import { terminalSigns } from './signs.ts';
+import { listRunSections } from './sections.ts';
 import { describeTime } from './suite/time-spent.ts';
 import { compareClients, selectMeasured } from './tables.ts';
 
@@ -153,6 +154,7 @@ export function formatRun(
     header,
     formatTexts(layOutSummary(omitRepeatedRows(listSummaryRows(run), listReasonTexts(run), causes))),
     ...(happenings === '' ? [] : [stripVTControlCharacters(happenings)]),
+    ...listRunSections(run, 'terminal').map((block) => renderTerminal(block)),
     ...(clients === '' ? [] : [clients]),
     ...(verbose ? [formatTexts(detailRun(run)), `  All metrics\n${formatRows(listMeasures(run))}`] : []),
   ].join('\n\n');

@@ -1,7 +1,7 @@
 /** A feature or a job: one folder, and one line in entry/extensions.ts. */
 
+import type { Row } from '../base/document/blocks.ts';
 import type { ResultsExtension } from '../judge/extensions/installed.ts';
-import type { Row } from '../reports/rows.ts';
 import type { SessionExtension } from './installed.ts';
 import type { CommandDefinition, Terminal } from './options/command.ts';
 import type { OptionGroups } from './options/option.ts';

@@ -3,6 +3,7 @@
  * are based on it.
  */
 
+import { formatRows } from '../base/document/terminal.ts';
 import { exitStatus, UsageError } from '../base/errors.ts';
 import { describeGap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
@@ -23,7 +24,6 @@ import { answerNight, type ObjectivesAnswer } from '../reports/objectives/answer
 import { explainHowToContinue } from '../reports/objectives/next-steps.ts';
 import { formatAnswer } from '../reports/objectives/text.ts';
 import { formatRisks } from '../reports/risks.ts';
-import { formatRows } from '../reports/rows.ts';
 import { formatResults } from '../reports/terminal.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { describeUnchecked } from '../runner/experiment/fault-duration.ts';

@@ -1,11 +1,12 @@
 /** The dry run of a suite on about one screen. `--verbose` prints all steps instead. */
 
+import { labelRows } from '../base/document/blocks.ts';
+import { formatRows } from '../base/document/terminal.ts';
 import { listMaskedSettings } from '../base/secrets/mask-settings.ts';
 import { maskText } from '../base/secrets/mask-text.ts';
 import { indent, pluralize, wrapText } from '../base/text/words.ts';
 import { createTopology, findNodes } from '../model/cluster/topology.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
-import { formatRows, labelRows } from '../reports/rows.ts';
 import { describeRuns, type Steps } from '../runner/suite/describe-runs.ts';
 import { estimateNight, type NightOptions, redWaitMs } from '../runner/suite/estimate.ts';
 import type { Planned } from '../runner/suite/plan.ts';

@@ -1,6 +1,6 @@
-/** `attach` for brokers of Strimzi that only pods can reach: writes Jobs instead of a cluster file. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { formatRows } from '../../base/document/terminal.ts';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import { docsPath, isInstalled, packageFolder } from '../../base/installation.ts';
@@ -16,7 +16,6 @@ import {
   templateFolder,
 } from '../../drivers/attached/kubernetes/strimzi/job-manifest.ts';
 import { findKafka, listParts } from '../../drivers/attached/kubernetes/strimzi/resources.ts';
-import { formatRows } from '../../reports/rows.ts';
 import { writeOutputFiles } from '../../session/options/arguments.ts';
 import type { Request } from './definitions/index.ts';
 

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { formatRows } from '../../base/document/terminal.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { docsPath } from '../../base/installation.ts';
 import { programName } from '../../base/program-name.ts';
@@ -12,7 +13,6 @@ import { type ClusterFile, formatClusterFile, hasOwnNetwork } from '../../driver
 import { UnreachableError } from '../../drivers/attached/kubernetes/strimzi/choose-listener.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { modeNames } from '../../model/cluster/mode.ts';
-import { formatRows } from '../../reports/rows.ts';
 import { explainFewBrokers, explainUnfit } from '../../runner/experiment/fits.ts';
 import { loadAllExperiments } from '../../runner/experiment/load.ts';
 import { writeOutputFiles } from '../../session/options/arguments.ts';

@@ -1,7 +1,7 @@
 /** A cluster of `up` as `status` prints it. */
 
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, pluralize, shortenList, wrapText } from '../../base/text/words.ts';
-import { labelRows, type Row } from '../../reports/rows.ts';
 import type { ClusterStatus } from '../library/background.ts';
 import type { Health } from '../library/health.ts';
 import { summarizeFault } from '../library/select-faults.ts';

@@ -2,13 +2,13 @@
 
 import { inspect } from 'node:util';
 import { z } from 'zod';
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { programName } from '../../base/program-name.ts';
 import { boundOf } from '../../base/text/quantity.ts';
 import { formatBound } from '../../judge/numbers/format-measure.ts';
 import type { LibrarySettings } from '../../kafka/clients/library.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
-import { labelRows, type Row } from '../../reports/rows.ts';
 import { findCounterparts, findShownCounterparts, isOfNight } from '../../runner/experiment/counterparts.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { describeFaultDuration } from '../../runner/experiment/fault-duration.ts';

@@ -1,5 +1,3 @@
-/** What `list` lists, and how it lays out several entries. */
-
 import type { Entry } from '../../session/extension.ts';
 import { formatTerm, getTextWidth } from '../../session/layout.ts';
 

@@ -4,6 +4,8 @@
  */
 
 import type { z } from 'zod';
+import { labelRows, type Row } from '../../base/document/blocks.ts';
+import { formatRows } from '../../base/document/terminal.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { pluralize } from '../../base/text/words.ts';
@@ -16,7 +18,6 @@ import { claims } from '../../judge/analysis/claims/claims.ts';
 import { libraries } from '../../kafka/clients/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { type Mode, modes } from '../../model/cluster/mode.ts';
-import { formatRows, labelRows, type Row } from '../../reports/rows.ts';
 import { loadAbout, loadAllExperiments } from '../../runner/experiment/load.ts';
 import { suitePurposes, suites } from '../../runner/experiment/suites.ts';
 import { allSteps, listFaults, stepKinds } from '../../runner/method.ts';

@@ -2,11 +2,11 @@
 
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
+import { formatRows } from '../../base/document/terminal.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
-import { formatRows } from '../../reports/rows.ts';
 import type { CommandOf, RequestOf } from '../../session/options/command.ts';
 import { runCommand } from '../../session/options/run-command.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';

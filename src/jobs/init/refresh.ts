@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
+import { formatRows } from '../../base/document/terminal.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
@@ -10,7 +11,6 @@ import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { originName, readOrigin } from '../../kafka/setup/origin.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { formatRisks } from '../../reports/risks.ts';
-import { formatRows } from '../../reports/rows.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
 import type { RequestOf } from '../../session/options/command.ts';
 import { runCommand } from '../../session/options/run-command.ts';

@@ -5,6 +5,7 @@
 
 import { basename, resolve } from 'node:path';
 import { z } from 'zod';
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { parseData } from '../../base/text/parse-data.ts';
@@ -13,7 +14,6 @@ import { usualMeasures } from '../../judge/formats/suite-json.ts';
 import { explainUnknownMeasure, type Measure } from '../../judge/numbers/measures.ts';
 import { libraryNames } from '../../kafka/clients/index.ts';
 import { modes } from '../../model/cluster/mode.ts';
-import { labelRows, type Row } from '../../reports/rows.ts';
 import { isPath, kebabCase, loadDefaultExport } from '../../runner/experiment/data-file.ts';
 import { studyFiles } from '../../runner/experiment/load.ts';
 import type { List } from '../../session/extension.ts';

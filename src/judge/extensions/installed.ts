@@ -9,7 +9,7 @@ import { clients, groups } from '../numbers/clients.ts';
 import type { MeasureContext } from './context.ts';
 import type { Feature } from './feature.ts';
 
-/** The part of a feature or a job that needs no cluster: its `results.ts`. */
+/** The part of a feature or a job that needs no cluster: its `results.ts`. reports/sections.ts adds its pages. */
 export interface ResultsExtension {
   /** Each is a `Feature`, by the name of its field in run.json. */
   features?: { [Name in keyof AddedResults]?: { schema: z.ZodType<AddedResults[Name]> } };

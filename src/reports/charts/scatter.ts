@@ -2,10 +2,13 @@
  * A scatter plot of two measures of which less is better. Error bars show the intervals, and a line of steps
  * shows the Pareto front: every point above or to the right of it is worse than some other point.
  */
+
 import { scaleLinear } from 'd3-scale';
+import type { Shape } from '../../base/document/blocks.ts';
+import { shape } from '../../base/document/blocks.ts';
 import type { Interval } from '../../judge/analysis/statistics/bootstrap.ts';
 import { type Box, type Label, lineHeight, placeLabels } from './labels.ts';
-import { gridLine, type Shape, shape } from './svg.ts';
+import { gridLine } from './svg.ts';
 
 export interface ScatterPoint {
   x: Interval;

@@ -1,22 +1,6 @@
-/** SVG drawings as plain data. A report page turns them into elements; `svgFile` makes a file. */
-
-import { escapeXml } from '../../base/text/markup.ts';
+import { type Shape, shape } from '../../base/document/blocks.ts';
+import { toMarkup } from '../../base/document/html.ts';
 import { readStyle } from '../style/read-style.ts';
-
-/** An SVG element. */
-export interface Shape {
-  name: string;
-  attributes: Record<string, string | number>;
-  children: (Shape | string)[];
-}
-
-export function shape(
-  name: string,
-  attributes: Shape['attributes'] = {},
-  ...children: Shape['children']
-): Shape {
-  return { name, attributes, children };
-}
 
 /** A line across a chart, and its value to the left of it. */
 export function gridLine(left: number, right: number, y: number, value: string): Shape[] {
@@ -24,16 +8,6 @@ export function gridLine(left: number, right: number, y: number, value: string):
     shape('line', { class: 'grid', x1: left, x2: right, y1: y, y2: y }),
     shape('text', { x: left - 8, y: y + 4, 'text-anchor': 'end' }, value),
   ];
-}
-
-/** The drawing as XML, with text and attribute values escaped. */
-export function svgText({ name, attributes, children }: Shape): string {
-  const tag = [
-    name,
-    ...Object.entries(attributes).map(([key, value]) => `${key}="${escapeXml(String(value))}"`),
-  ];
-  const content = children.map((child) => (typeof child === 'string' ? escapeXml(child) : svgText(child)));
-  return children.length === 0 ? `<${tag.join(' ')}/>` : `<${tag.join(' ')}>${content.join('')}</${name}>`;
 }
 
 /**
@@ -47,7 +21,7 @@ export function svgFile(drawing: Shape, [width, height]: [number, number], style
   const attributes = { ...drawing.attributes, width, height };
   const rules = inlineColours(`.paper { fill: var(--paper) }\n${style}`);
   const children = [title!, shape('style', {}, rules), background, ...content];
-  return `${svgText({ ...drawing, attributes, children })}\n`;
+  return `${toMarkup({ ...drawing, attributes, children })}\n`;
 }
 
 /**

@@ -3,6 +3,7 @@
  * small file.
  */
 
+import type { Block, Row, Shape } from '../../base/document/blocks.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Table } from '../../base/text/table.ts';
 import {
@@ -17,7 +18,6 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import type { AboutExperiment, Result, Results } from '../../judge/formats/suite-json.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import { alertTables } from '../alerts.ts';
-import type { Shape } from '../charts/svg.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import type { ObjectivesAnswer } from '../objectives/answer.ts';
 import { answerNight } from '../objectives/answer.ts';
@@ -25,9 +25,9 @@ import type { WordedCause } from '../objectives/causes.ts';
 import { listCausesOfRun } from '../objectives/omit-repeated.ts';
 import type { RiskAnswer } from '../risks.ts';
 import { answerRisks } from '../risks.ts';
-import type { Row } from '../rows.ts';
 import { listMeasures } from '../run/measures.ts';
 import { listReasonTexts } from '../run/summary.ts';
+import { listSuiteSections } from '../sections.ts';
 import { addUpTime } from '../suite/time-spent.ts';
 import { tradeoffChart } from '../tradeoff/chart.ts';
 import { lossTable } from '../tradeoff/pauses.ts';
@@ -120,6 +120,8 @@ export interface PageData extends Omit<Results, 'results'> {
   objectives?: ObjectivesAnswer | undefined;
   risks?: RiskAnswer | undefined;
   alerts: Table[];
+  /** Those of features and jobs. */
+  sections: { before: Block[]; after: Block[] };
   /** How the reader starts kafka-chaos. */
   program: string;
   /** What was omitted to keep the file small. */
@@ -158,6 +160,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     objectives,
     risks: objectives ? undefined : results.assessment && answerRisks(results.assessment),
     alerts: alertTables(results.results),
+    sections: listSuiteSections(results, 'html'),
     program: programName,
     leftOut: [],
   };

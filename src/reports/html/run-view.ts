@@ -1,5 +1,6 @@
 /** What the page shows of features and units. It is prepared here, so that the page needs no schemas. */
 
+import type { Block, Row } from '../../base/document/blocks.ts';
 import type { AddedResults, AddedTimelines } from '../../base/extension-types.ts';
 import { allParties } from '../../judge/extensions/feature.ts';
 import { askFeatures, listFeatures } from '../../judge/extensions/installed.ts';
@@ -12,9 +13,9 @@ import type { Timeline } from '../../judge/numbers/timeline.ts';
 import type { WordedCause } from '../objectives/causes.ts';
 import { omitRepeatedRows } from '../objectives/omit-repeated.ts';
 import { findOutageBar, type OutageBar } from '../objectives/rows.ts';
-import type { Row } from '../rows.ts';
 import { partyNames } from '../run/names.ts';
 import { layOutSummary, listFeatureRows, listReasonTexts, listSummaryRows } from '../run/summary.ts';
+import { listRunSections } from '../sections.ts';
 
 export interface RunView {
   answers: Answer[];
@@ -27,6 +28,8 @@ export interface RunView {
   /** The texts for the run's expectations, in the same order. */
   expectations: { name: string; bound: string; measured: string }[];
   hasCaughtUp: boolean;
+  /** Those of features and jobs. */
+  sections: Block[];
 }
 
 /** @param causes those that the page of the run shows */
@@ -61,6 +64,7 @@ export function viewRun(run: Run, causes: readonly WordedCause[] = []): RunView 
       measured: measured === null ? 'not measured' : formatMeasure(measure, measured),
     })),
     hasCaughtUp: hasCaughtUp(run),
+    sections: listRunSections(run, 'html'),
   };
 }
 

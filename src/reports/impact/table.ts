@@ -1,4 +1,6 @@
 /** Several experiments on one screen: what was unavailable, the recovery, the latency and the errors. */
+
+import { terminalSigns } from '../../base/document/terminal.ts';
 import { layOutLabelledRows } from '../../base/text/table.ts';
 import { formatCount, formatDuration, formatKnown, indent, wrapText } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -8,7 +10,6 @@ import { nameRecords } from '../../judge/numbers/test-records.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import { getLongestOutage, getResolutionMs } from '../../model/history/measures/outages.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
-import { terminalSigns } from '../signs.ts';
 import { formatTotal } from '../tables.ts';
 import { formatErrorTable } from './error-table.ts';
 import { aboutRecovery, describeLatency, formatRecovery } from './figures.ts';

@@ -2,13 +2,14 @@
 
 import { join } from 'node:path';
 import { stripVTControlCharacters, styleText } from 'node:util';
+import { markdownSigns } from '../../base/document/markdown.ts';
+import { terminalSigns } from '../../base/document/terminal.ts';
 import { programName } from '../../base/program-name.ts';
 import { escapeMarkdown } from '../../base/text/markup.ts';
 import { layOutRows, markdownTable } from '../../base/text/table.ts';
 import { wrapText } from '../../base/text/words.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { listReasonTexts } from '../run/summary.ts';
-import { markdownSigns, terminalSigns } from '../signs.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 import type { WordedCause } from './causes.ts';
 import { splitSuggestion } from './next-steps.ts';

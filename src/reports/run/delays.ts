@@ -3,6 +3,8 @@
  * words.
  */
 
+import type { Row } from '../../base/document/blocks.ts';
+import { formatRows } from '../../base/document/terminal.ts';
 import { formatDuration, wrapParagraph } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { findFaultsOf } from '../../judge/numbers/several-faults.ts';
@@ -15,7 +17,6 @@ import {
   sumOwnParts,
 } from '../../model/history/measures/delays/own-time.ts';
 import type { Delay, DelayCause, DelayPart } from '../../model/history/measures/delays/schema.ts';
-import { formatRows, type Row } from '../rows.ts';
 import { nameTimeOfFaults } from './names.ts';
 
 const phrases: Record<DelayCause, string> = {

@@ -1,11 +1,11 @@
 /** The details of a run, as labelled lines of plain text. */
 
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatCounts, formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { type Activity, getAvailability, listActivities } from '../../judge/numbers/activities.ts';
 import { nameExpectation, nameRecords } from '../../judge/numbers/test-records.ts';
 import { findLongestOutage } from '../../judge/verdicts/checks/unavailability.ts';
-import { labelRows, type Row } from '../rows.ts';
 import { describeBudget } from './budget.ts';
 import {
   describeAction,

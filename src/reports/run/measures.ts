@@ -1,9 +1,9 @@
 /** All measures of a run, with their names for expectations. A new measure appears here by itself. */
 
+import type { Row } from '../../base/document/blocks.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { formatMeasure } from '../../judge/numbers/format-measure.ts';
 import { listValues } from '../../judge/numbers/measures.ts';
-import type { Row } from '../rows.ts';
 
 /**
  * One row for each part of run.json: `replication` with "isrShrinks 3, leaderChanges 1". Measures that are 0

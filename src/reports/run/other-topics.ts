@@ -1,9 +1,9 @@
 /** What happened to the user's own topics and consumer groups, as text. */
 
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { exactResolutionMs, getOutageMs } from '../../judge/numbers/fragile-topics.ts';
-import { labelRows, type Row } from '../rows.ts';
 
 type OtherTopics = NonNullable<Run['otherTopics']>;
 

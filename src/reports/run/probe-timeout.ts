@@ -3,12 +3,12 @@
  * for a broker that does not respond, so its outage is longer. This file has the warning about that.
  */
 
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { defaultRequestTimeoutMs, hasSilentLeader } from '../../judge/diagnosis/failover.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { computeSpread } from '../../judge/numbers/repeats.ts';
 import { formatTime, getLongestOutage } from '../../model/history/measures/outages.ts';
 import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
-import { labelRows, type Row } from '../rows.ts';
 
 const formatSeconds = (ms: number) => `${ms / 1_000} s`;
 

@@ -3,6 +3,7 @@
  * reason once.
  */
 
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { dividedTable } from '../../base/text/table.ts';
 import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -22,7 +23,6 @@ import { listFigureGroups, listLeadingColumns } from '../figures.ts';
 import { tabulateErrors } from '../impact/error-table.ts';
 import { addUpErrors, countErrorsPerRun, hasKafkaFault } from '../impact/figures.ts';
 import { selectProbed } from '../impact/variants.ts';
-import { labelRows, type Row } from '../rows.ts';
 import {
   formatOutages,
   formatOutcomes,

@@ -1,5 +1,6 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
+import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from '../../jobs/watch/pages/text.ts';
 import { askFeatures, hasLeftCluster } from '../../judge/extensions/installed.ts';
@@ -34,7 +35,6 @@ import {
   formatRecovery,
   hasKafkaFault,
 } from '../impact/figures.ts';
-import { labelRows, type Row } from '../rows.ts';
 import { describeBudget, describeWidenedBounds } from './budget.ts';
 import { describeDelays, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions } from './describe.ts';

@@ -4,6 +4,8 @@
  * success.
  */
 
+import { labelRows } from '../../base/document/blocks.ts';
+import { formatRows } from '../../base/document/terminal.ts';
 import { escapeXml } from '../../base/text/markup.ts';
 import {
   type ComparedFolders,
@@ -19,7 +21,6 @@ import { explainOutcome } from '../../judge/verdicts/reasons.ts';
 import { listWorsened, listWorsenedOf } from '../compare/worsened.ts';
 import { answerNight } from '../objectives/answer.ts';
 import { listCauseLines } from '../objectives/text.ts';
-import { formatRows, labelRows } from '../rows.ts';
 import { detailRun } from '../run/details.ts';
 import { summarizeRun } from '../run/summary.ts';
 

@@ -3,6 +3,8 @@
  * come first.
  */
 
+import { type Block, section } from '../../base/document/blocks.ts';
+import { markdownSigns, renderMarkdown } from '../../base/document/markdown.ts';
 import { describeGap } from '../../base/gap.ts';
 import { escapeMarkdown } from '../../base/text/markup.ts';
 import { markdownTable } from '../../base/text/table.ts';
@@ -60,7 +62,7 @@ import { risksMarkdown } from '../risks.ts';
 import { nameCluster, outageLabels } from '../run/names.ts';
 import { describeClientOutages, warnOfSilentLeader } from '../run/probe-timeout.ts';
 import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';
-import { markdownSigns } from '../signs.ts';
+import { listSuiteSections } from '../sections.ts';
 import {
   formatOutages,
   formatOutcomes,
@@ -96,6 +98,8 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
     answer && answer.rows.length < last.length
       ? ` in ${last.length} runs of ${pluralize(answer.rows.length, 'experiment')}`
       : '';
+  const { before, after } = listSuiteSections(suite, 'markdown');
+  const render = (block: Block): string => renderMarkdown(section('-', block)).slice(5, -1);
   const parts = [
     `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${missed > 0 ? `❌ ${pluralize(missed, 'risk')}; ` : ''}${gate}${findOnlyVerdict(results) ?? formatOutcomeCounts(results) + counted}`,
     `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
@@ -105,9 +109,11 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
     ...(missed > 0 ? risks : []),
     ...(compared === undefined || answer ? [] : worsenedMd(compared)),
     ...(answer ? answerMarkdown(answer) : []),
+    ...before.map(render),
     ...(showsRuns ? runsMd(suite) : []),
     ...(missed > 0 ? [] : risks),
     ...tables.flatMap((table) => [`## ${table.title}`, ...(table.notes ?? []), markdownTable(table)]),
+    ...after.map(render),
   ];
   return `${parts.join('\n\n')}\n`;
 }

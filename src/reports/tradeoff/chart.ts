@@ -1,10 +1,11 @@
 /** A sweep as a scatter chart: the outage after a fault against false failovers without one. */
 
+import type { Shape } from '../../base/document/blocks.ts';
 import { shortenText } from '../../base/text/words.ts';
 import { type CompletePoint, isComplete } from '../../judge/analysis/tradeoff/points.ts';
 import type { Tradeoff } from '../../judge/analysis/tradeoff/recommend.ts';
 import { type ScatterPoint, scatter } from '../charts/scatter.ts';
-import { type Shape, svgFile } from '../charts/svg.ts';
+import { svgFile } from '../charts/svg.ts';
 import { readStyle } from '../style/read-style.ts';
 import { failoverNoun, formatOutageInterval, formatRateInterval } from './sentences.ts';
 import { settingNames, stateOf } from './tables.ts';

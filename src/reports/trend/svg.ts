@@ -1,13 +1,11 @@
-/**
- * Draws the trend of an experiment as an SVG: a point for each run, and a line through the medians of the
- * nights. The file works on its own and follows the reader's light or dark theme.
- */
 import { scaleLinear, scaleUtc } from 'd3-scale';
+import type { Shape } from '../../base/document/blocks.ts';
+import { shape } from '../../base/document/blocks.ts';
 import { formatCount } from '../../base/text/words.ts';
 import type { Series, TrendPoint } from '../../judge/analysis/trend/series.ts';
 import type { Measure } from '../../judge/numbers/measures.ts';
 import { isDuration } from '../../judge/numbers/measures.ts';
-import { gridLine, type Shape, shape, svgFile } from '../charts/svg.ts';
+import { gridLine, svgFile } from '../charts/svg.ts';
 import { formatNight, formatOpen, seriesName } from './text.ts';
 
 const width = 960;

@@ -1,9 +1,6 @@
-/**
- * The observers of a watch on 50,000 partitions. No machine of this size runs such a cluster, so its broker
- * is a mock.
- */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import { formatRows } from '../../../src/base/document/terminal.ts';
 import { collectEvidence } from '../../../src/jobs/watch/evidence/index.ts';
 import { measureChange } from '../../../src/jobs/watch/measure.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
@@ -13,7 +10,6 @@ import { checkWatchedTopics } from '../../../src/judge/verdicts/checks/topics.ts
 import { createEmit, startClock } from '../../../src/model/history/clock.ts';
 import { combineFolds } from '../../../src/model/history/measures/fold.ts';
 import { measureOtherTopics } from '../../../src/model/history/measures/other-topics.ts';
-import { formatRows } from '../../../src/reports/rows.ts';
 import { describeOtherTopics } from '../../../src/reports/run/other-topics.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 import { offer, startLargeCluster } from './large-cluster.ts';

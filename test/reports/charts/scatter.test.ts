@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Shape } from '../../../src/base/document/blocks.ts';
+import { shape } from '../../../src/base/document/blocks.ts';
+import { toMarkup } from '../../../src/base/document/html.ts';
 import { type Scatter, type ScatterPoint, scatter } from '../../../src/reports/charts/scatter.ts';
-import { type Shape, shape, svgFile, svgText } from '../../../src/reports/charts/svg.ts';
+import { svgFile } from '../../../src/reports/charts/svg.ts';
 import { parsedXml } from './xml.ts';
 
 const hostile = '</text><script>alert("1")</script>&amp;\u0000';
@@ -88,7 +91,7 @@ describe('scatter', () => {
     const zero = { value: 0, from: 0, to: 0 };
     const nothing = { x: zero, y: zero, kind: 'front', label: ['0'], description: '0' } as const;
     for (const points of [[], [{ ...nothing, label: ['0'] }]]) {
-      expect(svgText(drawing(points))).not.toMatch(/NaN|Infinity|undefined/);
+      expect(toMarkup(drawing(points))).not.toMatch(/NaN|Infinity|undefined/);
     }
   });
 });
@@ -106,7 +109,7 @@ describe('svgFile', () => {
   it('is valid XML for any text', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
-        const { elements } = parsedXml(svgText(shape('text', { title: text }, text)));
+        const { elements } = parsedXml(toMarkup(shape('text', { title: text }, text), 'svg'));
         expect(elements).toEqual(['text']);
       }),
     );

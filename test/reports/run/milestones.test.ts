@@ -1,7 +1,6 @@
-/** The steps after a fault must not seem to contradict the outage beside them. */
 import { expect, test } from 'vitest';
+import { formatRows } from '../../../src/base/document/terminal.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
-import { formatRows } from '../../../src/reports/rows.ts';
 import { detailRun } from '../../../src/reports/run/details.ts';
 import { findMilestones } from '../../../src/reports/run/milestones.ts';
 import { literalRun } from '../../judge/literal-results.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { formatRows } from '../../../src/base/document/terminal.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
-import { formatRows } from '../../../src/reports/rows.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { summaryMd } from '../../../src/reports/suite/summary-md.ts';
 import { formatResults } from '../../../src/reports/terminal.ts';

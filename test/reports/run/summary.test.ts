@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { formatRows } from '../../../src/base/document/terminal.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { formatOutage } from '../../../src/model/history/measures/outages.ts';
-import { formatRows } from '../../../src/reports/rows.ts';
 import { detailRun } from '../../../src/reports/run/details.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { literalRun } from '../../judge/literal-results.ts';

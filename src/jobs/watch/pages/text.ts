@@ -3,11 +3,11 @@
  * of Node's.
  */
 
+import { labelRows, type Row } from '../../../base/document/blocks.ts';
 import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../../base/text/words.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { findLongestOutage, measureUnavailability } from '../../../judge/verdicts/checks/unavailability.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import { labelRows, type Row } from '../../../reports/rows.ts';
 import { explainBlindness } from '../checks/blind-spots.ts';
 import type { Happening, MeasuredChange } from '../measure.ts';
 

@@ -2,9 +2,10 @@
 /// <reference lib="dom" />
 /// <reference lib="dom.iterable" />
 
+import type { Content, Shape } from '../../../base/document/blocks.ts';
+import { renderHtml, verbatimElements } from '../../../base/document/html.ts';
 import { keepUnitsTogether } from '../../../base/text/markup.ts';
 import type { Table } from '../../../base/text/table.ts';
-import type { Shape } from '../../charts/svg.ts';
 
 type Attributes = Record<string, string>;
 export type Child = Node | string | null | undefined | false;
@@ -86,11 +87,21 @@ export function collapsedTable(title: string, makeTable: () => HTMLElement): HTM
   return details;
 }
 
-export function svgElement({ name, attributes, children }: Shape): SVGElement {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', name);
+/** @param level of the outermost headings */
+export const render = (content: Content, level = 2): Element[] =>
+  renderHtml(content, level).map((each) => toElement(each));
+
+export function toElement({ name, attributes, children }: Shape, parent?: Element): Element {
+  const namespace = name === 'svg' ? 'http://www.w3.org/2000/svg' : parent?.namespaceURI;
+  const element = namespace ? document.createElementNS(namespace, name) : document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) {
     if (key !== 'xmlns') element.setAttribute(key, String(value));
   }
-  element.append(...children.map((child) => (typeof child === 'string' ? child : svgElement(child))));
+  parent?.append(element);
+  const format = element.closest(verbatimElements.join()) ? String : keepUnitsTogether;
+  for (const child of children) {
+    if (typeof child === 'string') element.append(format(child));
+    else toElement(child, element);
+  }
   return element;
 }

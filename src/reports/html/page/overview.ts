@@ -13,7 +13,7 @@ import { storedModes } from '../../../model/cluster/mode.ts';
 import { aboutRecovery } from '../../impact/figures.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
-import { aside, type Child, h, list, section, table } from './dom.ts';
+import { aside, type Child, h, list, render, section, table } from './dom.ts';
 import { entriesOf, getShownOutage } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
 import { objectivesSection } from './objectives.ts';
@@ -26,11 +26,13 @@ export function overview(data: PageData): HTMLElement {
   return h(
     'div',
     heading(data),
+    render(data.sections.before),
     tradeoff !== undefined && sweepSection(tradeoff),
     objectives !== undefined && objectivesSection(objectives, data),
     risks !== undefined && risks.state !== 'open' && risksSection(risks),
     (objectives === undefined || isSingleExperiment(data)) && runList(data),
     ...data.alerts.map(alertSection),
+    render(data.sections.after),
     timeTotals(data),
   );
 }

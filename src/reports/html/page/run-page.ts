@@ -3,18 +3,29 @@
  * evidence, which is collapsed.
  */
 
+import type { Row } from '../../../base/document/blocks.ts';
 import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
 import { changeSections, checkTable } from '../../../jobs/watch/pages/html.ts';
 import { listGrounds } from '../../../judge/verdicts/checks/decision.ts';
 import { nameVariant } from '../../../judge/verdicts/outcomes.ts';
-import type { Row } from '../../rows.ts';
 import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';
 import { nameCluster } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
 import { answerList, hasOwnResults } from './answers.ts';
 import { changeOf } from './changes.ts';
-import { aside, type Child, collapsedTable, collapsible, h, list, section, table, verbatim } from './dom.ts';
+import {
+  aside,
+  type Child,
+  collapsedTable,
+  collapsible,
+  h,
+  list,
+  render,
+  section,
+  table,
+  verbatim,
+} from './dom.ts';
 import { breadcrumb } from './filter.ts';
 import { causeBoxesOfRun } from './objectives.ts';
 import { judgedOutages } from './outage-bars.ts';
@@ -134,6 +145,7 @@ function findings(run: PageRun): Child[] {
     ),
     hasViolations(run) && section('Guarantees for the test records', ...guaranteeTable(run)),
     run.alerts !== null && section('Alerts', alertTable(run.alerts)),
+    ...render(run.view.sections),
     listClients(run).length > 1 && section('Clients', clientTable(run)),
   ];
 }

@@ -2,7 +2,7 @@
 
 import type { HeatMap } from '../../tradeoff/tables.ts';
 import type { PageTradeoff } from '../page-data.ts';
-import { aside, collapsible, h, list, section, svgElement, table } from './dom.ts';
+import { aside, collapsible, h, list, section, table, toElement } from './dom.ts';
 
 export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
   const { extent, recommendation, lines, losses, trade, details, undecided, charts, heatMaps } = tradeoff;
@@ -28,8 +28,8 @@ export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
         h(
           'figure',
           { class: 'trade' },
-          h('div', { class: 'wide' }, svgElement(charts.wide)),
-          h('div', { class: 'narrow' }, svgElement(charts.narrow)),
+          h('div', { class: 'wide' }, toElement(charts.wide)),
+          h('div', { class: 'narrow' }, toElement(charts.narrow)),
           h(
             'figcaption',
             { class: 'aside' },
