@@ -1,4 +1,5 @@
 /** Reads as much of a command line as is possible without a shell. */
+import { split } from 'shlex';
 
 const word = /(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\;&|()<>])+/gs;
 const quoted = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
@@ -13,10 +14,5 @@ export const listShellWords = (line: string): RegExpExecArray[] => [
 export function splitPlainCommand(line: string): string[] | undefined {
   const unquoted = line.replaceAll(quoted, (_all, _single, double = '') => (/[$`]/.test(double) ? '$' : '_'));
   if (/^\w+=|[;&|()<>$`*~#'"\n]/.test(unquoted) || line.includes('\\\n')) return undefined;
-  return listShellWords(line).map(([text]) =>
-    text.replaceAll(
-      quoted,
-      (_, single, double, escaped) => single ?? escaped ?? double.replaceAll(/\\(["\\])/g, '$1'),
-    ),
-  );
+  return split(line);
 }

@@ -3,6 +3,7 @@
  * one lost answer at the wrong moment.
  */
 
+import { sum } from 'd3-array';
 import { UsageError } from '../base/errors.ts';
 import { nameApi, type RequestReport } from '../model/cluster/requests.ts';
 import type { ServiceControl } from '../model/cluster/service-control.ts';
@@ -152,8 +153,8 @@ type Tally = RequestReport['tallies'][number] & { client: string };
 
 const addUp = (client: string, tallies: RequestReport['tallies']): Tally => ({
   client,
-  matched: tallies.reduce((sum, { matched }) => sum + matched, 0),
-  done: tallies.reduce((sum, { done }) => sum + done, 0),
+  matched: sum(tallies, ({ matched }) => matched),
+  done: sum(tallies, ({ done }) => done),
   first: tallies.flatMap(({ first }) => first ?? []).sort((a, b) => a.atMs - b.atMs)[0] ?? null,
 });
 

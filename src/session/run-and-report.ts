@@ -1,6 +1,7 @@
 /** Executes the runs of a session, and writes their reports. */
 
 import { availableParallelism } from 'node:os';
+import { sum } from 'd3-array';
 import { exitStatus } from '../base/errors.ts';
 import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
@@ -140,7 +141,7 @@ async function runAndShow(
 function estimateLeftMs({ planned, about }: Suite, results: readonly Result[]): number {
   const done = new Set(results.map(({ index }) => index));
   const timesMs = planned.filter(({ index }) => !done.has(index)).map((each) => estimateMs(each, about.seed));
-  return Math.max(timesMs.reduce((sum, ms) => sum + ms, 0) / about.parallel, ...timesMs);
+  return Math.max(sum(timesMs) / about.parallel, ...timesMs);
 }
 
 /** A defect in the diagnosis must not cost the remaining runs. */

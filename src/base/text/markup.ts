@@ -1,20 +1,11 @@
 /** Text of brokers, experiments and people, made safe for HTML, XML and Markdown. */
-
-const entities: Record<string, string> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&apos;',
-};
+import { escapeUTF8 } from 'entities/escape';
 
 /**
  * For HTML and XML, attributes included. Characters that XML cannot hold become the replacement character.
  */
 export function escapeXml(text: string): string {
-  return text
-    .replaceAll(/[&<>"']/g, (character) => entities[character]!)
-    .replaceAll(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd');
+  return escapeUTF8(text).replaceAll(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd');
 }
 
 /**

@@ -1,8 +1,10 @@
 /** Reads text files that people give to the program, as editors, Windows and terminals save them. */
+
 import { isUtf8 } from 'node:buffer';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { gunzipSync } from 'node:zlib';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { UsageError } from '../errors.ts';
 
 /** What files of other kinds begin with, one character for each byte. */
@@ -32,7 +34,7 @@ export interface TextFileOptions {
 }
 
 /**
- * Reads UTF-8 and UTF-16, with and without a byte-order mark. Lines end with \n, and the colours of a
+ * Reads UTF-8, and UTF-16 with its byte-order mark. Lines end with \n, and the colours of a
  * terminal are left out.
  * @throws UsageError with one sentence if the file cannot be read, is empty, too large, no text, or has a
  * merge conflict
@@ -65,23 +67,21 @@ export function readEncodedText(
   const start = bytes.toString('latin1', 0, 300);
   const other = otherKinds.find(([beginnings]) => beginnings.some((each) => start.startsWith(each)));
   if (other !== undefined) throw refuse(`this is ${other[1]}`);
-  const text = decodeText(bytes, start, allowLatin1);
-  if (text === undefined && !bytes.includes(0)) {
-    const line = bytes.toString().split('\ufffd', 1)[0]!.split('\n').length;
-    throw refuse(`line ${line} is not UTF-8; save the file as UTF-8`);
-  }
+  // As Java reads resource bundles. A byte-order mark overrides the encoding.
+  const text = legacyHookDecode(bytes, allowLatin1 && !isUtf8(bytes) ? 'latin1' : 'utf-8');
   // `cat` leaves byte-order marks in the middle.
-  const content = text && stripVTControlCharacters(text.replaceAll('\ufeff', '').replaceAll(/\r\n?/g, '\n'));
+  const content = stripVTControlCharacters(text.replaceAll('\ufeff', '').replaceAll(/\r\n?/g, '\n'));
   const binary = allowLatin1 ? controlCharacterInLatin1 : controlCharacter;
-  if (content === undefined || binary.test(content)) throw refuse('this is not a text file');
+  const findLine = (index: number): number => content.slice(0, index).split('\n').length;
+  if (binary.test(content))
+    throw refuse('this is not a text file in UTF-8, or in UTF-16 with a byte-order mark');
+  if (!isUtf8(bytes) && content.includes('\ufffd'))
+    throw refuse(`line ${findLine(content.indexOf('\ufffd'))} is not UTF-8; save the file as UTF-8`);
   if (content.trim() === '' && !allowEmpty) throw refuse('the file is empty');
   const conflict = isLog ? -1 : content.search(conflictMarker);
-  if (conflict !== -1)
-    throw refuse(
-      `line ${content.slice(0, conflict).split('\n').length} marks a merge conflict; resolve it first`,
-    );
+  if (conflict !== -1) throw refuse(`line ${findLine(conflict)} marks a merge conflict; resolve it first`);
   const isMarked = start.startsWith('\xef\xbb\xbf');
-  return { text: content, isUnmarkedUtf8: isUtf8(bytes) && !bytes.includes(0) && !isMarked };
+  return { text: content, isUnmarkedUtf8: isUtf8(bytes) && !isMarked };
 }
 
 /** Reads one byte more than allowed, so that an endless pipe ends too. */
@@ -133,24 +133,4 @@ function removeHoles(bytes: Buffer): Buffer {
     while (bytes[from] === 0) from++;
   }
   return parts.length === 0 ? bytes : Buffer.concat([...parts, bytes.subarray(from)]);
-}
-
-/** @param start the first bytes, one character for each */
-function decodeText(bytes: Buffer, start: string, allowLatin1: boolean): string | undefined {
-  if (start.startsWith('\xff\xfe')) return decode(bytes, 'utf-16le');
-  if (start.startsWith('\xfe\xff')) return decode(bytes, 'utf-16be');
-  if (!bytes.includes(0))
-    return decode(bytes, 'utf-8') ?? (allowLatin1 ? decode(bytes, 'latin1') : undefined);
-  // UTF-16 without a mark: in the right byte order, most of it is ASCII.
-  return ['utf-16le', 'utf-16be']
-    .map((encoding) => decode(bytes, encoding))
-    .find((text) => text !== undefined && text.replaceAll(/[^\t-~]/g, '').length > text.length / 2);
-}
-
-function decode(bytes: Buffer, encoding: string): string | undefined {
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,7 +1,8 @@
 /** Finds named things by the words that somebody would use for them. */
 
+import { distance as editDistance } from 'fastest-levenshtein';
 import MiniSearch from 'minisearch';
-import { editDistance } from './suggest.ts';
+import { stemmer } from 'stemmer';
 
 export interface Searchable {
   name: string;
@@ -114,14 +115,5 @@ function joinPhrases(words: readonly string[], phrases: ReadonlyMap<string, stri
 /** The stems of the words in a sentence, or in a name in CamelCase, kebab-case or UPPER_SNAKE_CASE. */
 function splitWords(text: string): string[] {
   const spaced = text.replaceAll(/(?<=[a-z])(?<![Zz]oo)(?=[A-Z])/g, ' ').toLowerCase();
-  return (spaced.match(/[\p{L}\d]+/gu) ?? []).map(stem);
-}
-
-/** "Stops", "stopped" and "stopping" become "stop". A stem does not have to be a word. */
-function stem(word: string): string {
-  return word
-    .replace(/(?<=..)ie[sd]$/, 'y')
-    .replace(/(?<=..[^su])s$/, '')
-    .replace(/(?<=...)(ing|ed|e)$/, '')
-    .replace(/(?<=..)([^ls])\1$/, '$1');
+  return (spaced.match(/[\p{L}\d]+/gu) ?? []).map(stemmer);
 }

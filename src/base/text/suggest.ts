@@ -1,4 +1,5 @@
 /** Help for mistyped names. */
+import { distance as editDistance } from 'fastest-levenshtein';
 
 const maxSuggestions = 3;
 
@@ -23,17 +24,3 @@ export function formatSuggestions(names: readonly string[]): string {
 }
 
 const formatter = new Intl.ListFormat('en-GB', { type: 'disjunction' });
-
-/** The Levenshtein distance: how many letters have to be inserted, removed or replaced. */
-export function editDistance(a: string, b: string): number {
-  let previous = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const replaced = previous[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      row.push(Math.min(previous[j]! + 1, row[j - 1]! + 1, replaced));
-    }
-    previous = row;
-  }
-  return previous[b.length]!;
-}

@@ -3,7 +3,9 @@
  * holds the rules (compose/fault-tools/node-host/nftables.go). The kernel removes them with the container,
  * even if that is cleaned up after a kill -9.
  */
+
 import { randomBytes } from 'node:crypto';
+import { sum } from 'd3-array';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
@@ -91,7 +93,7 @@ export function controlPackets(holdRules: HoldRules): PacketControl {
         },
         async countLost() {
           const counts = await Promise.all(holders.map((each) => each.countLost()));
-          return counts.reduce((sum, each) => sum + each, 0);
+          return sum(counts);
         },
       };
     },

@@ -1,6 +1,7 @@
 /** `up`, `down` and `clean`: clusters that keep running, and leftovers of interrupted runs. */
 
 import { resolve } from 'node:path';
+import { sum } from 'd3-array';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { isOwnerDead, isOwnerVisible, isOwnUser } from '../../base/process-owner.ts';
 import { programName } from '../../base/program-name.ts';
@@ -100,7 +101,7 @@ export async function describeNoCluster(docker: EngineConnection['docker']): Pro
   const hasForeign = all.some(({ kept, owner }) => kept && !isOwnUser(owner));
   const none = hasForeign ? 'none of your clusters is running' : 'no cluster is running';
   const left = all.filter(({ kept, owner }) => !kept && isOwnerDead(owner));
-  const containers = left.reduce((sum, each) => sum + each.containers.length, 0);
+  const containers = sum(left, (each) => each.containers.length);
   return left.length === 0
     ? none
     : `${none}, but an interrupted run left ${pluralize(containers, 'container')}; run "${programName} clean" to clean up`;

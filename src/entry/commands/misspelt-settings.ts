@@ -1,8 +1,8 @@
 /**
  * `recommend` boots no Kafka that could refuse an unknown key, and would advise for the default in its place.
  */
+import { distance as editDistance } from 'fastest-levenshtein';
 import { UsageError } from '../../base/errors.ts';
-import { editDistance } from '../../base/text/suggest.ts';
 import { listSituations, type Team } from '../../judge/analysis/timeouts/team.ts';
 import { timeouts } from '../../judge/analysis/timeouts/timeouts.ts';
 import { checkClusterSettings } from '../../model/cluster/cluster-settings.ts';

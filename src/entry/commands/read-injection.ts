@@ -1,9 +1,10 @@
 /** Reads the arguments of `inject`, and answers a mistake with what to type instead. */
 
+import { distance as editDistance } from 'fastest-levenshtein';
 import { UsageError } from '../../base/errors.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import { programName } from '../../base/program-name.ts';
-import { editDistance, suggestNames } from '../../base/text/suggest.ts';
+import { suggestNames } from '../../base/text/suggest.ts';
 import type { Fault } from '../../faults/fault.ts';
 import { type FaultKind, faults, findFault } from '../../faults/index.ts';
 import { linkTarget } from '../../model/cluster/link-targets.ts';

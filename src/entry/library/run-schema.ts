@@ -25,12 +25,4 @@ const present = createRunSchema({
 });
 
 /** The Zod schema of run.json. */
-export const runSchema = present
-  .extend({
-    // The result always has the present version.
-    schema: z.enum([
-      'kafka-chaos/run/3',
-      present.shape.schema.value,
-    ]) as unknown as typeof present.shape.schema,
-  })
-  .overwrite(translate);
+export const runSchema = z.preprocess(translate, present);

@@ -1,7 +1,8 @@
 /** The background load over time. */
+import { sum } from 'd3-array';
 import { combineFolds, type Fold, listEvents, mapResult } from '../../model/history/measures/fold.ts';
 import { nsPerMs } from '../../model/history/measures/time.ts';
-import { getPercentile, getRate, sum } from './measure/samples.ts';
+import { getPercentile, getRate } from './measure/samples.ts';
 
 /** The background load in a period of a second or more. */
 export interface LoadPoint {

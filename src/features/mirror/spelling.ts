@@ -1,4 +1,4 @@
-import { editDistance } from '../../base/text/suggest.ts';
+import { distance as editDistance } from 'fastest-levenshtein';
 import { type fileFormats, knownSettings, type SettingName } from './model.ts';
 
 interface Place {

@@ -1,4 +1,5 @@
 /** Makes up the rounds for a service, and prefers faults that have not overlapped yet. */
+import { sum } from 'd3-array';
 import { findFault } from '../../faults/index.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import type { Random } from '../../runner/random.ts';
@@ -34,7 +35,7 @@ export function makeUpRounds(
     let attempts = 0;
     do earlier.push(chooseRound(choices, random, earlier));
     while (isKnown(earlier.at(-1)!) && ++attempts < maxAttempts);
-    const atMs = faults.reduce((sum, { forMs }) => sum + forMs, 0);
+    const atMs = sum(faults, ({ forMs }) => forMs);
     faults.push(...earlier.at(-1)!.map((use) => ({ ...use, atMs, forMs: getDurationMs(use) })));
   }
   return faults;

@@ -3,6 +3,7 @@
  * service of `--service-command`.
  */
 
+import { sum } from 'd3-array';
 import { formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { isOverloaded } from '../../judge/verdicts/outcomes.ts';
@@ -107,7 +108,7 @@ function measureAbsence({ healed, harness }: Run, { partitions }: Run['produce']
     if (outage === undefined) return 0;
     const sinceMs = Math.max(outage.fromMs, healed.atMs);
     const stalls = harness.stalls.map(({ fromMs, toMs }) => Math.max(0, toMs - Math.max(fromMs, sinceMs)));
-    return outage.fromMs + outage.atMostMs - sinceMs - stalls.reduce((sum, ms) => sum + ms, 0);
+    return outage.fromMs + outage.atMostMs - sinceMs - sum(stalls);
   });
   // A group that still reads another partition is only slow.
   return does === 'read' ? Math.min(...absences) : Math.max(...absences);

@@ -8,6 +8,7 @@
  * the misses that they explain. One experiment is a night with one run.
  */
 
+import { sum } from 'd3-array';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import {
   type ComparedFolders,
@@ -164,6 +165,6 @@ function countLost({ safety, service, mirror, clients, objectives }: Run): numbe
     service?.lostByKafka,
     ...judged.map((name) => clients[name]?.safety.dropped),
   ];
-  const total = counts.reduce((sum: number, each) => sum + (each ?? 0), 0);
+  const total = sum(counts);
   return total === 0 && counts.includes(null) ? null : total;
 }

@@ -1,4 +1,5 @@
 /** What the probe saw of Kafka's failover. Several causes and the remedy rest on it. */
+import { sum } from 'd3-array';
 import type { Run } from '../formats/run-json.ts';
 
 /** Clients need up to this long to notice that Kafka is back. */
@@ -31,9 +32,10 @@ export function hasSilentLeader(run: Run): boolean {
 
 /** A dead process closes or refuses connections, and every client notices that at once. */
 const countConnectionErrors = ({ errors }: Run): number =>
-  Object.entries(errors)
-    .filter(([name]) => /^(CONNECTION_|EAI_|E[A-Z]+$)/.test(name))
-    .reduce((sum, [, count]) => sum + count, 0);
+  sum(
+    Object.entries(errors).filter(([name]) => /^(CONNECTION_|EAI_|E[A-Z]+$)/.test(name)),
+    ([, count]) => count,
+  );
 
 /**
  * Writes with acks=all also time out while a healthy leader waits for a dead follower, but reads do not. A

@@ -3,6 +3,7 @@
  * restarts, which takes longer in production than here: no limit makes it acceptable.
  */
 
+import { sum } from 'd3-array';
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { pluralize, shortenList } from '../../base/text/words.ts';
 import { needsAllReplicas } from '../../model/cluster/min-isr.ts';
@@ -73,7 +74,7 @@ export function boundTopicOutage(run: RunWithTopics & Pick<Run, 'produce'>): {
 export function nameTopics(topics: readonly Topic[], { setup }: Pick<Run, 'setup'>): string {
   const names = topics.map(({ topic }) => topic).sort();
   const represented = setup?.topics.filter(({ name }) => names.includes(name)) ?? [];
-  const others = represented.reduce((sum, each) => sum + each.others, 0);
+  const others = sum(represented, (each) => each.others);
   const similar = others === 0 ? '' : ` and ${pluralize(others, 'similar topic')}`;
   return `${names.length === 1 ? 'topic' : 'topics'} ${shortenList(names.join(', '))}${similar}`;
 }

@@ -3,6 +3,7 @@
  * trends and reports use them. The schema declares them: name, unit and description.
  */
 
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import { docsPath } from '../../base/installation.ts';
 import { memoize, once } from '../../base/memoize.ts';
@@ -48,7 +49,7 @@ const computed = {
     unit: 'ms',
     compute({ actions }: MeasuredRun) {
       const creations = actions.filter(({ what }) => what === 'create-topics');
-      return creations.length === 0 ? null : creations.reduce((sum, { tookMs }) => sum + tookMs, 0);
+      return creations.length === 0 ? null : sum(creations, ({ tookMs }) => tookMs);
     },
   },
   'recovery.afterHealingMs': {
@@ -89,7 +90,7 @@ const computed = {
       const all = Object.values(clients);
       // A send that was still open at the end of the run has not failed.
       const counts = all.flatMap(({ errors: { UNANSWERED: _, ...failed } }) => Object.values(failed));
-      return all.length === 0 ? null : counts.reduce((sum, count) => sum + count, 0);
+      return all.length === 0 ? null : sum(counts);
     },
   },
   'safety.kept': {
@@ -211,7 +212,7 @@ function sumErrors(run: MeasuredRun, measure: Measure): number | null {
   const { produce: writes, errors = {} } = client;
   const { counts } = parseErrorMeasure(measure)!;
   const found = Object.entries(errors).filter(([name]) => includesMeasure(measure, `${counts}.${name}`));
-  if (found.length > 0) return found.reduce((sum, [, count]) => sum + count, 0);
+  if (found.length > 0) return sum(found, ([, count]) => count);
   // A stored history can have a misspelt name, whose absence proves nothing.
   if (explainUnknownError(measure) !== undefined) return null;
   return writes !== undefined && writes.ok + writes.fail + writes.unknown === 0 ? null : 0;
@@ -286,7 +287,7 @@ export function getLowerBound(run: MeasuredRun, measure: Measure, measured: numb
     }, 0);
   if (spans.length === 0) return measured;
   const withoutStalls = isTotal(measure)
-    ? measured - merge(spans).reduce((sum, span) => sum + getStalledMs(span), 0)
+    ? measured - sum(merge(spans), (span) => getStalledMs(span))
     : Math.max(...spans.map((span) => (span.toNs - span.fromNs) / nsPerMs - getStalledMs(span)));
   return Math.min(withoutStalls, subtractOverBudget(run, measure, measured));
 }
@@ -315,9 +316,7 @@ export function subtractOverBudget(run: MeasuredRun, measure: Measure, measured:
     return { fromNs, toNs: toNs - (window.overBudgetMs ?? 0) * nsPerMs };
   });
   const getMs = ({ fromNs, toNs }: Span) => (toNs - fromNs) / nsPerMs;
-  return isTotal(measure)
-    ? merge(spans).reduce((sum, span) => sum + getMs(span), 0)
-    : Math.max(...spans.map(getMs));
+  return isTotal(measure) ? sum(merge(spans), (span) => getMs(span)) : Math.max(...spans.map(getMs));
 }
 
 /**

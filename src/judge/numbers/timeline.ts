@@ -1,4 +1,5 @@
 /** Builds `timeline.json` from a history, small enough that one page can hold the timelines of a suite. */
+import { sum } from 'd3-array';
 import type { EventOf, NodeLogSign } from '../../model/history/entry.ts';
 import { sortByTime } from '../../model/history/in-order.ts';
 import { combineFolds, type Fold } from '../../model/history/measures/fold.ts';
@@ -75,7 +76,7 @@ const round = (ms: number) => Math.round(ms * 10) / 10;
 
 function sumUnavailableMs({ segments }: Lane): number {
   const outages = segments.filter(({ state }) => state !== 'available');
-  return outages.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  return sum(outages, ({ fromMs, toMs }) => toMs - fromMs);
 }
 
 /** The last state of each partition is most important, then the times without a leader or a replica. */

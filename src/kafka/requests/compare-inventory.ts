@@ -1,5 +1,7 @@
 /** Compares two inventories of a cluster item by item. */
+
 import { isDeepStrictEqual } from 'node:util';
+import { sum } from 'd3-array';
 import { pluralize } from '../../base/text/words.ts';
 import { type ByName, getAclResource, type Inventory, type Properties } from './inventory.ts';
 import { hasTopicId } from './topic-ids.ts';
@@ -36,7 +38,7 @@ export function listDifferences(before: Inventory, after: Inventory): Difference
 /** "6 topics (58 partitions), 3 ACLs, 2 quotas, offsets of 1 group, 1 broker configuration". */
 export function countInventory(inventory: Inventory): string {
   const topics = Object.values(inventory.topics);
-  const partitions = topics.reduce((sum, each) => sum + countPartitions(each), 0);
+  const partitions = sum(topics, (each) => countPartitions(each));
   const scramUsers = Object.keys(inventory.scramUsers).length;
   return [
     `${pluralize(topics.length, 'topic')} (${pluralize(partitions, 'partition')})`,
@@ -56,7 +58,7 @@ export function countPartitions(topic: Properties): number {
 }
 
 const entriesWithin = (byName: ByName<Properties>): number =>
-  Object.values(byName).reduce((sum, each) => sum + Object.keys(each).length, 0);
+  sum(Object.values(byName), (each) => Object.keys(each).length);
 
 const presenceWords = { added: 'was added', missing: 'is missing' };
 type Presence = keyof typeof presenceWords;

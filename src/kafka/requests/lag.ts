@@ -1,4 +1,5 @@
 /** The lag of consumer groups: how many records they have not committed yet. */
+import { sum } from 'd3-array';
 import type { Admin } from './admin.ts';
 import { fetchGroupStates, type GroupState } from './group-states.ts';
 import { type EpochOffset, listOffsets, logPositions } from './partition-offsets.ts';
@@ -33,8 +34,7 @@ export function sumLags(
 }
 
 export function sumLag(offsets: Iterable<[string, number]>, ends: ReadonlyMap<string, EpochOffset>): number {
-  return Iterator.from(offsets).reduce(
-    (sum, [partition, offset]) => sum + Math.max(0, (ends.get(partition)?.offset ?? 0) - offset),
-    0,
+  return sum(Iterator.from(offsets), ([partition, offset]) =>
+    Math.max(0, (ends.get(partition)?.offset ?? 0) - offset),
   );
 }

@@ -1,4 +1,5 @@
 /** Reads the state of each partition from the output of `kafka-topics.sh --describe`. */
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import type { TopicSpec } from '../requests/topics.ts';
@@ -111,7 +112,7 @@ interface Constraints {
 const replicaCount = z
   .array(z.object({ count: z.int() }))
   .default([])
-  .transform((groups) => groups.reduce((sum, { count }) => sum + count, 0));
+  .transform((groups) => sum(groups, ({ count }) => count));
 
 const constraintsSchema = z.object({
   version: z.int(),

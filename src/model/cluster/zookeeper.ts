@@ -1,4 +1,5 @@
 /** Reads and writes the data of a ZooKeeper ensemble, and measures its load. */
+import { sum } from 'd3-array';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { type Cluster, type ClusterWith, listMembers, withAbilities } from './cluster.ts';
@@ -72,7 +73,7 @@ export async function measureEnsembleWork(cluster: Cluster) {
     // The upper half of a zxid is the leader's epoch, the lower half counts the transactions in it.
     epoch: Number(BigInt(`0x${zxid}`) >> 32n),
     writes: Number(BigInt(`0x${zxid}`) & 0xffff_ffffn),
-    processorMs: processorMs.reduce((sum, each) => sum + each, 0),
+    processorMs: sum(processorMs),
   };
 }
 

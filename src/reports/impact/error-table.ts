@@ -1,4 +1,5 @@
 /** The producers' errors by name, with a column for each mode or setting. */
+import { sum } from 'd3-array';
 import { layOutLabelledRows } from '../../base/text/table.ts';
 import { formatCount, indent, wrapText } from '../../base/text/words.ts';
 import { addUpErrors, countErrorsPerRun, type ErrorCounts, formatErrors } from './figures.ts';
@@ -44,9 +45,7 @@ export function tabulateErrors(all: ErrorCounts, columns: readonly (ErrorCounts 
   const shown = names.length > namesPerExperiment + 1 ? names.slice(0, namesPerExperiment) : names;
   const count = (isCounted: (name: string) => boolean): string[] =>
     columns.map((errors) =>
-      errors
-        ? formatCount(errors.reduce((sum, [name, times]) => sum + (isCounted(name) ? times : 0), 0))
-        : '–',
+      errors ? formatCount(sum(errors, ([name, times]) => (isCounted(name) ? times : 0))) : '–',
     );
   return [
     ...shown.map((name) => [name, ...count((each) => each === name)]),

@@ -2,6 +2,7 @@
  * What every answer says besides the outages: the recovery time, the errors, and the latency. Each function
  * takes one run, or its repetitions. report.html uses them too, so they need no schemas.
  */
+import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { computeMedianInterval } from '../../judge/numbers/median.ts';
@@ -42,7 +43,7 @@ export function addUpErrors(runs: readonly MeasuredRun[]): ErrorCounts {
   ]);
   return Array.from(
     Map.groupBy(all, ([name]) => name),
-    ([name, same]) => [name, same.reduce((sum, [, count]) => sum + count, 0)] as const,
+    ([name, same]) => [name, sum(same, ([, count]) => count)] as const,
   ).sort(([, a], [, b]) => b - a);
 }
 
@@ -57,7 +58,7 @@ export const countErrorsPerRun = (runs: readonly MeasuredRun[]): ErrorCounts =>
 /** "1,948 NOT_ENOUGH_REPLICAS, 12 CLIENT_TIMEOUT, 3 others", or "none". */
 export function formatErrors(errors: ErrorCounts, mostNames = Infinity): string {
   const shown = errors.length > mostNames + 1 ? errors.slice(0, mostNames) : errors;
-  const others = errors.slice(shown.length).reduce((sum, [, count]) => sum + count, 0);
+  const others = sum(errors.slice(shown.length), ([, count]) => count);
   const counted = [...shown, ...(others > 0 ? [['others', others] as const] : [])];
   return counted.map(([name, count]) => `${formatCount(count)} ${name}`).join(', ') || 'none';
 }

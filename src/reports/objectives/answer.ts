@@ -1,5 +1,6 @@
 /** The diagnosis of a night in words. The terminal, summary.md, report.html and junit.xml lay it out. */
 
+import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import { hidesDuplicates } from '../../features/service/result-kinds.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
@@ -182,7 +183,7 @@ function qualifyHeadline(
 function describeExits({ experiments }: Diagnosis): string[] {
   const exited = experiments.filter(({ exits }) => exits > 0);
   const times = pluralize(
-    exited.reduce((sum, { exits }) => sum + exits, 0),
+    sum(exited, ({ exits }) => exits),
     'time',
   );
   const where = shortenList([...new Set(exited.map(({ experiment }) => experiment))].join(', '), 2);
@@ -266,8 +267,7 @@ function describeServiceRecords(runs: readonly Run[]): string[] {
     ({ violations, lostByKafka, problems }) => violations === 0 && lostByKafka === 0 && problems === null,
   );
   if (measured.length === 0 || !isIntact) return [];
-  const total = (field: 'inputs' | 'duplicated'): number =>
-    measured.reduce((sum, each) => sum + (each[field] ?? 0), 0);
+  const total = (field: 'inputs' | 'duplicated'): number => sum(measured, (each) => each[field] ?? 0);
   const duplicating = new Set(
     measured.flatMap(({ experiment, duplicated }) => (duplicated ? experiment : [])),
   );

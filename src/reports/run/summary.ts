@@ -1,5 +1,6 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
+import { sum } from 'd3-array';
 import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import { describeDifferences, explainLongestOutage, introduceChange } from '../../jobs/watch/pages/text.ts';
@@ -258,7 +259,7 @@ function describeOutage(run: Run, activity: Activity, availability: Run['produce
 /** Why writes were unavailable; empty unless the run proves a reason. */
 function explainWriteOutage(run: Run, affected: number, faultNumber: number): string {
   const refused = run.errors.NOT_ENOUGH_REPLICAS ?? 0;
-  const failed = Object.values(run.errors).reduce((a, b) => a + b, 0);
+  const failed = sum(Object.values(run.errors));
   if (refused > (failed * 2) / 3)
     return ' (rejected with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
   if (run.change !== null) return ` (${explainLongestOutage(run, run.change)})`;

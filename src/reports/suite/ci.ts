@@ -4,6 +4,7 @@
  * success.
  */
 
+import { sum } from 'd3-array';
 import { labelRows } from '../../base/document/blocks.ts';
 import { formatRows } from '../../base/document/terminal.ts';
 import { escapeXml } from '../../base/text/markup.ts';
@@ -123,7 +124,7 @@ function totals(cases: readonly TestCase[]) {
     failures: count('failure'),
     errors: count('error'),
     skipped: count('skipped'),
-    time: seconds(cases.reduce((total, { tookMs }) => total + tookMs, 0)),
+    time: seconds(sum(cases, ({ tookMs }) => tookMs)),
   };
 }
 

@@ -3,6 +3,7 @@
  * still valid then.
  */
 
+import { sum } from 'd3-array';
 import { UsageError } from '../../base/errors.ts';
 import { findFault } from '../../faults/index.ts';
 import { getTraits } from '../../judge/numbers/measures.ts';
@@ -60,7 +61,7 @@ function findPeriod(method: readonly Step[]): Period | string {
   if (next?.only !== undefined && first !== last) return 'it heals its faults at different times';
   if (waits.length === 0) return 'it heals its fault immediately after injecting it';
   const conditions = waits.filter((each) => each.do !== 'wait');
-  const fixedMs = waits.reduce((sum, each) => sum + (each.do === 'wait' ? each.durationMs : 0), 0);
+  const fixedMs = sum(waits, (each) => (each.do === 'wait' ? each.durationMs : 0));
   return {
     ms: conditions.length === 0 ? fixedMs : undefined,
     resize: (durationMs) => [

@@ -1,4 +1,5 @@
 /** Records how the wall clocks changed during a run, because some timeouts use them. */
+import { sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
 import { type ClockStep, smallestStepMs } from '../../model/cluster/wall-clock.ts';
 import type { Scene } from './scene.ts';
@@ -36,7 +37,7 @@ export function recordClockSteps({ cluster, clock, emit, emitQuietly }: Recordin
 
 function describeChange(steps: readonly ClockStep[], drift: readonly ClockStep[]): string {
   const largestMs = Math.max(...steps.map(({ stepMs }) => Math.abs(stepMs)));
-  const driftMs = Math.abs(drift.reduce((sum, { stepMs }) => sum + stepMs, 0));
+  const driftMs = Math.abs(sum(drift, ({ stepMs }) => stepMs));
   // Two readings of a shared clock differ by a few milliseconds, and should give one note.
   const format = (ms: number) => formatDuration(Math.round(ms / smallestStepMs) * smallestStepMs);
   const often = steps.length === 1 ? 'once by' : `${pluralize(steps.length, 'time')} by up to`;

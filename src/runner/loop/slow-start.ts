@@ -4,6 +4,7 @@
  * while writes stay fast.
  */
 
+import { sum } from 'd3-array';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
@@ -98,7 +99,7 @@ export async function raiseRate(
 /** @returns the mean latency in ms; undefined if too many writes were slow */
 async function tryRate(probe: Probe, signal: AbortSignal): Promise<number | undefined> {
   const startCounting = (read: (status: PartitionStatus) => number): (() => number) => {
-    const addUp = () => probe.status().reduce((sum, status) => sum + read(status), 0);
+    const addUp = () => sum(probe.status(), (status) => read(status));
     const before = addUp();
     return () => addUp() - before;
   };

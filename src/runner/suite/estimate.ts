@@ -1,5 +1,6 @@
 /** Estimates how long runs take. The constants are typical for a machine with two CPUs. */
 
+import { sum } from 'd3-array';
 import { getGuarantee } from '../../features/service/run/experiment/service.ts';
 import { shareOfStragglers } from '../../features/service/run/late-outputs.ts';
 import { createTopology, findNodes } from '../../model/cluster/topology.ts';
@@ -105,6 +106,3 @@ function estimateStepsMs(
     return 'atMostMs' in step ? Math.min(usualMs, step.atMostMs) : usualMs;
   });
 }
-
-const sum = <Item>(items: readonly Item[], getMs: (item: Item) => number): number =>
-  items.reduce((total, item) => total + getMs(item), 0);

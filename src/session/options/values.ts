@@ -1,4 +1,5 @@
 /** What the text of an option can mean. Each function throws a UsageError that names the option. */
+import { sum } from 'd3-array';
 import { UsageError } from '../../base/errors.ts';
 import { completeVersion, type Mode, modeNames, modes } from '../../model/cluster/mode.ts';
 
@@ -53,9 +54,7 @@ const durationPattern = new RegExp(
 export function duration(text: string, name: string): number {
   const amounts = durationPattern.exec(text.trim().toLowerCase())?.slice(1);
   if (amounts !== undefined)
-    return Math.round(
-      durationUnits.reduce((sum, { ms }, index) => sum + ms * Number(amounts[index] ?? 0), 0),
-    );
+    return Math.round(sum(durationUnits, ({ ms }, index) => ms * Number(amounts[index] ?? 0)));
   throw new UsageError(`${name} ${text} is not a duration such as 10s, 500ms or 2m`);
 }
 

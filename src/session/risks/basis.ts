@@ -1,5 +1,7 @@
 /** What the risks were computed from, and whether that still describes the team's cluster. */
+
 import { basename, dirname } from 'node:path';
+import { sum } from 'd3-array';
 import type { Gap } from '../../base/gap.ts';
 import { formatUtc, pluralize } from '../../base/text/words.ts';
 import { findOrigin, readChecksum } from '../../kafka/setup/origin.ts';
@@ -25,7 +27,7 @@ export function inspectBasis(
     .flatMap(({ path, readAt }) => (path.endsWith('client.properties') ? [] : readAt))
     .sort();
   const isUndated = oldest === undefined && paths.some(looksLikeCopy);
-  const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
+  const partitions = sum(topics, (topic) => topic.partitions.length);
   const racks = new Set(mapRacks(nodes).values()).size;
   const placed = `${pluralize(partitions, 'partition')} on ${pluralize(nodes.brokers ?? 0, 'broker')}${racks > 1 ? ` in ${racks} racks` : ''}`;
   const source = oldest === undefined ? 'your files' : `a copy of your cluster from ${describeAge(oldest)}`;

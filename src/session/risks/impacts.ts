@@ -1,5 +1,6 @@
 /** What the loss of each broker and of each rack does to each partition. */
 
+import { sum } from 'd3-array';
 import { type DescribedPartition, listHosts } from '../../kafka/setup/described-partitions.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
 import { countNeededReplicas } from '../../model/cluster/min-isr.ts';
@@ -44,7 +45,7 @@ export function listTopicImpacts(topic: RealTopic, racks: Racks, version?: strin
 function isClearlySafe({ inSync, reassignment }: DescribedPartition, minIsr: number, racks: Racks): boolean {
   if (reassignment !== undefined || inSync.length <= minIsr) return false;
   const used = inSync.map((id) => racks.get(id));
-  const countOutside = (rack: string): number => used.reduce((sum, each) => sum + Number(each !== rack), 0);
+  const countOutside = (rack: string): number => sum(used, (each) => Number(each !== rack));
   return used.every((rack) => rack === undefined || countOutside(rack) >= minIsr);
 }
 

@@ -3,7 +3,9 @@
  * one of them. Kafka's own tool would need a JVM for each user. This sends the few requests of ZooKeeper's
  * protocol that it sends.
  */
+
 import { createHash, createHmac } from 'node:crypto';
+import { sum } from 'd3-array';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
@@ -38,8 +40,7 @@ export async function createZooKeeperUsers(
   ];
   const request = Buffer.concat([openSession, ...nodes.map(createNode)]);
   const expectedBytes =
-    frame(sessionAnswer).length +
-    nodes.reduce((sum, { path }) => sum + 4 + replyHeaderBytes + 4 + path.length, 0);
+    frame(sessionAnswer).length + sum(nodes, ({ path }) => 4 + replyHeaderBytes + 4 + path.length);
   let bytes = 0;
   // A server without a leader closes the connection.
   const isAnswered = async () => {

@@ -2,6 +2,7 @@
  * The metrics of kafka_exporter, which most teams run beside their cluster: the lag of consumers, and the
  * replicas of each partition. Prometheus gets the same numbers under the same names.
  */
+import { sum } from 'd3-array';
 import type { Timeseries } from 'prometheus-remote-write';
 import type { Admin, TopicState } from '../../../kafka/requests/admin.ts';
 import { countMembers, fetchOffsets, findCoordinator } from '../../../kafka/requests/group-offsets.ts';
@@ -130,7 +131,6 @@ async function readGroup(
   });
   const metric = (name: string, value: number, labels: Record<string, string> = { topic }) =>
     createMetric(`kafka_consumergroup_${name}`, value, { consumergroup: group, ...labels });
-  const sum = (values: number[]) => values.reduce((a, b) => a + b, 0);
   return [
     metric('members', members, {}),
     ...committed.map(({ partition, offset }) =>

@@ -7,6 +7,7 @@
  * - *after*: the rest. A cluster that never catches up has no such period.
  */
 
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
@@ -26,14 +27,7 @@ import { catchUp, listCatchUps } from './catch-up.ts';
 import { isLossChecked } from './loss.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
-import {
-  addErrors,
-  areConsumersBehind,
-  areProducersBehind,
-  getRate,
-  isMachineSaturated,
-  sum,
-} from './samples.ts';
+import { addErrors, areConsumersBehind, areProducersBehind, getRate, isMachineSaturated } from './samples.ts';
 import { canCatchUp, getSpareCapacity } from './spare-capacity.ts';
 
 const caughtUp = (who: string) =>

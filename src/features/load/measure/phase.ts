@@ -1,9 +1,10 @@
 /** The rate, latency and cost of the load in one period of a run. */
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { ms, msOrNull, rate } from '../../../model/history/measures/schema.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
-import { getDurationMs, getPercentile, getRate, sum } from './samples.ts';
+import { getDurationMs, getPercentile, getRate } from './samples.ts';
 
 /** How long an upgrade measures the load before and after its restarts: long enough for six slices. */
 export const comparedMs = 21_000;

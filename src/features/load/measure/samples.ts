@@ -1,8 +1,8 @@
 /** What samples of the load mean, both while it runs and afterwards. */
+import { sum } from 'd3-array';
 import { formatRate } from '../../../base/text/bytes.ts';
 import type { LoadSample, LoadShape } from '../events.ts';
 
-export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 export const getDurationMs = (samples: readonly LoadSample[]): number =>
   sum(samples.map(({ forMs }) => forMs));
 

@@ -1,4 +1,5 @@
 /** Keeps the load from filling the disks of the brokers. */
+import { sum } from 'd3-array';
 import { formatBytes } from '../../../base/text/bytes.ts';
 
 export interface Disk {
@@ -37,7 +38,7 @@ export function explainLackOfSpace(
 ): string | undefined {
   for (const disk of disks) {
     const sharing = listSharing(disk, disks);
-    const neededBytes = bytes * sharing.reduce((sum, { share }) => sum + share, 0);
+    const neededBytes = bytes * sum(sharing, ({ share }) => share);
     const reserve = getReserve(disk, isAttached);
     if (neededBytes === 0 || disk.freeBytes - reserve >= neededBytes) continue;
     const owner = `${sharing.length === 1 ? 'broker' : 'brokers'} ${sharing.map(({ broker }) => broker).join(', ')}`;

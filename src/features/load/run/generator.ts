@@ -1,6 +1,7 @@
 /** Talks to the load generators (program.ts), and adds up their totals. */
 
 import { extname, join } from 'node:path';
+import { sum } from 'd3-array';
 import { launch } from '../../../base/launch.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import { connectProcess, type RemoteProgram } from '../../../base/remote-program.ts';
@@ -8,7 +9,7 @@ import { version } from '../../../base/version.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { BudgetUsage } from '../../../model/cluster/budget.ts';
 import type { LoadTotals } from '../events.ts';
-import { addErrors, sum } from '../measure/samples.ts';
+import { addErrors } from '../measure/samples.ts';
 import type { LoadTask, Notice, Order } from './messages.ts';
 
 const program = join(import.meta.dirname, `program${extname(import.meta.filename)}`);

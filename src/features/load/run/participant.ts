@@ -1,5 +1,6 @@
 /** Producers and consumers that keep the cluster busy. */
 
+import { sum } from 'd3-array';
 import { java } from '../../../kafka/clients/java.ts';
 import type { ClientRole } from '../../../kafka/clients/library.ts';
 import { readTimeouts } from '../../../kafka/clients/library-settings.ts';
@@ -77,6 +78,6 @@ export function findRequestTimeouts(workload: Workload, settings: Settings): Rec
 const usualMs = 120_000;
 
 function estimateDurationMs({ steadyMs, recoveryMs, method }: Experiment): number {
-  const waitsMs = allSteps(method).reduce((sum, step) => sum + (step.do === 'wait' ? step.durationMs : 0), 0);
+  const waitsMs = sum(allSteps(method), (step) => (step.do === 'wait' ? step.durationMs : 0));
   return usualMs + steadyMs + waitsMs + recoveryMs;
 }

@@ -5,12 +5,12 @@
 
 import { performance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
+import { sum } from 'd3-array';
 import { version } from '../../../base/version.ts';
 import { takeUsage } from '../../../kafka/requests/budget/broker-budget.ts';
 import { createBatchEncoder } from '../../../kafka/requests/raw-produce.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { TokenLogin } from '../../../model/cluster/token-login.ts';
-import { sum } from '../measure/samples.ts';
 import { consume } from './consumer.ts';
 import { countConnections, shareMetadata } from './leader-client.ts';
 import type { LoadTask, Notice, Order } from './messages.ts';

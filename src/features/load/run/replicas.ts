@@ -3,6 +3,7 @@
  * left.
  */
 
+import { sum } from 'd3-array';
 import type { Admin, PartitionState } from '../../../kafka/requests/admin.ts';
 import { fetchLogDirectories, type LogDirectories } from '../../../kafka/requests/log-dirs.ts';
 import type { BrokerReplicas } from '../events.ts';
@@ -51,10 +52,8 @@ export function describeBrokers(
       id,
       isOnline: online.has(id),
       outOfSync: behind.length,
-      bytes: hasAnswered ? own.reduce((sum, each) => sum + getSize(id, each), 0) : null,
-      missingBytes: hasAnswered
-        ? behind.reduce((sum, each) => sum + getLargest(each) - getSize(id, each), 0)
-        : null,
+      bytes: hasAnswered ? sum(own, (each) => getSize(id, each)) : null,
+      missingBytes: hasAnswered ? sum(behind, (each) => getLargest(each) - getSize(id, each)) : null,
     };
   });
 }

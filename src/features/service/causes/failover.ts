@@ -1,4 +1,5 @@
 /** The service did not follow Kafka's failover to the new leader or coordinator. */
+import { sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { getTopic, isUnanswered, listRefusals } from '../measure/wire-history.ts';
@@ -118,11 +119,11 @@ function findStaleBroker(evidence: WireEvidence): Finding | undefined {
 function countAttempts(broker: string, span: Span, { wire }: WireEvidence): number {
   const isOwn = (each: { broker: string }, atNs: number): boolean =>
     each.broker === broker && atNs > span.fromNs && atNs < span.toNs;
-  const dials = wire.connections.reduce((sum, each) => sum + (isOwn(each, each.timeNs) ? each.failed : 0), 0);
+  const dials = sum(wire.connections, (each) => (isOwn(each, each.timeNs) ? each.failed : 0));
   const requests = wire.requests.filter((each) => each.outcome !== 'ok' && isOwn(each, each.toNs));
   // One attempt can be both.
   return Math.max(
     dials,
-    requests.reduce((sum, { count }) => sum + count, 0),
+    sum(requests, ({ count }) => count),
   );
 }

@@ -1,4 +1,5 @@
 /** Why a group never settles. */
+import { sum } from 'd3-array';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { buildProgress } from '../progress/progress.ts';
 import { listUnrest } from '../progress/unrest.ts';
@@ -8,8 +9,7 @@ import { searchRequests } from './evidence.ts';
 /** A consumer begins to rebalance with its next poll. */
 const reactionNs = 1_500 * nsPerMs;
 
-const countAll = (requests: readonly { count: number }[]): number =>
-  requests.reduce((sum, { count }) => sum + count, 0);
+const countAll = (requests: readonly { count: number }[]): number => sum(requests, ({ count }) => count);
 
 export const rebalanceCauses = {
   'leaves-at-rebalance': {

@@ -1,4 +1,5 @@
 /** Why a service went back behind its finished work. */
+import { sum } from 'd3-array';
 import { formatCount } from '../../../base/text/words.ts';
 import { buildProgress } from '../progress/progress.ts';
 import { listRewinds } from '../progress/rewinds.ts';
@@ -15,7 +16,7 @@ const explainRewind = searchRequests(
     const found = {
       source,
       offset,
-      inputs: rewinds.reduce((sum, each) => sum + each.fromOffset - each.offset, 0),
+      inputs: sum(rewinds, (each) => each.fromOffset - each.offset),
     };
     if (groups.some(({ isAlive }) => isAlive))
       return [{ kind: 'rewind', ...found, committedOffset: fromOffset }];

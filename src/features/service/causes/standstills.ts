@@ -1,4 +1,5 @@
 /** Why a service never resumed. Most of these read what it was doing at the end, long after the healing. */
+import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { observationLagNs } from '../measure/group-history.ts';
@@ -171,7 +172,7 @@ function findRepeatedError(last: readonly Requests[]): Ending | undefined {
   const answered = last.filter((each) => !isUnanswered(each));
   for (const same of Map.groupBy(answered, ({ api, broker }) => `${api} ${broker}`).values()) {
     const { api, broker, outcome } = same[0]!;
-    const attempts = same.reduce((sum, { count }) => sum + count, 0);
+    const attempts = sum(same, ({ count }) => count);
     // A client may begin each connection with a version that the broker lacks.
     if (outcome === 'ok' || api === 'ApiVersions' || attempts < manyErrors) continue;
     if (same.every((each) => each.outcome === outcome))

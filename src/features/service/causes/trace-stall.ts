@@ -2,6 +2,7 @@
  * What the service waited for in its longest stall, from its own requests. Clients always have requests that
  * hang or fail in the background, so one counts only if the output resumed when it ended.
  */
+import { sum } from 'd3-array';
 import { getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { getTopic, isUnanswered, listFailedDials, type Requests, sliceNs } from '../measure/wire-history.ts';
 import { searchRequests, type WireEvidence } from './evidence.ts';
@@ -48,8 +49,7 @@ export const findPause = searchRequests((evidence): Span | undefined => {
 export const listWork = ({ wire, isStuck }: WireEvidence): Requests[] =>
   wire.requests.filter(({ api }) => isStuck || !heartbeatApis.includes(api));
 
-export const sumLengthsNs = (spans: readonly Span[]): number =>
-  spans.reduce((sum, each) => sum + getLengthNs(each), 0);
+export const sumLengthsNs = (spans: readonly Span[]): number => sum(spans, (each) => getLengthNs(each));
 
 export const findLongest = <T extends Span>(spans: readonly T[]): T | undefined =>
   spans.toSorted((a, b) => getLengthNs(b) - getLengthNs(a))[0];

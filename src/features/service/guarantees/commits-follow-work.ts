@@ -1,4 +1,5 @@
 /** While a committed offset does not advance, each restart has more to repeat. */
+import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { hasFrozenCommits, type Lag, listGroups, listJudged, listLags } from '../progress/commit-lags.ts';
@@ -14,7 +15,7 @@ function judgeLags(lags: readonly Lag[], progress: ServiceProgress): Verdict {
   const stand = committed < 0 ? 'has no offset' : `stayed at offset ${formatCount(committed)}`;
   const work = reached > committed ? `, while it went on to offset ${formatCount(reached)}` : '';
   return broken(
-    lags.reduce((sum, { uncommitted }) => sum + uncommitted, 0),
+    sum(lags, ({ uncommitted }) => uncommitted),
     `did not commit its work on ${partition.source} for ${formatDuration(waitedMs)}: the group ${group} ${stand}${work}`,
     partition.source,
   );

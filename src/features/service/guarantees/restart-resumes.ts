@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { listRewinds, type RewindDoubt } from '../progress/rewinds.ts';
 import {
@@ -51,7 +52,7 @@ export const restartResumes = {
       const doubt = found.find((each) => typeof each === 'string');
       return doubt ? notChecked(doubts[doubt]) : held('it repeated no finished work');
     }
-    const repeated = rewinds.reduce((sum, { fromOffset, offset }) => sum + fromOffset - offset, 0);
+    const repeated = sum(rewinds, ({ fromOffset, offset }) => fromOffset - offset);
     if (first.groups.length > 0) return broken(repeated, describeRewind(repeated), first.source);
     const age = formatDuration(progress.oldWork!.ageMs);
     return broken(

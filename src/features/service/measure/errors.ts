@@ -1,4 +1,5 @@
 /** What the processes of a service printed about the faults. No quote is better than a quote of noise. */
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { count } from '../../../model/history/measures/schema.ts';
@@ -29,7 +30,7 @@ const burstNs = 200 * nsPerMs;
 /** Longer than a usual pause between two retries. */
 const endingNs = 15_000 * nsPerMs;
 
-const countLines = (same: readonly Printed[]): number => same.reduce((sum, { count = 1 }) => sum + count, 0);
+const countLines = (same: readonly Printed[]): number => sum(same, ({ count = 1 }) => count);
 const identify = ({ service, line }: Printed): string => `${service} ${getTemplate(line)}`;
 
 /**

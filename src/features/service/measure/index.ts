@@ -1,5 +1,6 @@
 /** Judges a service by its records alone: did each input come out once, more often, or never? */
 
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import { oddities } from '../../../model/cluster/service-control.ts';
 import type { EventOf } from '../../../model/history/entry.ts';
@@ -335,7 +336,7 @@ export function checkService(): Fold<MeasuredService | null> {
       };
       const progress = buildProgress(passed ? observed : { ...observed, inputs: ledger.listAll() });
       const judged = judgeGuarantees({ ...records, ...explained }, { ...observed, progress });
-      const violations = judged.reduce((sum, { violations = 0 }) => sum + violations, 0);
+      const violations = sum(judged, ({ violations = 0 }) => violations);
       const deadLettered = inputs.filter(
         ({ copies, isDeadLetter }) => isDeadLetter && (copies === 0 || !hasResults),
       ).length;

@@ -2,6 +2,7 @@
  * How long each input partition of a service had no output, and whether it changed its consumer meanwhile.
  */
 
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import { count, ms } from '../../../model/history/measures/schema.ts';
 import { ceilMs, getLengthNs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
@@ -28,7 +29,7 @@ export function measureStalls(gaps: readonly OutputGap[]): z.output<typeof parti
     Map.groupBy(gaps, ({ source }) => source),
     ([source, own]) => {
       const stalls = own.filter(isStall);
-      const totalNs = stalls.reduce((sum, stall) => sum + getLengthNs(stall), 0);
+      const totalNs = sum(stalls, (stall) => getLengthNs(stall));
       return { source, longestMs: getLongestMs(stalls), totalMs: ceilMs(totalNs) };
     },
   );

@@ -2,6 +2,7 @@
  * Which inputs a service has not put out yet. It decides only how long to wait: the verdict comes from the
  * history.
  */
+import { sum } from 'd3-array';
 import type { WaitingInput } from '../events.ts';
 import type { Input } from './inputs.ts';
 
@@ -129,7 +130,7 @@ export function trackPendingInputs() {
      */
     getSilenceMs(some: readonly string[]): number {
       const partitions = some.map((source) => sources.get(source)!);
-      const ahead = some.reduce((sum, source) => sum + countForeignInputs(source), 0);
+      const ahead = sum(some, (source) => countForeignInputs(source));
       const done = foreign.count - Math.max(...partitions.map(({ foreignOutputs }) => foreignOutputs));
       if (done < ahead) busyAtMs = Math.max(busyAtMs, foreign.atMs);
       return performance.now() - Math.max(busyAtMs, ...partitions.map(({ atMs }) => atMs));

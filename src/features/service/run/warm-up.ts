@@ -2,6 +2,7 @@
  * Before any fault: waits until a service works, and checks that its records can be judged as the user
  * described them.
  */
+import { sum } from 'd3-array';
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
@@ -27,7 +28,7 @@ const maxRequestsInRow = 20;
 /** At a low rate, a long row would make each wait take many seconds. */
 const getRequestsInRow = (rate: number): number => Math.min(maxRequestsInRow, 6 * rate);
 const countPartitions = (topics: ServiceParts['inputTopics']): number =>
-  topics.reduce((sum, { firstOffsets }) => sum + firstOffsets.size, 0);
+  sum(topics, ({ firstOffsets }) => firstOffsets.size);
 
 /** Waits until a new input of each partition has come out. @returns whether that happened in time */
 export async function untilFlowing(

@@ -3,6 +3,7 @@
  * sync at its end.
  */
 
+import { sum } from 'd3-array';
 import type { Timeline } from '../../../judge/formats/timeline-json.ts';
 import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
 import {
@@ -139,9 +140,7 @@ function readTimeline(step: Span, timeline: Timeline | undefined): Omit<StepDama
   return {
     leaderChanges: countLeaderChanges(isInside, timeline),
     errors: measureBins(errors.binMs, (isCounted) =>
-      Object.values(errors.byName)
-        .flat()
-        .reduce((total, [bin, count]) => total + (isCounted(bin) ? count : 0), 0),
+      sum(Object.values(errors.byName).flat(), ([bin, count]) => (isCounted(bin) ? count : 0)),
     ),
     slowestMs:
       tookMs.length === 0

@@ -4,6 +4,7 @@
  */
 
 import type { Acl } from '@platformatic/kafka';
+import { sum } from 'd3-array';
 import { UsageError } from '../../../base/errors.ts';
 import { pluralize } from '../../../base/text/words.ts';
 import { acl, createAcls } from '../../../kafka/requests/acls.ts';
@@ -140,7 +141,7 @@ export async function seedCluster(
     ...(first === undefined ? [] : [`group ${seededGroup}`]),
     ...(hasAcls ? acls.map((each) => `ACL ${describeAcl(each)}`) : []),
   ]);
-  const partitions = wanted.reduce((sum, each) => sum + each.partitions, 0);
+  const partitions = sum(wanted, (each) => each.partitions);
   return [
     `${pluralize(wanted.length, 'topic')} (${pluralize(partitions, 'partition')})`,
     hasAcls ? pluralize(acls.length, 'ACL') : 'no ACLs (the cluster has no authorizer)',

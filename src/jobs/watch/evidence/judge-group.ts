@@ -1,5 +1,6 @@
 /** Says why a group has not resumed after the change, and how certain that is. */
 
+import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { getTopic } from '../../../kafka/requests/partitions.ts';
 import type { Finding } from '../../../model/history/entry.ts';
@@ -11,7 +12,7 @@ import { fewOffsets, type Position, type TrackedGroup } from './tracked-group.ts
 type Judgement = Omit<Finding, 'statement'>;
 
 const describeLag = (group: TrackedGroup, positions: readonly Position[]): string => {
-  const lag = positions.reduce((sum, each) => sum + group.countUnread(each), 0);
+  const lag = sum(positions, (each) => group.countUnread(each));
   return `with ${pluralize(lag, 'record')} waiting`;
 };
 

@@ -3,6 +3,7 @@
  * nothing had happened.
  */
 
+import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
 import type { GroupState } from '../../../kafka/requests/group-states.ts';
 import type { Finding } from '../../../model/history/entry.ts';
@@ -32,7 +33,7 @@ export function trackOffsetResets(name: string, first: GroupState, firstNs: numb
       return [{ statement, state: 'not-checked', text: `whether group ${name} skipped records`, reason }];
     }
     const count = pluralize(
-      jumps.reduce((sum, { records }) => sum + records, 0),
+      sum(jumps, ({ records }) => records),
       'record',
     );
     const isProved = first.hasMembers && jumps.some(({ withinNs }) => withinNs < shortestVisitNs);

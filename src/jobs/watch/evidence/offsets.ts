@@ -2,6 +2,7 @@
  * Samples the offsets of the user's partitions and consumer groups, and feeds the checks that depend on them.
  */
 
+import { sum } from 'd3-array';
 import { waitUntil } from '../../../base/promises.ts';
 import type { Say } from '../../../base/say.ts';
 import { formatDuration } from '../../../base/text/words.ts';
@@ -75,7 +76,7 @@ export async function observeOffsets(
   };
   await sampleEnds();
   let groups: ReadonlyMap<string, GroupState> = await fetchGroups();
-  const countOffsets = () => groups.values().reduce((sum, { offsets }) => sum + offsets.size + 1, 0);
+  const countOffsets = () => sum(groups.values(), ({ offsets }) => offsets.size + 1);
   // It is kept, because the check of retention asks for the pause once for each committed offset.
   let offsetCount = countOffsets();
   const getGroupPauseMs = () => pausesMs.perCommittedOffset * offsetCount;

@@ -4,6 +4,7 @@
  * If it ends below the high watermark, records were cut off, even if the log has grown again since.
  */
 
+import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
 import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import {
@@ -169,7 +170,7 @@ export function trackTruncation(
 }
 
 function describeLosses(topic: string, losses: readonly Loss[]): string {
-  const count = losses.reduce((sum, each) => sum + each.count, 0);
+  const count = sum(losses, (each) => each.count);
   const where = listNames([...new Set(losses.map(({ partition }) => partition.name))]);
   return `topic ${topic} lost at least ${pluralize(count, 'record')}: the log of ${where} was truncated`;
 }

@@ -3,6 +3,7 @@
  * expired anyway.
  */
 
+import { sum } from 'd3-array';
 import { pluralize, shortenList } from '../../../base/text/words.ts';
 import type { GroupState } from '../../../kafka/requests/group-states.ts';
 import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
@@ -143,7 +144,7 @@ export function trackUnreadRecords(
 function describeLosses(losses: readonly Loss[]): Finding {
   const { kind, topic } = losses[0]!;
   const byGroup = Map.groupBy(losses, ({ group }) => group);
-  const counts = [...byGroup.values()].map((same) => same.reduce((sum, { count }) => sum + count, 0));
+  const counts = [...byGroup.values()].map((same) => sum(same, ({ count }) => count));
   const records = `${counts.length > 1 ? 'up to ' : ''}${pluralize(Math.max(...counts), 'unread record')} of topic ${topic}`;
   const groups = `${counts.length > 1 ? 'groups' : 'group'} ${shortenList([...byGroup.keys()].sort().join(', '))}`;
   const findings = {

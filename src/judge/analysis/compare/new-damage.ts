@@ -1,5 +1,6 @@
 /** Guarantees and statements that HEAD breaks and BASE did not. */
 
+import { sum } from 'd3-array';
 import { hasMinimum } from '../../../base/text/quantity.ts';
 import type { Run } from '../../formats/run-json.ts';
 import { getValue } from '../../numbers/measures.ts';
@@ -46,7 +47,7 @@ export function findBrokenGuarantees({ base, head }: Pick<Cell, 'base' | 'head'>
 }
 
 const addUp = (counts: readonly number[]): Violations => ({
-  count: counts.reduce((a, b) => a + b, 0),
+  count: sum(counts),
   affectedRuns: counts.filter((count) => count > 0).length,
   runs: counts.length,
 });

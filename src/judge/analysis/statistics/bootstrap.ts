@@ -3,6 +3,7 @@
  * the results. The seed is fixed, so the same runs always give the same interval. It is too narrow for very
  * few runs.
  */
+import { sum } from 'd3-array';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { computeMedianInterval } from '../../numbers/median.ts';
@@ -18,12 +19,12 @@ export interface Interval {
 export type Samples = readonly (readonly number[])[];
 type Statistic = (samples: Samples) => number;
 
-export const mean = (sample: readonly number[]) => sample.reduce((a, b) => a + b, 0) / sample.length;
+export const mean = (sample: readonly number[]) => sum(sample) / sample.length;
 
 export const longestMedian: Statistic = (samples) =>
   Math.max(...samples.map((sample) => computeMedianInterval(sample).median));
 
-export const sumOfMeans: Statistic = (samples) => samples.reduce((sum, sample) => sum + mean(sample), 0);
+export const sumOfMeans: Statistic = (samples) => sum(samples, (sample) => mean(sample));
 
 export function computeInterval(samples: Samples, statistic: Statistic, seed: number): Interval {
   return { value: statistic(samples), ...bootstrap((draw) => statistic(draw(samples)), seed) };

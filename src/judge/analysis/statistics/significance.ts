@@ -1,4 +1,5 @@
 /** Whether a difference between two samples is more than chance. */
+import { sum } from 'd3-array';
 
 /** Limit of the exact test, which needs time and memory for each pair of values. A suite has far fewer. */
 const maxExactPairs = 2_500;
@@ -129,10 +130,4 @@ export function normalTail(z: number): number {
   let fraction = z;
   for (let step = 200; step > 0; step--) fraction = z + step / fraction;
   return density / fraction;
-}
-
-function sum(values: readonly number[] | Float64Array): number {
-  let total = 0;
-  for (const value of values) total += value;
-  return total;
 }

@@ -3,6 +3,7 @@
  * often the cluster fails over without a fault (steadiness).
  */
 
+import { sum } from 'd3-array';
 import type { MeasuredTime } from '../../../model/history/measures/outages.ts';
 import type { Run } from '../../formats/run-json.ts';
 import { type Result, type Results, type Sweep, usualMeasures } from '../../formats/suite-json.ts';
@@ -132,7 +133,7 @@ function measureSteadiness(experiment: string, runs: readonly Run[], alarms: rea
       const silences = isOfFailovers ? readSilences(run) : [];
       if (silences.length > 0) return silences.filter(({ hasElection }) => hasElection).length;
       const counts = alarms.map((measure) => getValue(run, measure));
-      return counts.includes(null) ? [] : counts.reduce<number>((sum, count) => sum + count!, 0);
+      return counts.includes(null) ? [] : sum(counts, (count) => count!);
     }),
     /** One for each of `steadinessMeasures`; null if no run measured it. */
     others: steadinessMeasures.map(({ measure, combine }) => {

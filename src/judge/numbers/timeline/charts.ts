@@ -1,4 +1,5 @@
 /** Latency, errors and consumer lag over time, reduced to a few hundred points. Extremes are never lost. */
+import { sum } from 'd3-array';
 import type { Operation, OperationOutcome } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { isSent } from '../../../model/history/measures/outcomes.ts';
@@ -86,7 +87,7 @@ export function countErrorsOverTime(): Fold<ErrorsOverTime> {
         [...byName]
           .toSorted(([a], [b]) => (a < b ? -1 : 1))
           .map(([name, counts]) => [name, joinSlices(counts, binMs / sliceMs)] as const);
-      const countBins = (binMs: number) => createBins(binMs).reduce((sum, [, bins]) => sum + bins.length, 0);
+      const countBins = (binMs: number) => sum(createBins(binMs), ([, bins]) => bins.length);
       const binMs = chooseBinWidth(250, (width) => countBins(width) <= maxErrorBins);
       return { binMs, byName: Object.fromEntries(createBins(binMs)) };
     },

@@ -1,5 +1,6 @@
 /** The outages of an upgrade, by the time in which they began. */
 
+import { sum } from 'd3-array';
 import { formatDuration, formatRange } from '../../../base/text/words.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import type { MeasuredRun } from '../../numbers/measures.ts';
@@ -112,6 +113,3 @@ export function findLongest(windows: readonly Window[]): Window | null {
 }
 
 /** Rounded to microseconds, which removes errors of binary fractions. */
-function sum(numbers: readonly number[]): number {
-  return Math.round(numbers.reduce((a, b) => a + b, 0) * 1_000) / 1_000;
-}

@@ -1,5 +1,6 @@
 /** Whether the user's client libraries and application still work after a planned change. */
 
+import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
 import type { Availability } from '../../../model/history/measures/windows.ts';
 import type { Statement } from '../../extensions/statement.ts';
@@ -58,9 +59,10 @@ const ofKafkajsGroup = ['no-undelivered', 'no-skips'];
 
 /** A producer that retries without idempotence writes duplicates at any restart, whatever the change is. */
 export function checkTestRecords(run: MeasuredRun): Statement {
-  const retried = run.workload.applications
-    .filter((each) => !isIdempotent(each))
-    .reduce((sum, { client }) => sum + (run.clients[client]?.safety.duplicates ?? 0), 0);
+  const retried = sum(
+    run.workload.applications.filter((each) => !isIdempotent(each)),
+    ({ client }) => run.clients[client]?.safety.duplicates ?? 0,
+  );
   const areRetries = retried > 0 && retried === run.safety.duplicates;
   const ignored = [...(areRetries ? ['no-duplicates'] : []), ...(isKafkajsWanted(run) ? [] : ofKafkajsGroup)];
   const check = checkRecords({

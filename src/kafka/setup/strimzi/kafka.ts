@@ -1,5 +1,6 @@
 /** Translates Strimzi's Kafka resource into the settings that the operator gives to the brokers. */
 
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
 import type { YamlDocument } from '../../../base/text/parse-yaml.ts';
@@ -195,7 +196,7 @@ function describePools(pools: NodePool[]): Pick<StrimziCluster, 'mode' | 'broker
   if (ofBrokers.length === 0) return {};
   return {
     mode: ofBrokers.some(({ isController }) => isController) ? 'kraft-combined' : 'kraft',
-    brokers: ofBrokers.reduce((sum, { replicas }) => sum + replicas, 0),
+    brokers: sum(ofBrokers, ({ replicas }) => replicas),
   };
 }
 

@@ -2,8 +2,10 @@
  * Observes the test machine, so that its own delays are not charged to Kafka: stalls of this program and of
  * the relay, and the load of the engine's processors.
  */
+
 import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
+import { sum } from 'd3-array';
 import type { Cluster } from '../../../model/cluster/cluster.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { Event } from '../../../model/history/entry.ts';
@@ -92,7 +94,6 @@ function readProcessorTimes(ofEngine: string | undefined): ProcessorTimes {
   } catch {
     // Only Linux tells how much was stolen.
     const times = cpus().map((each) => each.times);
-    const sum = (values: number[]) => values.reduce((a, b) => a + b, 0);
     return { total: sum(times.flatMap(Object.values)), idle: sum(times.map(({ idle }) => idle)), stolen: 0 };
   }
 }
@@ -104,5 +105,5 @@ export function parseProcStat(text: string): ProcessorTimes {
   const [, ...fields] = text.split('\n', 1)[0]!.split(/\s+/);
   const times = fields.slice(0, 8).map(Number);
   const [, , , idle = 0, waiting = 0, , , stolen = 0] = times;
-  return { total: times.reduce((a, b) => a + b, 0), idle: idle + waiting, stolen };
+  return { total: sum(times), idle: idle + waiting, stolen };
 }

@@ -5,6 +5,7 @@
  * - A *stall*: this program could not run, so it saw late, or not at all, what happened.
  * - A *busy* machine: no processor was free, so brokers had to wait for one.
  */
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import type { Entry } from '../entry.ts';
 import type { Fold } from './fold.ts';
@@ -72,9 +73,9 @@ export function stalls(): Stalls {
     },
     hasRelayStalledSince: (atNs) => relayStalledUntilNs > atNs,
     overlapNs(fromNs, toNs) {
-      return overlapping(fromNs, toNs).reduce(
-        (sum, span) => sum + Math.min(span.toNs, toNs) - Math.max(span.fromNs, fromNs),
-        0,
+      return sum(
+        overlapping(fromNs, toNs),
+        (span) => Math.min(span.toNs, toNs) - Math.max(span.fromNs, fromNs),
       );
     },
     earliestNs(atNs) {
@@ -90,7 +91,7 @@ export function stalls(): Stalls {
       busy.some((span) => span.fromNs < toNs && span.toNs > fromNs),
     isBusy: ({ fromNs, toNs }) => {
       const overlap = (span: Span) => Math.min(span.toNs, toNs) - Math.max(span.fromNs, fromNs);
-      const busyNs = busy.reduce((sum, span) => sum + Math.max(0, overlap(span)), 0);
+      const busyNs = sum(busy, (span) => Math.max(0, overlap(span)));
       return toNs <= firstFaultNs && busyNs > (toNs - fromNs) / 2;
     },
     result: () => spans.map(({ fromNs, toNs }) => ({ fromMs: floorMs(fromNs), toMs: ceilMs(toNs) })),

@@ -2,6 +2,7 @@
  * Windows in which a partition was unavailable, as results contain them, and their sums. availability.ts
  * finds them for requests, and consumer.ts for deliveries.
  */
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import { type OperationCounts, operationCounts } from './outcomes.ts';
 import { ms, msOrNull } from './schema.ts';
@@ -179,7 +180,7 @@ export function sumOutages(partitions: readonly PartitionAvailability[], thresho
 
 /** Adds up the lengths of spans. Time in several spans counts once. */
 function sumMs(spans: readonly Span[]): number {
-  return ceilMs(merge(spans).reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0));
+  return ceilMs(sum(merge(spans), ({ fromNs, toNs }) => toNs - fromNs));
 }
 
 /** Rounds the difference to whole microseconds, because binary fractions are inexact. */

@@ -1,5 +1,6 @@
 /** The first page: all runs of a suite, the worst first. */
 
+import { sum } from 'd3-array';
 import type { Table } from '../../../base/text/table.ts';
 import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../base/text/words.ts';
 import { getRepeatKey, groupRepeats } from '../../../judge/numbers/repeats.ts';
@@ -76,7 +77,7 @@ function heading({
   risks,
   leftOut,
 }: PageData): HTMLElement {
-  const tookMs = results.reduce((sum, result) => sum + result.tookMs, 0);
+  const tookMs = sum(results, (result) => result.tookMs);
   const versions = [...new Set(results.map(({ kafkaVersion }) => kafkaVersion))].toSorted();
   const facts = [
     `started ${formatUtc(startedAt)}`,
@@ -136,7 +137,7 @@ function shareBar(parts: { kind: string; size: number }[]): HTMLElement {
 
 function timeTotals({ timeSpent: { runs, parts }, parallel }: PageData): HTMLElement | null {
   if (runs === 0) return null;
-  const totalMs = parts.reduce((sum, { ms }) => sum + ms, 0);
+  const totalMs = sum(parts, ({ ms }) => ms);
   const kindOf = (index: number) => `time-${index % 8}`;
   const items = parts.map(({ name, ms }, i) => [
     h('i', { class: `swatch ${kindOf(i)}`, 'aria-hidden': 'true' }),

@@ -1,5 +1,6 @@
 /** The picture of what happened to a service: the offsets of a partition, and one record step by step. */
 
+import { sum } from 'd3-array';
 import { formatCount } from '../../../base/text/words.ts';
 import type { OffsetChart, OffsetLine, Picture } from '../../../judge/extensions/view.ts';
 import type { PageRun } from '../page-data.ts';
@@ -216,7 +217,7 @@ function labelAffected(pen: Pen, { affected, fate }: OffsetChart): void {
   const write = textWriter(pen);
   const [first] = affected;
   if (first === undefined) return;
-  const text = `${formatCount(affected.reduce((sum, { count }) => sum + count, 0))} ${fate}`;
+  const text = `${formatCount(sum(affected, ({ count }) => count))} ${fate}`;
   const right =
     Math.min(x(first.untilMs), box.left + box.width) - context.measureText(text).width - 8 * ratio;
   write(text, Math.max(box.left, right), [y(first.fromOffset) + 11 * ratio], 'unknown');

@@ -3,6 +3,7 @@
  * `--explain` prints.
  */
 
+import { sum } from 'd3-array';
 import { formatDuration } from '../../../base/text/words.ts';
 import type { Delay } from '../../../model/history/measures/delays/schema.ts';
 import { divideDelay } from '../../run/delays.ts';
@@ -11,8 +12,7 @@ import { h, table } from './dom.ts';
 export function delayBreakdown(delay: Delay): HTMLElement {
   const { client, parts, conclusion } = divideDelay(delay);
   // Very short parts are left out, so their sum can differ from the outage in the timeline.
-  const totalMs =
-    delay.toMs === null ? parts.reduce((sum, { ms }) => sum + ms, 0) : delay.toMs - delay.fromMs;
+  const totalMs = delay.toMs === null ? sum(parts, ({ ms }) => ms) : delay.toMs - delay.fromMs;
   const kindOf = (isOfClient: boolean) => (isOfClient ? 'of-client' : 'of-kafka');
   const rows = parts.map(({ ms, text, isOfClient }) => [
     formatDuration(ms),

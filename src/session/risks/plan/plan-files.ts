@@ -1,4 +1,5 @@
 /** The files with which a team applies a plan: the input of Kafka's tools, and the commands in order. */
+import { sum } from 'd3-array';
 import { formatCommand } from '../../../base/format-command.ts';
 import { formatCount } from '../../../base/text/words.ts';
 import { type Assessment, stepsName } from '../../../judge/formats/risks.ts';
@@ -17,8 +18,8 @@ const server = '--bootstrap-server HOST:9092';
 
 /** @returns undefined if no replica moves */
 export function measurePlan({ proved }: Plan): Assessment['reassignment'] {
-  const partitions = proved.values().reduce((sum, { reassigned }) => sum + reassigned.length, 0);
-  const newReplicas = proved.values().reduce((sum, plan) => sum + plan.newReplicas, 0);
+  const partitions = sum(proved.values(), ({ reassigned }) => reassigned.length);
+  const newReplicas = sum(proved.values(), (plan) => plan.newReplicas);
   return partitions === 0 ? undefined : { newReplicas, batches: Math.ceil(partitions / partitionsPerBatch) };
 }
 

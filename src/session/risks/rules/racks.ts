@@ -1,5 +1,6 @@
 /** Partitions that can spare a broker, but have too many of their replicas in one rack. */
 
+import { sum } from 'd3-array';
 import { formatCount, pluralize } from '../../../base/text/words.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import type { Impact } from '../impacts.ts';
@@ -57,7 +58,7 @@ export const countRackSizes = (racks: Iterable<string | undefined>): number[] =>
 /** @returns the fewest replicas of which `minIsr` are outside of each rack; Infinity with too few brokers */
 export function countReplicasForRacks(minIsr: number, rackSizes: readonly number[]): number {
   for (let perRack = 1; perRack <= Math.max(...rackSizes); perRack++) {
-    const room = rackSizes.reduce((sum, size) => sum + Math.min(size, perRack), 0);
+    const room = sum(rackSizes, (size) => Math.min(size, perRack));
     if (room >= minIsr + perRack) return minIsr + perRack;
   }
   return Infinity;
@@ -67,7 +68,7 @@ function describeImpacts(impacts: readonly Impact[]): Omit<Weakness, 'remedy'> {
   const byRack = [...Map.groupBy(impacts, ({ lost }) => lost).values()].sort((a, b) => b.length - a.length);
   const [worst, ...others] = byRack as [Impact[], ...Impact[][]];
   const topics = [...new Set(worst.map(({ topic }) => topic))];
-  const total = topics.reduce((sum, { partitionCount }) => sum + partitionCount, 0);
+  const total = sum(topics, ({ partitionCount }) => partitionCount);
   const ofOthers = formatSome(
     others.map((same) => `${pluralize(same.length, 'partition')} in rack ${same[0]!.lost}`),
   );

@@ -1,4 +1,5 @@
 /** Reads the last value, the count or the sum of each key. */
+import { sum } from 'd3-array';
 import { UsageError } from '../../../../base/errors.ts';
 import { shortenText } from '../../../../base/text/words.ts';
 import type { RecordFormat, ServiceRecord } from '../records.ts';
@@ -43,7 +44,7 @@ export function readTotals({ keys }: RecordFormat, kind: 'count' | 'sum', getInp
     countCopies(group, results, known) {
       const { name, inputs } = keys!.findByInput(group)!;
       // A store can have a row for each instance, or for each day.
-      const total = results.reduce((sum, result) => sum + read(result, name), 0);
+      const total = sum(results, (result) => read(result, name));
       const none = inputs.map(() => 0);
       if (kind === 'sum') return countInSum(inputs.length, total) ?? none;
       return Number.isInteger(total) && total > 0 ? countInCount(inputs.map(getInput), total, known) : none;

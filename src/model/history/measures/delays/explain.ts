@@ -26,6 +26,7 @@
  *   most two seconds.
  */
 
+import { sum } from 'd3-array';
 import { ceilMs, merge, nsPerMs, type Span } from '../time.ts';
 import type { PartitionAvailability } from '../windows.ts';
 import { divide } from './divide.ts';
@@ -76,8 +77,7 @@ export function explainDelay(outages: ClientOutages, evidence: DelayEvidence): D
   };
 }
 
-const sumNs = (spans: readonly Span[]): number =>
-  spans.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0);
+const sumNs = (spans: readonly Span[]): number => sum(spans, ({ fromNs, toNs }) => toNs - fromNs);
 
 /**
  * The cluster's outages during that of a client, in order. Brief ones count only at its start, where they can

@@ -1,10 +1,11 @@
 /** The parts of a client's outage in which the cluster was available. */
+import { sum } from 'd3-array';
 import type { Delay, DelayCause, DelayPart } from './schema.ts';
 
 const ofCluster: readonly DelayCause[] = ['detection', 'election', 'cluster', 'cut', 'dns'];
 export const isOfClient = ({ cause }: DelayPart): boolean => !ofCluster.includes(cause);
 
-export const getTotalMs = (parts: readonly DelayPart[]): number => parts.reduce((sum, { ms }) => sum + ms, 0);
+export const getTotalMs = (parts: readonly DelayPart[]): number => sum(parts, ({ ms }) => ms);
 
 /** How much longer than the cluster the client was unavailable. */
 export const getOwnMs = ({ parts }: Delay): number => getTotalMs(parts.filter(isOfClient));
