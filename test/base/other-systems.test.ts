@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { findProcess } from '../../src/base/process-table.ts';
 import { readIfExists } from '../../src/base/read-files.ts';
-import { startCommand } from '../../src/jobs/watch/command.ts';
+import { startCommand } from '../../src/jobs/watch/user-command.ts';
 
 const system = vi.hoisted(() => ({ hasProc: true, bootId: 'first' }));
 vi.mock('../../src/base/read-files.ts', async (original) => {

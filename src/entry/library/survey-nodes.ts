@@ -3,8 +3,8 @@
 import { unlessAborted } from '../../base/promises.ts';
 import { describeController } from '../../kafka/requests/administration.ts';
 import { type BrokerConnections, brokerConnections } from '../../kafka/requests/broker-connections.ts';
-import { fetchClusterState, type Partition } from '../../kafka/requests/partitions.ts';
 import { type Cluster, withAbilities } from '../../model/cluster/cluster.ts';
+import { fetchClusterState, type Partition } from '../../model/cluster/partitions.ts';
 import { clients, isClients, type Link, type Node } from '../../model/cluster/topology.ts';
 import { isZooKeeperLeader } from '../../model/cluster/zookeeper.ts';
 

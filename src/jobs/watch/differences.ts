@@ -7,8 +7,8 @@ import { pluralize } from '../../base/text/words.ts';
 import type { SettingTest } from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
 import { countPartitions, type Difference, listDifferences } from '../../kafka/requests/compare-inventory.ts';
 import { type ByName, type Inventory, isDeny, type Properties } from '../../kafka/requests/inventory.ts';
-import { namePartition } from '../../kafka/requests/partitions.ts';
 import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
+import { namePartition } from '../../model/cluster/partitions.ts';
 import type { BodyOf } from '../../model/history/entry.ts';
 import { matchAllowed } from './allowed.ts';
 import {

@@ -18,10 +18,10 @@ import { openSession } from '../../session/session.ts';
 import { findCommonGround } from './common-ground.ts';
 import { compareSurveys } from './differences.ts';
 import { watchedDriver } from './driver.ts';
-import { collectEvidence } from './evidence/index.ts';
 import { findExpiredGroups } from './expired-offsets.ts';
 import { type FollowedOperator, followOperator, type Operator } from './follow-operator.ts';
 import { findMarksFile, followMarks } from './marks.ts';
+import { collectEvidence } from './observers/index.ts';
 import type { WatchPlan, WatchRequest } from './plan.ts';
 
 export type Ending = Omit<Extract<EventBody, { kind: 'change-ended' }>, 'kind'>;

@@ -16,11 +16,11 @@ import { wrapForTerminal } from '../../session/layout.ts';
 import { printTotals } from '../../session/print-totals.ts';
 import { formatRepeatCommand } from '../../session/repeat-command.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
-import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from './command.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
 import { marksVariable } from './marks.ts';
 import { narrate } from './narrate.ts';
 import { announceWatch, planWatch, type WatchRequest } from './plan.ts';
+import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from './user-command.ts';
 import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
 /** @returns the exit status: that of the command if it failed, or else that of the verdict */

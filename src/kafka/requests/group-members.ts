@@ -2,8 +2,8 @@
 import type { Connection } from '@platformatic/kafka';
 import kafkajs from 'kafkajs';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
+import { namePartition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
-import { namePartition } from './partitions.ts';
 import { errorNamesOf, getResponse, ifOffered } from './request.ts';
 
 export interface GroupMembers {

@@ -3,11 +3,11 @@
  * broker.
  */
 import type { Connection } from '@platformatic/kafka';
+import { namePartition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { fetchOffsetsOfGroups } from './group-offsets.ts';
 import { isOwn } from './own-resources.ts';
-import { namePartition } from './partitions.ts';
 
 export interface GroupState {
   hasMembers: boolean;

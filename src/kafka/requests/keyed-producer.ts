@@ -2,10 +2,10 @@
 
 import { type Connection, murmur2 } from '@platformatic/kafka';
 import type { Access } from '../../model/cluster/access.ts';
+import { namePartition } from '../../model/cluster/partitions.ts';
 import { sendRequest } from './apis.ts';
 import { type Attempt, overBudget } from './attempt.ts';
 import { connectToLeaders, type Leaders } from './leaders.ts';
-import { namePartition } from './partitions.ts';
 import { retryRequest } from './request.ts';
 
 interface KeyedRecord {

@@ -4,10 +4,10 @@
  */
 
 import type { Connection } from '@platformatic/kafka';
+import { type ClusterState, namePartition, type Partition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { type Isolation, isolationLevels } from './log-requests.ts';
-import { type ClusterState, namePartition, type Partition } from './partitions.ts';
 import { getResponse } from './request.ts';
 
 export interface EpochOffset {

@@ -3,6 +3,7 @@
  * what all of them know.
  */
 import type { Connection } from '@platformatic/kafka';
+import { namePartition } from '../../model/cluster/partitions.ts';
 import type { Admin } from './admin.ts';
 import { fetchOffer, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
@@ -24,7 +25,6 @@ import {
 import { findRelease } from './kafka-version.ts';
 import { findOtherService } from './other-services.ts';
 import { isOwn } from './own-resources.ts';
-import { namePartition } from './partitions.ts';
 import {
   errorNamesOf,
   ifAllowed,

@@ -6,8 +6,8 @@ import { expect, test, vi } from 'vitest';
 import { startService } from '../../../src/features/service/run/service.ts';
 import { deleteTraces } from '../../../src/jobs/watch/delete-traces.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
-import { collectEvidence } from '../../../src/jobs/watch/evidence/index.ts';
 import { rememberHealth } from '../../../src/jobs/watch/health.ts';
+import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
 import { createSpreadTopic } from '../../../src/jobs/watch/placement.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { openWatchJournal } from '../../../src/jobs/watch/running-watches.ts';
@@ -28,7 +28,7 @@ vi.mock('../../../src/jobs/watch/common-ground.ts', () => ({
 }));
 vi.mock('../../../src/jobs/watch/delete-traces.ts');
 vi.mock('../../../src/jobs/watch/differences.ts');
-vi.mock('../../../src/jobs/watch/evidence/index.ts');
+vi.mock('../../../src/jobs/watch/observers/index.ts');
 vi.mock('../../../src/jobs/watch/expired-offsets.ts');
 vi.mock('../../../src/jobs/watch/health.ts');
 vi.mock('../../../src/jobs/watch/running-watches.ts');

@@ -1,6 +1,6 @@
 /** All commands as data. `load-command.ts` has what they do. */
 
-import { watchCommands } from '../../../jobs/watch/index.ts';
+import { watchCommands } from '../../../jobs/watch/definitions.ts';
 import { clusterCommands } from '../../../session/options/cluster-commands.ts';
 import type { CommandOf, RequestOf } from '../../../session/options/command.ts';
 import { experimentCommands } from './experiments.ts';

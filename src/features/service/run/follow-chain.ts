@@ -1,8 +1,8 @@
 /** Follows the inputs through the topics between the services of a chain. */
 import { crc32 } from 'node:zlib';
 import type { Admin } from '../../../kafka/requests/admin.ts';
-import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
+import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import { type Chain, describeChain, listInnerTopics } from '../chain.ts';
 import type { CurrentRun } from './current-run.ts';
 import { type ChainClues, findHops } from './find-chain.ts';

@@ -4,9 +4,9 @@ import type { Admin } from '../../../kafka/requests/admin.ts';
 import { listForeignGroups } from '../../../kafka/requests/foreign-clients.ts';
 import { describeGroups, type GroupMembers } from '../../../kafka/requests/group-members.ts';
 import { fetchOffsets, findCoordinator } from '../../../kafka/requests/group-offsets.ts';
-import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { GroupMember } from '../../../model/cluster/group-member.ts';
+import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import type { ServiceProgress } from '../progress/progress.ts';
 

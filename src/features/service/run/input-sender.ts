@@ -2,8 +2,8 @@
 
 import type { Attempt } from '../../../kafka/requests/attempt.ts';
 import { type KeyedProducer, openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
-import { namePartition } from '../../../kafka/requests/partitions.ts';
 import type { Access } from '../../../model/cluster/access.ts';
+import { namePartition } from '../../../model/cluster/partitions.ts';
 import { answerWithinMs, type Endpoint, maxOpenRequests } from '../endpoint.ts';
 import type { CommandContext } from './launch-command.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';

@@ -1,7 +1,8 @@
 /** Copies what the proxy sees of a service's requests into the history of one run. */
-import { getTopic } from '../../../kafka/requests/partitions.ts';
+
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Wire, WireStep } from '../../../model/cluster/abilities/network.ts';
+import { getTopic } from '../../../model/cluster/partitions.ts';
 import { rememberClient, type WireClient, type WireEventBody } from '../../../model/cluster/wire.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
 

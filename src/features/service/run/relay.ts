@@ -4,7 +4,7 @@
  */
 
 import { crc32 } from 'node:zlib';
-import { namePartition } from '../../../kafka/requests/partitions.ts';
+import { namePartition } from '../../../model/cluster/partitions.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { type ServiceTopic, toServiceRecord } from './topics.ts';

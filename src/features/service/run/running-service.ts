@@ -6,8 +6,8 @@
 import { EnvironmentError } from '../../../base/errors.ts';
 import { unlessAborted, waitUntil } from '../../../base/promises.ts';
 import { formatDuration } from '../../../base/text/words.ts';
-import { namePartition } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import { namePartition } from '../../../model/cluster/partitions.ts';
 import type { ServiceControl } from '../../../model/cluster/service-control.ts';
 import { controlService } from './control-service.ts';
 import type { ServiceRun } from './current-run.ts';

@@ -2,8 +2,8 @@
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import { findTopics } from '../../../kafka/requests/own-resources.ts';
-import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
 import { getLibrary, identifyLibraries } from '../../../model/cluster/libraries/index.ts';
+import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import type { TopicChanges } from '../../../model/cluster/service-control.ts';
 import type { GrowthObstacle } from '../events.ts';
 import { writeUnjudged } from './odd-inputs.ts';

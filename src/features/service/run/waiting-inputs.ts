@@ -4,7 +4,7 @@
  */
 import { waitUntil } from '../../../base/promises.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
-import { getTopic, namePartition } from '../../../kafka/requests/partitions.ts';
+import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import type { WaitingInput } from '../events.ts';
 import { isAhead } from '../progress/progress.ts';
 import type { CurrentRun } from './current-run.ts';

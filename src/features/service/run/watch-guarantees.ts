@@ -4,7 +4,7 @@
  */
 import { waitUntil } from '../../../base/promises.ts';
 import { formatDuration } from '../../../base/text/words.ts';
-import { namePartition } from '../../../kafka/requests/partitions.ts';
+import { namePartition } from '../../../model/cluster/partitions.ts';
 import type { Offsets } from '../events.ts';
 import type { ServiceGuarantee } from '../guarantees/guarantee.ts';
 import { serviceGuarantees } from '../guarantees/index.ts';

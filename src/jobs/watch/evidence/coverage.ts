@@ -4,11 +4,11 @@
  */
 
 import { openAdmin } from '../../../kafka/requests/admin.ts';
-import { namePartition, type Partition } from '../../../kafka/requests/partitions.ts';
 import { rawProducer } from '../../../kafka/requests/raw-producer.ts';
 import { fetchMetadata } from '../../../kafka/requests/request.ts';
 import { type Probe, startProbe } from '../../../kafka/workloads/probe.ts';
 import type { Access } from '../../../model/cluster/access.ts';
+import { namePartition, type Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Operation } from '../../../model/history/entry.ts';
 import { defaultProbeTimeoutMs } from '../../../model/history/measures/workload.ts';

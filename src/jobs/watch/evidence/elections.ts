@@ -4,11 +4,11 @@
  */
 
 import { isOwn } from '../../../kafka/requests/own-resources.ts';
-import type { Partition } from '../../../kafka/requests/partitions.ts';
 import { isSameTopic } from '../../../kafka/requests/topic-ids.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Finding } from '../../../model/history/entry.ts';
-import type { Silence } from './heartbeats.ts';
+import type { Silence } from '../observers/heartbeats.ts';
 import { listNames, type Snapshot } from './scene.ts';
 
 export interface DoubtfulElection {

@@ -4,7 +4,7 @@
  */
 
 import { isOwn } from '../../../kafka/requests/own-resources.ts';
-import type { ClusterState, Partition } from '../../../kafka/requests/partitions.ts';
+import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Finding } from '../../../model/history/entry.ts';
 import { listNames } from './scene.ts';

@@ -4,10 +4,10 @@
  * up does.
  */
 
-import type { Partition } from '../../../kafka/requests/partitions.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import type { Silence } from './heartbeats.ts';
+import type { Silence } from '../observers/heartbeats.ts';
 import type { Scene, Snapshot } from './scene.ts';
 
 /** A time in which a broker was down, or had replicas out of sync. Times are in ns since the run began. */

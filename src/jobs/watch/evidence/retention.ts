@@ -1,7 +1,7 @@
 /** Tells which records the retention of their topic deletes anyway. */
 import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
-import { getTopic, type Partition } from '../../../kafka/requests/partitions.ts';
 import { fetchRetention, type Retention } from '../../../kafka/requests/topic-limits.ts';
+import { getTopic, type Partition } from '../../../model/cluster/partitions.ts';
 import type { ConnectedScene, Offsets, Snapshot } from './scene.ts';
 
 const lookUpEveryMs = 30_000;

@@ -3,8 +3,8 @@
 import { shortenList } from '../../../base/text/words.ts';
 import type { BrokerConnections } from '../../../kafka/requests/broker-connections.ts';
 import type { EpochOffset } from '../../../kafka/requests/partition-offsets.ts';
-import type { ClusterState, Partition } from '../../../kafka/requests/partitions.ts';
 import type { Observation } from '../../../kafka/workloads/observers/observation.ts';
+import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
 import type { Finding } from '../../../model/history/entry.ts';
 import type { Waiver } from '../allowed.ts';
 

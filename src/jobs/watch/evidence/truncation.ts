@@ -13,8 +13,8 @@ import {
   listOffsets,
   logPositions,
 } from '../../../kafka/requests/partition-offsets.ts';
-import { getTopic, type Partition } from '../../../kafka/requests/partitions.ts';
 import { isSameTopic } from '../../../kafka/requests/topic-ids.ts';
+import { getTopic, type Partition } from '../../../model/cluster/partitions.ts';
 import { describeElections, type Elections, trackElections } from './elections.ts';
 import { type ConnectedScene, listNames, type Snapshot } from './scene.ts';
 

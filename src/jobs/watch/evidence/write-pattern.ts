@@ -3,7 +3,7 @@
  * began.
  */
 import { type EpochOffset, listOffsets } from '../../../kafka/requests/partition-offsets.ts';
-import type { Partition } from '../../../kafka/requests/partitions.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import type { ConnectedScene, Snapshot } from './scene.ts';
 
 /** The first record at or after a time before the watch. */

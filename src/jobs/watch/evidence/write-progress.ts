@@ -1,7 +1,7 @@
 /** Checks that the topics and partitions that were written steadily are written again after the change. */
 
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
-import type { Partition } from '../../../kafka/requests/partitions.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import type { Finding } from '../../../model/history/entry.ts';
 import type { Restrictions, TimedRestriction } from './restrictions.ts';
 import { type ChangeTimes, listNames, type Offsets, type Scene, type Snapshot } from './scene.ts';

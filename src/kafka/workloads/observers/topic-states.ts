@@ -1,7 +1,7 @@
 import { countNeededReplicas, hasStrictMinIsr } from '../../../model/cluster/min-isr.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import type { EventBody } from '../../../model/history/entry.ts';
-import type { Partition } from '../../requests/partitions.ts';
 
 /** From the best to the worst. */
 export const conditions = ['healthy', 'under-replicated', 'under-min-isr', 'offline'] as const;

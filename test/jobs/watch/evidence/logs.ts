@@ -1,7 +1,7 @@
 /** Leaders that answer ListOffsets and OffsetForLeaderEpoch from logs that a test describes. */
 import { Reader, type Writer } from '@platformatic/kafka';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';
-import { getTopic } from '../../../../src/kafka/requests/partitions.ts';
+import { getTopic } from '../../../../src/model/cluster/partitions.ts';
 import { fakeConnection } from '../../../kafka/requests/fake-connection.ts';
 
 export interface Log {

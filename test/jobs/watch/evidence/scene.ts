@@ -3,7 +3,7 @@
 import { matchAllowed } from '../../../../src/jobs/watch/allowed.ts';
 import type { SeenPartition, Snapshot } from '../../../../src/jobs/watch/evidence/scene.ts';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';
-import { getTopic } from '../../../../src/kafka/requests/partitions.ts';
+import { getTopic } from '../../../../src/model/cluster/partitions.ts';
 import type { EventBody, Finding } from '../../../../src/model/history/entry.ts';
 
 export function createScene(allowed: string[] = [], connections = {} as BrokerConnections) {

@@ -2,8 +2,8 @@
 import { sendRequest } from '../../../../kafka/requests/apis.ts';
 import { readCleanupPolicy } from '../../../../kafka/requests/configuration.ts';
 import { findLeaders } from '../../../../kafka/requests/log-requests.ts';
-import { namePartition } from '../../../../kafka/requests/partitions.ts';
 import { requestTimeoutMs } from '../../../../kafka/requests/request.ts';
+import { namePartition } from '../../../../model/cluster/partitions.ts';
 import { cannotBeUndone, topicFault } from './topic-damage.ts';
 
 const highWatermark = -1n;

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
 import { formatCommand } from '../../../src/base/format-command.ts';
-import { requireProgram } from '../../../src/jobs/watch/command.ts';
+import { requireProgram } from '../../../src/jobs/watch/user-command.ts';
 
 test('refuses a program that does not exist, before anything begins', () => {
   expect(() => requireProgram('docker compose restart')).toThrow(
@@ -19,7 +19,7 @@ test('shows a command as a shell takes it', () => {
 /** Its command counts the signals that it gets within a second after the first. */
 const counter = `let n = 0; process.on('SIGTERM', () => n++ || setTimeout(() => process.exit(n), 1000)); console.log('ready'); setInterval(() => {}, 1e3)`;
 const program = `
-import { startCommand } from '${new URL('../../../src/jobs/watch/command.ts', import.meta.url)}';
+import { startCommand } from '${new URL('../../../src/jobs/watch/user-command.ts', import.meta.url)}';
 const command = startCommand([process.execPath, '-e', ${JSON.stringify(counter)}], {}, console.error);
 process.on('SIGTERM', () => command.forward('SIGTERM'));
 console.log('handled');

@@ -3,7 +3,6 @@
  * only if it gets worse.
  */
 import { isOwn } from '../../../kafka/requests/own-resources.ts';
-import type { Partition } from '../../../kafka/requests/partitions.ts';
 import { isSameTopic } from '../../../kafka/requests/topic-ids.ts';
 import {
   conditions,
@@ -11,7 +10,8 @@ import {
   isWritable,
   type PartitionState,
 } from '../../../kafka/workloads/observers/topic-states.ts';
-import type { Scene, SeenPartition, Snapshot } from './scene.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
+import type { Scene, SeenPartition, Snapshot } from '../evidence/scene.ts';
 import type { Stalls } from './stalls.ts';
 
 export interface TopicOutages {

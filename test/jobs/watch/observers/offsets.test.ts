@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { observeOffsets } from '../../../../src/jobs/watch/evidence/offsets.ts';
 import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
-import type { Snapshots } from '../../../../src/jobs/watch/evidence/snapshots.ts';
 import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
+import { observeOffsets } from '../../../../src/jobs/watch/observers/offsets.ts';
+import type { Snapshots } from '../../../../src/jobs/watch/observers/snapshots.ts';
 import { fetchGroupStates, type GroupState } from '../../../../src/kafka/requests/group-states.ts';
-import { createScene, partition, snapshot } from './scene.ts';
+import { createScene, partition, snapshot } from '../evidence/scene.ts';
 
 vi.mock('../../../../src/kafka/requests/group-states.ts', () => ({ fetchGroupStates: vi.fn() }));
 vi.mock('../../../../src/kafka/requests/topic-limits.ts', () => ({

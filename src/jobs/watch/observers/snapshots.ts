@@ -3,11 +3,11 @@
  * the cluster demands.
  */
 import { waitUntil } from '../../../base/promises.ts';
-import { type ClusterState, fetchClusterState } from '../../../kafka/requests/partitions.ts';
 import { hasTopicId, isSameTopic } from '../../../kafka/requests/topic-ids.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import { type ClusterState, fetchClusterState } from '../../../model/cluster/partitions.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import type { ConnectedScene, SeenPartition, Snapshot } from './scene.ts';
+import type { ConnectedScene, SeenPartition, Snapshot } from '../evidence/scene.ts';
 
 const shortestPauseMs = 200;
 /** Other partitions follow the first one that changes. */

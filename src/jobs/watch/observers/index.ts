@@ -14,16 +14,16 @@ import type { Access } from '../../../model/cluster/access.ts';
 import type { Finding, StatementName } from '../../../model/history/entry.ts';
 import type { Witness } from '../../../runner/change.ts';
 import { matchAllowed, type Waiver } from '../allowed.ts';
+import { trackLatency } from '../evidence/latency.ts';
+import { observePermissions } from '../evidence/permissions.ts';
+import { observeSettings, Restrictions } from '../evidence/restrictions.ts';
+import { trackTruncation } from '../evidence/truncation.ts';
 import type { WatchPlan } from '../plan.ts';
 import { vacateDrainedBrokers } from '../vacate-brokers.ts';
-import { trackLatency } from './latency.ts';
 import { readAccessAgain, tryNewClient } from './new-client.ts';
 import { observeOffsets } from './offsets.ts';
 import { observePartitions } from './partitions.ts';
-import { observePermissions } from './permissions.ts';
-import { observeSettings, Restrictions } from './restrictions.ts';
 import { takeSnapshots } from './snapshots.ts';
-import { trackTruncation } from './truncation.ts';
 
 /** The metadata of a large cluster takes long. */
 const metadataTimeoutMs = 10_000;

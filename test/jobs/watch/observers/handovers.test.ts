@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
-import { trackHandovers } from '../../../../src/jobs/watch/evidence/handovers.ts';
 import type { SeenPartition } from '../../../../src/jobs/watch/evidence/scene.ts';
+import { trackHandovers } from '../../../../src/jobs/watch/observers/handovers.ts';
 import { inspectPartitions } from '../../../../src/kafka/workloads/observers/topic-states.ts';
-import { leadersOf } from './logs.ts';
-import { createScene, partition, snapshot } from './scene.ts';
+import { leadersOf } from '../evidence/logs.ts';
+import { createScene, partition, snapshot } from '../evidence/scene.ts';
 
 const pause = vi.hoisted(() => vi.fn());
 vi.mock('../../../../src/kafka/workloads/observers/observation.ts', () => ({ pause }));

@@ -10,23 +10,29 @@ import { fetchGroupStates, type GroupState } from '../../../kafka/requests/group
 import { sumLags } from '../../../kafka/requests/lag.ts';
 import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
-import type { Partition } from '../../../kafka/requests/partitions.ts';
 import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { emitLags } from '../../../kafka/workloads/observers/topic-states.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import type { Finding } from '../../../model/history/entry.ts';
+import { rememberContents } from '../evidence/emptied-topics.ts';
+import { trackGroupProgress } from '../evidence/group-progress.ts';
+import { followOpenTransactions } from '../evidence/open-transactions.ts';
+import type { Restrictions } from '../evidence/restrictions.ts';
+import { trackExpiry } from '../evidence/retention.ts';
+import {
+  type ChangeTimes,
+  type ConnectedScene,
+  listTopics,
+  type Offsets,
+  type Snapshot,
+} from '../evidence/scene.ts';
+import type { Truncation } from '../evidence/truncation.ts';
+import { trackUnreadRecords } from '../evidence/unread-records.ts';
+import { lookUpPastWrites } from '../evidence/write-pattern.ts';
+import { trackWriteProgress } from '../evidence/write-progress.ts';
 import { awaitTraffic, type Patience } from './await-traffic.ts';
-import { rememberContents } from './emptied-topics.ts';
-import { trackGroupProgress } from './group-progress.ts';
-import { followOpenTransactions } from './open-transactions.ts';
-import type { Restrictions } from './restrictions.ts';
-import { trackExpiry } from './retention.ts';
-import { type ChangeTimes, type ConnectedScene, listTopics, type Offsets, type Snapshot } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
-import type { Truncation } from './truncation.ts';
-import { trackUnreadRecords } from './unread-records.ts';
-import { lookUpPastWrites } from './write-pattern.ts';
-import { trackWriteProgress } from './write-progress.ts';
 
 /**
  * A sample has about 45 bytes for each partition, and 70 for each committed offset. These pauses keep each

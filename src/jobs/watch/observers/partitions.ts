@@ -3,29 +3,29 @@
 import { fetchOffer } from '../../../kafka/requests/apis.ts';
 import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
 import { isOwn } from '../../../kafka/requests/own-resources.ts';
-import { namePartition, type Partition } from '../../../kafka/requests/partitions.ts';
 import { fetchMinIsr } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { inspectPartitions, isWritable } from '../../../kafka/workloads/observers/topic-states.ts';
 import type { Access } from '../../../model/cluster/access.ts';
+import { namePartition, type Partition } from '../../../model/cluster/partitions.ts';
 import type { Entry, Operation } from '../../../model/history/entry.ts';
 import { isThrottled } from '../../../model/history/measures/outcomes.ts';
 import { getThresholdNs } from '../../../model/history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
+import { coverBrokers } from '../evidence/coverage.ts';
+import type { Latency } from '../evidence/latency.ts';
+import { compareLeaders, countElections } from '../evidence/leader-spread.ts';
+import { trackRestarts } from '../evidence/restarts.ts';
+import { type ConnectedScene, listTopics, type Snapshot } from '../evidence/scene.ts';
+import type { Truncation } from '../evidence/truncation.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackBlindSpots } from './blind-spots.ts';
-import { coverBrokers } from './coverage.ts';
 import { explainOwnRefusal, followCredentials } from './credentials.ts';
 import { trackHandovers } from './handovers.ts';
 import { tickMs, trackHeartbeats } from './heartbeats.ts';
-import type { Latency } from './latency.ts';
-import { compareLeaders, countElections } from './leader-spread.ts';
-import { trackRestarts } from './restarts.ts';
-import { type ConnectedScene, listTopics, type Snapshot } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
 import { type Probed, trackStalls } from './stalls.ts';
 import { trackTopicOutages } from './topic-outages.ts';
-import type { Truncation } from './truncation.ts';
 
 const heartbeatTimeoutMs = 2_000;
 

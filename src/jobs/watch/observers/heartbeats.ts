@@ -8,7 +8,7 @@ import { getBudget } from '../../../kafka/requests/budget/broker-budget.ts';
 import { platformaticError } from '../../../kafka/requests/client-errors.ts';
 import { sendHeartbeat } from '../../../kafka/requests/partition-offsets.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
-import type { Snapshot } from './scene.ts';
+import type { Snapshot } from '../evidence/scene.ts';
 
 export interface Silence {
   /** When the broker last answered, in ns since the run began. */

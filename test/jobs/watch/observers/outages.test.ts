@@ -1,14 +1,14 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { trackHeartbeats } from '../../../../src/jobs/watch/evidence/heartbeats.ts';
 import type { SeenPartition } from '../../../../src/jobs/watch/evidence/scene.ts';
-import { type Probed, trackStalls } from '../../../../src/jobs/watch/evidence/stalls.ts';
-import { trackTopicOutages } from '../../../../src/jobs/watch/evidence/topic-outages.ts';
+import { trackHeartbeats } from '../../../../src/jobs/watch/observers/heartbeats.ts';
+import { type Probed, trackStalls } from '../../../../src/jobs/watch/observers/stalls.ts';
+import { trackTopicOutages } from '../../../../src/jobs/watch/observers/topic-outages.ts';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';
 import { inspectPartitions } from '../../../../src/kafka/workloads/observers/topic-states.ts';
 import type { Event } from '../../../../src/model/history/entry.ts';
 import { measureOtherTopics } from '../../../../src/model/history/measures/other-topics.ts';
-import { createScene, partition, silence, snapshot } from './scene.ts';
+import { createScene, partition, silence, snapshot } from '../evidence/scene.ts';
 
 type Step = [
   second: number,

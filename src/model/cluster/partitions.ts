@@ -1,6 +1,6 @@
 /** The brokers and all partitions of a cluster, as one broker reports them. */
 import type { Connection } from '@platformatic/kafka';
-import { fetchMetadata, formatServer } from './request.ts';
+import { fetchMetadata, formatServer } from '../../kafka/requests/request.ts';
 
 export interface Partition {
   /** Such as `orders-0`. */

@@ -3,8 +3,8 @@
  * credentials or in another network may have been served. Times are in ns since the run began.
  */
 import { nameBroker } from '../../../model/cluster/watched.ts';
+import type { Scene, Snapshot } from '../evidence/scene.ts';
 import type { Silence } from './heartbeats.ts';
-import type { Scene, Snapshot } from './scene.ts';
 import type { Probed } from './stalls.ts';
 
 export interface BlindSpots {

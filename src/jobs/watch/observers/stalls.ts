@@ -2,9 +2,10 @@
  * Finds the partitions on which writes wait although their metadata looks healthy. kafka-chaos never writes
  * to the user's partitions, so it concludes this from the brokers that they share with the probed ones.
  */
+
+import type { SeenPartition } from '../evidence/scene.ts';
 import type { Handovers } from './handovers.ts';
 import type { Silence } from './heartbeats.ts';
-import type { SeenPartition } from './scene.ts';
 
 export interface Probed {
   partition: SeenPartition;

@@ -1,7 +1,7 @@
 /** Waits until the user's producers or consumers have resumed after the change. */
 import { waitUntil } from '../../../base/promises.ts';
 import type { Say } from '../../../base/say.ts';
-import { listNames } from './scene.ts';
+import { listNames } from '../evidence/scene.ts';
 
 /**
  * Longer than the default session of a consumer (45 s), and than the time between two commits of Kafka

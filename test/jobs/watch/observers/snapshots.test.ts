@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type Snapshots, takeSnapshots } from '../../../../src/jobs/watch/evidence/snapshots.ts';
+import { type Snapshots, takeSnapshots } from '../../../../src/jobs/watch/observers/snapshots.ts';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';
-import { createScene, partition, snapshot } from './scene.ts';
+import { createScene, partition, snapshot } from '../evidence/scene.ts';
 
 const state = snapshot(0, [partition('orders-0')]);
 

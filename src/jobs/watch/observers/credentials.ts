@@ -5,7 +5,7 @@ import { platformaticError } from '../../../kafka/requests/client-errors.ts';
 import { explainRefusal } from '../../../kafka/requests/explain-refusal.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { renewTls } from '../../../model/cluster/tls-options.ts';
-import type { Scene } from './scene.ts';
+import type { Scene } from '../evidence/scene.ts';
 
 const pauseNs = 5e9;
 

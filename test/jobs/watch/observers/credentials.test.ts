@@ -5,13 +5,13 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { accessAt } from '../../../../src/drivers/attached/access.ts';
 import { connectKubernetes, type Kubectl } from '../../../../src/drivers/attached/kubernetes/kubectl.ts';
 import { type Authority, createAuthority } from '../../../../src/drivers/docker/security/certificates.ts';
-import { explainOwnRefusal, followCredentials } from '../../../../src/jobs/watch/evidence/credentials.ts';
+import { explainOwnRefusal, followCredentials } from '../../../../src/jobs/watch/observers/credentials.ts';
 import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import { kafkajsAccess } from '../../../../src/kafka/requests/security.ts';
 import { accessThrough, splitAddress } from '../../../../src/model/cluster/access.ts';
 import { tlsOptions } from '../../../../src/model/cluster/tls-options.ts';
 import { fakeBroker } from '../../../kafka/requests/fake-broker.ts';
-import { createScene } from './scene.ts';
+import { createScene } from '../evidence/scene.ts';
 
 vi.mock('../../../../src/drivers/attached/kubernetes/kubectl.ts');
 

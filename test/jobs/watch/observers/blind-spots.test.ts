@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { trackBlindSpots } from '../../../../src/jobs/watch/evidence/blind-spots.ts';
-import type { Silence } from '../../../../src/jobs/watch/evidence/heartbeats.ts';
-import { type Probed, trackStalls } from '../../../../src/jobs/watch/evidence/stalls.ts';
-import { createScene, partition, silence, snapshot } from './scene.ts';
+import { trackBlindSpots } from '../../../../src/jobs/watch/observers/blind-spots.ts';
+import type { Silence } from '../../../../src/jobs/watch/observers/heartbeats.ts';
+import { type Probed, trackStalls } from '../../../../src/jobs/watch/observers/stalls.ts';
+import { createScene, partition, silence, snapshot } from '../evidence/scene.ts';
 
 const refusing = new Map([[1, { ...silence(10, 1).get(1)!, refusal: 'has an unknown CA' }]]);
 
