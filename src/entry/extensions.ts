@@ -8,6 +8,7 @@ import { bisect } from '../jobs/bisect/index.ts';
 import { explore } from '../jobs/explore/index.ts';
 import { init } from '../jobs/init/index.ts';
 import { sweep } from '../jobs/sweep/index.ts';
+import { watch } from '../jobs/watch/index.ts';
 import type { AddedCommand, Extension } from '../session/extension.ts';
 import { type CommandDefinition, installedCommands } from '../session/options/command.ts';
 import type { CommandUse } from '../session/options/setup-use.ts';
@@ -25,6 +26,7 @@ export const extensions: readonly Extension[] = [
   sweep,
   explore,
   bisect,
+  watch,
 ];
 
 /** Enough to read, judge and show results. */

@@ -1,6 +1,7 @@
 /** A feature or a job: one folder, and one line in entry/extensions.ts. */
 
 import type { Row } from '../base/document/blocks.ts';
+import type { Say } from '../base/say.ts';
 import type { ResultsExtension } from '../judge/extensions/installed.ts';
 import type { SessionExtension } from './installed.ts';
 import type { CommandDefinition, Terminal } from './options/command.ts';
@@ -15,6 +16,8 @@ export interface Extension {
   options?: Readonly<Record<string, OptionGroups>>;
   /** What `list` shows besides experiments, faults and steps, by the name of the list. */
   lists?: Readonly<Record<string, () => Promise<List>>>;
+  /** Removes what a killed process has left behind. It runs before most commands, so it must be quick. */
+  cleanUp?(say: Say): Promise<void>;
   /** What needs no cluster: numbers, checks, causes and pages. */
   loadResults?(): Promise<{ results: ResultsExtension }>;
   /** What plans and executes runs: faults, steps and participants. */

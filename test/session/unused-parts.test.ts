@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
-import type { CommandName } from '../../src/entry/commands/definitions/index.ts';
 import { getUse } from '../../src/entry/extensions.ts';
 import { readTeamService } from '../../src/features/service/options/team-service.ts';
 import { listUnusedParts } from '../../src/session/unused-parts.ts';
 
-const list = (command: CommandName, options: object, files = {}) =>
+const list = (command: string, options: object, files = {}) =>
   listUnusedParts(getUse(command), options, {
     project: undefined,
     files,

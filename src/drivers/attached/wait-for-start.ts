@@ -8,10 +8,10 @@ import type { Say } from '../../base/say.ts';
 import { pluralize, shortenList } from '../../base/text/words.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { describeConfig } from '../../kafka/requests/configuration.ts';
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { fetchQuorum, findFetchingObservers } from '../../kafka/requests/quorum.ts';
 import { ifAvailable } from '../../kafka/requests/request.ts';
 import type { Access } from '../../model/cluster/access.ts';
-import { fetchClusterState } from '../../model/cluster/partitions.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
 import { ClosedPortError, requireReachable } from './reach.ts';
 

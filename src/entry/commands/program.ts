@@ -11,7 +11,6 @@ import { maskLines } from '../../base/secrets/mask-text.ts';
 import { wrapText } from '../../base/text/words.ts';
 import { version } from '../../base/version.ts';
 import { findInterrupted } from '../../drivers/attached/damage-file.ts';
-import { listWatches } from '../../jobs/watch/running-watches.ts';
 import { deferValidators } from '../../kafka/clients/defer-validators.ts';
 import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from '../../session/options/command.ts';
@@ -22,7 +21,7 @@ import {
   type Option as OptionOfUser,
 } from '../../session/options/option.ts';
 import { findProjectFile, projectFileName } from '../../session/project/find-file.ts';
-import { commandGroups, commands, loadExtensions, loadResults } from '../extensions.ts';
+import { commandGroups, commands, extensions, loadExtensions, loadResults } from '../extensions.ts';
 import type { CommandName } from './definitions/index.ts';
 import { findHint } from './hints.ts';
 import { refuseIgnoredOptions } from './ignored-options.ts';
@@ -44,9 +43,7 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
     if ('dryRun' in request && request.dryRun) await deferValidators();
     if (!isQuick) await (readsResults ? loadResults() : loadExtensions());
     if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
-    if (!isQuick && listWatches().some(({ isRunning }) => !isRunning)) {
-      await (await import('../../jobs/watch/finish-interrupted.ts')).finishInterruptedWatches(terminal.say);
-    }
+    if (!isQuick) for (const each of extensions) await each.cleanUp?.(terminal.say);
     const hasProject = readsProjectFile(commands[name]!) && !ignoresProject?.(request);
     const path = hasProject ? findProjectFile(config) : undefined;
     // The request fits, because commander has it from the definition.

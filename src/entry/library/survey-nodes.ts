@@ -3,8 +3,9 @@
 import { unlessAborted } from '../../base/promises.ts';
 import { describeController } from '../../kafka/requests/administration.ts';
 import { type BrokerConnections, brokerConnections } from '../../kafka/requests/broker-connections.ts';
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { type Cluster, withAbilities } from '../../model/cluster/cluster.ts';
-import { fetchClusterState, type Partition } from '../../model/cluster/partitions.ts';
+import type { Partition } from '../../model/cluster/partitions.ts';
 import { clients, isClients, type Link, type Node } from '../../model/cluster/topology.ts';
 import { isZooKeeperLeader } from '../../model/cluster/zookeeper.ts';
 

@@ -4,9 +4,10 @@
  * min.insync.replicas is read only when that is safe, and is remembered.
  */
 
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { fetchMinIsr } from '../../kafka/requests/topic-limits.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
-import { fetchClusterState, getTopic } from '../../model/cluster/partitions.ts';
+import { getTopic } from '../../model/cluster/partitions.ts';
 import { findNodes, type Node } from '../../model/cluster/topology.ts';
 import { assessHealth, type Health } from './health.ts';
 import { askBroker, surveyNodes } from './survey-nodes.ts';

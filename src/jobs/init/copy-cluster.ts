@@ -3,7 +3,6 @@
 import type { Gap } from '../../base/gap.ts';
 import { pluralize, shortenList, wrapText } from '../../base/text/words.ts';
 import { formatProperties } from '../../kafka/access/client-files.ts';
-import { isOwn } from '../../kafka/requests/own-resources.ts';
 import { placementKey } from '../../kafka/setup/described-partitions.ts';
 import type { CopyOrigin } from '../../kafka/setup/origin.ts';
 import {
@@ -15,6 +14,7 @@ import {
 } from '../../kafka/setup/real-nodes.ts';
 import { getMechanism, getProtocol } from '../../model/cluster/access.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
+import { isOwn } from '../../model/cluster/partitions.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { combineBrokerSettings, countReplicas } from './broker-settings.ts';
 import type { FoundSetup, Original, Properties } from './original.ts';

@@ -6,8 +6,8 @@
 import type { Gap } from '../../base/gap.ts';
 import type { Properties } from '../../kafka/requests/inventory.ts';
 import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
-import { hasTopicId } from '../../kafka/requests/topic-ids.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
+import { hasTopicId } from '../../model/cluster/partitions.ts';
 
 /** @returns both surveys without the parts that either of them lacks, and these parts */
 export function findCommonGround(

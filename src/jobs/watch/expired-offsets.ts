@@ -6,9 +6,9 @@
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { describeConfig } from '../../kafka/requests/configuration.ts';
 import { listOffsets } from '../../kafka/requests/partition-offsets.ts';
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { ifAvailable } from '../../kafka/requests/request.ts';
 import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
-import { fetchClusterState } from '../../model/cluster/partitions.ts';
 
 const defaultRetentionMinutes = 10_080;
 

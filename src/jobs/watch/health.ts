@@ -6,12 +6,12 @@ import type { Admin } from '../../kafka/requests/admin.ts';
 import { fetchOffer } from '../../kafka/requests/apis.ts';
 import { explainRefusal } from '../../kafka/requests/explain-refusal.ts';
 import { hasQuorum } from '../../kafka/requests/kafka-version.ts';
-import { isOwn } from '../../kafka/requests/own-resources.ts';
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { fetchQuorum, trackVoters } from '../../kafka/requests/quorum.ts';
 import { fetchMetadata, ifAllowed } from '../../kafka/requests/request.ts';
-import { isSameTopic } from '../../kafka/requests/topic-ids.ts';
 import type { Access } from '../../model/cluster/access.ts';
-import { type ClusterState, fetchClusterState, type Partition } from '../../model/cluster/partitions.ts';
+import type { ClusterState, Partition } from '../../model/cluster/partitions.ts';
+import { isOwn, isSameTopic } from '../../model/cluster/partitions.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
 import type { WatchPlan } from './plan.ts';
 

@@ -1,11 +1,12 @@
 /** `mark`: adds a line to the timeline of a watch. */
 
 import { exitStatus, UsageError } from '../../base/errors.ts';
-import type { Command } from '../../entry/commands/definitions/index.ts';
+import type { CommandOf } from '../../session/options/command.ts';
+import type { watchCommands } from './definitions.ts';
 import { addMark, cleanMark } from './marks.ts';
 
 /** Succeeds without a watch, too, so that scripts can keep their marks. */
-export const mark: Command<'mark'> = async ({ text: words }, { say }) => {
+export const mark: CommandOf<typeof watchCommands.mark> = async ({ text: words }, { say }) => {
   const text = words.join(' ');
   if (cleanMark(text) === '')
     throw new UsageError('the mark is empty; describe what happened, such as "node drained"');

@@ -1,17 +1,12 @@
 /** A change that somebody else made while `watch` measured, and what Kafka showed of it. */
 import { z } from 'zod';
 import { gapSchema } from '../../base/gap.ts';
-import {
-  brokerEvents,
-  changeEndings,
-  type EventOf,
-  findingStates,
-  statementNames,
-} from '../../model/history/entry.ts';
+import { brokerEvents, changeEndings, type EventOf } from '../../model/history/entry.ts';
 import type { Fold } from '../../model/history/measures/fold.ts';
 import { trackLeaders } from '../../model/history/measures/leaders.ts';
 import { count, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { ceilMs } from '../../model/history/measures/time.ts';
+import { findingStates, statementNames } from './evidence/finding.ts';
 
 const happening = z.object({
   atMs: ms('When the event was seen, counted from the start of the run'),

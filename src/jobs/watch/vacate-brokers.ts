@@ -7,10 +7,11 @@ import type { Say } from '../../base/say.ts';
 import { listLeavingNodes } from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
 import { sendRequest } from '../../kafka/requests/apis.ts';
 import type { BrokerConnections } from '../../kafka/requests/broker-connections.ts';
-import { isOwn } from '../../kafka/requests/own-resources.ts';
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { ifAvailable, requestTimeoutMs, sendTo } from '../../kafka/requests/request.ts';
 import { pause } from '../../kafka/workloads/observers/observation.ts';
-import { type ClusterState, fetchClusterState, type Partition } from '../../model/cluster/partitions.ts';
+import type { ClusterState, Partition } from '../../model/cluster/partitions.ts';
+import { isOwn } from '../../model/cluster/partitions.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
 import type { WatchPlan } from './plan.ts';
 

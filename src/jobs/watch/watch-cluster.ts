@@ -5,8 +5,7 @@ import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
 import { maskLines } from '../../base/secrets/mask-text.ts';
 import { parseData } from '../../base/text/parse-data.ts';
-import { getUse } from '../../entry/extensions.ts';
-import type { Run } from '../../entry/library/run-schema.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
 import { ownServiceRecords, serviceOptions } from '../../session/options/shared-options.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
@@ -131,7 +130,7 @@ export async function watchCluster(
     allowed: flags.allow,
     clientConfig: flags.clientConfig,
     maxOutageMs: maxOutage,
-    setup: await resolveSetup(getUse('watch'), { ...flags, maxOutage }, { project, say }),
+    setup: await resolveSetup(watchCommands.watch.setup, { ...flags, maxOutage }, { project, say }),
   };
   await finishInterruptedWatches(say);
   const plan = await planWatch(request, say);

@@ -6,16 +6,16 @@ import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { maskCommand, maskText } from '../../base/secrets/mask-text.ts';
 import { wrapText } from '../../base/text/words.ts';
-import type { Command } from '../../entry/commands/definitions/index.ts';
-import { getUse } from '../../entry/extensions.ts';
 import { formatResults } from '../../reports/terminal.ts';
 import { describeObjectives } from '../../runner/suite/describe-runs.ts';
 import { checkServices } from '../../session/check-runs.ts';
 import { showPartitions } from '../../session/display.ts';
 import { wrapForTerminal } from '../../session/layout.ts';
+import type { CommandOf } from '../../session/options/command.ts';
 import { printTotals } from '../../session/print-totals.ts';
 import { formatRepeatCommand } from '../../session/repeat-command.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
+import { watchCommands } from './definitions.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
 import { marksVariable } from './marks.ts';
 import { narrate } from './narrate.ts';
@@ -24,7 +24,7 @@ import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from
 import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
 /** @returns the exit status: that of the command if it failed, or else that of the verdict */
-export const watch: Command<'watch'> = async (
+export const watch: CommandOf<typeof watchCommands.watch> = async (
   { address: first, command, ...flags },
   { say, handleSignals, typed, project, rest = [] },
 ) => {
@@ -41,7 +41,7 @@ export const watch: Command<'watch'> = async (
     ...{ cluster, namespace, context, kafkaUser, waitForOperator },
     maxOutageMs: maxOutage,
     isChangeRequired: flags.requireChange,
-    setup: await resolveSetup(getUse('watch'), { ...flags, maxOutage }, { project, say }),
+    setup: await resolveSetup(watchCommands.watch.setup, { ...flags, maxOutage }, { project, say }),
     repeatCommand:
       typed && formatRepeatCommand(typed, { args: address === undefined ? [] : [address], rest: words }),
   };

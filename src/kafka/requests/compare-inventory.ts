@@ -3,8 +3,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sum } from 'd3-array';
 import { pluralize } from '../../base/text/words.ts';
+import { hasTopicId } from '../../model/cluster/partitions.ts';
 import { type ByName, getAclResource, type Inventory, type Properties } from './inventory.ts';
-import { hasTopicId } from './topic-ids.ts';
 
 export interface Difference {
   /** Such as "topic orders: retention.ms is 1000, was 2000". */

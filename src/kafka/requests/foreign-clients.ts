@@ -3,11 +3,11 @@
  * out.
  */
 import type { Connection } from '@platformatic/kafka';
+import { isOwn } from '../../model/cluster/partitions.ts';
 import type { Admin } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import { describeGroups, type GroupMembers } from './group-members.ts';
 import { listGroups } from './group-offsets.ts';
-import { isOwn } from './own-resources.ts';
 import { fetchMetadata } from './request.ts';
 
 /** @throws Error if no broker answers */

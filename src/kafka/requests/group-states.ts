@@ -3,23 +3,11 @@
  * broker.
  */
 import type { Connection } from '@platformatic/kafka';
-import { namePartition } from '../../model/cluster/partitions.ts';
+import type { GroupState } from '../../model/cluster/partitions.ts';
+import { isOwn, namePartition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { fetchOffsetsOfGroups } from './group-offsets.ts';
-import { isOwn } from './own-resources.ts';
-
-export interface GroupState {
-  hasMembers: boolean;
-  /** Whether it has ever had members. Consumers that use `assign()` commit without joining. */
-  isSubscriber: boolean;
-  /** Committed offsets by partition name. */
-  offsets: ReadonlyMap<string, number>;
-  /** Then `offsets` has its start offsets, or none if the brokers do not report them. */
-  isShareGroup?: boolean;
-  /** The partitions in which a share group has no lag, whatever its start offset is. */
-  caughtUp?: ReadonlySet<string>;
-}
 
 /** @returns groups by name; those whose coordinator does not answer, or still loads its log, are missing */
 export async function fetchGroupStates(

@@ -1,10 +1,11 @@
 /** The lag of consumer groups: how many records they have not committed yet. */
 
 import { sum } from 'd3-array';
+import type { EpochOffset, GroupState } from '../../model/cluster/partitions.ts';
 import type { Admin } from './admin.ts';
-import { fetchGroupStates, type GroupState } from './group-states.ts';
-import { type EpochOffset, listOffsets, logPositions } from './partition-offsets.ts';
-import { fetchClusterState } from '../../model/cluster/partitions.ts';
+import { fetchGroupStates } from './group-states.ts';
+import { listOffsets, logPositions } from './partition-offsets.ts';
+import { fetchClusterState } from './partitions.ts';
 
 /** The history has the lag of no more groups than this, the first in alphabetical order. */
 const mostGroups = 50;

@@ -9,6 +9,7 @@ import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Access } from '../../model/cluster/access.ts';
+import { hasTopicId } from '../../model/cluster/partitions.ts';
 import { isSent, isThrottled } from '../../model/history/measures/outcomes.ts';
 import { openAdminsInTurn } from './admins-in-turn.ts';
 import { type Attempt, failed, overBudget, type SentRequest } from './attempt.ts';
@@ -18,7 +19,6 @@ import { ConnectionPool, type PoolOptions } from './connection-pool.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
 import { getThrottleMs, ThrottledError, throttled, trackThrottling } from './throttling.ts';
-import { hasTopicId } from './topic-ids.ts';
 
 export interface LeaderOptions {
   access: Access;

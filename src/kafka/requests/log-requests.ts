@@ -9,10 +9,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from '@platformatic/kafka';
+import { hasTopicId } from '../../model/cluster/partitions.ts';
 import type { Admin, TopicState } from './admin.ts';
 import { chooseVersion, findVersion, type Offer, sendRequest } from './apis.ts';
 import { type FetchedPage, firstVersionWithIds } from './raw-fetch.ts';
-import { hasTopicId } from './topic-ids.ts';
 
 /** Which records a reader sees: all that are replicated, or only those of committed transactions. */
 export type Isolation = 'read_uncommitted' | 'read_committed';

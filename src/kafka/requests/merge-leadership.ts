@@ -6,8 +6,9 @@
  * some later than others: a state is new only if no broker has reported it since this broker's own last
  * report.
  */
+
+import { hasTopicId, isSameTopic } from '../../model/cluster/partitions.ts';
 import type { PartitionState, TopicState } from './admin.ts';
-import { hasTopicId, isSameTopic } from './topic-ids.ts';
 
 /**
  * Returns a function that takes a broker's report and returns the partitions whose state is new. A topic that

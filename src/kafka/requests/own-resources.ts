@@ -4,13 +4,13 @@
 import { randomInt } from 'node:crypto';
 import type { Connection } from '@platformatic/kafka';
 import { waitUntil } from '../../base/promises.ts';
+import { isOwn } from '../../model/cluster/partitions.ts';
 import { groupOfRun } from '../../model/history/measures/workload.ts';
 import type { Admin } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import { listGroups, removeMembers, sendToCoordinator } from './group-offsets.ts';
 import { errorNamesOf, fetchMetadata, requestTimeoutMs, sendWithRetries } from './request.ts';
 
-export const isOwn = (name: string) => /^kafka-chaos(-|$)/.test(name);
 /** The topic of a watch, which may run beside other watches and runs. */
 export const watchPrefix = 'kafka-chaos-watch';
 /** How long a busy broker may list a deleted topic. */

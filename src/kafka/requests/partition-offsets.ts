@@ -4,19 +4,12 @@
  */
 
 import type { Connection } from '@platformatic/kafka';
+import type { EpochOffset } from '../../model/cluster/partitions.ts';
 import { type ClusterState, namePartition, type Partition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { type Isolation, isolationLevels } from './log-requests.ts';
 import { getResponse } from './request.ts';
-
-export interface EpochOffset {
-  /** -1 if there is no such offset. */
-  offset: number;
-  leaderEpoch: number;
-  /** Of the record, after a lookup by time. */
-  timestampMs?: number;
-}
 
 /** The values that ListOffsets takes instead of a time. */
 export const logPositions = { highWatermark: -1, logStart: -2 } as const;

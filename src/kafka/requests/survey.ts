@@ -3,7 +3,7 @@
  * what all of them know.
  */
 import type { Connection } from '@platformatic/kafka';
-import { namePartition } from '../../model/cluster/partitions.ts';
+import { isOwn, namePartition } from '../../model/cluster/partitions.ts';
 import type { Admin } from './admin.ts';
 import { fetchOffer, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
@@ -24,7 +24,6 @@ import {
 } from './inventory.ts';
 import { findRelease } from './kafka-version.ts';
 import { findOtherService } from './other-services.ts';
-import { isOwn } from './own-resources.ts';
 import {
   errorNamesOf,
   ifAllowed,

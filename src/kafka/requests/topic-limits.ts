@@ -1,4 +1,6 @@
 /** The settings of topics that decide when Kafka refuses writes, and when it deletes records. */
+
+import type { Retention } from '../../model/cluster/partitions.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { type Config, fetchTopicConfigs } from './configuration.ts';
 
@@ -13,13 +15,6 @@ const topicsPerRequest = 100;
 export function fetchMinIsr(admin: Asking, topics: readonly string[]): Promise<Map<string, number>> {
   const key = 'min.insync.replicas';
   return fetchSettings(admin, topics, [key], (config) => Number(config.get(key)?.value ?? 1));
-}
-
-export interface Retention {
-  /** Infinity if records are never deleted for their age. */
-  ms: number;
-  /** Of each partition; Infinity if there is no limit. */
-  bytes: number;
 }
 
 /** Reads the retention of the topics whose configuration can be read. @throws Error if no broker answers */

@@ -127,25 +127,6 @@ export type EventBody =
       isRequired?: true;
     }
   | { kind: 'change-ended'; by: (typeof changeEndings)[number]; exitStatus: number | null }
-  | ({ kind: 'finding' } & Finding)
-  /**
-   * The user's topics were polled every `resolutionMs` or more often. The `broken` partitions could not be
-   * written before the change.
-   */
-  | { kind: 'topics-observed'; resolutionMs: number; broken: string[]; movedLeaders: number }
-  /**
-   * A broker that had none of the user's replicas was stopped. It had replicas of these `partitions` of the
-   * test topic.
-   */
-  | {
-      kind: 'empty-broker-stopped';
-      broker: number;
-      partitions: number[];
-      fromNs: number;
-      toNs: number | null;
-    }
-  /** A watch could not reach a leader that may have served other clients. */
-  | { kind: 'blind-spot'; reason: string; fromNs: number; toNs: number }
   /** A line of another program. */
   | { kind: 'mark'; text: string }
   /**
@@ -315,45 +296,6 @@ export type EventBody =
   | { kind: 'clock-step'; owner: string; stepMs: number; fromNs: number; toNs: number }
   /** The load of the test machine. `idle` and `stolen` are shares of the time of all processors, 0 to 1. */
   | { kind: 'processors'; fromNs: number; toNs: number; idle: number; stolen: number };
-
-/** What a verdict on a change says about the user's own topics, groups and clients. */
-export const statementNames = [
-  'topic-records',
-  'unread-records',
-  'new-clients',
-  'permissions-kept',
-  'safe-restarts',
-  'writes-resume',
-  'groups-resume',
-  'latency',
-  'leader-spread',
-  'brokers-measured',
-  'operator',
-] as const;
-export type StatementName = (typeof statementNames)[number];
-/**
- * `unknown`: there are signs that the statement is broken, but no proof. `noted`: worth knowing, and no
- * failure.
- */
-export const findingStates = ['proved', 'broken', 'unknown', 'not-checked', 'noted'] as const;
-
-/** Evidence for or against a statement. */
-export interface Finding {
-  statement: StatementName;
-  state: (typeof findingStates)[number];
-  /**
-   * What was found, or what was not checked. For `proved`, the claim in the first line, which may be empty.
-   */
-  text: string;
-  /** The consumer group whose members or progress it is about. */
-  group?: string | undefined;
-  /** The partitions whose records it is about. */
-  partitions?: string[] | undefined;
-  /** Why it was not checked. */
-  reason?: string | undefined;
-  /** The text of an earlier finding that this one includes. */
-  replaces?: string | undefined;
-}
 
 export const changeEndings = ['itself', 'limit', 'signal'] as const;
 export const brokerEvents = ['left', 'joined', 'moved', 'silent', 'answering'] as const;

@@ -5,11 +5,9 @@ import {
   brokerEvents,
   changeEndings,
   type EventBody,
-  findingStates,
   operationKinds,
   outcomes,
   phaseNames,
-  statementNames,
 } from './entry.ts';
 
 /**
@@ -44,10 +42,6 @@ const eventFields: EventFields<Exclude<EventBody, AddedEvents[keyof AddedEvents]
   inventory: { compared: 'string', differences: 'array' },
   'change-began': { command: 'string or null', maxOutageMs: 'number or null', allowed: 'array' },
   'change-ended': { by: changeEndings, exitStatus: 'number or null' },
-  finding: { statement: statementNames, state: findingStates, text: 'string' },
-  'topics-observed': { resolutionMs: 'number', broken: 'array', movedLeaders: 'number' },
-  'empty-broker-stopped': { broker: 'number', partitions: 'array', fromNs: 'time', toNs: 'number or null' },
-  'blind-spot': { reason: 'string', fromNs: 'time', toNs: 'time' },
   mark: { text: 'string' },
   brokers: { what: brokerEvents },
   trial: { what: 'string', works: 'boolean', found: 'string' },

@@ -4,7 +4,7 @@ import { compareHealth, rememberHealth } from '../../../src/jobs/watch/health.ts
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import type { Admin } from '../../../src/kafka/requests/admin.ts';
 import { fetchOffer } from '../../../src/kafka/requests/apis.ts';
-import { fetchClusterState } from '../../../src/model/cluster/partitions.ts';
+import { fetchClusterState } from '../../../src/kafka/requests/partitions.ts';
 import { fullOffer } from '../../kafka/requests/fake-connection.ts';
 import { partition, snapshot } from './evidence/scene.ts';
 

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { statements } from '../../../src/jobs/watch/checks/findings.ts';
 import { judgeChange } from '../../../src/jobs/watch/checks/index.ts';
+import type { Finding } from '../../../src/jobs/watch/evidence/finding.ts';
+import { statementNames } from '../../../src/jobs/watch/evidence/finding.ts';
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
 import { explainLongestOutage } from '../../../src/jobs/watch/pages/text.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { findInexactness } from '../../../src/judge/verdicts/checks/inexactness.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
-import { type Finding, statementNames } from '../../../src/model/history/entry.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 

@@ -9,7 +9,7 @@ import { startCluster } from '../../../src/index.ts';
 import { librdkafkaPackage } from '../../../src/kafka/clients/librdkafka-package.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
-import { fetchClusterState } from '../../../src/model/cluster/partitions.ts';
+import { fetchClusterState } from '../../../src/kafka/requests/partitions.ts';
 import { enterProject } from '../../session/project/in-project.ts';
 import { placeAtRandom, readCommands } from '../../session/risks/files.ts';
 import { docker } from '../engine.ts';

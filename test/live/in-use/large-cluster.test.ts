@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { formatRows } from '../../../src/base/document/terminal.ts';
-import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
 import { measureChange } from '../../../src/jobs/watch/measure.ts';
+import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { decide } from '../../../src/judge/verdicts/checks/decision.ts';
 import { checkObjectives } from '../../../src/judge/verdicts/checks/objectives.ts';

@@ -1,6 +1,5 @@
 /** All commands as data. `load-command.ts` has what they do. */
 
-import { watchCommands } from '../../../jobs/watch/definitions.ts';
 import { clusterCommands } from '../../../session/options/cluster-commands.ts';
 import type { CommandOf, RequestOf } from '../../../session/options/command.ts';
 import { experimentCommands } from './experiments.ts';
@@ -8,7 +7,6 @@ import { resultCommands } from './results.ts';
 
 export const ownCommands = {
   ...experimentCommands,
-  ...watchCommands,
   ...resultCommands,
   ...clusterCommands,
 };

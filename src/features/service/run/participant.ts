@@ -8,7 +8,7 @@ import type { ClientLibrary } from '../../../kafka/clients/library.ts';
 import { toOwnNames } from '../../../kafka/clients/library-settings.ts';
 import { programLibrary } from '../../../kafka/clients/program.ts';
 import { openAdmin } from '../../../kafka/requests/admin.ts';
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
+import { isOwn } from '../../../model/cluster/partitions.ts';
 import { mergeClientSettings } from '../../../runner/experiment/workload.ts';
 import type { Scene } from '../../../runner/loop/scene.ts';
 import { listFaults } from '../../../runner/method.ts';

@@ -5,7 +5,7 @@
 
 import type { Statement } from '../../../judge/extensions/statement.ts';
 import { weighEvidence } from '../../../judge/extensions/statement.ts';
-import type { Finding, StatementName } from '../../../model/history/entry.ts';
+import type { Finding, StatementName } from '../evidence/finding.ts';
 
 interface Wording {
   title: string;

@@ -27,7 +27,7 @@ import { checkObjectives, qualifyDecision } from '../../../judge/verdicts/checks
 import { checkWatchedTopics } from '../../../judge/verdicts/checks/topics.ts';
 import { checkTestRecords, checkUserClients } from '../../../judge/verdicts/checks/user-clients.ts';
 import { listJudgedOutages } from '../../../judge/verdicts/objectives/limits.ts';
-import type { StatementName } from '../../../model/history/entry.ts';
+import type { StatementName } from '../evidence/finding.ts';
 import type { MeasuredChange } from '../measure.ts';
 import { excuseBlindSpots } from './blind-spots.ts';
 import { excuseDrainedBrokers } from './excuse-outages.ts';

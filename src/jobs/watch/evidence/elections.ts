@@ -3,12 +3,11 @@
  * after the last sample, so only a leader that is known to have been in sync proves that none were lost.
  */
 
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
-import { isSameTopic } from '../../../kafka/requests/topic-ids.ts';
 import type { Partition } from '../../../model/cluster/partitions.ts';
+import { isOwn, isSameTopic } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import type { Finding } from '../../../model/history/entry.ts';
 import type { Silence } from '../observers/heartbeats.ts';
+import type { Finding } from './finding.ts';
 import { listNames, type Snapshot } from './scene.ts';
 
 export interface DoubtfulElection {

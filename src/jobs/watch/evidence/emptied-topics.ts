@@ -3,11 +3,11 @@
  * as for a changelog.
  */
 
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
-import type { Retention } from '../../../kafka/requests/topic-limits.ts';
-import type { Finding } from '../../../model/history/entry.ts';
-import { type ConnectedScene, isRepartitionTopic, listNames, type Offsets, type Snapshot } from './scene.ts';
+import type { Offsets, Retention } from '../../../model/cluster/partitions.ts';
+import { isOwn } from '../../../model/cluster/partitions.ts';
+import type { Finding } from './finding.ts';
+import { type ConnectedScene, isRepartitionTopic, listNames, type Snapshot } from './scene.ts';
 
 /** @returns a function that finds the emptied topics at the end */
 export async function rememberContents(

@@ -1,11 +1,11 @@
 /** Checks that the user's consumer groups and share groups work after the change as they did before it. */
 
-import type { GroupState } from '../../../kafka/requests/group-states.ts';
+import type { GroupState, Offsets } from '../../../model/cluster/partitions.ts';
 import { getTopic } from '../../../model/cluster/partitions.ts';
 import { blameRestriction, judgeCommits, judgeLostMembers } from './judge-group.ts';
 import type { Backlog } from './open-transactions.ts';
 import type { Restrictions } from './restrictions.ts';
-import type { Offsets, Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 import { TrackedGroup } from './tracked-group.ts';
 
 export interface GroupProgress {

@@ -3,10 +3,10 @@
  * back within five minutes.
  */
 
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
+import { isOwn } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import type { Finding } from '../../../model/history/entry.ts';
+import type { Finding } from './finding.ts';
 import { listNames } from './scene.ts';
 
 export function compareLeaders(

@@ -5,8 +5,8 @@
 
 import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
-import type { GroupState } from '../../../kafka/requests/group-states.ts';
-import type { Finding } from '../../../model/history/entry.ts';
+import type { GroupState } from '../../../model/cluster/partitions.ts';
+import type { Finding } from './finding.ts';
 
 /** In this time, no consumer can join its group, read, commit and leave again. */
 const shortestVisitNs = 3e9;

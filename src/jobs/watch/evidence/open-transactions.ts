@@ -3,7 +3,8 @@
  * one.
  */
 import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
-import type { ConnectedScene, Offsets, Snapshot } from './scene.ts';
+import type { Offsets } from '../../../model/cluster/partitions.ts';
+import type { ConnectedScene, Snapshot } from './scene.ts';
 
 export interface Backlog {
   /** The high watermarks after the change. Groups are not expected to read later records. */

@@ -1,8 +1,9 @@
 /** Tells which records the retention of their topic deletes anyway. */
 import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
-import { fetchRetention, type Retention } from '../../../kafka/requests/topic-limits.ts';
+import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
+import type { Offsets, Retention } from '../../../model/cluster/partitions.ts';
 import { getTopic, type Partition } from '../../../model/cluster/partitions.ts';
-import type { ConnectedScene, Offsets, Snapshot } from './scene.ts';
+import type { ConnectedScene, Snapshot } from './scene.ts';
 
 const lookUpEveryMs = 30_000;
 

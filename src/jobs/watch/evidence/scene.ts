@@ -2,11 +2,10 @@
 
 import { shortenList } from '../../../base/text/words.ts';
 import type { BrokerConnections } from '../../../kafka/requests/broker-connections.ts';
-import type { EpochOffset } from '../../../kafka/requests/partition-offsets.ts';
 import type { Observation } from '../../../kafka/workloads/observers/observation.ts';
 import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
-import type { Finding } from '../../../model/history/entry.ts';
 import type { Waiver } from '../allowed.ts';
+import type { Finding } from './finding.ts';
 
 export interface Scene extends Observation {
   /** Whether `--allow` covers this topic or group. */
@@ -38,9 +37,6 @@ export interface ChangeTimes {
   beganNs: number;
   endedNs: number;
 }
-
-/** By partition name. */
-export type Offsets = ReadonlyMap<string, EpochOffset>;
 
 export const listTopics = ({ partitions }: Snapshot): string[] => [
   ...new Set(partitions.values().map(({ topic }) => topic)),

@@ -1,8 +1,8 @@
 /** The progress of one group on each of its partitions. Times are in ns since the run began. */
-import type { GroupState } from '../../../kafka/requests/group-states.ts';
+
+import type { GroupState, Offsets } from '../../../model/cluster/partitions.ts';
 import { type OffsetResets, trackOffsetResets } from './offset-resets.ts';
 import type { Backlog } from './open-transactions.ts';
-import type { Offsets } from './scene.ts';
 
 export interface Position {
   partition: string;

@@ -6,15 +6,9 @@
 
 import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
-import {
-  type EpochOffset,
-  findEpochEnds,
-  listOffsets,
-  logPositions,
-} from '../../../kafka/requests/partition-offsets.ts';
-import { isSameTopic } from '../../../kafka/requests/topic-ids.ts';
-import { getTopic, type Partition } from '../../../model/cluster/partitions.ts';
+import { findEpochEnds, listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
+import type { EpochOffset } from '../../../model/cluster/partitions.ts';
+import { getTopic, isOwn, isSameTopic, type Partition } from '../../../model/cluster/partitions.ts';
 import { describeElections, type Elections, trackElections } from './elections.ts';
 import { type ConnectedScene, listNames, type Snapshot } from './scene.ts';
 

@@ -5,12 +5,12 @@
 
 import { sum } from 'd3-array';
 import { pluralize, shortenList } from '../../../base/text/words.ts';
-import type { GroupState } from '../../../kafka/requests/group-states.ts';
 import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
+import type { GroupState, Offsets } from '../../../model/cluster/partitions.ts';
 import { getTopic } from '../../../model/cluster/partitions.ts';
-import type { Finding } from '../../../model/history/entry.ts';
+import type { Finding } from './finding.ts';
 import type { Expiry } from './retention.ts';
-import { type ConnectedScene, isRepartitionTopic, type Offsets, type Snapshot } from './scene.ts';
+import { type ConnectedScene, isRepartitionTopic, type Snapshot } from './scene.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;
 

@@ -2,8 +2,9 @@
  * How regularly a topic or a partition gets records, as its offsets show. Times are in ns since the run
  * began.
  */
-import { type EpochOffset, listOffsets } from '../../../kafka/requests/partition-offsets.ts';
-import type { Partition } from '../../../model/cluster/partitions.ts';
+
+import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
+import type { EpochOffset, Partition } from '../../../model/cluster/partitions.ts';
 import type { ConnectedScene, Snapshot } from './scene.ts';
 
 /** The first record at or after a time before the watch. */

@@ -1,10 +1,10 @@
 /** Checks that the topics and partitions that were written steadily are written again after the change. */
 
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
-import type { Partition } from '../../../model/cluster/partitions.ts';
-import type { Finding } from '../../../model/history/entry.ts';
+import type { Offsets, Partition } from '../../../model/cluster/partitions.ts';
+import type { Finding } from './finding.ts';
 import type { Restrictions, TimedRestriction } from './restrictions.ts';
-import { type ChangeTimes, listNames, type Offsets, type Scene, type Snapshot } from './scene.ts';
+import { type ChangeTimes, listNames, type Scene, type Snapshot } from './scene.ts';
 import { type Lookup, WritePattern } from './write-pattern.ts';
 
 export interface WriteProgress {

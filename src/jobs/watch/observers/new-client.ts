@@ -12,7 +12,7 @@ import { fetchMetadata, formatServer } from '../../../kafka/requests/request.ts'
 import { type Access, accessThrough, hasLogin } from '../../../model/cluster/access.ts';
 import { TokenError, TokenRefusedError } from '../../../model/cluster/token-login.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import type { Finding } from '../../../model/history/entry.ts';
+import type { Finding } from '../evidence/finding.ts';
 import type { WatchPlan } from '../plan.ts';
 
 /** A load balancer may still send some connections to a broker that has just restarted. */

@@ -6,27 +6,21 @@ import { sum } from 'd3-array';
 import { waitUntil } from '../../../base/promises.ts';
 import type { Say } from '../../../base/say.ts';
 import { formatDuration } from '../../../base/text/words.ts';
-import { fetchGroupStates, type GroupState } from '../../../kafka/requests/group-states.ts';
+import { fetchGroupStates } from '../../../kafka/requests/group-states.ts';
 import { sumLags } from '../../../kafka/requests/lag.ts';
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
 import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { emitLags } from '../../../kafka/workloads/observers/topic-states.ts';
-import type { Partition } from '../../../model/cluster/partitions.ts';
-import type { Finding } from '../../../model/history/entry.ts';
+import type { GroupState, Offsets, Partition } from '../../../model/cluster/partitions.ts';
+import { isOwn } from '../../../model/cluster/partitions.ts';
 import { rememberContents } from '../evidence/emptied-topics.ts';
+import type { Finding } from '../evidence/finding.ts';
 import { trackGroupProgress } from '../evidence/group-progress.ts';
 import { followOpenTransactions } from '../evidence/open-transactions.ts';
 import type { Restrictions } from '../evidence/restrictions.ts';
 import { trackExpiry } from '../evidence/retention.ts';
-import {
-  type ChangeTimes,
-  type ConnectedScene,
-  listTopics,
-  type Offsets,
-  type Snapshot,
-} from '../evidence/scene.ts';
+import { type ChangeTimes, type ConnectedScene, listTopics, type Snapshot } from '../evidence/scene.ts';
 import type { Truncation } from '../evidence/truncation.ts';
 import { trackUnreadRecords } from '../evidence/unread-records.ts';
 import { lookUpPastWrites } from '../evidence/write-pattern.ts';

@@ -2,12 +2,11 @@
 
 import { fetchOffer } from '../../../kafka/requests/apis.ts';
 import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
 import { fetchMinIsr } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { inspectPartitions, isWritable } from '../../../kafka/workloads/observers/topic-states.ts';
 import type { Access } from '../../../model/cluster/access.ts';
-import { namePartition, type Partition } from '../../../model/cluster/partitions.ts';
+import { isOwn, namePartition, type Partition } from '../../../model/cluster/partitions.ts';
 import type { Entry, Operation } from '../../../model/history/entry.ts';
 import { isThrottled } from '../../../model/history/measures/outcomes.ts';
 import { getThresholdNs } from '../../../model/history/measures/windows.ts';

@@ -3,9 +3,10 @@
  * the cluster demands.
  */
 import { waitUntil } from '../../../base/promises.ts';
-import { hasTopicId, isSameTopic } from '../../../kafka/requests/topic-ids.ts';
+import { fetchClusterState } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import { type ClusterState, fetchClusterState } from '../../../model/cluster/partitions.ts';
+import type { ClusterState } from '../../../model/cluster/partitions.ts';
+import { hasTopicId, isSameTopic } from '../../../model/cluster/partitions.ts';
 import type { Entry } from '../../../model/history/entry.ts';
 import type { ConnectedScene, SeenPartition, Snapshot } from '../evidence/scene.ts';
 

@@ -2,8 +2,7 @@
  * Records when the partitions of the user's topics cannot be written. What was broken before the watch counts
  * only if it gets worse.
  */
-import { isOwn } from '../../../kafka/requests/own-resources.ts';
-import { isSameTopic } from '../../../kafka/requests/topic-ids.ts';
+
 import {
   conditions,
   emitTopicStates,
@@ -11,6 +10,7 @@ import {
   type PartitionState,
 } from '../../../kafka/workloads/observers/topic-states.ts';
 import type { Partition } from '../../../model/cluster/partitions.ts';
+import { isOwn, isSameTopic } from '../../../model/cluster/partitions.ts';
 import type { Scene, SeenPartition, Snapshot } from '../evidence/scene.ts';
 import type { Stalls } from './stalls.ts';
 

@@ -3,10 +3,11 @@
  * no record. A watch has more thorough observers of its own, in watch/evidence/.
  */
 import type { Cluster } from '../../../model/cluster/cluster.ts';
-import { fetchClusterState, type Partition } from '../../../model/cluster/partitions.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
+import { isOwn } from '../../../model/cluster/partitions.ts';
 import { type Admin, openAdmin } from '../../requests/admin.ts';
 import { readLags } from '../../requests/lag.ts';
-import { isOwn } from '../../requests/own-resources.ts';
+import { fetchClusterState } from '../../requests/partitions.ts';
 import { fetchMinIsr } from '../../requests/topic-limits.ts';
 import { type Observation, pause } from './observation.ts';
 import { emitLags, emitTopicStates, inspectPartitions } from './topic-states.ts';

@@ -5,7 +5,6 @@
  */
 
 import type { z } from 'zod';
-import { change, measureChange } from '../../../jobs/watch/measure.ts';
 import { budget, measureBudget } from './budget.ts';
 import { measureReplication, replication } from './elections.ts';
 import { collectFaults, faults } from './faults.ts';
@@ -29,7 +28,6 @@ export const parts = {
   phases: part(phases, collectPhases),
   faults: part(faults, collectFaults),
   actions: part(actions, collectActions),
-  change: part(change, measureChange),
   replication: part(replication, measureReplication),
   // It has no default, because older histories have its events although their run.json lacks the number.
   rebalances: { schema: rebalances.optional(), measure: countRebalances },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { trackGroupProgress } from '../../../../src/jobs/watch/evidence/group-progress.ts';
 import { compareAcls } from '../../../../src/jobs/watch/evidence/restriction-rules.ts';
 import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
-import type { GroupState } from '../../../../src/kafka/requests/group-states.ts';
+import type { GroupState } from '../../../../src/model/cluster/partitions.ts';
 import { createScene } from './scene.ts';
 
 /**

@@ -1,10 +1,11 @@
 /** A cluster as plain data, for the observers of a watch. */
 
 import { matchAllowed } from '../../../../src/jobs/watch/allowed.ts';
+import type { Finding } from '../../../../src/jobs/watch/evidence/finding.ts';
 import type { SeenPartition, Snapshot } from '../../../../src/jobs/watch/evidence/scene.ts';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';
 import { getTopic } from '../../../../src/model/cluster/partitions.ts';
-import type { EventBody, Finding } from '../../../../src/model/history/entry.ts';
+import type { EventBody } from '../../../../src/model/history/entry.ts';
 
 export function createScene(allowed: string[] = [], connections = {} as BrokerConnections) {
   const findings: Finding[] = [];

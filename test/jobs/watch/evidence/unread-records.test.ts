@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { trackExpiry } from '../../../../src/jobs/watch/evidence/retention.ts';
 import { trackUnreadRecords } from '../../../../src/jobs/watch/evidence/unread-records.ts';
-import type { Retention } from '../../../../src/kafka/requests/topic-limits.ts';
+import type { Retention } from '../../../../src/model/cluster/partitions.ts';
 import { type Log, leadersOf } from './logs.ts';
 import { createScene, partition, snapshot } from './scene.ts';
 

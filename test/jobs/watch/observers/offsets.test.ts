@@ -3,7 +3,8 @@ import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.t
 import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
 import { observeOffsets } from '../../../../src/jobs/watch/observers/offsets.ts';
 import type { Snapshots } from '../../../../src/jobs/watch/observers/snapshots.ts';
-import { fetchGroupStates, type GroupState } from '../../../../src/kafka/requests/group-states.ts';
+import { fetchGroupStates } from '../../../../src/kafka/requests/group-states.ts';
+import type { GroupState } from '../../../../src/model/cluster/partitions.ts';
 import { createScene, partition, snapshot } from '../evidence/scene.ts';
 
 vi.mock('../../../../src/kafka/requests/group-states.ts', () => ({ fetchGroupStates: vi.fn() }));

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import { alterConfig } from '../../../../src/kafka/requests/configuration.ts';
-import { fetchClusterState } from '../../../../src/model/cluster/partitions.ts';
+import { fetchClusterState } from '../../../../src/kafka/requests/partitions.ts';
 import type { Resource } from '../kubectl.ts';
 import type { Namespace } from '../namespace.ts';
 import type { Strimzi } from './look-alike.ts';

@@ -2,12 +2,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import type { Request } from '../../../src/entry/commands/definitions/index.ts';
+import type { watchCommands } from '../../../src/jobs/watch/definitions.ts';
 import type { WatchRequest } from '../../../src/jobs/watch/plan.ts';
 import { watch } from '../../../src/jobs/watch/watch.ts';
 import { type Ending, watchChange } from '../../../src/jobs/watch/watch-change.ts';
+import type { RequestOf } from '../../../src/session/options/command.ts';
+import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
 import { createFolder } from '../../jobs/init/folder.ts';
-import { terminalOf } from './quiet-terminal.ts';
 
 vi.mock('../../../src/jobs/watch/watch-change.ts');
 vi.mock('../../../src/jobs/watch/plan.ts', () => ({
@@ -15,7 +16,9 @@ vi.mock('../../../src/jobs/watch/plan.ts', () => ({
   announceWatch: () => [],
 }));
 
-async function runWatch(flags: Omit<Request<'watch'>, 'address'>): Promise<WatchRequest & Ending> {
+async function runWatch(
+  flags: Omit<RequestOf<typeof watchCommands.watch>, 'address'>,
+): Promise<WatchRequest & Ending> {
   let seen: WatchRequest & Ending;
   vi.mocked(watchChange).mockImplementation(async (_, request, { act }) => {
     seen = { ...request, ...(await act({ marksFile: '', mark() {} })) };

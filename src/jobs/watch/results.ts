@@ -1,0 +1,18 @@
+import type { Feature } from '../../judge/extensions/feature.ts';
+import type { ResultsExtension } from '../../judge/extensions/installed.ts';
+import { events } from './events.ts';
+import { type MeasuredChange, measureChange, change as schema } from './measure.ts';
+
+export const change: Feature<MeasuredChange | null> = {
+  events,
+  schema: schema.default(null),
+  measure: measureChange,
+};
+
+export const results = { features: { change } } satisfies ResultsExtension;
+
+declare module '../../base/extension-types.ts' {
+  interface AddedResults {
+    change: MeasuredChange | null;
+  }
+}
