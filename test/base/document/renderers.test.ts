@@ -135,7 +135,7 @@ test('a page in HTML', () => {
     <section><h2>What must change</h2><ol><li>Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</li><li>Restart.</li></ol><pre tabindex="0"><span class="comment"># why
     </span>a=1
     </pre></section>
-    <details><summary>Evidence</summary><div><p>Before:</p><ul><li>one</li><li>two</li></ul></div><svg role="img"></svg></details>"
+    <details><summary>Evidence</summary><div><p>Before:</p><ul><li>one</li><li>two</li></ul></div><svg role="img"/></details>"
   `);
 });
 
