@@ -22,6 +22,12 @@ export type { ClusterOptions } from './entry/library/start-cluster.ts';
 export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './entry/library/target.ts';
 export type { Watch, WatchOptions, WatchResult } from './entry/library/watch.ts';
 export type { FaultKind } from './faults/index.ts';
+export {
+  allCopied,
+  defineRegionExperiment,
+  groupsResume,
+  regionLink,
+} from './features/mirror/run/experiment.ts';
 export type {
   ServiceResult,
   ServiceTest,
@@ -65,7 +71,6 @@ export type {
 export { defineEssential, type EssentialInput, untilClientsResume } from './runner/experiment/essential.ts';
 export { intact, recoversAfterHealing } from './runner/experiment/expectation.ts';
 export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
-export { allCopied, defineRegionExperiment, groupsResume, regionLink } from './runner/experiment/region.ts';
 
 /**
  * Returns the entries of a history.ndjson.gz, in the order of the file.

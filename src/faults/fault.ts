@@ -6,13 +6,13 @@
 import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { AddedControls } from '../base/extension-types.ts';
+import type { MirrorControl } from '../features/mirror/run/control.ts';
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
 import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
 import type { LoadControl } from '../model/cluster/load-control.ts';
-import type { MirrorControl } from '../model/cluster/mirror-control.ts';
 import type { ServiceControl } from '../model/cluster/service-control.ts';
 import type { Link, Node, Topology } from '../model/cluster/topology.ts';
 import type { Evidence } from '../model/history/entry.ts';

@@ -9,6 +9,7 @@ import { describeGap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
 import { shortenPath } from '../base/shorten-path.ts';
 import { pluralize, wrapParagraph } from '../base/text/words.ts';
+import { formatAlerts } from '../features/alerts/pages.ts';
 import { readRuleFiles } from '../features/alerts/run/rule-files.ts';
 import { diagnose } from '../judge/diagnosis/diagnose.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../judge/formats/fault-duration.ts';
@@ -18,7 +19,6 @@ import { getFinalResults, isSingleExperiment } from '../judge/verdicts/outcomes.
 import type { RuleFile } from '../model/cluster/driver.ts';
 import { modeNames } from '../model/cluster/mode.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
-import { formatAlerts } from '../reports/alerts.ts';
 import { formatWorsened } from '../reports/compare/worsened.ts';
 import { answerNight, type ObjectivesAnswer } from '../reports/objectives/answer.ts';
 import { explainHowToContinue } from '../reports/objectives/next-steps.ts';

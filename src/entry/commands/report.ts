@@ -6,6 +6,7 @@ import { exitStatus, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
+import { formatAlerts } from '../../features/alerts/pages.ts';
 import { readUpgradeRequest } from '../../jobs/upgrade/model/upgrade-file.ts';
 import { readRehearsal, writeUpgradeDocuments } from '../../jobs/upgrade/pages/files.ts';
 import { formatVerdict } from '../../jobs/upgrade/pages/terminal.ts';
@@ -20,7 +21,6 @@ import { type Result, type Results, serializeSuite } from '../../judge/formats/s
 import { copyMasked } from '../../judge/storage/copy-masked.ts';
 import { findSuiteFile, findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
 import { getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
-import { formatAlerts } from '../../reports/alerts.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
 import { formatImpact } from '../../reports/impact/table.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';

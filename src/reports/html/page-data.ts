@@ -6,6 +6,7 @@
 import type { Block, Row, Shape } from '../../base/document/blocks.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Table } from '../../base/text/table.ts';
+import { alertTables } from '../../features/alerts/pages.ts';
 import {
   type ComparedFolders,
   compareFolders,
@@ -17,7 +18,6 @@ import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { AboutExperiment, Result, Results } from '../../judge/formats/suite-json.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
-import { alertTables } from '../alerts.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import type { ObjectivesAnswer } from '../objectives/answer.ts';
 import { answerNight } from '../objectives/answer.ts';

@@ -9,6 +9,7 @@ import { describeGap } from '../../base/gap.ts';
 import { escapeMarkdown } from '../../base/text/markup.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { formatUtc, pluralize, shortenList } from '../../base/text/words.ts';
+import { alertTables } from '../../features/alerts/pages.ts';
 import {
   describeHealthOutages,
   earlyHealthOutage,
@@ -45,7 +46,6 @@ import {
 } from '../../judge/verdicts/outcomes.ts';
 import { explainOutcome } from '../../judge/verdicts/reasons.ts';
 import { formatOutageOfPartitions, groupOutages } from '../../model/history/measures/outages.ts';
-import { alertTables } from '../alerts.ts';
 import { clientTables } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import { listLeadingColumns } from '../figures.ts';

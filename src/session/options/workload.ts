@@ -2,6 +2,8 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
+import { readLoadFlags } from '../../features/load/run/flags.ts';
+import { readMirrorFlags } from '../../features/mirror/run/flags.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
 import { readServiceFlags } from '../../features/service/options/service.ts';
 import { hasRecords, isOwnService, readTeamService } from '../../features/service/options/team-service.ts';
@@ -28,8 +30,6 @@ import {
 import { sessionExtensions } from '../installed.ts';
 import type { TeamClients } from './client-config.ts';
 import { readTeamClients } from './client-config.ts';
-import { readLoadFlags } from './load.ts';
-import { readMirrorFlags } from './mirror.ts';
 import type { FlagsOf } from './option.ts';
 import type { MirrorFlags, setup, sizeOptions, WorkloadFlags } from './shared-options.ts';
 import { oneOf } from './values.ts';

@@ -2,14 +2,14 @@
 
 import type { Gap } from '../../base/gap.ts';
 import { pluralize } from '../../base/text/words.ts';
+import { readMirrorFilter } from '../../features/mirror/risks/filters.ts';
+import { listOutgoingFlows } from '../../features/mirror/risks/rules.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
 import { mapRacks } from './impacts.ts';
-import { readMirrorFilter } from './mirror-filters.ts';
 import type { RealTopic } from './real-topics.ts';
 import type { RealSetup } from './rule.ts';
 import { formatSome, getNames } from './rule.ts';
 import { readAcks } from './rules/durability.ts';
-import { listOutgoingFlows } from './rules/mirror.ts';
 import { nameVoter, weakQuorum } from './rules/quorum.ts';
 import { listCrowdedTopics } from './rules/racks.ts';
 

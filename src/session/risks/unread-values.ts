@@ -1,6 +1,13 @@
 /** The parts of a team's files that kafka-chaos did not read or cannot interpret. Each can hide a risk. */
 
 import type { Gap } from '../../base/gap.ts';
+import {
+  hasInternalSuffix,
+  matchCopiedTopics,
+  readFlowSetting,
+  readMirrorFilter,
+} from '../../features/mirror/risks/filters.ts';
+import { findGroup, listOutgoingFlows, listOwnTopics } from '../../features/mirror/risks/rules.ts';
 import type { Assessment } from '../../judge/formats/risks.ts';
 import { isOfProducerAcks, otherClientsReason } from '../../kafka/access/client-settings.ts';
 import { isHidden } from '../../kafka/setup/check-values.ts';
@@ -12,9 +19,7 @@ import {
   findForm,
   mirrorForms,
 } from '../../model/cluster/setting-forms.ts';
-import { hasInternalSuffix, matchCopiedTopics, readFlowSetting, readMirrorFilter } from './mirror-filters.ts';
 import { formatSome, getNames, type RealSetup } from './rule.ts';
-import { findGroup, listOutgoingFlows, listOwnTopics } from './rules/mirror.ts';
 
 type Values = Readonly<Record<string, string>>;
 

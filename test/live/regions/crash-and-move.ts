@@ -1,4 +1,4 @@
-import { defineRegionExperiment, groupsResume } from '../../../src/runner/experiment/region.ts';
+import { defineRegionExperiment, groupsResume } from '../../../src/features/mirror/run/experiment.ts';
 
 export default defineRegionExperiment({
   name: 'crash-and-move',

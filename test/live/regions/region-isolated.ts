@@ -1,4 +1,8 @@
-import { defineRegionExperiment, groupsResume, regionLink } from '../../../src/runner/experiment/region.ts';
+import {
+  defineRegionExperiment,
+  groupsResume,
+  regionLink,
+} from '../../../src/features/mirror/run/experiment.ts';
 
 export default {
   ...defineRegionExperiment({

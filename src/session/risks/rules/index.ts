@@ -1,14 +1,14 @@
 /** All rules, by the name of their risk. The names are also keys under `accept` in the project file. */
 
-import { unsafeDefaults } from './defaults.ts';
-import { lowMinIsr, uncleanElection, weakAcks } from './durability.ts';
 import {
   mirrorLoop,
   mirrorRecordSize,
   mirrorReplicas,
   offsetsNotMirrored,
   topicsNotMirrored,
-} from './mirror.ts';
+} from '../../../features/mirror/risks/rules.ts';
+import { unsafeDefaults } from './defaults.ts';
+import { lowMinIsr, uncleanElection, weakAcks } from './durability.ts';
 import { weakQuorum } from './quorum.ts';
 import { rackPlacement } from './racks.ts';
 import { replicasOutOfSync, tooFewReplicas } from './replicas.ts';

@@ -1,9 +1,9 @@
 /** Whether a team's alerts notice the failures that make writes unavailable. It decides `alerts --gate`. */
 
+import type { Run } from '../../judge/formats/run-json.ts';
+import type { Result } from '../../judge/formats/suite-json.ts';
+import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
-import type { Run } from '../formats/run-json.ts';
-import type { Result } from '../formats/suite-json.ts';
-import { getFinalResults } from './outcomes.ts';
 
 /** A failure that stops writes for this long should wake somebody. */
 export const noticeableOutageMs = 10_000;

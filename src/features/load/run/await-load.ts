@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { EnvironmentError } from '../../base/errors.ts';
-import { restoreLeaders } from '../../kafka/requests/administration.ts';
-import { milliseconds } from '../experiment/data-file.ts';
-import { defineStep } from './step.ts';
+import { EnvironmentError } from '../../../base/errors.ts';
+import { restoreLeaders } from '../../../kafka/requests/administration.ts';
+import { milliseconds } from '../../../runner/experiment/data-file.ts';
+import { defineStep } from '../../../runner/steps/step.ts';
 
 /** Two reports of the load generator. */
 const calmForMs = 2_000;

@@ -1,9 +1,9 @@
 /** Options that describe the background load. */
-import { UsageError } from '../../base/errors.ts';
-import { loadSchema } from '../../features/load/run/options.ts';
-import type { Experiment } from '../../runner/experiment/experiment.ts';
-import type { LoadFlags } from './shared-options.ts';
-import { parseNumber } from './values.ts';
+import { UsageError } from '../../../base/errors.ts';
+import type { Experiment } from '../../../runner/experiment/experiment.ts';
+import type { LoadFlags } from '../../../session/options/shared-options.ts';
+import { parseNumber } from '../../../session/options/values.ts';
+import { loadSchema } from './options.ts';
 
 const optionNames = {
   rate: '--load',

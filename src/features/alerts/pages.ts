@@ -1,11 +1,11 @@
 /** What alerts noticed in a suite: a matrix of failures and alerts, and the alerts that nobody can trust. */
 
-import { formatRows } from '../base/document/terminal.ts';
-import type { Table } from '../base/text/table.ts';
-import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../base/text/words.ts';
-import type { Alert } from '../features/alerts/measure.ts';
-import type { Run } from '../judge/formats/run-json.ts';
-import type { Result } from '../judge/formats/suite-json.ts';
+import { formatRows } from '../../base/document/terminal.ts';
+import type { Table } from '../../base/text/table.ts';
+import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../../base/text/words.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
+import type { Result } from '../../judge/formats/suite-json.ts';
+import { formatOutages } from '../../reports/tables.ts';
 import {
   type AlertGate,
   getFirstAlertMs,
@@ -15,8 +15,8 @@ import {
   listSilentRuns,
   noticeableOutageMs,
   type RunWithAlerts,
-} from '../judge/verdicts/alerts.ts';
-import { formatOutages } from './tables.ts';
+} from './gate.ts';
+import type { Alert } from './measure.ts';
 
 const nameRun = ({ experiment, mode, kafkaVersion }: Pick<Run, 'experiment' | 'mode' | 'kafkaVersion'>) =>
   `${experiment} ${mode} ${kafkaVersion}`;

@@ -1,5 +1,5 @@
-import { intact } from './expectation.ts';
-import type { ExperimentInput } from './experiment.ts';
+import { intact } from '../../../runner/experiment/expectation.ts';
+import type { ExperimentInput } from '../../../runner/experiment/experiment.ts';
 
 /** The target for faults of the network between MirrorMaker and the primary cluster. */
 export const regionLink = { from: 'mirror-maker', to: { allOf: 'broker' } } as const;

@@ -1,10 +1,10 @@
 /** Options that describe MirrorMaker. They change only the experiments that have a standby cluster. */
-import { UsageError } from '../../base/errors.ts';
-import type { Say } from '../../base/say.ts';
-import { type MirrorFile, readMirrorFile } from '../../features/mirror/run/config-file.ts';
-import { mirrorVersion } from '../../features/mirror/run/options.ts';
-import type { Workload } from '../../runner/experiment/workload.ts';
-import type { MirrorFlags } from './shared-options.ts';
+import { UsageError } from '../../../base/errors.ts';
+import type { Say } from '../../../base/say.ts';
+import type { Workload } from '../../../runner/experiment/workload.ts';
+import type { MirrorFlags } from '../../../session/options/shared-options.ts';
+import { type MirrorFile, readMirrorFile } from './config-file.ts';
+import { mirrorVersion } from './options.ts';
 
 /** @throws UsageError for a wrong version; the result throws for a wrong file */
 export function readMirrorFlags(

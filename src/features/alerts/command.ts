@@ -1,10 +1,10 @@
 /** `alerts`: runs a suite, and lets Prometheus evaluate the user's rules. */
 import { exitStatus } from '../../base/errors.ts';
-import { decideAlertGate } from '../../judge/verdicts/alerts.ts';
-import { explainInconclusiveGate } from '../../reports/alerts.ts';
+import type { Command } from '../../entry/commands/definitions/index.ts';
+import { getUse } from '../../entry/extensions.ts';
 import { runSelected } from '../../session/run-selected.ts';
-import { getUse } from '../extensions.ts';
-import type { Command } from './definitions/index.ts';
+import { decideAlertGate } from './gate.ts';
+import { explainInconclusiveGate } from './pages.ts';
 
 export const alerts: Command<'alerts'> = async ({ file, suite = 'smoke', gate, ...flags }, terminal) => {
   const { status, results } = await runSelected({ ...flags, experiment: [], suite, alerts: file }, terminal, {

@@ -2,21 +2,16 @@
 
 import { UsageError } from '../../../base/errors.ts';
 import { formatCount, shortenText } from '../../../base/text/words.ts';
-import type { MirrorFile } from '../../../features/mirror/run/config-file.ts';
-import { readEffectiveSettings } from '../../../features/mirror/run/properties.ts';
-import { spellSetting } from '../../../features/mirror/spelling.ts';
 import type { ClientFile } from '../../../kafka/access/client-settings.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
-import {
-  isGroupExcludedByDefault,
-  matchCopiedTopics,
-  readFlowSetting,
-  readMirrorFilter,
-} from '../mirror-filters.ts';
-import type { RealTopic } from '../real-topics.ts';
-import { defaultMaxMessageBytes } from '../real-topics.ts';
-import type { RealSetup, Rule, Weakness } from '../rule.ts';
-import { formatSome, getNames } from '../rule.ts';
+import type { RealTopic } from '../../../session/risks/real-topics.ts';
+import { defaultMaxMessageBytes } from '../../../session/risks/real-topics.ts';
+import type { RealSetup, Rule, Weakness } from '../../../session/risks/rule.ts';
+import { formatSome, getNames } from '../../../session/risks/rule.ts';
+import type { MirrorFile } from '../run/config-file.ts';
+import { readEffectiveSettings } from '../run/properties.ts';
+import { spellSetting } from '../spelling.ts';
+import { isGroupExcludedByDefault, matchCopiedTopics, readFlowSetting, readMirrorFilter } from './filters.ts';
 
 /** The topics of Kafka, of its tools and of MirrorMaker itself. The schemas of a registry are needed. */
 const infrastructure =

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { readLoadFlags } from '../../../src/features/load/run/flags.ts';
 import { loadExperiment } from '../../../src/runner/experiment/load.ts';
 import { listExpectations } from '../../../src/runner/participants/index.ts';
-import { readLoadFlags } from '../../../src/session/options/load.ts';
 import '../../with-extensions.ts';
 
 const killLeader = await loadExperiment('kill-leader');

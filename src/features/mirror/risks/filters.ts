@@ -1,8 +1,8 @@
 /** Which topics and consumer groups a flow of MirrorMaker copies. */
 
-import type { MirrorFile } from '../../features/mirror/run/config-file.ts';
-import { isUnresolved } from '../../kafka/setup/broker-properties.ts';
-import { compareVersions } from '../../model/cluster/mode.ts';
+import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
+import { compareVersions } from '../../../model/cluster/mode.ts';
+import type { MirrorFile } from '../run/config-file.ts';
 
 type Matches = (name: string) => boolean;
 
