@@ -21,7 +21,7 @@ const onlyIn = {
   'node-forge': ['kafka/access'],
   'aws-msk-iam-sasl-signer-js': ['kafka/access'],
   uplot: ['reports'],
-  '@duckdb/node-api': ['judge/analysis/trend', 'jobs/trend'],
+  '@duckdb/node-api': ['jobs/trend'],
 };
 
 const within = (...folders) => `^src/(?:${folders.join('|')})/`;

@@ -5,9 +5,12 @@ import { load } from '../features/load/index.ts';
 import { mirror } from '../features/mirror/index.ts';
 import { service } from '../features/service/index.ts';
 import { bisect } from '../jobs/bisect/index.ts';
+import { claims } from '../jobs/claims/index.ts';
 import { explore } from '../jobs/explore/index.ts';
 import { init } from '../jobs/init/index.ts';
+import { recommend } from '../jobs/recommend/index.ts';
 import { sweep } from '../jobs/sweep/index.ts';
+import { trend } from '../jobs/trend/index.ts';
 import { watch } from '../jobs/watch/index.ts';
 import type { AddedCommand, Extension } from '../session/extension.ts';
 import { type CommandDefinition, installedCommands } from '../session/options/command.ts';
@@ -27,6 +30,9 @@ export const extensions: readonly Extension[] = [
   explore,
   bisect,
   watch,
+  recommend,
+  trend,
+  claims,
 ];
 
 /** Enough to read, judge and show results. */

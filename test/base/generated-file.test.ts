@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { addChecksum, refuseForeignFile } from '../../src/base/generated-file.ts';
 import { execute } from '../entry/commands/execute.ts';
 import { createFolder } from '../jobs/init/folder.ts';
-import { resultsOf, writeNight } from '../judge/analysis/trend/nights.ts';
+import { resultsOf, writeNight } from '../jobs/trend/nights.ts';
 
 test.each([
   'compose --out',

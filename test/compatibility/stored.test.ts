@@ -24,11 +24,11 @@ import { expectGuarantee, type Service } from '../../src/features/service/run/ex
 import { listServiceStatements } from '../../src/features/service/statements.ts';
 import { runSchema } from '../../src/index.ts';
 import { readSearch, writeSearch } from '../../src/jobs/explore/search-file.ts';
+import { prepareSchema, withDatabase } from '../../src/jobs/trend/database.ts';
+import { groupIntoSeries, readLabel, readPoints } from '../../src/jobs/trend/series.ts';
 import { readUpgradeRequest, writeUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
 import { listFailed } from '../../src/judge/analysis/compare/new-damage.ts';
 import { readBaseline } from '../../src/judge/analysis/gate/read-baseline.ts';
-import { prepareSchema, withDatabase } from '../../src/judge/analysis/trend/database.ts';
-import { groupIntoSeries, readLabel, readPoints } from '../../src/judge/analysis/trend/series.ts';
 import { serializeRun } from '../../src/judge/formats/run-json.ts';
 import type { Result } from '../../src/judge/formats/suite-json.ts';
 import { listValues } from '../../src/judge/numbers/measures.ts';
@@ -40,7 +40,7 @@ import { healthOutage } from '../../src/runner/experiment/expectation.ts';
 import { readProjectFile } from '../../src/session/project/read-file.ts';
 import { execute } from '../entry/commands/execute.ts';
 import { terminalOf } from '../entry/commands/quiet-terminal.ts';
-import { ingestAll } from '../judge/analysis/trend/nights.ts';
+import { ingestAll } from '../jobs/trend/nights.ts';
 
 const versions = ['run-1', 'run-2'] as const;
 const allVersions = [...versions, 'run-3'] as const;

@@ -14,7 +14,6 @@ import { readClusterFile } from '../../drivers/attached/cluster-file.ts';
 import { faults } from '../../faults/index.ts';
 import { listPossibleFaults } from '../../faults/possible.ts';
 import { builtInServices } from '../../features/service/run/built-in/index.ts';
-import { claims } from '../../judge/analysis/claims/claims.ts';
 import { libraries } from '../../kafka/clients/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { type Mode, modes } from '../../model/cluster/mode.ts';
@@ -153,21 +152,6 @@ const lists: Record<string, List> = {
         details: () => [
           ['Guarantee', promises],
           ['Run it', `${programName} run --suite service-guarantees --built-in-service ${name}`],
-        ],
-      })),
-  },
-  claims: {
-    hit: { label: 'claim from an article, which may be refuted', weight: 0.2, isLast: true },
-    isSearchedAlone: true,
-    entries: async () =>
-      claims.map(({ id, says }) => ({
-        name: id,
-        summary: says,
-        details: () => [
-          [
-            'Kind',
-            `A claim from an article, which may be refuted. "${programName} claims" shows the verdicts.`,
-          ],
         ],
       })),
   },

@@ -5,6 +5,7 @@
 
 import { sum } from 'd3-array';
 import { z } from 'zod';
+import { UsageError } from '../../base/errors.ts';
 import { docsPath } from '../../base/installation.ts';
 import { memoize, once } from '../../base/memoize.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
@@ -329,4 +330,11 @@ export function getThresholdMs(run: MeasuredRun, measure: Measure): number {
 /** Finds the availability that a measure belongs to, if the measure is the length of outages. */
 export function findAvailability(run: MeasuredRun, measure: Measure): Availability | null | undefined {
   return getTraits(measure).outages && (read(run, measure, 1) as Availability | null | undefined);
+}
+
+/** @throws UsageError for an unknown measure */
+export function readMeasure(measure: string): Measure {
+  const unknown = explainUnknownMeasure(measure);
+  if (unknown !== undefined) throw new UsageError(`--measure: ${unknown}`);
+  return measure as Measure;
 }

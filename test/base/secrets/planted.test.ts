@@ -20,7 +20,7 @@ import { startHealthCheck } from '../../../src/features/service/run/health-check
 import { runExperiments } from '../../../src/index.ts';
 import { writeExperiment } from '../../../src/jobs/explore/finding-files.ts';
 import { createSearch, readSearch, writeSearch } from '../../../src/jobs/explore/search-file.ts';
-import { withDatabase } from '../../../src/judge/analysis/trend/database.ts';
+import { withDatabase } from '../../../src/jobs/trend/database.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';

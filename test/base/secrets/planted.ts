@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
-import { withDatabase } from '../../../src/judge/analysis/trend/database.ts';
+import { withDatabase } from '../../../src/jobs/trend/database.ts';
 
 /** A different secret for each place. A leak names its place. */
 export const plant = (place: string): string => `Planted7${place}7`;

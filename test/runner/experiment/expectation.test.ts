@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { claims } from '../../../src/judge/analysis/claims/claims.ts';
+import { claims } from '../../../src/jobs/claims/claims.ts';
 import { getThresholdNs } from '../../../src/model/history/measures/windows.ts';
 import {
   isExpected,

@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readTeam } from '../../../../src/entry/commands/timeout-team.ts';
+import { plainSyntax } from '../../../../src/jobs/recommend/pages/lines.ts';
+import { formatAdvice } from '../../../../src/jobs/recommend/pages/text.ts';
+import { readTeam } from '../../../../src/jobs/recommend/read-team.ts';
 import type { Advice } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import { advise, isMissed, listAdvisedSettings } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
@@ -11,8 +13,6 @@ import {
 import { mayHaveTransactions } from '../../../../src/judge/analysis/timeouts/situation.ts';
 import { readValues } from '../../../../src/judge/analysis/timeouts/timeouts.ts';
 import { formatValue } from '../../../../src/model/cluster/libraries/index.ts';
-import { plainSyntax } from '../../../../src/reports/timeouts/lines.ts';
-import { formatAdvice } from '../../../../src/reports/timeouts/text.ts';
 import { soundTopics } from './known-setup.ts';
 
 const timeouts = [

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readTeam } from '../../../../src/entry/commands/timeout-team.ts';
+import { readTeam } from '../../../../src/jobs/recommend/read-team.ts';
 import { advise, type Outage } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import { adviseRun } from '../../../../src/judge/analysis/timeouts/of-run.ts';
 import { getValue } from '../../../../src/judge/numbers/measures.ts';

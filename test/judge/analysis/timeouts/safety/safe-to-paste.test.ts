@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { readTeam } from '../../../../../src/entry/commands/timeout-team.ts';
+import { formatChanges, plainSyntax } from '../../../../../src/jobs/recommend/pages/lines.ts';
+import { readTeam } from '../../../../../src/jobs/recommend/read-team.ts';
 import { type Advice, advise } from '../../../../../src/judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../../../src/judge/analysis/timeouts/change.ts';
 import {
@@ -13,7 +14,6 @@ import {
 import type { SettingChange } from '../../../../../src/judge/diagnosis/changes.ts';
 import { patchName } from '../../../../../src/judge/formats/patch.ts';
 import { formatValue } from '../../../../../src/model/cluster/libraries/index.ts';
-import { formatChanges, plainSyntax } from '../../../../../src/reports/timeouts/lines.ts';
 import { writePatch } from '../../../../../src/session/patch/write-patch.ts';
 import { assessRisks } from '../../../../../src/session/risks/assess.ts';
 import { createFolder, readFolder } from '../../../../jobs/init/folder.ts';

@@ -1,0 +1,199 @@
+/** The paragraphs of `recommend` for a set of timeouts. */
+
+import { terminalTable } from '../../../base/text/table.ts';
+import { formatDuration, indent, joinWithAnd, pluralize, wrapParagraph } from '../../../base/text/words.ts';
+import type { Advice } from '../../../judge/analysis/timeouts/advise.ts';
+import { isMet, isMissed, mergeLibraries } from '../../../judge/analysis/timeouts/advise.ts';
+import type { Change } from '../../../judge/analysis/timeouts/change.ts';
+import { occursInNight } from '../../../judge/analysis/timeouts/current-outages.ts';
+import {
+  findLongest,
+  findObstacle,
+  noteFirstBroker,
+  noteKept,
+  noteLonger,
+  noteUnknownBrokerLimits,
+  noteUnknownMinimums,
+  noteUnknownPause,
+  noteUnlimited,
+  type Remark,
+} from '../../../judge/analysis/timeouts/remarks.ts';
+import type { Setting } from '../../../judge/analysis/timeouts/situation.ts';
+import { isService, isTestKafkajs } from '../../../judge/analysis/timeouts/situation.ts';
+import { noteUnknownRetries, noteVersion } from '../../../judge/analysis/timeouts/unchecked.ts';
+import { formatValue } from '../../../model/cluster/libraries/index.ts';
+import { describeObstacle, describeRemark } from '../../../reports/timeouts/sentences.ts';
+import { formatChanges, type Syntax } from './lines.ts';
+
+export interface Presentation {
+  /** Missing if the user has not chosen an objective yet. */
+  maxOutageMs: number | undefined;
+  syntax: Syntax;
+  /** Some partitions are unavailable for as long as one broker is down. */
+  lacksReplicas: boolean;
+}
+
+export function formatAdvice(all: readonly Advice[], presentation: Presentation): string[] {
+  const { maxOutageMs, syntax, lacksReplicas } = presentation;
+  const changes = maxOutageMs === undefined ? [] : mergeLibraries(all.flatMap((each) => each.changes));
+  const { deliberate = [], ofProvider = [] } = Object.groupBy(
+    all.flatMap(({ kept }) => kept),
+    ({ minimum }) => (minimum ? 'ofProvider' : 'deliberate'),
+  );
+  const wrapEach = (sentences: readonly string[]): string[] =>
+    [...new Set(sentences)].map((each) => wrapParagraph(each));
+  const describe = (remarks: readonly Remark[]): string[] => wrapEach(remarks.map(describeRemark));
+  // The values for a service with kafkajs replace those on which the estimates for the test client rest.
+  const hasKafkajsService = all.some(
+    ({ situation }) => situation.library === 'kafkajs' && isService(situation),
+  );
+  const estimated = all.filter(({ situation }) => !(hasKafkajsService && isTestKafkajs(situation)));
+  return [
+    ...describe(all.flatMap((advice) => noteUnlimited(advice))),
+    ...describe(all.flatMap(noteFirstBroker)),
+    ...describe(noteKept(deliberate)),
+    wrapEach([
+      ...createHeadline(all, changes, presentation),
+      ...noteUnknownBrokerLimits(all[0]!.situation, changes).map(describeRemark),
+      ...describeSituation(all),
+    ]).join('\n'),
+    ...estimated.map((advice) => formatOutages(advice, all.length > 1, presentation)),
+    ...wrapEach([
+      ...(lacksReplicas ? [needsReplicas] : explainLongestMiss(all)),
+      ...(maxOutageMs === undefined ? [] : [...explainBacklog(estimated), ...explainUntested(estimated)]),
+    ]),
+    describe([
+      ...noteKept(ofProvider),
+      ...(changes.length === 0 ? [] : all.flatMap(noteUnknownMinimums)),
+      ...(maxOutageMs === undefined ? [] : [...all.flatMap(noteVersion), ...all.flatMap(noteUnknownRetries)]),
+    ]).join('\n'),
+    describe(changes.length === 0 ? [] : all.flatMap(noteLonger)).join('\n'),
+    ...wrapEach(changes.flatMap(({ name, risk }) => (risk ? `Before you change ${name}: ${risk}` : []))),
+    ...formatChanges(changes, syntax, all.length > 1),
+  ];
+}
+
+function createHeadline(
+  all: readonly Advice[],
+  { length }: readonly Change[],
+  { maxOutageMs, lacksReplicas }: Presentation,
+): string[] {
+  if (maxOutageMs === undefined)
+    return ['Timeouts depend on each other, and on the longest outage that you accept.'];
+  const limit = formatDuration(maxOutageMs);
+  const action = length === 0 ? 'No change is needed' : `Change ${pluralize(length, 'setting')}`;
+  const outages = all.flatMap((each) => each.outages);
+  const isAnyAccepted = outages.some((each) => each.advisedMs > maxOutageMs && !isMissed(each));
+  const within = `within ${limit}${isAnyAccepted ? ', or within what you accept' : ''}`;
+  if (all.every(isMet) && !lacksReplicas) return [`${action} to keep outages ${within}.`];
+  const shortened = outages.filter(
+    ({ currentMs, advisedMs, limitMs }) => currentMs > Math.max(advisedMs, limitMs),
+  );
+  const reachesNoLimit = (shortened.length > 0 ? shortened : outages).every(isMissed);
+  return [
+    `No set of timeouts is sure to keep every outage within ${limit}.`,
+    `${action} to ${reachesNoLimit ? 'get the shortest outages' : `keep the other outages ${within}`}.`,
+  ];
+}
+
+function describeSituation(all: readonly Advice[]): string[] {
+  const situations = all.map(({ situation }) => situation);
+  const { mode, kafkaVersion, pauseMs, isManaged, provider, owners } = situations[0]!;
+  const known = situations.filter(({ library }) => library !== 'other');
+  const users =
+    known.length === 0 ? 'your service' : `--client ${[...new Set(known.map(({ library }) => library))]}`;
+  const clients = owners.length === 0 ? 'the cluster' : users;
+  const cluster = `--mode ${mode}${kafkaVersion ? ` with Kafka ${kafkaVersion}` : ''}`;
+  return [
+    pauseMs === undefined
+      ? `This applies to ${clients} and ${cluster}.`
+      : `This applies to ${clients}, ${cluster}, and pauses of up to ${formatDuration(pauseMs)}.`,
+    ...noteUnknownPause(all[0]!).map(describeRemark),
+    ...known.filter(isService).map(({ library }) => `Your service needs the settings for ${library}.`),
+    ...(isManaged ? [explainOnlyClients(provider)] : []),
+  ];
+}
+
+const explainOnlyClients = (provider: string | undefined): string =>
+  provider
+    ? `Only clients are changed, because kafka-chaos does not know which broker settings ${provider} allows.`
+    : 'Only clients are changed, as on a managed service, or on Strimzi unless your files show Kafka 4.1 or later: operators before 0.48 ignore broker.session.timeout.ms. If you can change broker settings, specify --advice-for all.';
+
+const explainBacklog = (all: readonly Advice[]): string[] =>
+  all.some(({ situation }) => isService(situation))
+    ? ['Not checked: how long your service needs to work off its backlog. Add this time to the estimates.']
+    : [];
+
+/**
+ * `init` and the dry run estimate only the failures of a night, so they can accept what this advice does
+ * not.
+ */
+function explainUntested(all: readonly Advice[]): string[] {
+  const titles = all.flatMap(({ outages, situation }) =>
+    outages
+      .filter(({ failure, currentMs, limitMs }) => currentMs > limitMs && !occursInNight(failure, situation))
+      .map(({ failure }) => failure.title),
+  );
+  if (titles.length === 0) return [];
+  const cases = joinWithAnd([...new Set(titles)].map((title) => `"${title}"`));
+  return [
+    `A night with this setup has no experiment for ${cases}, so init and the dry run give no warning there.`,
+  ];
+}
+
+const needsReplicas =
+  'No limit can be met until each partition has enough replicas to stay writable while one broker is down.';
+
+function explainLongestMiss(all: readonly Advice[]): string[] {
+  const longest = findLongest(all.flatMap(({ outages }) => outages.filter(isMissed)));
+  if (longest === undefined) return [];
+  const advice = all.find(({ outages }) => outages.includes(longest))!;
+  return [
+    `The outage is longest if ${longest.failure.title}: ${describeObstacle(findObstacle(longest, advice))}. For a limit that every estimate meets, specify --max-outage ${longest.advisedMs / 1_000}s or more.`,
+  ];
+}
+
+/** @param all is missing if the user has not chosen an objective yet */
+export function describeSetting(
+  { role, key, name, current, library }: Setting,
+  all?: readonly Advice[],
+): string {
+  const subject = `${name} of ${role === 'zookeeper' ? 'ZooKeeper' : `${role}s`}`;
+  const present = formatValue(library, key, current);
+  if (all === undefined) return `${subject} is ${present} now.`;
+  const isSame = (each: Setting): boolean =>
+    each.role === role && each.name === name && each.library === library;
+  const change = all.flatMap(({ changes }) => changes).find(isSame);
+  if (change !== undefined) return `Set ${subject} to ${formatValue(library, key, change.value)}.`;
+  return all.flatMap(({ kept }) => kept).some((each) => isSame(library ? each : { ...each, role }))
+    ? `${subject} is ${present}, which does not meet your objective.`
+    : `Keep ${subject} at ${present}.`;
+}
+
+function formatOutages(
+  { outages, situation, changes }: Advice,
+  hasSeveral: boolean,
+  { maxOutageMs, lacksReplicas }: Presentation,
+): string {
+  // The estimates depend on the library.
+  if (situation.owners.length === 0) return '';
+  const heads = [
+    hasSeveral
+      ? `Estimated outage of ${situation.seen || situation.library === 'other' ? 'your service' : situation.library} if`
+      : 'Estimated longest outage if',
+    'now',
+    ...(changes.length === 0 ? [] : [maxOutageMs === undefined ? 'at best' : 'with the changes']),
+  ];
+  const rows = outages.map((outage) => {
+    const { failure, currentMs, advisedMs, isOfKafka } = outage;
+    const verdict = isMissed(outage) ? ' (too long)' : ' (accepted)';
+    const mark = advisedMs > (maxOutageMs ?? Infinity) ? verdict : '';
+    const times = [formatDuration(currentMs), formatDuration(advisedMs) + mark].slice(1 - heads.length);
+    const isEndless = lacksReplicas && !failure.isOfConsumer;
+    return [
+      isOfKafka ? `${failure.title} (Kafka only)` : failure.title,
+      ...times.map((time) => (isEndless ? 'until it is back' : time)),
+    ];
+  });
+  return indent(terminalTable({ heads, rows }, 78));
+}

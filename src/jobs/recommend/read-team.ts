@@ -1,0 +1,81 @@
+/** Reads the team's mode, libraries and timeouts for `recommend`. */
+
+import { UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { findServiceClients } from '../../features/service/run/session/find-service-clients.ts';
+import type { Team } from '../../judge/analysis/timeouts/team.ts';
+import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
+import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
+import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { splitByRole } from '../../model/cluster/client-timeouts.ts';
+import { serviceLibraries } from '../../model/cluster/libraries/index.ts';
+import { brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.ts';
+import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
+import { chooseLibrary } from '../../session/options/client-config.ts';
+import type { RequestOf } from '../../session/options/command.ts';
+import type { Project } from '../../session/project/project.ts';
+import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
+import { readTeamTraits } from '../../session/team-traits.ts';
+import type { recommendCommand } from './definition.ts';
+import { refuseMisspeltSettings } from './misspelt-settings.ts';
+import type { Syntax } from './pages/lines.ts';
+import { plainSyntax } from './pages/lines.ts';
+
+/** @throws UsageError if a file cannot be read, or there is no advice for the libraries or the mode */
+export function readTeam(
+  flags: RequestOf<typeof recommendCommand>,
+  { say, project }: { say: Say; project?: Project | undefined },
+): { team: Team; syntax: Syntax; files: SetupFiles; hasUnreadStreams: boolean } {
+  const files = readSetup(flags, say);
+  const { brokerConfig } = files;
+  const cluster = readTeamCluster(flags, files, flags.dir);
+  const [mode, ...otherModes] = chooseModes(cluster);
+  if (mode === undefined || mode === 'zk-to-kraft' || otherModes.length > 0)
+    throw new UsageError('timeouts differ by mode; specify --mode with one of zk, kraft and kraft-combined');
+  const typed = parseSettings(flags.set ?? []);
+  rejectUnreadSettings(mode, typed);
+  for (const { key, place = 'a setting' } of brokerConfig?.unresolved ?? [])
+    if (findForm(brokerTimeoutForms, key) && typed.broker?.[key] === undefined)
+      throw new UsageError(
+        `${brokerConfig!.path}: ${place}: ${key} is a placeholder, and the advice needs its value; add --set broker:${key}=VALUE`,
+      );
+
+  const file = flags.clientConfig === undefined ? undefined : readClientFile(flags.clientConfig, say);
+  const ofClients = splitByRole(file?.settings, typed);
+  if (Object.keys(ofClients.consumer).some((name) => name.startsWith('share.')))
+    throw new UsageError('there is no advice for share consumers; pass the file of another client');
+
+  const traits = readTeamTraits(flags, files, project);
+  const { hasService, serviceClient } = traits;
+  const clients = flags.client?.split(',') ?? (hasService && !file ? [] : [chooseLibrary(file, say)]);
+  if (!hasService && !clients.some(findAdvisedLibrary))
+    throw new UsageError(
+      `there is no advice for --client ${clients}; specify one of ${serviceLibraries.join(', ')}`,
+    );
+  const seen = project?.service
+    ? findServiceClients(project.service, ofClients, flags.since, serviceClient ? () => {} : say)
+    : undefined;
+  const settings = { ...mergeSettings(spreadOverRoles(brokerConfig?.settings, mode), typed), ...ofClients };
+  const team: Team = {
+    ...traits,
+    mode,
+    kafkaVersion: cluster.kafkaVersion,
+    settings,
+    clients,
+    serviceClients: seen,
+  };
+  refuseMisspeltSettings(typed, team);
+  const isSpring = [...clients, serviceClient, file?.format].includes('spring');
+  return {
+    files,
+    hasUnreadStreams: file?.hasUnreadStreams ?? false,
+    team,
+    syntax: {
+      ...(file === undefined ? plainSyntax : findClientTraits(file, isSpring)),
+      isSpring,
+      isStrimzi: brokerConfig?.cluster !== undefined,
+    },
+  };
+}

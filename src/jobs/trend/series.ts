@@ -1,0 +1,192 @@
+/** One measure over many nights. */
+
+import type { DuckDBConnection } from '@duckdb/node-api';
+import { maskData } from '../../base/secrets/mask-data.ts';
+import { placeholder } from '../../base/secrets/names.ts';
+import { listFeatures } from '../../judge/extensions/installed.ts';
+import { includesMeasure } from '../../judge/numbers/error-measures.ts';
+import { nameIdentityKey, unused } from '../../judge/numbers/identity.ts';
+import { getTraits, type Measure } from '../../judge/numbers/measures.ts';
+import { computeOpenMedian } from '../../judge/numbers/median.ts';
+import type { StoredMode } from '../../model/cluster/mode.ts';
+import type { Outcome } from '../../model/history/checkers/checker.ts';
+
+/** A run with its value. */
+export interface TrendPoint {
+  /** When its suite started. */
+  night: Date;
+  startedAt: Date;
+  experiment: string;
+  mode: StoredMode;
+  kafkaVersion: string;
+  /** Each `role:key=value`, separated by spaces. */
+  settings: string;
+  /** Missing if an earlier version stored the run, and its folder is gone. */
+  identity?: Record<string, string>;
+  /** After this time the probe gave up an attempt, in ms. */
+  probeTimeoutMs: number;
+  repeat: number;
+  attempt: number;
+  outcome: Outcome;
+  /** null if the run did not measure it; Infinity if the event never came. */
+  value: number | null;
+  /** The run ended before the outage did: the true value may be greater. */
+  ongoing: boolean;
+}
+
+export interface Night {
+  startedAt: Date;
+  /** The last attempt of each run. */
+  points: TrendPoint[];
+  /**
+   * From the conclusive runs; null if none of them has a value. Because of ongoing outages, the median or the
+   * maximum may be greater.
+   */
+  numbers: { median: number; min: number; max: number; ongoing: boolean; isMaxOngoing: boolean } | null;
+}
+
+/** Runs that are comparable from night to night. */
+export interface Series
+  extends Pick<TrendPoint, 'experiment' | 'mode' | 'kafkaVersion' | 'settings' | 'probeTimeoutMs'> {
+  /**
+   * Whether other runs differ only in `probeTimeoutMs`. They are another series, because patient clients see
+   * longer outages.
+   */
+  isApart: boolean;
+  /** What distinguishes it from other series with the same settings, such as "applications: java". */
+  variant: string[];
+  /** The oldest first. */
+  nights: Night[];
+}
+
+/**
+ * All runs with their values of one measure, the oldest first.
+ * @param instead for these experiments, the value is the greatest of their own measures
+ */
+export async function readPoints(
+  db: DuckDBConnection,
+  measure: Measure,
+  instead: ReadonlyMap<string, readonly Measure[]> = new Map(),
+): Promise<TrendPoint[]> {
+  const pairs = [...instead].flatMap(([experiment, measures]) =>
+    measures.map((name) => `${experiment} ${name}`),
+  );
+  const stored = await db.runAndReadAll('SELECT DISTINCT name FROM measures');
+  const spellings = stored
+    .getRowsJS()
+    .flat()
+    .filter((name) => includesMeasure(measure, name as string));
+  const rows = await db.runAndReadAll(
+    `SELECT night, started_at AS "startedAt", experiment, mode, kafka_version AS "kafkaVersion", settings,
+       probe_timeout_ms AS "probeTimeoutMs", repeat, attempt, outcome, value, coalesce(ongoing, false) AS ongoing,
+       (SELECT identity FROM identities WHERE identities.run_id = id) AS identity
+     FROM runs LEFT JOIN (
+       SELECT run_id, CASE WHEN $isCount THEN sum(value) ELSE max(value) END AS value,
+         bool_or(ongoing) AS ongoing
+       FROM run_measures JOIN runs ON run_id = id
+       WHERE CASE WHEN experiment IN (SELECT unnest(string_split($experiments, chr(10))))
+         THEN experiment || ' ' || name IN (SELECT unnest(string_split($pairs, chr(10))))
+         ELSE name IN (SELECT unnest(string_split($spellings, chr(10)))) END
+       GROUP BY run_id
+     ) ON run_id = id
+     ORDER BY night, started_at, id`,
+    {
+      spellings: spellings.join('\n'),
+      isCount: getTraits(measure).countsErrors === true,
+      experiments: [...instead.keys()].join('\n'),
+      pairs: pairs.join('\n'),
+    },
+  );
+  const points = rows
+    .getRowObjectsJS()
+    .map(({ identity, ...point }) =>
+      identity === null ? point : { ...point, identity: JSON.parse(identity as string) },
+    );
+  return maskPoints(points as unknown as TrendPoint[]);
+}
+
+/** Only the metrics of runs have a label. */
+export async function readLabel(db: DuckDBConnection, measure: Measure): Promise<string | undefined> {
+  const rows = await db.runAndReadAll('SELECT label FROM labels WHERE measure = $measure', { measure });
+  return rows.getRowsJS()[0]?.[0] as string | undefined;
+}
+
+function splitSettings(text: string): string[] {
+  const ofFeatures = listFeatures().flatMap(([name, { setting }]) => (setting ? name : []));
+  return text.split(new RegExp(` (?=(?:[a-z]+:[^\\s=]+|${ofFeatures.join('|')})=)`));
+}
+
+/** Earlier versions stored all values. If such a run was added again with hidden values, it counts once. */
+function maskPoints(points: readonly TrendPoint[]): TrendPoint[] {
+  const { set } = maskData({
+    set: points.map(({ settings }) => splitSettings(settings)),
+  });
+  const masked = points.filter(({ settings }) => settings.includes(placeholder));
+  const maskedStarts = new Set(masked.map(({ startedAt }) => startedAt.getTime()));
+  return points.flatMap((point, i) => {
+    const settings = set[i]!.join(' ');
+    return settings !== point.settings && maskedStarts.has(point.startedAt.getTime())
+      ? []
+      : { ...point, settings };
+  });
+}
+
+/** Sorted by experiment, mode, version and settings. */
+export function groupIntoSeries(points: readonly TrendPoint[]): Series[] {
+  const keyOf = ({ experiment, mode, kafkaVersion, settings }: TrendPoint) =>
+    [experiment, mode, kafkaVersion, settings].join(' ');
+  return [...Map.groupBy(points, keyOf)]
+    .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
+    .flatMap(([, sameSettings]) => groupByIdentity(sameSettings))
+    .flatMap(({ variant, similar }) => {
+      const byPatience = Map.groupBy(similar, ({ probeTimeoutMs }) => probeTimeoutMs);
+      return Array.from(byPatience, ([probeTimeoutMs, own]) => {
+        const { experiment, mode, kafkaVersion, settings } = own[0]!;
+        const nights = [...Map.groupBy(own, ({ night }) => night.getTime()).values()].map(summarizeNight);
+        const isApart = byPatience.size > 1;
+        return { experiment, mode, kafkaVersion, settings, probeTimeoutMs, isApart, variant, nights };
+      });
+    });
+}
+
+/** Runs whose identity is unknown stay in the series that continues them. */
+function groupByIdentity(points: readonly TrendPoint[]): { variant: string[]; similar: TrendPoint[] }[] {
+  const known = points.map(({ identity }) => identity).filter((identity) => identity !== undefined);
+  const differing = [...new Set(known.flatMap(Object.keys))].filter(
+    (name) => new Set(known.map((identity) => identity[name] ?? unused)).size > 1,
+  );
+  const getVariant = ({ identity = known[0] }: TrendPoint) =>
+    differing.map((name) => `${nameIdentityKey(name)}: ${identity?.[name] ?? unused}`);
+  const groups = Map.groupBy(points, (point) => getVariant(point).join('\n'));
+  return Array.from(groups.values(), (similar) => ({ variant: getVariant(similar[0]!), similar }));
+}
+
+function summarizeNight(all: readonly TrendPoint[]): Night {
+  const points = all.filter(
+    ({ repeat, attempt }) => !all.some((other) => other.repeat === repeat && other.attempt > attempt),
+  );
+  const measured = all.flatMap(({ outcome, value, ongoing }) =>
+    outcome === 'inconclusive' || value === null ? [] : { value, ongoing },
+  );
+  return { startedAt: all[0]!.night, points, numbers: measured.length === 0 ? null : summarize(measured) };
+}
+
+function summarize(measured: readonly { value: number; ongoing: boolean }[]): NonNullable<Night['numbers']> {
+  const values = measured.map(({ value }) => value);
+  const { median, ongoing } = computeOpenMedian(measured);
+  return {
+    median,
+    min: Math.min(...values),
+    max: Math.max(...values),
+    ongoing,
+    isMaxOngoing: measured.some((each) => each.ongoing),
+  };
+}
+
+/** The medians of all nights but the last; null if none has a median. */
+export function previousNights({ nights }: Series) {
+  const medians = nights
+    .slice(0, -1)
+    .flatMap(({ numbers }) => (numbers === null ? [] : { value: numbers.median, ongoing: numbers.ongoing }));
+  return medians.length === 0 ? null : { nights: medians.length, interval: computeOpenMedian(medians) };
+}
