@@ -13,7 +13,7 @@ import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
 import type { LoadControl } from '../model/cluster/load-control.ts';
-import type { ServiceControl } from '../model/cluster/service-control.ts';
+import type { ServiceControl } from '../features/service/run/service-control.ts';
 import type { Link, Node, Topology } from '../model/cluster/topology.ts';
 import type { Evidence } from '../model/history/entry.ts';
 

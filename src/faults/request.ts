@@ -6,7 +6,7 @@
 import { sum } from 'd3-array';
 import { UsageError } from '../base/errors.ts';
 import { nameApi, type RequestReport } from '../model/cluster/requests.ts';
-import type { ServiceControl } from '../model/cluster/service-control.ts';
+import type { ServiceControl } from '../features/service/run/service-control.ts';
 import { isService, serviceCommand } from '../model/cluster/topology.ts';
 import { applyDamage, type Facts, skipFault } from './damage.ts';
 import { defineFault, NoEffectError } from './fault.ts';

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import { hasFallenSilent } from '../features/service/run/faults/service-damage.ts';
+import { hasFallenSilent } from '../features/service/run/faults/instances.ts';
 import { createAcls, isAclKnown, listAllowed } from '../kafka/requests/acls.ts';
 import { denial } from '../kafka/requests/repair.ts';
 import { accessThrough } from '../model/cluster/access.ts';

@@ -8,7 +8,7 @@ import { type FaultKind, findFault } from '../../faults/index.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { explainUnmet } from '../../model/cluster/abilities/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
-import type { ServiceControl } from '../../model/cluster/service-control.ts';
+import type { ServiceControl } from '../../features/service/run/service-control.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import { useSchema, validateUse } from '../../runner/fault-use.ts';
 import type { Random } from '../../runner/random.ts';

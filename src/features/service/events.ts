@@ -5,7 +5,7 @@
 
 import type { Usage } from '../../base/process-usage.ts';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
-import { type Oddity, oddities } from '../../model/cluster/service-control.ts';
+import { type Oddity, oddities } from './run/service-control.ts';
 import type { WireEventBody } from '../../model/cluster/wire.ts';
 import { type OperationOutcome, outcomes } from '../../model/history/entry.ts';
 import type { EventFields } from '../../model/history/validate.ts';

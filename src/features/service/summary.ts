@@ -4,7 +4,7 @@ import { formatCount, formatDuration, formatRange, pluralize } from '../../base/
 import type { RunContext } from '../../judge/extensions/context.ts';
 import { row, type SummaryRow } from '../../judge/extensions/view.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
-import type { Oddity } from '../../model/cluster/service-control.ts';
+import type { Oddity } from './run/service-control.ts';
 import { explainCause } from './causes/explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { describeChain } from './chain.ts';

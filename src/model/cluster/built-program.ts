@@ -1,6 +1,6 @@
 /** A program that comes with kafka-chaos, such as MirrorMaker, and is ready to run. */
 import type { Launched } from '../../base/launch.ts';
-import type { ControlledProcess } from './service-control.ts';
+import type { ControlledProcess } from '../../features/service/run/service-control.ts';
 
 export interface BuiltProgram {
   command: readonly string[];

@@ -15,7 +15,7 @@ export { roll } from '../../jobs/upgrade/run/roll.ts';
 export { seed } from '../../jobs/upgrade/run/seed.ts';
 export { awaitClients } from './await-clients.ts';
 export { awaitInSync } from './await-in-sync.ts';
-export { awaitStart } from './await-start.ts';
+export { awaitStart } from '../../features/service/run/steps/await-start.ts';
 export { awaitWritable } from './await-writable.ts';
 export { churnTopics } from './churn-topics.ts';
 export { command } from './command.ts';

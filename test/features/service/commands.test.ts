@@ -15,7 +15,7 @@ import { trackPendingInputs } from '../../../src/features/service/run/pending-in
 import { enterServices } from '../../../src/features/service/run/project/enter-service.ts';
 import { createRecordFormat } from '../../../src/features/service/run/records.ts';
 import { trackReturnedIds } from '../../../src/features/service/run/returned-ids.ts';
-import { localReach } from '../../../src/model/cluster/service-control.ts';
+import { localReach } from '../../../src/features/service/run/service-control.ts';
 import { enterProject } from '../../session/project/in-project.ts';
 
 function createScene(changes: Partial<StepScene> = {}): StepScene {

@@ -13,7 +13,7 @@ import {
   toLineRecord,
 } from '../../../src/features/service/run/records.ts';
 import type { Registry } from '../../../src/features/service/run/schemas/registry.ts';
-import { localReach } from '../../../src/model/cluster/service-control.ts';
+import { localReach } from '../../../src/features/service/run/service-control.ts';
 import { enterProject } from '../../session/project/in-project.ts';
 
 const avro = (types: Record<string, unknown>): string =>

@@ -9,7 +9,7 @@ import { openTopic } from '../../../src/features/service/run/topics.ts';
 import { followTopic } from '../../../src/kafka/requests/follow-topic.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
-import type { Oddity } from '../../../src/model/cluster/service-control.ts';
+import type { Oddity } from '../../../src/features/service/run/service-control.ts';
 
 export interface World {
   /** Whether the fault has happened. */

@@ -12,7 +12,7 @@ import { findCause } from '../../../kafka/workloads/start-failure.ts';
 import { superviseIn } from '../../../kafka/workloads/supervise.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { BuiltProgram } from '../../../model/cluster/built-program.ts';
-import type { ControlledProcess } from '../../../model/cluster/service-control.ts';
+import type { ControlledProcess } from '../../service/run/service-control.ts';
 import type { Region } from '../model.ts';
 import type { MirrorOptions } from './options.ts';
 import { describeAccess, type Properties } from './properties.ts';

@@ -5,7 +5,7 @@ import type {
   ControlledProcess,
   ProjectControl,
   ServiceReach,
-} from '../../../model/cluster/service-control.ts';
+} from '../run/service-control.ts';
 
 /** A Compose file or its folder, or several that Compose merges. */
 export type ComposeFiles = string | readonly string[];

@@ -2,7 +2,7 @@
 
 import { sum } from 'd3-array';
 import { z } from 'zod';
-import { oddities } from '../../../model/cluster/service-control.ts';
+import { oddities } from '../run/service-control.ts';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';

@@ -1,6 +1,6 @@
 /** What faults and steps can do with a running service. */
 import { waitUntil } from '../../../base/promises.ts';
-import type { ServiceControl, TopicChanges } from '../../../model/cluster/service-control.ts';
+import type { ServiceControl, TopicChanges } from './service-control.ts';
 import { addInstance } from './added-instance.ts';
 import { maxRate } from './inputs.ts';
 import { sendOddInput } from './odd-inputs.ts';

@@ -2,7 +2,7 @@
 
 import { StartError } from '../../../base/errors.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
-import { localReach } from '../../../model/cluster/service-control.ts';
+import { localReach } from './service-control.ts';
 import { findEndpoint } from '../endpoint.ts';
 import { minStepLimitMs, prepareRenewal, runStep } from './after-start.ts';
 import { openCommandSender } from './command-sender.ts';

@@ -8,7 +8,7 @@ import { unlessAborted, waitUntil } from '../../../base/promises.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { namePartition } from '../../../model/cluster/partitions.ts';
-import type { ServiceControl } from '../../../model/cluster/service-control.ts';
+import type { ServiceControl } from './service-control.ts';
 import { controlService } from './control-service.ts';
 import type { ServiceRun } from './current-run.ts';
 import { type FinishedRun, finishRun } from './finish-run.ts';

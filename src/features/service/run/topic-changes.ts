@@ -4,7 +4,7 @@ import { waitUntil } from '../../../base/promises.ts';
 import { findTopics } from '../../../kafka/requests/own-resources.ts';
 import { getLibrary, identifyLibraries } from '../../../model/cluster/libraries/index.ts';
 import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
-import type { TopicChanges } from '../../../model/cluster/service-control.ts';
+import type { TopicChanges } from './service-control.ts';
 import type { GrowthObstacle } from '../events.ts';
 import { writeUnjudged } from './odd-inputs.ts';
 import { type RunState, reopenTopics } from './run-state.ts';

@@ -1,6 +1,6 @@
 /** The way of the inputs: their topics, the group that reads them, and any chain. */
 import type { Admin } from '../../../kafka/requests/admin.ts';
-import type { ServiceControl } from '../../../model/cluster/service-control.ts';
+import type { ServiceControl } from './service-control.ts';
 import { findObservedHop, findTestedHop } from '../chain.ts';
 import type { ProjectRequest } from '../compose/project.ts';
 import { findEndpoint } from '../endpoint.ts';

@@ -5,7 +5,7 @@ import type { ClientSettings } from '../../../kafka/clients/library.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
-import type { ProjectControl, ServiceControl } from '../../../model/cluster/service-control.ts';
+import type { ProjectControl, ServiceControl } from './service-control.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import { type FittedRate, fitRate } from './capacity.ts';
 import type { CurrentRun } from './current-run.ts';

@@ -2,7 +2,7 @@
  * Kills an instance of a service, like a crash or the out-of-memory killer: it commits nothing, and does not
  * leave its group.
  */
-import { instanceParameters, serviceFault } from './service-damage.ts';
+import { instanceParameters, serviceFault } from './instances.ts';
 
 export const killService = serviceFault({
   kind: 'kill-service',

@@ -1,5 +1,5 @@
 /** Loses responses of the APIs that a service calls, as a load balancer or a firewall can. */
-import { answerFault } from './answer-damage.ts';
+import { answerFault } from './lost-answers.ts';
 
 export const loseDependencyAnswers = answerFault({
   kind: 'lose-dependency-answers',

@@ -1,5 +1,5 @@
 /** Loses responses of the store of a service, as in a failover of a database or of its proxy. */
-import { answerFault } from './answer-damage.ts';
+import { answerFault } from './lost-answers.ts';
 
 export const loseStoreAnswers = answerFault({
   kind: 'lose-store-answers',

@@ -2,7 +2,7 @@
  * Freezes an instance of a service. When it returns, it goes on with work that another instance may have
  * done meanwhile.
  */
-import { instanceParameters, serviceFault } from './service-damage.ts';
+import { instanceParameters, serviceFault } from './instances.ts';
 
 export const pauseService = serviceFault({
   kind: 'pause-service',

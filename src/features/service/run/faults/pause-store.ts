@@ -1,5 +1,5 @@
 /** Freezes the store of a service: writes wait, and get no error. */
-import { storeFault } from './store-damage.ts';
+import { storeFault } from './store.ts';
 
 export const pauseStore = storeFault({
   kind: 'pause-store',

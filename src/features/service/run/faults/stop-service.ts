@@ -1,5 +1,5 @@
 /** Shuts an instance of a service down, like a deployment. */
-import { serviceFault, shutdownParameters } from './service-damage.ts';
+import { serviceFault, shutdownParameters } from './instances.ts';
 
 /** As long as Kubernetes waits. */
 const graceMs = 30_000;

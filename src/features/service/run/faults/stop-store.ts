@@ -1,5 +1,5 @@
 /** Shuts the store of a service down, like a failover of a database: every write gets an error. */
-import { storeFault } from './store-damage.ts';
+import { storeFault } from './store.ts';
 
 const graceMs = 30_000;
 

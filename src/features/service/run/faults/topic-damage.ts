@@ -4,7 +4,7 @@ import { UsageError } from '../../../../base/errors.ts';
 import { applyDamage, type Damage, skipFault } from '../../../../faults/damage.ts';
 import { defineFault, type Fault, type FaultContext } from '../../../../faults/fault.ts';
 import { isExisting } from '../../../../model/cluster/cluster.ts';
-import type { ServiceControl } from '../../../../model/cluster/service-control.ts';
+import type { ServiceControl } from '../service-control.ts';
 
 const parameters = z.strictObject({});
 

@@ -2,8 +2,8 @@
 import type Docker from 'dockerode';
 import { controlPackets, type HoldRules } from '../../../../drivers/docker/packets.ts';
 import type { PacketSwitches } from '../../../../model/cluster/abilities/network.ts';
-import type { Backend } from '../../../../model/cluster/service-control.ts';
-import { setPaused } from './instance.ts';
+import type { Backend } from '../service-control.ts';
+import { setPaused } from '../../../../drivers/docker/supervised-container.ts';
 import { listContainers } from './resources.ts';
 
 export interface BackendContext {

@@ -17,7 +17,7 @@ import { type BackendContext, controlBackend } from './backend.ts';
 import { copyFolders } from './copy-folders.ts';
 import { enterServices } from './enter-service.ts';
 import { type GatewayTarget, startGateway } from './gateway.ts';
-import { controlContainer } from './instance.ts';
+import { controlContainer } from '../../../../drivers/docker/supervised-container.ts';
 import { imitateLifecycle } from './lifecycle.ts';
 import { listPortUrls, serveLocalPorts, waitForService } from './local-ports.ts';
 import { followProject, listContainers, listNetworks, removeProject, removeVolumes } from './resources.ts';

@@ -6,7 +6,7 @@ import { waitUntil } from '../../../../base/promises.ts';
 import { applyDamage, type Damage } from '../../../../faults/damage.ts';
 import { defineFault, type Fault } from '../../../../faults/fault.ts';
 import type { PacketSwitches } from '../../../../model/cluster/abilities/network.ts';
-import type { Backend, BackendKind } from '../../../../model/cluster/service-control.ts';
+import type { Backend, BackendKind } from '../service-control.ts';
 
 const parameters = z.strictObject({
   connection: z

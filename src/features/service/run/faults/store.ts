@@ -5,8 +5,8 @@ import { UsageError } from '../../../../base/errors.ts';
 import { waitUntil } from '../../../../base/promises.ts';
 import { applyDamage } from '../../../../faults/damage.ts';
 import { defineFault, type Fault, NoEffectError } from '../../../../faults/fault.ts';
-import type { ControlledProcess, ServiceControl } from '../../../../model/cluster/service-control.ts';
-import { hasFallenSilent } from './service-damage.ts';
+import type { ControlledProcess, ServiceControl } from '../service-control.ts';
+import { hasFallenSilent } from './instances.ts';
 
 const idleService =
   'no input is accepted without the store, so the service was idle during its outage; set --input to the topic that it reads, or remove --store and write the output command as "SERVICE: command"';

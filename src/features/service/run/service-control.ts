@@ -1,7 +1,7 @@
 /** A service, as faults and steps use it. */
 
-import type { PacketSwitches } from './abilities/network.ts';
-import type { Switches } from './abilities/switches.ts';
+import type { PacketSwitches } from '../../../model/cluster/abilities/network.ts';
+import type { Switches } from '../../../model/cluster/abilities/switches.ts';
 
 /** An instance of the service, its store, or MirrorMaker. */
 export interface ControlledProcess {

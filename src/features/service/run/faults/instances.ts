@@ -9,7 +9,7 @@ import { defineFault, type Fault } from '../../../../faults/fault.ts';
 import type { Admin } from '../../../../kafka/requests/admin.ts';
 import { removeMembers, sendToCoordinator } from '../../../../kafka/requests/group-offsets.ts';
 import { isExisting } from '../../../../model/cluster/cluster.ts';
-import type { ControlledProcess, ServiceControl } from '../../../../model/cluster/service-control.ts';
+import type { ControlledProcess, ServiceControl } from '../service-control.ts';
 
 export const instanceParameters = z.strictObject({
   instance: z

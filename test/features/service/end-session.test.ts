@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { endSession } from '../../src/features/service/run/steps/end-session.ts';
-import { describeGroups } from '../../src/kafka/requests/group-members.ts';
-import { removeMembers, sendToCoordinator } from '../../src/kafka/requests/group-offsets.ts';
+import { endSession } from '../../../src/features/service/run/steps/end-session.ts';
+import { describeGroups } from '../../../src/kafka/requests/group-members.ts';
+import { removeMembers, sendToCoordinator } from '../../../src/kafka/requests/group-offsets.ts';
 
-vi.mock('../../src/kafka/requests/group-members.ts');
-vi.mock('../../src/kafka/requests/group-offsets.ts');
+vi.mock('../../../src/kafka/requests/group-members.ts');
+vi.mock('../../../src/kafka/requests/group-offsets.ts');
 
 const groupOf = (...ids: string[]) => [{ members: ids.map((id) => ({ id })) }] as never;
 

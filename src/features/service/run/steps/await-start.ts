@@ -1,7 +1,7 @@
 /** A refused connection leaves no trace, so only the time tells when a starting service has tried one. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { defineStep } from './step.ts';
+import { defineStep } from '../../../../runner/steps/step.ts';
 
 export const awaitStart = defineStep({
   kind: 'await-start',
