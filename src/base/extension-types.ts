@@ -14,6 +14,8 @@ export interface AddedTimelines {}
 export interface AddedWorkloads {}
 /** By the name of the extension: the union of its faults. */
 export interface AddedFaults {}
+/** Further members of a fault, which only the extension reads. */
+export interface AddedFaultTraits {}
 /** By the name of the extension: the union of its kinds of steps. */
 export interface AddedSteps {}
 /** What a participant offers to its faults and steps. */

@@ -5,7 +5,7 @@
 
 import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
-import type { AddedControls } from '../base/extension-types.ts';
+import type { AddedControls, AddedFaultTraits } from '../base/extension-types.ts';
 import type { MirrorControl } from '../features/mirror/run/control.ts';
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
@@ -13,7 +13,6 @@ import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
 import type { LoadControl } from '../model/cluster/load-control.ts';
-import type { ServiceControl } from '../features/service/run/service-control.ts';
 import type { Link, Node, Topology } from '../model/cluster/topology.ts';
 import type { Evidence } from '../model/history/entry.ts';
 
@@ -34,12 +33,7 @@ export interface FaultContext<Needs extends AbilityName = never> extends AddedCo
   topic: string;
   /** The gate through which the running consumer connects, if there is a consumer. */
   consumerGate?: Pick<Gate, 'close' | 'open' | 'connections' | 'refused'>;
-  service?: ServiceControl | undefined;
-  /**
-   * Lists the topics of the user's service, if the run has only its health check. Empty if they are
-   * unknown.
-   */
-  listServiceTopics?(): Promise<string[]>;
+  userService?: UserService | undefined;
   load?: LoadControl | undefined;
   mirror?: MirrorControl | undefined;
   /** The names of the client libraries that write and read in the run. */
@@ -50,11 +44,45 @@ export interface FaultContext<Needs extends AbilityName = never> extends AddedCo
   signal: AbortSignal;
 }
 
+/** The user's service, as far as the faults and steps of the engine have to consider it. */
+export interface UserService {
+  /** Its consumer group; undefined if it has none, or if that is unknown. */
+  group?: string | undefined;
+  /**
+   * The permissions for `operation` that it needs on its own topics.
+   * @throws NoEffectError if its topics are unknown
+   */
+  listPermissions(operation: Permission['operation']): Promise<Permission[]>;
+  /** Narrows a fault of requests down to those of the service, or tells why it sends no such request. */
+  aimRequests?(aim: RequestAim): Pick<RequestAim, 'topic' | 'group'> | { obstacle: string };
+  /** How long it collects inputs before it writes their results; 0 if it writes them at once. */
+  getBatchMs?(): number;
+  /** Whether new inputs have stopped coming out. */
+  hasFallenSilent?(): Promise<boolean>;
+  /** Waits until a new input of each partition has come out. @returns whether that happened in time */
+  untilFlowing?(atMostMs: number): Promise<boolean>;
+  /** Waits until all inputs so far have come out. */
+  untilDelivered?(atMostMs: number): Promise<void>;
+}
+
+export interface Permission {
+  operation: 'READ' | 'WRITE' | 'ALL';
+  topic: string;
+}
+
+export interface RequestAim {
+  apis: readonly string[];
+  isRejected: boolean;
+  mayMiss?: boolean | undefined;
+  topic?: string | undefined;
+  group?: string | undefined;
+}
+
 export interface Fault<
   Kind extends string = string,
   Target extends keyof FaultTargets = keyof FaultTargets,
   Parameters extends z.ZodObject = z.ZodObject,
-> {
+> extends AddedFaultTraits {
   kind: Kind;
   /** One line for `kafka-chaos list faults`: what the fault does, and how it is healed. */
   summary: string;
@@ -72,11 +100,6 @@ export interface Fault<
   needs: readonly AbilityName[];
   /** What it must be able to do for some parameters, in addition. */
   needsFor?(parameters: z.output<Parameters>): readonly Need[];
-  /**
-   * The part of the run's service that it damages. For an instance, the parameter and the evidence
-   * `instance` have its number.
-   */
-  needsService?: 'instance' | 'store' | 'input' | 'output' | 'topics' | 'names' | 'dependencies';
   /**
    * Whether it affects only the topics and clients of kafka-chaos, and so cannot reach the user's
    * service.

@@ -2,22 +2,6 @@
 
 import type { z } from 'zod';
 import type { AddedFaults } from '../base/extension-types.ts';
-import { addInstance } from '../features/service/run/faults/add-instance.ts';
-import { addPartitions } from '../features/service/run/faults/add-partitions.ts';
-import { changeAddress } from '../features/service/run/faults/change-address.ts';
-import { cutDependencies } from '../features/service/run/faults/cut-dependencies.ts';
-import { deleteInputTopic } from '../features/service/run/faults/delete-input-topic.ts';
-import { expireInputs } from '../features/service/run/faults/expire-inputs.ts';
-import { holdOutput } from '../features/service/run/faults/hold-output.ts';
-import { killService } from '../features/service/run/faults/kill-service.ts';
-import { loseDependencyAnswers } from '../features/service/run/faults/lose-dependency-answers.ts';
-import { loseStoreAnswers } from '../features/service/run/faults/lose-store-answers.ts';
-import { moveLeaders } from '../features/service/run/faults/move-leaders.ts';
-import { oddRecord } from '../features/service/run/faults/odd-record.ts';
-import { pauseService } from '../features/service/run/faults/pause-service.ts';
-import { pauseStore } from '../features/service/run/faults/pause-store.ts';
-import { stopService } from '../features/service/run/faults/stop-service.ts';
-import { stopStore } from '../features/service/run/faults/stop-store.ts';
 import { bandwidth } from './bandwidth.ts';
 import { blackhole } from './blackhole.ts';
 import { clientDns } from './client-dns.ts';
@@ -98,22 +82,6 @@ const catalogue = [
   dns,
   clientDns,
   cutConsumer,
-  killService,
-  stopService,
-  pauseService,
-  addInstance,
-  stopStore,
-  pauseStore,
-  loseStoreAnswers,
-  holdOutput,
-  oddRecord,
-  addPartitions,
-  moveLeaders,
-  expireInputs,
-  deleteInputTopic,
-  changeAddress,
-  cutDependencies,
-  loseDependencyAnswers,
   reassign,
   electPreferred,
   reconfigure,
@@ -138,3 +106,6 @@ export type ParametersOf<Kind extends FaultKind> = z.input<Extract<Catalogue, { 
 export function findFault(kind: FaultKind): Fault {
   return faults.find((each) => each.kind === kind)!;
 }
+
+/** Whether it works without a participant that an extension adds to the run. */
+export const isOfEngine = (kind: FaultKind): boolean => catalogue.some((each) => each.kind === kind);

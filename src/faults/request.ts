@@ -6,7 +6,6 @@
 import { sum } from 'd3-array';
 import { UsageError } from '../base/errors.ts';
 import { nameApi, type RequestReport } from '../model/cluster/requests.ts';
-import type { ServiceControl } from '../features/service/run/service-control.ts';
 import { isService, serviceCommand } from '../model/cluster/topology.ts';
 import { applyDamage, type Facts, skipFault } from './damage.ts';
 import { defineFault, NoEffectError } from './fault.ts';
@@ -15,7 +14,6 @@ import {
   describeRule,
   isClientOfRun,
   listErrorConditions,
-  type RequestParameters,
   requestParameters,
 } from './request-rule.ts';
 
@@ -23,7 +21,6 @@ import {
 const hitWithinMs = 30_000;
 /** For a request that a client may never send. */
 const mayHitWithinMs = 10_000;
-const groupApis = ['JoinGroup', 'SyncGroup', 'Heartbeat', 'LeaveGroup', 'OffsetCommit', 'OffsetFetch'];
 
 const fault = defineFault({
   kind: 'request',
@@ -38,7 +35,7 @@ const fault = defineFault({
       ? 'the proxy cannot tell the requests of your service from those of your other clients'
       : undefined,
   async inject(context, allLinks, parameters) {
-    const { cluster, signal, onDamage } = context;
+    const { cluster, userService, signal, onDamage } = context;
     const { api, do: action, times, delayMs = 0, waits = action !== 'old-answer' } = parameters;
     // Beside these links, those of the other clients may carry TLS.
     const hasServiceLinks = allLinks.some(({ source }) => isService(source) && source !== serviceCommand);
@@ -51,9 +48,11 @@ const fault = defineFault({
       throw new UsageError(
         'request: links to ZooKeeper carry no Kafka requests; choose links to brokers or controllers',
       );
-    const obstacle = findObstacle(parameters, context.service);
-    if (obstacle !== undefined) return skipFault(`a rejected ${api} request`, obstacle);
-    const { rule, clients } = await createRule(context, aimAtHop(parameters, context.service));
+    const { client, mayMiss, topic, group } = parameters;
+    const wanted = { apis: [api].flat(), isRejected: action === 'error', mayMiss, topic, group };
+    const aim = (client === 'service' && userService?.aimRequests?.(wanted)) || {};
+    if ('obstacle' in aim) return skipFault(`a rejected ${api} request`, aim.obstacle);
+    const { rule, clients } = await createRule(context, { ...parameters, ...aim });
     const switches = cluster.requests.add(links, rule);
     const what = `${parameters.error ?? action} for ${[api].flat().join(', ')}`;
 
@@ -81,7 +80,7 @@ const fault = defineFault({
     };
 
     // A service that writes in batches sends its next request only with the next batch.
-    const batchesMs = 2 * (context.service?.getBatchMs() ?? 0);
+    const batchesMs = 2 * (userService?.getBatchMs?.() ?? 0);
     const missedAtMs = parameters.mayMiss ? performance.now() + mayHitWithinMs + batchesMs : Infinity;
     const active = await applyDamage(signal, {
       effect: what,
@@ -117,37 +116,6 @@ const fault = defineFault({
 });
 
 export const request = { ...fault, defaultTarget: { from: 'clients', to: { allOf: 'broker' } } as const };
-
-/** In a chain, the first service may read no topic, and the last may write none. */
-function findObstacle(
-  parameters: RequestParameters,
-  service: ServiceControl | undefined,
-): string | undefined {
-  const { client, api, mayMiss, topic } = parameters;
-  if (client !== 'service' || parameters.do !== 'error' || !mayMiss || topic || !service?.isInChain)
-    return undefined;
-  if (api === 'Fetch' && service.otherReader !== undefined) return 'the tested service reads no topic';
-  return api === 'Produce' && service.nextTopic === undefined
-    ? 'the tested service writes no topic'
-    : undefined;
-}
-
-/** The services of a chain share their links, so a topic or a group has to select the tested one. */
-function aimAtHop(parameters: RequestParameters, service: ServiceControl | undefined): RequestParameters {
-  const { client, topic, group } = parameters;
-  if (client !== 'service' || service === undefined) return parameters;
-  // The output of the whole chain stands for that of the tested service.
-  if (group !== undefined || (topic !== undefined && topic !== service.output.at(-1))) return parameters;
-  const apis = [parameters.api].flat().filter((api) => api !== 'EndTxn' || service.isTransactional);
-  // An API in front of the service writes first, and would get the only error.
-  const output = parameters.do === 'error' ? service.output.at(-1) : undefined;
-  if (apis.join() === 'Produce') return { ...parameters, topic: service.nextTopic ?? topic ?? output };
-  // Other consumers read other topics, such as the schemas of a registry.
-  if (apis.join() === 'Fetch' && parameters.do === 'error') return { ...parameters, topic: service.input[0] };
-  return service.isInChain && apis.every((api) => groupApis.includes(api))
-    ? { ...parameters, group: service.group }
-    : parameters;
-}
 
 type Tally = RequestReport['tallies'][number] & { client: string };
 

@@ -4,13 +4,11 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
-import { hasFallenSilent } from '../features/service/run/faults/instances.ts';
 import { createAcls, isAclKnown, listAllowed } from '../kafka/requests/acls.ts';
 import { denial } from '../kafka/requests/repair.ts';
 import { accessThrough } from '../model/cluster/access.ts';
-import type { KafkaRepair } from '../model/cluster/repairs.ts';
 import { applyDamage } from './damage.ts';
-import { defineFault, type FaultContext, NoEffectError } from './fault.ts';
+import { defineFault, NoEffectError } from './fault.ts';
 import { storedChange } from './stored-change.ts';
 
 export const revokeAccess = defineFault({
@@ -28,11 +26,10 @@ export const revokeAccess = defineFault({
   }),
   explainHarm: (_, hasService) =>
     hasService ? 'it denies your topics to every client that has the same login' : undefined,
-  async inject(context, _, { operation }) {
-    const { cluster, admin, topic, service, signal } = context;
+  async inject({ cluster, admin, topic, userService, signal }, _, { operation }) {
     const { clientAccess, acls } = cluster;
     const { user } = acls;
-    const ofService = await listDenials(operation, context);
+    const ofService = (await userService?.listPermissions(operation)) ?? [];
     // Brokers apply ACLs in order, so the test topic comes last, and shows that they have all of them.
     const repairs = [...ofService, { operation, topic }].map(
       (each) => ({ do: 'allow', user, ...each }) as const,
@@ -69,7 +66,7 @@ export const revokeAccess = defineFault({
           );
         }
         if (answering === 0 || allowing > 0) return undefined;
-        if (service !== undefined && !(await hasFallenSilent(service)))
+        if ((await userService?.hasFallenSilent?.()) === false)
           throw new NoEffectError(
             `it did not reach the service, which still produces output; the service must log in as ${user}`,
           );
@@ -87,26 +84,3 @@ export const revokeAccess = defineFault({
     });
   },
 });
-
-type Denial = Pick<Extract<KafkaRepair, { do: 'allow' }>, 'operation' | 'topic'>;
-
-/** @throws NoEffectError if the run has a service whose topics are unknown */
-async function listDenials(
-  operation: Denial['operation'],
-  { service, listServiceTopics }: Pick<FaultContext, 'service' | 'listServiceTopics'>,
-): Promise<Denial[]> {
-  if (service !== undefined) {
-    // kafka-chaos may have the same login, and must go on writing the input and reading the output.
-    const needed: Denial[] = [
-      ...service.input.map((topic) => ({ operation: 'READ', topic }) as const),
-      ...service.output.map((topic) => ({ operation: 'WRITE', topic }) as const),
-    ];
-    return needed.filter((each) => operation === 'ALL' || operation === each.operation);
-  }
-  const topics = await listServiceTopics?.();
-  if (topics?.length === 0)
-    throw new NoEffectError(
-      'it would not reach your service, whose topics are unknown; name them with --input and --output',
-    );
-  return (topics ?? []).map((topic) => ({ operation, topic }));
-}

@@ -120,7 +120,7 @@ export async function runExperiment(
   const view = createClusterView(scene, { group: scene.group, transaction: transactionalId });
   await moveCoordinators(scene, view);
   const [{ probe, consumer }, movedAtNs] = await participants.start(scene, () =>
-    moveTargetedLeaders(scene, view, participants.getControls()?.service?.group),
+    moveTargetedLeaders(scene, view, participants.getControls()?.userService?.group),
   );
   const display = setInterval(
     () => reporter.show(probe.status(), clock.now(), probe.intervalMs()),

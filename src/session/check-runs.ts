@@ -1,11 +1,11 @@
 /** The last check before a session opens. A dry run ends after it, so both refuse the same. */
+
 import { StartError, UsageError } from '../base/errors.ts';
 import { explainMissingProgram } from '../base/missing-program.ts';
-import { listClusterNeeds } from '../features/service/run/experiment/service-requests.ts';
 import { explainUnmet } from '../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { type ClusterFacts, refuseRun } from '../runner/experiment/refuse-run.ts';
-import { inspectParticipants } from '../runner/participants/index.ts';
+import { inspectParticipants, listClusterNeeds, listDeclarations } from '../runner/participants/index.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import { readKafkaSettings, type Surroundings } from './ask-engine.ts';
 import { tryFaults } from './try-engine.ts';
@@ -84,10 +84,9 @@ export async function checkServices(
   { signal, dryRun }: Omit<Surroundings, 'say'>,
 ): Promise<Omit<CheckedRuns, 'runs'>> {
   const serviceLines = await inspectParticipants(planned, signal);
-  const commands = planned.flatMap(({ experiment: { workload } }) => [
-    workload.serviceHealth?.command,
-    workload.service?.command,
-  ]);
+  const commands = planned.flatMap(({ experiment }) =>
+    listDeclarations(experiment).map(({ command }) => command),
+  );
   const warnings = [...new Set(commands)]
     .flatMap((command) => (command && explainMissingProgram(command)) || [])
     .map((problem) => `your service cannot start: ${problem}`);

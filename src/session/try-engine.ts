@@ -13,9 +13,9 @@ import {
   toxiproxyReference,
 } from '../drivers/docker/images/toxiproxy-image.ts';
 import { findUnmetNeeds } from '../drivers/docker/try-kernel.ts';
-import { listClusterNeeds } from '../features/service/run/experiment/service-requests.ts';
 import type { MissingAbilities } from '../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
+import { listClusterNeeds } from '../runner/participants/index.ts';
 import { type EquippedExperiment, type Planned, type PlanOptions, plan } from '../runner/suite/plan.ts';
 import type { Surroundings } from './ask-engine.ts';
 

@@ -336,6 +336,7 @@ function replaceWorkloads(
     output: [],
     topics: {} as never,
     startMs: 0,
+    untilDelivered: async () => {},
     scaleInputs: async () => {},
     sendOddInput: async () => undefined,
     addInstance: async () => ({ obstacle: 'it is staged' }),

@@ -4,13 +4,13 @@
  */
 
 import { Document } from 'yaml';
-import { dnsOptions } from '../../features/service/compose/model.ts';
 import { listReleaseOptions } from '../../model/cluster/cluster-settings.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import { clients, isService, type Node } from '../../model/cluster/topology.ts';
 import { addressRange, type ComposeFileOptions, composeComment } from './compose-comment.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
 import { ensembleNames } from './ensemble-names.ts';
+import { dnsOptions } from './hosts.ts';
 import { kafkaJvmOptions } from './images/kafka-image.ts';
 import { jarFolders, usualJarFolder } from './images/kafka-jars.ts';
 import { toxiproxyReference } from './images/toxiproxy-image.ts';

@@ -9,7 +9,6 @@ import { randomInt } from 'node:crypto';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { dnsOptions } from '../../features/service/compose/model.ts';
 import type { Network } from '../../model/cluster/abilities/network.ts';
 import type { Node, Topology } from '../../model/cluster/topology.ts';
 import { dataDirectory } from './configuration.ts';
@@ -115,3 +114,9 @@ async function createDisk(docker: Docker, cluster: string, node: Node, bytes: nu
 export function bindDisk(disk: string | undefined): string[] {
   return disk === undefined ? [] : [`${disk}:${dataDirectory}`];
 }
+
+/**
+ * Containers inherit the resolver options of the engine's machine, and a pod has ndots:5. musl, the C library
+ * of Alpine, then asks for a container's name in the search domains first, and gives up when that fails.
+ */
+export const dnsOptions = ['ndots:0'] as const;

@@ -4,13 +4,17 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import type { Ending } from '../../base/launch.ts';
-import { controlContainer } from './supervised-container.ts';
-import type { InstanceRequest, PipedProgram, ProgramContainers } from '../../model/cluster/built-program.ts';
-import type { ControlledProcess } from '../../features/service/run/service-control.ts';
+import type {
+  ControlledProcess,
+  InstanceRequest,
+  PipedProgram,
+  ProgramContainers,
+} from '../../model/cluster/built-program.ts';
 import { ignoreStatus } from './engine/docker-error.ts';
 import { ownerLabels } from './engine/ownership.ts';
 import type { ToolImage } from './images/tool-image.ts';
 import { attachTo } from './streams.ts';
+import { controlContainer } from './supervised-container.ts';
 import { tarOf } from './tar.ts';
 
 const propertiesPath = '/tmp/client.properties';

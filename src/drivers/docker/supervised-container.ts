@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type Docker from 'dockerode';
 import pRetry from 'p-retry';
+import type { ControlledProcess } from '../../model/cluster/built-program.ts';
 import { ignoreStatus } from './engine/docker-error.ts';
-import type { ControlledProcess } from '../../features/service/run/service-control.ts';
 
 interface Supervision {
   beforeStart?(container: Docker.Container): Promise<void>;

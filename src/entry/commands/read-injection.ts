@@ -6,7 +6,7 @@ import { formatCommand } from '../../base/format-command.ts';
 import { programName } from '../../base/program-name.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import type { Fault } from '../../faults/fault.ts';
-import { type FaultKind, faults, findFault } from '../../faults/index.ts';
+import { type FaultKind, faults, findFault, isOfEngine } from '../../faults/index.ts';
 import { linkTarget } from '../../model/cluster/link-targets.ts';
 import { nodeTarget } from '../../model/cluster/targets.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
@@ -104,8 +104,8 @@ const maxCommands = 4;
 
 /** @param typedTarget replaces the target of the experiment's only fault, if that fault accepts it */
 export function explainExperiment(name: string, { method }: Experiment, typedTarget?: string): string {
-  // A cluster of `up` has no service that such a fault could act on.
-  const uses = listFaults(method).filter(({ fault }) => findFault(fault).needsService === undefined);
+  // A cluster of `up` has no participant that such a fault could act on.
+  const uses = listFaults(method).filter(({ fault }) => isOfEngine(fault));
   const formatAll = (target?: string) => [...new Set(uses.map((use) => formatInjection(use, target)))];
   const isReplaced =
     typedTarget !== undefined &&

@@ -1,6 +1,7 @@
 /** Injects a fault into a running cluster, with the targets and the proofs of experiments. */
 
 import { UsageError } from '../../base/errors.ts';
+import type { AddedControls } from '../../base/extension-types.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import { type ActiveFault, listNeeds, NoEffectError } from '../../faults/fault.ts';
@@ -8,7 +9,6 @@ import { type FaultKind, findFault } from '../../faults/index.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { explainUnmet } from '../../model/cluster/abilities/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
-import type { ServiceControl } from '../../features/service/run/service-control.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import { useSchema, validateUse } from '../../runner/fault-use.ts';
 import type { Random } from '../../runner/random.ts';
@@ -38,7 +38,8 @@ export interface FaultScene {
   signal: AbortSignal;
   /** The faults that are not healed yet, the oldest first. Random choices avoid their nodes and links. */
   active: Map<InjectedFault, ActiveFault>;
-  service?: ServiceControl;
+  /** What the faults of an extension act on. */
+  controls?: AddedControls;
 }
 
 const schema = useSchema({});
@@ -79,7 +80,7 @@ export async function injectFault(
   const unmet = explainUnmet(needs, await cluster.findUnmetNeeds?.(needs));
   if (unmet !== undefined) throw new UsageError(`not possible in this cluster: ${unmet}`);
 
-  const context = { cluster, admin, topic, signal, service: scene.service };
+  const context = { cluster, admin, topic, signal, ...scene.controls };
   const damaged = {
     nodes: new Set([...active.keys()].flatMap(({ nodes }) => nodes)),
     links: new Set([...active.keys()].flatMap(({ links }) => links)),

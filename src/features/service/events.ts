@@ -5,11 +5,11 @@
 
 import type { Usage } from '../../base/process-usage.ts';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
-import { type Oddity, oddities } from './run/service-control.ts';
 import type { WireEventBody } from '../../model/cluster/wire.ts';
 import { type OperationOutcome, outcomes } from '../../model/history/entry.ts';
 import type { EventFields } from '../../model/history/validate.ts';
 import type { Chain } from './chain.ts';
+import { type Oddity, oddities } from './oddities.ts';
 
 export const instanceSignals = ['SIGTERM', 'SIGKILL', 'SIGSTOP'] as const;
 export type InstanceSignal = (typeof instanceSignals)[number];

@@ -123,7 +123,7 @@ export async function startServiceTest(
     recordFault: (fault, evidence) => emit({ kind: 'fault-injected', fault, nodes: [], links: [], evidence }),
     faultsEnd: () => emit({ kind: 'fault-healed', fault: 'all', evidence: {} }),
     async inject(kind, parameters) {
-      own.push(await inject({ ...scene, service }, kind, ['cluster', parameters]));
+      own.push(await inject({ ...scene, controls: { service } }, kind, ['cluster', parameters]));
       return own.at(-1)!;
     },
     async untilFlowing() {

@@ -4,7 +4,6 @@ import { formatCount, formatDuration, formatRange, pluralize } from '../../base/
 import type { RunContext } from '../../judge/extensions/context.ts';
 import { row, type SummaryRow } from '../../judge/extensions/view.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
-import type { Oddity } from './run/service-control.ts';
 import { explainCause } from './causes/explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { describeChain } from './chain.ts';
@@ -17,6 +16,7 @@ import { findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { listRises } from './measure/resources.ts';
 import { nameFirstInputs } from './name-inputs.ts';
+import type { Oddity } from './oddities.ts';
 import { quoteErrors } from './quote-errors.ts';
 import { describeService } from './statements.ts';
 

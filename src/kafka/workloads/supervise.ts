@@ -2,8 +2,11 @@
 
 import { createInterface } from 'node:readline';
 import { type Launched, launch } from '../../base/launch.ts';
-import type { InstanceRequest, ProgramContainers } from '../../model/cluster/built-program.ts';
-import type { ControlledProcess } from '../../features/service/run/service-control.ts';
+import type {
+  ControlledProcess,
+  InstanceRequest,
+  ProgramContainers,
+} from '../../model/cluster/built-program.ts';
 import { type LogPath, openLogFile } from './log-file.ts';
 
 export interface SuperviseOptions extends InstanceRequest {

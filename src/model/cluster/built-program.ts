@@ -1,6 +1,5 @@
 /** A program that comes with kafka-chaos, such as MirrorMaker, and is ready to run. */
 import type { Launched } from '../../base/launch.ts';
-import type { ControlledProcess } from '../../features/service/run/service-control.ts';
 
 export interface BuiltProgram {
   command: readonly string[];
@@ -31,4 +30,19 @@ export interface PipedProgram extends Pick<Launched, 'closed' | 'endInput'> {
 export interface ProgramContainers {
   startInstance(request: InstanceRequest): Promise<ControlledProcess & AsyncDisposable>;
   launch(command: readonly string[], environment: Environment): Promise<PipedProgram>;
+}
+
+/** A process or a container that faults can end and freeze. */
+export interface ControlledProcess {
+  /** undefined while it does not run. */
+  pid(): number | undefined;
+  /** Starts it, unless it runs. */
+  start(): void | Promise<void>;
+  /**
+   * Returns when it has ended, and whether it ran. It is killed after `graceMs`, and stays down until
+   * `start`.
+   */
+  end(signal: 'SIGTERM' | 'SIGKILL', graceMs?: number): Promise<boolean>;
+  /** @returns whether it runs */
+  signal(name: 'SIGSTOP' | 'SIGCONT'): boolean | Promise<boolean>;
 }

@@ -5,8 +5,8 @@
 
 import type { Row } from '../../base/document/blocks.ts';
 import { formatDuration, joinWithAnd, pluralize } from '../../base/text/words.ts';
+import { type Oddity, oddityNames } from '../../features/service/oddities.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
-import { type Oddity, oddityNames } from '../../features/service/run/service-control.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import { type FailedDirectory, listFailedDirectories } from '../../model/history/failed-directories.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';

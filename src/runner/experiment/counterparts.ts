@@ -1,5 +1,6 @@
 /** Pairs of experiments that cause the same failure, and differ only in how they are judged. */
 
+import { listDeclarations } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';
 
 export interface Counterparts {
@@ -41,8 +42,17 @@ function lastsUntilRecovery({ method }: Experiment): boolean {
 }
 
 /** Everything but how the experiment waits, probes and judges. */
-function describeFailure({ method, sizes, topic, settings, workload }: Experiment): string {
-  const { acks, applications, service } = workload;
+function describeFailure(experiment: Experiment): string {
+  const { method, sizes, topic, settings, workload } = experiment;
   const actions = method.filter((step) => !/^(wait$|await-)/.test(step.do));
-  return JSON.stringify([actions, sizes, topic, settings, acks, applications, service]);
+  const participants = listDeclarations(experiment).flatMap(({ identity }) => identity ?? []);
+  return JSON.stringify([
+    actions,
+    sizes,
+    topic,
+    settings,
+    workload.acks,
+    workload.applications,
+    participants,
+  ]);
 }

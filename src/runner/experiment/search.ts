@@ -2,6 +2,7 @@
 
 import { findMistyped, type Searchable, search } from '../../base/text/search.ts';
 import { listFaults } from '../method.ts';
+import { hasService } from '../participants/index.ts';
 import { findShownCounterparts, isOfNight } from './counterparts.ts';
 import type { Experiment } from './experiment.ts';
 import { synonyms } from './synonyms.ts';
@@ -32,7 +33,7 @@ export function suggestExperiments(experiments: readonly Experiment[], typed: st
 }
 
 function describe(experiment: Experiment): Searchable {
-  const { name, shows, method, workload } = experiment;
+  const { name, shows, method } = experiment;
   const faults = listFaults(method).map(({ fault, target = '' }) => {
     const written = JSON.stringify(target);
     // Descriptions name a broker by its role.
@@ -40,7 +41,7 @@ function describe(experiment: Experiment): Searchable {
     const link = /"(from|isolate)"/.test(written) ? 'network' : '';
     return `${link} ${fault} ${node}`;
   });
-  const keywords = [...faults, workload.service === undefined ? '' : 'consumer'].join(' ');
+  const keywords = [...faults, hasService(experiment) ? 'consumer' : ''].join(' ');
   return { name, summary: shows, keywords, weight: weigh(experiment) };
 }
 

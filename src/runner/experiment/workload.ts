@@ -3,7 +3,6 @@
 import { z } from 'zod';
 import type { AddedWorkloads } from '../../base/extension-types.ts';
 import { loadSchema } from '../../features/load/run/options.ts';
-import { serviceSchema } from '../../features/service/run/experiment/service.ts';
 import { findIgnoredSettings, type IgnoredSettings } from '../../kafka/clients/ignored-settings.ts';
 import { type ClientChoice, findLibrary, libraryNames } from '../../kafka/clients/index.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
@@ -114,18 +113,6 @@ export const workloadFields = {
     .optional(),
   /** Start a new client in this interval, which connects and requests the metadata of the topic. */
   newClients: z.strictObject({ intervalMs: milliseconds.default(1_000) }).optional(),
-  /** Your own service, which gets the broker addresses in `KAFKA_BOOTSTRAP_SERVERS`. */
-  serviceHealth: z
-    .strictObject({
-      /** A shell command. Omit it if the service is already running. */
-      command: z.string().min(1).optional(),
-      /** An address that answers with a success status while users are served. */
-      health: z.url({ protocol: /^https?$/ }),
-      intervalMs: milliseconds.default(100),
-    })
-    .optional(),
-  /** A service that reads one topic and writes another (docs/guides/services.md). */
-  service: serviceSchema.optional(),
   /** Producers and consumers that keep the cluster busy (docs/guides/load.md). */
   load: loadSchema.optional(),
   /**

@@ -1,7 +1,6 @@
 /** What a run needs of its cluster. */
 
 import { findFault } from '../../faults/index.ts';
-import { isServiceLocal } from '../../features/service/run/experiment/service-use.ts';
 import type { ClusterRequest } from '../../model/cluster/driver.ts';
 import { defaultDiskBytes } from '../../model/cluster/driver.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
@@ -33,9 +32,10 @@ export function requestCluster(
   const leavesTraces =
     faults.some(({ fault }) => findFault(fault).leavesTraces) ||
     allSteps(method).some((step) => findStepKind(step).leavesTraces);
-  const leftovers = listDeclarations(experiment).flatMap(({ leaves }) => leaves ?? []);
+  const declarations = listDeclarations(experiment);
+  const leftovers = declarations.flatMap(({ leaves }) => leaves ?? []);
   const canShare = !leavesTraces && !leftovers.includes('anything');
-  const serviceKeys = listDeclarations(experiment).flatMap(({ serviceKey }) => serviceKey ?? []);
+  const serviceKeys = declarations.flatMap(({ serviceKey }) => serviceKey ?? []);
   return {
     topology,
     settings,
@@ -44,7 +44,7 @@ export function requestCluster(
       diskBytes: fillsDisks || workload.load === undefined ? defaultDiskBytes : Infinity,
     }),
     ...(needsProxies(method) && { needsProxies: true }),
-    ...(isServiceLocal(workload) && { hasLocalService: true }),
+    ...(declarations.some(({ isLocal }) => isLocal) && { hasLocalService: true }),
     ...(slow.length > 0 && { slowDisks: slow.map(({ name }) => name) }),
     ...(canShare && { sharedAs: name }),
     ...(canShare && leftovers.length > 0 && { leavesUserData: true }),

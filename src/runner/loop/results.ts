@@ -1,9 +1,13 @@
 /** The results of a run. What a service does when the run has ended can still change them. */
-import type { Revise } from '../../features/service/run/late-outputs.ts';
+
 import type { Run } from '../../judge/formats/run-json.ts';
 import { writeResults } from '../../judge/storage/write-results.ts';
+import type { EventBody } from '../../model/history/entry.ts';
 import { extendJournal } from '../../model/history/journal.ts';
 import type { RunReporter } from './plan.ts';
+
+/** Adds events to the history of a run that has ended, and judges the run again. */
+export type Revise = (events: readonly EventBody[]) => Promise<void>;
 
 export interface RunResults {
   /** Measures and judges the history. */

@@ -3,8 +3,10 @@
  * this folder and an entry here.
  */
 
+import type { Need } from '../../model/cluster/abilities/index.ts';
 import type { WrittenExpectation } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
+import { listFaultNeeds } from '../method.ts';
 import { adminProbe } from './admin-probe.ts';
 import { clientLibraries } from './client-libraries.ts';
 import { newClients } from './new-clients.ts';
@@ -53,3 +55,9 @@ export const findRefusal = (
 /** Those that are written, and those of the participants. */
 export const listExpectations = (experiment: Experiment): WrittenExpectation[] =>
   [experiment, ...listDeclarations(experiment)].flatMap(({ expectations = [] }) => expectations);
+
+/** What the faults need of the whole cluster. */
+export function listClusterNeeds(experiment: Experiment): Need[] {
+  const met = listDeclarations(experiment).flatMap(({ meetsNeeds = [] }) => meetsNeeds);
+  return listFaultNeeds(experiment.method).filter((need) => !met.includes(need));
+}

@@ -1,11 +1,13 @@
 /** The life cycle of everything that takes part in a run. The numbers are those of the steps in run.ts. */
+
 import type { AddedControls } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
 import type { RunningGroup } from '../../kafka/workloads/consumer.ts';
 import type { RunningWorkload } from '../../kafka/workloads/open-loop.ts';
-import type { RequestedSizes } from '../../model/cluster/mode.ts';
+import type { Need } from '../../model/cluster/abilities/index.ts';
+import type { RequestedSizes, Sizes } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WrittenExpectation } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
@@ -48,12 +50,28 @@ export interface Declaration {
   sizes?: RequestedSizes;
   /** How much longer it makes a run on two CPUs. */
   extraMs?: number;
+  /** The time that it takes once on each cluster, and in this run if an earlier one has used the cluster. */
+  sharedMs?: { perCluster: number; inLaterRun: number };
   /** What it leaves in the cluster. Topics and groups can be deleted, so that the next run reuses it. */
   leaves?: 'topics and groups' | 'anything';
   /** If it can keep running for the next run: a text that is equal for the runs that can share it. */
   serviceKey?: string;
   /** It is an application, which can create topics, and which the faults have to reach. */
   isService?: boolean;
+  /** It is a service of kafka-chaos, not of the user. */
+  isBuiltIn?: boolean;
+  /** Equal for the runs in which it does the same. They get the same lines in a dry run. */
+  identity?: string;
+  /** Equal for the runs in which it starts in the same way. If it never starts, they are skipped. */
+  startKey?: string | undefined;
+  /** The user's shell command that it runs. */
+  command?: string | undefined;
+  /** Whether it runs on this machine, and so can reach the ports of this process. */
+  isLocal?: boolean;
+  /** @returns the links of its own, on which its requests can be read; undefined if it gets none */
+  chooseLinks?(settings: Settings): Sizes['serviceLinks'];
+  /** What its faults need only of these links, and not of the whole cluster. */
+  meetsNeeds?: readonly Need[];
   /** The team's topics that it uses by name. */
   topics?: readonly string[];
   /** The client libraries that get the producer and consumer settings. */
@@ -79,10 +97,7 @@ export interface Participant extends AsyncDisposable {
   /** 5: returns when the first fault may begin. */
   prepareForFault?(): Promise<void>;
   /** 6: how faults and steps can reach it. */
-  controls?: Pick<
-    FaultContext,
-    'consumerGate' | 'service' | 'listServiceTopics' | 'load' | 'mirror' | keyof AddedControls
-  >;
+  controls?: Pick<FaultContext, 'consumerGate' | 'userService' | 'load' | 'mirror' | keyof AddedControls>;
   /** 6: stops or resumes its writes, and keeps its connections. */
   setIdle?(isIdle: boolean): void;
   /** 7: the run waits up to a minute until this is true for all participants. */

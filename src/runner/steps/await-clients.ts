@@ -14,6 +14,8 @@ const beyondLimitMs = 5_000;
 
 export const awaitClients = defineStep({
   kind: 'await-clients',
+  usualMs: 16_000,
+  waitsForClients: true,
   summary: 'waits until Kafka, all client libraries and the service work again',
   schema: z.strictObject({
     do: z.literal('await-clients'),
@@ -31,7 +33,7 @@ export async function waitForClients(
   context: StepContext,
   isBrokerBack = false,
 ): Promise<void> {
-  const { probe, clock, admin, topic, participants, service, maxOutageMs = 0, signal } = context;
+  const { probe, clock, admin, topic, participants, userService, maxOutageMs = 0, signal } = context;
   const deadlineMs = performance.now() + Math.max(atMostMs, maxOutageMs + beyondLimitMs);
   const getLeftMs = (): number => Math.max(0, deadlineMs - performance.now());
   if (!(await waitUntilWritable(probe, clock, getLeftMs(), signal))) return;
@@ -42,8 +44,8 @@ export async function waitForClients(
     return ends !== undefined && participants.areServed() && participants.haveFinishedReading(ends);
   };
   await waitUntil(haveResumed, { atMostMs: getLeftMs(), signal });
-  await service?.untilFlowing(getLeftMs());
+  await userService?.untilFlowing?.(getLeftMs());
   const worthMs = isBrokerBack && maxOutageMs > 0 ? maxOutageMs + beyondLimitMs : Infinity;
   // Healing would release the records that still wait for the broken broker.
-  if (context.faults.any()) await service?.untilDelivered?.(Math.min(getLeftMs(), worthMs));
+  if (context.faults.any()) await userService?.untilDelivered?.(Math.min(getLeftMs(), worthMs));
 }

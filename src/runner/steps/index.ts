@@ -1,10 +1,6 @@
 /** All kinds of steps. A new one is a file beside this one, and a line here. */
 
 export { awaitLoad } from '../../features/load/run/await-load.ts';
-export { awaitOutput } from '../../features/service/run/steps/await-output.ts';
-export { awaitPartitions } from '../../features/service/run/steps/await-partitions.ts';
-export { endSession } from '../../features/service/run/steps/end-session.ts';
-export { scaleInputs } from '../../features/service/run/steps/scale-inputs.ts';
 export { compareInventory } from '../../jobs/upgrade/run/compare-inventory.ts';
 export { finalize } from '../../jobs/upgrade/run/finalize.ts';
 export { migrate } from '../../jobs/upgrade/run/migrate.ts';
@@ -15,7 +11,6 @@ export { roll } from '../../jobs/upgrade/run/roll.ts';
 export { seed } from '../../jobs/upgrade/run/seed.ts';
 export { awaitClients } from './await-clients.ts';
 export { awaitInSync } from './await-in-sync.ts';
-export { awaitStart } from '../../features/service/run/steps/await-start.ts';
 export { awaitWritable } from './await-writable.ts';
 export { churnTopics } from './churn-topics.ts';
 export { command } from './command.ts';

@@ -39,7 +39,7 @@ export async function injectFault(
   const { topology } = cluster;
   const damaged = faults.damaged();
   try {
-    const serviceGroup = context.service?.group;
+    const serviceGroup = context.userService?.group;
     const resolved = await resolve(use, {
       topology,
       view,

@@ -20,6 +20,9 @@ const useRestart = (target: NodeTarget): CheckedUse => ({
 
 export const restartBrokers = defineStep({
   kind: 'restart-brokers',
+  // For each broker.
+  usualMs: 20_000,
+  waitsForClients: true,
   summary: 'restarts the brokers one at a time, and waits for all replicas and clients after each',
   schema: z.strictObject({ do: z.literal('restart-brokers') }),
   describe: () => 'restart the brokers one at a time, and wait for all replicas and clients after each',

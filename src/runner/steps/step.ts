@@ -92,6 +92,10 @@ export interface StepKind<
   leavesTraces?: true;
   /** Whether it may end nodes behind the back of the run. */
   endsNodes?: true;
+  /** How long it usually takes on two CPUs, for estimates. Default: 2 s. */
+  usualMs?: number;
+  /** Whether it takes much longer if the clients recover slowly. */
+  waitsForClients?: true;
   /** One line for a dry run. */
   describe?(step: z.output<Schema>, topology: Topology): string;
   /** The phase of the run that begins with the step, if one does: `fault` if clients may notice the step. */

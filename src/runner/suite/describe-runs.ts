@@ -51,7 +51,7 @@ export type Description = { run: Planned; times: number } & (
 );
 
 /** The lines of each participant that belongs to a service, by the options of that service. */
-type DescribedServices = Map<string, string[][]>;
+type DescribedServices = Map<string, string[]>;
 
 export function describeRuns(
   planned: readonly Planned[],
@@ -150,22 +150,11 @@ function describeParticipants(
   experiment: Experiment,
   described: DescribedServices,
 ): { line: string; isOwnService: boolean }[] {
-  const { service, serviceHealth } = experiment.workload;
-  const declarations = listDeclarations(experiment);
-  const services = declarations.filter(({ isService }) => isService);
-  // Which service of a Compose project the faults hit makes no difference to these lines.
-  const key = JSON.stringify([service && { ...service, composeService: undefined }, serviceHealth]);
-  if (!described.has(key))
-    described.set(
-      key,
-      services.map(({ describe }) => describe()),
-    );
-  return declarations.flatMap((each) =>
-    (described.get(key)![services.indexOf(each)] ?? each.describe()).map((line) => ({
-      line,
-      isOwnService: services.includes(each) && service?.known === undefined,
-    })),
-  );
+  return listDeclarations(experiment).flatMap(({ describe, identity, isService, isBuiltIn }) => {
+    const lines = (identity && described.get(identity)) || describe();
+    if (identity) described.set(identity, lines);
+    return lines.map((line) => ({ line, isOwnService: Boolean(isService && !isBuiltIn) }));
+  });
 }
 
 /** The line is such as "topics can be created (admin.longestMs ≤ 10.0 s)". */

@@ -1,4 +1,5 @@
 /** Spares a team the wait for a whole night in which its service never starts. */
+import { listDeclarations } from '../participants/index.ts';
 import type { Planned } from './plan.ts';
 
 export interface FailedStarts {
@@ -24,7 +25,7 @@ export function trackFailedStarts(): FailedStarts {
 
 /** A service may fail only with a login, with certain settings, or with a second instance. */
 function identifyStart({ experiment, mode, set, settings }: Planned): string | undefined {
-  const { service, serviceHealth, load, mirror } = experiment.workload;
-  const command = service?.command ?? service?.compose ?? serviceHealth?.command;
-  return command && JSON.stringify([command, service?.instances, mode, set, settings.cluster, load, mirror]);
+  const [startKey] = listDeclarations(experiment).flatMap((each) => each.startKey ?? []);
+  const { load, mirror } = experiment.workload;
+  return startKey && JSON.stringify([startKey, mode, set, settings.cluster, load, mirror]);
 }

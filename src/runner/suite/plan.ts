@@ -4,7 +4,6 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData, rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
-import { addServiceLinks, listClusterNeeds } from '../../features/service/run/experiment/service-requests.ts';
 import type { UpgradeRequest } from '../../jobs/upgrade/model/upgrade-json.ts';
 import { explainUnmet, isAbility } from '../../model/cluster/abilities/index.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
@@ -18,7 +17,13 @@ import { listDoubtfulNames, refuseUnmeasuredExpectations } from '../experiment/u
 import { chooseSizes, validateMode } from '../experiment/validate-mode.ts';
 import type { RunPlan } from '../loop/plan.ts';
 import { listSeededTopics } from '../method.ts';
-import { findRefusal, hasService, listDeclarations, participantKinds } from '../participants/index.ts';
+import {
+  findRefusal,
+  hasService,
+  listClusterNeeds,
+  listDeclarations,
+  participantKinds,
+} from '../participants/index.ts';
 import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
 import { leaveOutUnfitClients } from './unfit-clients.ts';
@@ -102,7 +107,7 @@ export function plan(
       sizes: chooseSizes(experiment, cluster.sizes),
       settings,
     };
-    const runs = modes.map((mode) => addServiceLinks(applySetup({ ...common, mode }, cluster.setup)));
+    const runs = modes.map((mode) => addLinks(applySetup({ ...common, mode }, cluster.setup)));
     const [obstacle] = runs.flatMap((run) => findObstacle(run, cluster) ?? []);
     if (obstacle !== undefined) {
       if (!options.skipUnfit) throw new UsageError(obstacle.refusal);
@@ -126,6 +131,12 @@ export function plan(
   if (planned.length === 0 && refusals.length > 0) throw new UsageError(refusals[0]!);
   for (const warning of listDoubtfulNames(planned, cluster)) say(warning);
   return leaveOutUnfitClients(planned, cluster.kafkaVersion, say).map((each, index) => ({ index, ...each }));
+}
+
+export function addLinks<Run extends Pick<Planned, 'experiment' | 'settings' | 'sizes'>>(run: Run): Run {
+  const wanted = listDeclarations(run.experiment).map(({ chooseLinks }) => chooseLinks?.(run.settings));
+  const serviceLinks = run.sizes.serviceLinks ?? wanted.find(Boolean);
+  return serviceLinks === undefined ? run : { ...run, sizes: { ...run.sizes, serviceLinks } };
 }
 
 /** Leaves out the expectations that follow from the default settings, if the user has changed any. */

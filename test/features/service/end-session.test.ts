@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { endSession } from '../../../src/features/service/run/steps/end-session.ts';
+import { endSession } from '../../../src/features/service/run/steps.ts';
 import { describeGroups } from '../../../src/kafka/requests/group-members.ts';
 import { removeMembers, sendToCoordinator } from '../../../src/kafka/requests/group-offsets.ts';
 

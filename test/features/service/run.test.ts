@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { killService } from '../../../src/features/service/run/faults/kill-service.ts';
-import { pauseService } from '../../../src/features/service/run/faults/pause-service.ts';
+import { killService, pauseService } from '../../../src/features/service/run/faults/instances.ts';
 import { trackPendingInputs } from '../../../src/features/service/run/pending-inputs.ts';
 import { createRecordFormat } from '../../../src/features/service/run/records.ts';
 import { partitionOfKey } from '../../../src/kafka/requests/keyed-producer.ts';

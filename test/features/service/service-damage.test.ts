@@ -7,9 +7,11 @@ import { launch } from '../../../src/base/launch.ts';
 import type { readIfExists } from '../../../src/base/read-files.ts';
 import { findRemoteControl } from '../../../src/base/remote-control.ts';
 import { findProgram } from '../../../src/base/run-command.ts';
-import { killService } from '../../../src/features/service/run/faults/kill-service.ts';
-import { pauseService } from '../../../src/features/service/run/faults/pause-service.ts';
-import { stopService } from '../../../src/features/service/run/faults/stop-service.ts';
+import {
+  killService,
+  pauseService,
+  stopService,
+} from '../../../src/features/service/run/faults/instances.ts';
 import { startInstances } from '../../../src/features/service/run/instances.ts';
 import { runAsProcesses } from '../../../src/features/service/run/runtime.ts';
 import { createPidFile } from '../../processes.ts';

@@ -1,13 +1,12 @@
 /** Which faults can hit which kind of service. */
 import { expect, test } from 'vitest';
 import { explainLocalData } from '../../../src/features/service/run/experiment/service-commands.ts';
-import { addServiceLinks } from '../../../src/features/service/run/experiment/service-requests.ts';
 import { findLinks } from '../../../src/model/cluster/link-targets.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
 import type { Experiment } from '../../../src/runner/experiment/experiment.ts';
 import { explainUnfit } from '../../../src/runner/experiment/fits.ts';
 import { listFaults } from '../../../src/runner/method.ts';
-import { plan } from '../../../src/runner/suite/plan.ts';
+import { addLinks, plan } from '../../../src/runner/suite/plan.ts';
 import { loadExperiments } from '../../../src/session/options/arguments.ts';
 import { readWorkloadFlags, type WorkloadOptions } from '../../../src/session/options/workload.ts';
 import { explainUnsuitable } from '../../../src/session/select-experiments.ts';
@@ -130,7 +129,7 @@ test.each([
     settings,
     sizes: { ...sizes, serviceLinks: undefined },
   };
-  expect(addServiceLinks(run).sizes.serviceLinks).toBe(links);
+  expect(addLinks(run).sizes.serviceLinks).toBe(links);
 });
 
 test('an unknown schema id is written only with a schema registry', async () => {

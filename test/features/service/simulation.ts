@@ -1,6 +1,7 @@
 /** A service with topics in memory and a simulated clock. The test file mocks the modules. */
 import { vi } from 'vitest';
 import { checkService } from '../../../src/features/service/measure/index.ts';
+import type { Oddity } from '../../../src/features/service/oddities.ts';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
 import { sendHttp } from '../../../src/features/service/run/send-http.ts';
 import { startService } from '../../../src/features/service/run/service.ts';
@@ -9,7 +10,6 @@ import { openTopic } from '../../../src/features/service/run/topics.ts';
 import { followTopic } from '../../../src/kafka/requests/follow-topic.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
-import type { Oddity } from '../../../src/features/service/run/service-control.ts';
 
 export interface World {
   /** Whether the fault has happened. */

@@ -10,6 +10,7 @@ const calmForMs = 2_000;
 
 export const awaitLoad = defineStep({
   kind: 'await-load',
+  usualMs: 60_000,
   summary: 'waits until the producers, consumers and replicas of the load have caught up',
   schema: z.strictObject({
     do: z.literal('await-load'),

@@ -1,4 +1,4 @@
-import type { ControlledProcess } from '../../../model/cluster/service-control.ts';
+import type { ControlledProcess } from '../../../model/cluster/built-program.ts';
 
 export interface FailoverOptions {
   /** Whether the switch waits until MirrorMaker has copied all records. */

@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';
-import { oddities } from '../run/service-control.ts';
+import { oddities } from '../oddities.ts';
 import type { CauseEvidence } from './evidence.ts';
 
 /** What the search for a cause has found. run.json stores it, and the wording reads nothing else. */

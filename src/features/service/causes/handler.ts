@@ -1,9 +1,9 @@
 /** Causes of losses in the code that handles a record: in its API, its parser and its store. */
 import { pluralize } from '../../../base/text/words.ts';
-import { type Oddity, oddityNames } from '../run/service-control.ts';
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { commandSource } from '../endpoint.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
+import { type Oddity, oddityNames } from '../oddities.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select, type Wording } from './cause.ts';
 import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
 import { findEarlyCommitInGroup, findEarlyCommitInRequests } from './losses.ts';

@@ -3,11 +3,11 @@
  */
 
 import { createHash } from 'node:crypto';
+import { dnsOptions } from '../../../drivers/docker/hosts.ts';
 import {
   type ComposeModel,
   type ComposeService,
   type ContentSource,
-  dnsOptions,
   listExtraHosts,
   listHostNames,
   type Mount,

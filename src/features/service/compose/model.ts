@@ -97,9 +97,3 @@ export function listHostNames(name: string, service: ComposeService): string[] {
 /** "cp-kafka" for confluentinc/cp-kafka:7.9.0. */
 export const getImageName = ({ image = '' }: ComposeService): string =>
   image.split('/').at(-1)!.split(/[:@]/)[0]!;
-
-/**
- * Containers inherit the resolver options of the engine's machine, and a pod has ndots:5. musl, the C library
- * of Alpine, then asks for a container's name in the search domains first, and gives up when that fails.
- */
-export const dnsOptions = ['ndots:0'] as const;

@@ -1,11 +1,8 @@
 /** A team's Compose project, which runs with a test cluster in the place of its own brokers. */
 import type { Usage } from '../../../base/process-usage.ts';
 import type { Say } from '../../../base/say.ts';
-import type {
-  ControlledProcess,
-  ProjectControl,
-  ServiceReach,
-} from '../run/service-control.ts';
+import type { ControlledProcess } from '../../../model/cluster/built-program.ts';
+import type { ProjectControl, ServiceReach } from '../run/service-control.ts';
 
 /** A Compose file or its folder, or several that Compose merges. */
 export type ComposeFiles = string | readonly string[];

@@ -2,7 +2,6 @@
 
 import { sum } from 'd3-array';
 import { z } from 'zod';
-import { oddities } from '../run/service-control.ts';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
@@ -16,6 +15,7 @@ import {
   judgeGuarantees,
   ownNumberSchemas,
 } from '../guarantees/index.ts';
+import { oddities } from '../oddities.ts';
 import { buildProgress } from '../progress/progress.ts';
 import { hidesDuplicates, showsOrder } from '../result-kinds.ts';
 import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';

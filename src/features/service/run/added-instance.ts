@@ -3,8 +3,8 @@ import { waitUntil } from '../../../base/promises.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { removeMembers, sendToCoordinator } from '../../../kafka/requests/group-offsets.ts';
 import type { GroupMember } from '../../../model/cluster/group-member.ts';
-import type { AddedInstance } from './service-control.ts';
 import type { RunState } from './run-state.ts';
+import type { AddedInstance } from './service-control.ts';
 
 /** Beside the start itself: several heartbeat intervals, for the two rounds of a cooperative rebalance. */
 const joinWithinMs = 20_000;

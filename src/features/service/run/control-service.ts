@@ -1,10 +1,10 @@
 /** What faults and steps can do with a running service. */
 import { waitUntil } from '../../../base/promises.ts';
-import type { ServiceControl, TopicChanges } from './service-control.ts';
 import { addInstance } from './added-instance.ts';
 import { maxRate } from './inputs.ts';
 import { sendOddInput } from './odd-inputs.ts';
 import { getIdleMs, type RunState } from './run-state.ts';
+import type { ServiceControl, TopicChanges } from './service-control.ts';
 import { hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
 
 export function controlService(state: RunState, topics: TopicChanges): ServiceControl {

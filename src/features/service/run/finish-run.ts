@@ -1,8 +1,9 @@
 /** Ends the judged inputs of a run, waits until each guarantee has a verdict, and records the ending. */
 import { pluralize } from '../../../base/text/words.ts';
+import type { Revise } from '../../../runner/loop/results.ts';
 import { commandSink } from '../sinks.ts';
 import { catchUp, catchUpWithCheck, type DuplicateWait, type Ending } from './catch-up.ts';
-import { type Revise, shareOfStragglers } from './late-outputs.ts';
+import { shareOfStragglers } from './late-outputs.ts';
 import { recordRelay } from './relay.ts';
 import type { RunState } from './run-state.ts';
 import { findWaitingInputs } from './waiting-inputs.ts';

@@ -1,7 +1,68 @@
+import type { z } from 'zod';
 import type { SessionExtension } from '../../../session/installed.ts';
-import { serviceHealth } from './health-participant.ts';
+import { serviceSchema } from './experiment/service.ts';
+import { addPartitions } from './faults/add-partitions.ts';
+import { changeAddress } from './faults/change-address.ts';
+import { cutDependencies } from './faults/cut-dependencies.ts';
+import { deleteInputTopic } from './faults/delete-input-topic.ts';
+import { expireInputs } from './faults/expire-inputs.ts';
+import { addInstance, killService, pauseService, stopService } from './faults/instances.ts';
+import { loseDependencyAnswers, loseStoreAnswers } from './faults/lost-answers.ts';
+import { moveLeaders } from './faults/move-leaders.ts';
+import { oddRecord } from './faults/odd-record.ts';
+import { holdOutput, pauseStore, stopStore } from './faults/store.ts';
+import { healthSchema, serviceHealth } from './health-participant.ts';
 import { service } from './participant.ts';
+import type { ServiceControl } from './service-control.ts';
+import * as steps from './steps.ts';
+
+const faults = [
+  killService,
+  stopService,
+  pauseService,
+  addInstance,
+  stopStore,
+  pauseStore,
+  loseStoreAnswers,
+  holdOutput,
+  oddRecord,
+  addPartitions,
+  moveLeaders,
+  expireInputs,
+  deleteInputTopic,
+  changeAddress,
+  cutDependencies,
+  loseDependencyAnswers,
+];
 
 export const run: SessionExtension = {
+  workload: { serviceHealth: healthSchema.optional(), service: serviceSchema.optional() },
+  faults,
+  steps: Object.values(steps),
   participants: [service, serviceHealth],
 };
+
+declare module '../../../base/extension-types.ts' {
+  interface AddedWorkloads {
+    /** Your own service, which gets the broker addresses in `KAFKA_BOOTSTRAP_SERVERS`. */
+    serviceHealth: z.ZodOptional<typeof healthSchema>;
+    /** A service that reads one topic and writes another (docs/guides/services.md). */
+    service: z.ZodOptional<typeof serviceSchema>;
+  }
+  interface AddedFaults {
+    service: (typeof faults)[number];
+  }
+  interface AddedFaultTraits {
+    /**
+     * The part of the run's service that it damages. For an instance, the parameter and the evidence
+     * `instance` have its number.
+     */
+    needsService?: 'instance' | 'store' | 'input' | 'output' | 'topics' | 'names' | 'dependencies';
+  }
+  interface AddedSteps {
+    service: (typeof steps)[keyof typeof steps];
+  }
+  interface AddedControls {
+    service?: ServiceControl | undefined;
+  }
+}

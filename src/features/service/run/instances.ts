@@ -6,10 +6,11 @@ import { waitUntil } from '../../../base/promises.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { listForeignGroups } from '../../../kafka/requests/foreign-clients.ts';
 import type { GroupMembers } from '../../../kafka/requests/group-members.ts';
-import type { ControlledProcess, ServiceControl } from './service-control.ts';
+import type { ControlledProcess } from '../../../model/cluster/built-program.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
 import type { ServiceInstance } from '../compose/project.ts';
 import type { Runtime } from './runtime.ts';
+import type { ServiceControl } from './service-control.ts';
 
 interface InstancesOptions {
   count: number;

@@ -6,8 +6,10 @@
  * Between two runs, kafka-chaos moves leaders and coordinators, which can make a service go back too. Then it
  * also repeats the inputs that were sent after the recovery, which a retry of the fault's inputs does not.
  */
+
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { BodyOf, EventBody } from '../../../model/history/entry.ts';
+import type { Revise } from '../../../runner/loop/results.ts';
 
 type Output = BodyOf<'output'>;
 
@@ -16,9 +18,6 @@ type Output = BodyOf<'output'>;
  * patience.
  */
 export const shareOfStragglers = 1 / 4;
-
-/** Adds events to the history of a run that has ended, and judges the run again. */
-export type Revise = (events: readonly EventBody[]) => Promise<void>;
 
 interface LateOutput {
   output: Output & { lateMs: number };

@@ -1,8 +1,8 @@
 /** Runs a command of the team where it belongs: in a service, or on this machine. */
 import { type Ending, launch } from '../../../base/launch.ts';
 import { unlessAborted } from '../../../base/promises.ts';
-import type { ServiceReach } from './service-control.ts';
 import { type Command, listServiceAddresses } from '../command.ts';
+import type { ServiceReach } from './service-control.ts';
 
 export interface CommandContext {
   reach: ServiceReach;

@@ -2,7 +2,6 @@
 
 import { StartError } from '../../../base/errors.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
-import { localReach } from './service-control.ts';
 import { findEndpoint } from '../endpoint.ts';
 import { minStepLimitMs, prepareRenewal, runStep } from './after-start.ts';
 import { openCommandSender } from './command-sender.ts';
@@ -19,6 +18,7 @@ import { recordWire, type WireRecorder } from './record-wire.ts';
 import { createRecordFormat, type RecordFormat } from './records.ts';
 import { trackReturnedIds } from './returned-ids.ts';
 import { type Runtime, runAsProcesses, runBesideProject, runInCompose } from './runtime.ts';
+import { localReach } from './service-control.ts';
 import type { ServiceOptions, ServiceScene } from './service-options.ts';
 import { countMostPartitions, listTopics, openTopic, requireTopic } from './topics.ts';
 import { listTokenSteps, readVariables } from './variables.ts';

@@ -4,9 +4,10 @@ import { unlessAborted } from '../../../base/promises.ts';
 import { readCleanupPolicy } from '../../../kafka/requests/configuration.ts';
 import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { namePartition } from '../../../model/cluster/partitions.ts';
-import type { OddInput, Oddity } from './service-control.ts';
+import type { Oddity } from '../oddities.ts';
 import type { ServiceRecord } from './records.ts';
 import { readInputs } from './relay.ts';
+import type { OddInput } from './service-control.ts';
 import type { ServiceTopic } from './topics.ts';
 import type { WarmService } from './warm-service.ts';
 

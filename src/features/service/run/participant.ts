@@ -16,9 +16,11 @@ import type { ParticipantKind } from '../../../runner/participants/participant.t
 import { checkProject } from '../compose/plan.ts';
 import { findBuiltInService } from './built-in/index.ts';
 import type { ServiceRun } from './current-run.ts';
+import { declareService } from './experiment/declaration.ts';
 import {
   describeServiceLoad,
   expectGuarantee,
+  getGuarantee,
   loadServiceRecord,
   prepareService,
   requestProject,
@@ -26,10 +28,12 @@ import {
 } from './experiment/service.ts';
 import { describeSteps } from './experiment/service-commands.ts';
 import { explainMissedService, validateServiceUse } from './experiment/service-use.ts';
+import { shareOfStragglers } from './late-outputs.ts';
 import type { RunningService } from './running-service.ts';
 import { startService } from './service.ts';
 import type { ServiceOptions } from './service-options.ts';
 import { listTopics } from './topics.ts';
+import { describeToEngine } from './user-service.ts';
 
 interface KeptService extends AsyncDisposable {
   running: RunningService;
@@ -41,17 +45,29 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
   order: -2,
   measures: { part: 'service', addedBy: '--built-in-service or --input' },
   validate: ({ method, workload }) => validateServiceUse(method, workload.service),
-  declare: ({ method, topic, workload: { service, isLight } }) =>
-    service && {
+  declare(experiment) {
+    const { method, topic, workload } = experiment;
+    const { service, isLight } = workload;
+    if (service === undefined) return undefined;
+    const duplicatesMs = estimateDuplicatesMs(service);
+    return {
+      ...declareService(experiment),
+      command: service.command,
+      // Which service of a Compose project the faults hit makes no difference to its description.
+      identity: JSON.stringify({ ...service, composeService: undefined }),
       describe: () => [...describeSteps(service), describeServiceLoad(service)],
       ...(service.compose && {
         sizes: service.command ? { hasNeighbours: true } : { serviceLinks: 'compose' },
       }),
       expectations: [expectGuarantee(service)],
-      extraMs: 25_000,
+      // With a light workload, the service starts once on each cluster.
+      extraMs: isLight ? 0 : 25_000,
+      sharedMs: {
+        perCluster: isLight ? 13_000 + duplicatesMs : 0,
+        inLaterRun: listFaults(method).some(({ fault }) => fault === 'kill-service') ? duplicatesMs : 0,
+      },
       leaves: isLight ? 'topics and groups' : 'anything',
       ...(canOutliveRun(service) && { serviceKey: JSON.stringify([service, topic]) }),
-      isService: true,
       topics: listTopics(service),
       libraries: listOwnLibrary(service),
       refusals: {
@@ -62,7 +78,8 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
           service.known &&
           `the built-in service ${service.known} cannot log in with tokens; test your own service instead`,
       },
-    },
+    };
+  },
   async inspect(experiments, signal) {
     const services = experiments.flatMap(({ workload }) => workload.service ?? []);
     for (const each of services) await loadServiceRecord(each);
@@ -84,7 +101,7 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       ({ fault }) => findFault(fault).needsService === 'instance',
     );
     join({
-      controls: { service: running },
+      controls: { service: running, userService: describeToEngine(running) },
       prepareForFault: () => running.prepareForFault(endsInstance),
       async catchUp() {
         report.progress('waiting for the remaining output, and for late duplicates (see --patience)');
@@ -104,6 +121,14 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
     await running.continueIn(toServiceRun(scene), failures);
   },
 };
+
+/** So much of the wait for late duplicates overlaps with other work. */
+const overlapMs = 8_000;
+
+const estimateDuplicatesMs = (service: Service): number =>
+  getGuarantee(service) === 'exactly-once'
+    ? Math.max(0, shareOfStragglers * service.patienceMs - overlapMs)
+    : 0;
 
 const toServiceRun = ({ clock, record, signal, report, logFolder }: Scene): ServiceRun => ({
   ...{ clock, record, signal },

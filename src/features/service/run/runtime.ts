@@ -11,10 +11,10 @@ import { explainFailedStart, findCause } from '../../../kafka/workloads/start-fa
 import { type Supervised, superviseIn } from '../../../kafka/workloads/supervise.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { ProgramContainers } from '../../../model/cluster/built-program.ts';
-import { localReach } from './service-control.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import type { ComposeProjects, ProjectRequest, RunningProject } from '../compose/project.ts';
 import { recordErrors } from './errors.ts';
+import { localReach } from './service-control.ts';
 
 export interface Runtime extends RunningProject {
   /** For messages. */

@@ -2,33 +2,8 @@
 
 import type { PacketSwitches } from '../../../model/cluster/abilities/network.ts';
 import type { Switches } from '../../../model/cluster/abilities/switches.ts';
-
-/** An instance of the service, its store, or MirrorMaker. */
-export interface ControlledProcess {
-  /** undefined while it does not run. */
-  pid(): number | undefined;
-  /** Starts it, unless it runs. */
-  start(): void | Promise<void>;
-  /**
-   * Returns when it has ended, and whether it ran. It is killed after `graceMs`, and stays down until
-   * `start`.
-   */
-  end(signal: 'SIGTERM' | 'SIGKILL', graceMs?: number): Promise<boolean>;
-  /** @returns whether it runs */
-  signal(name: 'SIGSTOP' | 'SIGCONT'): boolean | Promise<boolean>;
-}
-
-export const oddityNames = {
-  invalid: 'an invalid record',
-  repeated: 'a repeated record',
-  tombstone: 'a tombstone',
-  'empty-value': 'a record with an empty value',
-  keyless: 'a record without a key',
-  'empty-object': 'a record with the value {}',
-  'unknown-schema': 'a record with an unknown schema id',
-} as const;
-export type Oddity = keyof typeof oddityNames;
-export const oddities = Object.keys(oddityNames) as Oddity[];
+import type { ControlledProcess } from '../../../model/cluster/built-program.ts';
+import type { Oddity } from '../oddities.ts';
 
 /** Why a fault does not suit a service. It completes "because …". */
 interface Obstacle {
@@ -150,7 +125,7 @@ export interface ServiceControl extends ProjectControl {
   /** How many requests its API has accepted so far; missing if its inputs go to a topic. */
   countAccepted?(): number;
   /** Waits until all inputs so far have come out. */
-  untilDelivered?(atMostMs: number): Promise<void>;
+  untilDelivered(atMostMs: number): Promise<void>;
 }
 
 /**

@@ -1,6 +1,5 @@
 /** The way of the inputs: their topics, the group that reads them, and any chain. */
 import type { Admin } from '../../../kafka/requests/admin.ts';
-import type { ServiceControl } from './service-control.ts';
 import { findObservedHop, findTestedHop } from '../chain.ts';
 import type { ProjectRequest } from '../compose/project.ts';
 import { findEndpoint } from '../endpoint.ts';
@@ -10,6 +9,7 @@ import type { OutputOptions } from './outputs.ts';
 import type { WireRecorder } from './record-wire.ts';
 import { findRelay } from './relay.ts';
 import type { Runtime } from './runtime.ts';
+import type { ServiceControl } from './service-control.ts';
 import { listTopics, openTopic, type ServiceTopic } from './topics.ts';
 
 interface TraceScene extends ChainScene {

@@ -19,6 +19,7 @@ const descriptions: Record<MigrationPhase, string> = {
 
 export const migrate = defineStep({
   kind: 'migrate',
+  usualMs: 40_000,
   summary: 'executes one phase of the migration from ZooKeeper to KRaft',
   leavesTraces: true,
   schema: z.strictObject({

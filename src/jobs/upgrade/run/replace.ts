@@ -10,6 +10,7 @@ import { upgradeContext, upgradeNeeds } from './roll.ts';
 
 export const replace = defineStep({
   kind: 'replace',
+  usualMs: 25_000,
   summary: 'permanently replaces a dead node with a new machine, as you would in production',
   leavesTraces: true,
   schema: z.strictObject({

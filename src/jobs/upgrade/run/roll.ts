@@ -18,6 +18,7 @@ export const brokerSettingsSchema = z
 
 export const roll = defineStep({
   kind: 'roll',
+  usualMs: 50_000,
   summary: 'restarts brokers or controllers with another Kafka version, one at a time',
   leavesTraces: true,
   schema: z.strictObject({

@@ -1,12 +1,10 @@
 import { findRemoteControl } from '../../../../base/remote-control.ts';
 import { findFault } from '../../../../faults/index.ts';
 import type { Experiment } from '../../../../runner/experiment/experiment.ts';
-import type { Workload } from '../../../../runner/experiment/workload.ts';
 import type { CheckedUse } from '../../../../runner/fault-use.ts';
 import { allSteps, listFaultNeeds, listFaults, type Step } from '../../../../runner/method.ts';
 import { parseCommand } from '../../command.ts';
 import { findEndpoint } from '../../endpoint.ts';
-import { findBuiltInService } from '../built-in/index.ts';
 import { requestProject, type Service } from './service.ts';
 import { listCommandUrls } from './service-commands.ts';
 import { getResults } from './service-results.ts';
@@ -145,12 +143,4 @@ function explainMissedFaults(method: readonly Step[], service: Service): string 
   if ((parts.includes('input') || parts.includes('topics')) && isOnlyApi(service))
     return 'kafka-chaos knows no topic that your service reads (name it in --input)';
   return undefined;
-}
-
-/** A container on a remote engine reaches the ports of the brokers, but not those of this process. */
-export function isServiceLocal({ service, serviceHealth }: Workload): boolean {
-  // On a machine without Java, these services run in containers.
-  if (service?.known) return findBuiltInService(service.known).client !== 'java';
-  const command = service?.command ?? serviceHealth?.command;
-  return command !== undefined && findRemoteControl(command) === undefined;
 }

@@ -1,17 +1,18 @@
-/** What the faults of a service have in common. */
+/** The faults of a service's instances. */
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../../../../base/errors.ts';
 import { waitUntil } from '../../../../base/promises.ts';
-import { applyDamage, type Facts } from '../../../../faults/damage.ts';
+import { applyDamage, type Facts, skipFault } from '../../../../faults/damage.ts';
 import { defineFault, type Fault } from '../../../../faults/fault.ts';
 import type { Admin } from '../../../../kafka/requests/admin.ts';
 import { removeMembers, sendToCoordinator } from '../../../../kafka/requests/group-offsets.ts';
+import type { ControlledProcess } from '../../../../model/cluster/built-program.ts';
 import { isExisting } from '../../../../model/cluster/cluster.ts';
-import type { ControlledProcess, ServiceControl } from '../service-control.ts';
+import type { ServiceControl } from '../service-control.ts';
+import { hasFallenSilent } from '../user-service.ts';
 
-export const instanceParameters = z.strictObject({
+const instanceParameters = z.strictObject({
   instance: z
     .int()
     .positive()
@@ -25,28 +26,18 @@ export const instanceParameters = z.strictObject({
     ),
 });
 
-export const shutdownParameters = instanceParameters.extend({
+const shutdownParameters = instanceParameters.extend({
   wipesDisk: z
     .boolean()
     .optional()
     .describe('in Compose, also empty the volumes that only the service mounts; needs allInstances'),
 });
 
-/** Outputs that were on their way. */
-const lastOutputsMs = 500;
-const silenceMs = 1_500;
 const restartWithinMs = 5_000;
 const advice =
   'start the service directly, not through Docker, ssh, Gradle or another daemon. For a container, use --compose, and name the Kafka client in --service';
 
-/** Whether new inputs have stopped coming out. */
-export async function hasFallenSilent(service: ServiceControl): Promise<boolean> {
-  if (service.isIdle()) return true;
-  await sleep(lastOutputsMs);
-  return !(await service.hasOutput(silenceMs));
-}
-
-export function serviceFault<
+function serviceFault<
   const Kind extends string,
   Parameters extends typeof instanceParameters | typeof shutdownParameters,
 >(options: {
@@ -132,3 +123,49 @@ async function emptyGroup({ group, otherReader }: ServiceControl, { connections 
   // The new group protocols of Kafka 4 refuse the request.
   await sendToCoordinator(connections, group, (each) => removeMembers(each, group)).catch(() => {});
 }
+
+/** Like a crash or the out-of-memory killer: it commits nothing, and does not leave its group. */
+export const killService = serviceFault({
+  kind: 'kill-service',
+  summary: 'kills an instance of the service with SIGKILL; healed by starting it again',
+  parameters: instanceParameters,
+  apply: (instance) => instance.end('SIGKILL'),
+});
+
+/** As long as Kubernetes waits. */
+const graceMs = 30_000;
+
+export const stopService = serviceFault({
+  kind: 'stop-service',
+  summary:
+    'stops an instance of the service with SIGTERM, followed by SIGKILL after 30 s (in Compose, after its stop_grace_period); healed by starting the instance again',
+  parameters: shutdownParameters,
+  apply: (instance) => instance.end('SIGTERM', graceMs),
+});
+
+/** When it returns, it goes on with work that another instance may have done meanwhile. */
+export const pauseService = serviceFault({
+  kind: 'pause-service',
+  summary: 'freezes an instance of the service; healed by resuming it',
+  parameters: instanceParameters,
+  apply: async (instance) => instance.signal('SIGSTOP'),
+  undo: (instance) => instance.signal('SIGCONT'),
+});
+
+/** Like an autoscaler or a rolling deployment. */
+export const addInstance = defineFault({
+  kind: 'add-instance',
+  summary:
+    'starts a further instance of the service, and waits until it has taken over partitions; healed by stopping it with SIGTERM',
+  target: 'cluster',
+  needs: [],
+  needsService: 'instance',
+  parameters: z.strictObject({}),
+  async inject({ service }) {
+    if (service === undefined) throw new UsageError('the fault add-instance needs a service');
+    const added = await service.addInstance();
+    if ('obstacle' in added) return skipFault('partitions that move to another instance', added.obstacle);
+    const { instance, partitions, stop } = added;
+    return { evidence: { instance, partitions }, undo: stop, awaitHealed: async () => ({}) };
+  },
+});

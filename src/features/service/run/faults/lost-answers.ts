@@ -31,7 +31,7 @@ type AnswerDamage = Pick<Damage, 'apply' | 'undo'> & {
   waitForRequests(): Promise<unknown>;
 };
 
-export function answerFault<const Kind extends string>(options: {
+function answerFault<const Kind extends string>(options: {
   kind: Kind;
   summary: string;
   of: BackendKind;
@@ -98,3 +98,18 @@ function withholdAnswers(backend: Backend, batchMs: number, signal: AbortSignal)
     },
   };
 }
+
+/** As in a failover of a database or of its proxy. */
+export const loseStoreAnswers = answerFault({
+  kind: 'lose-store-answers',
+  summary: 'lets --store execute requests, but loses its responses; healed by delivering responses again',
+  of: 'store',
+});
+
+/** As a load balancer or a firewall can. */
+export const loseDependencyAnswers = answerFault({
+  kind: 'lose-dependency-answers',
+  summary:
+    'lets the schema registry and each --dependency execute requests, but loses their responses; healed by delivering responses again',
+  of: 'dependencies',
+});

@@ -8,8 +8,6 @@ import type { ServiceControl } from '../service-control.ts';
 
 const parameters = z.strictObject({});
 
-/** Why these faults do not work on an existing cluster. */
-
 export const cannotBeUndone: Pick<Damage, 'undo' | 'proveHealed'> = {
   undo: async () => {},
   proveHealed: async () => ({}),

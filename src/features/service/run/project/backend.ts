@@ -1,9 +1,9 @@
 /** Disturbs the store or the dependencies of a service, without ending their processes. */
 import type Docker from 'dockerode';
 import { controlPackets, type HoldRules } from '../../../../drivers/docker/packets.ts';
+import { setPaused } from '../../../../drivers/docker/supervised-container.ts';
 import type { PacketSwitches } from '../../../../model/cluster/abilities/network.ts';
 import type { Backend } from '../service-control.ts';
-import { setPaused } from '../../../../drivers/docker/supervised-container.ts';
 import { listContainers } from './resources.ts';
 
 export interface BackendContext {

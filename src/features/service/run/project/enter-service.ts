@@ -3,8 +3,8 @@
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../../base/errors.ts';
 import { splitPlainCommand } from '../../../../base/shell-words.ts';
-import type { ServiceCommand } from '../service-control.ts';
 import type { ComposeModel } from '../../compose/model.ts';
+import type { ServiceCommand } from '../service-control.ts';
 import { copyInlineFiles } from './lifecycle.ts';
 import { describeContainers, serviceLabel } from './resources.ts';
 

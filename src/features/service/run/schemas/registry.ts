@@ -2,8 +2,8 @@
 import { EnvironmentError, UsageError } from '../../../../base/errors.ts';
 import { waitUntil } from '../../../../base/promises.ts';
 import { formatDuration } from '../../../../base/text/words.ts';
-import type { ServiceReach } from '../service-control.ts';
 import { describeRequestError, describeResponse, type HttpResponse, sendHttp } from '../send-http.ts';
+import type { ServiceReach } from '../service-control.ts';
 import type { RecordSchema, SchemaFile } from './schema.ts';
 
 export interface Registry {

@@ -1,11 +1,13 @@
 /** A service gets links of its own, on which its requests can be read, also in a cluster with TLS. */
+
 import { findRemoteControl } from '../../../../base/remote-control.ts';
-import type { Need } from '../../../../model/cluster/abilities/index.ts';
 import type { Sizes } from '../../../../model/cluster/mode.ts';
 import { getSecurity } from '../../../../model/cluster/security.ts';
 import type { Settings } from '../../../../model/cluster/settings.ts';
 import type { Experiment } from '../../../../runner/experiment/experiment.ts';
 import { listFaultNeeds, listFaults, replacesProcesses } from '../../../../runner/method.ts';
+import type { Declaration } from '../../../../runner/participants/participant.ts';
+import { findBuiltInService } from '../built-in/index.ts';
 
 function readsOnlyService({ method, workload }: Experiment): boolean {
   const faults = listFaults(method).filter(({ fault }) => fault === 'request');
@@ -14,13 +16,6 @@ function readsOnlyService({ method, workload }: Experiment): boolean {
     faults.length > 0 &&
     faults.every((use) => use.with.client === 'service')
   );
-}
-
-export function addServiceLinks<Run extends { experiment: Experiment; settings: Settings; sizes: Sizes }>(
-  run: Run,
-): Run {
-  const serviceLinks = run.sizes.serviceLinks ?? chooseLinks(run.experiment, run.settings);
-  return serviceLinks === undefined ? run : { ...run, sizes: { ...run.sizes, serviceLinks } };
 }
 
 /** @returns undefined if the run would test something else on such links than on those of the clients */
@@ -49,6 +44,21 @@ function chooseLinks(experiment: Experiment, settings: Settings): Sizes['service
   return testsTls ? undefined : 'decrypted';
 }
 
-/** What the faults need of the whole cluster. */
-export const listClusterNeeds = (experiment: Experiment): Need[] =>
-  listFaultNeeds(experiment.method).filter((need) => need !== 'requests' || !readsOnlyService(experiment));
+/** What the plan has to know about either kind of service: with checked records, or with a health check. */
+export function declareService(experiment: Experiment): Omit<Declaration, 'describe'> {
+  const { service, serviceHealth } = experiment.workload;
+  const command = service?.command ?? serviceHealth?.command;
+  const start = service?.command ?? service?.compose ?? serviceHealth?.command;
+  return {
+    isService: true,
+    isBuiltIn: service?.known !== undefined,
+    startKey: start && JSON.stringify([start, service?.instances]),
+    // A container on a remote engine reaches the ports of the brokers, but not those of this process. On a
+    // machine without Java, the built-in Java services run in containers.
+    isLocal: service?.known
+      ? findBuiltInService(service.known).client !== 'java'
+      : command !== undefined && findRemoteControl(command) === undefined,
+    chooseLinks: (settings) => chooseLinks(experiment, settings),
+    meetsNeeds: readsOnlyService(experiment) ? ['requests'] : [],
+  };
+}
