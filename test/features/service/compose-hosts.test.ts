@@ -1,3 +1,4 @@
+import '../../with-extensions.ts';
 import { expect, test, vi } from 'vitest';
 import { getUse } from '../../../src/entry/extensions.ts';
 import type { Service } from '../../../src/features/service/run/experiment/service.ts';

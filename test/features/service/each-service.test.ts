@@ -1,3 +1,4 @@
+import '../../with-extensions.ts';
 import { expect, test } from 'vitest';
 import { getUse } from '../../../src/entry/extensions.ts';
 import { splitAttackName } from '../../../src/judge/formats/attack-name.ts';
