@@ -1,7 +1,7 @@
 /** Stored files get the present names. Users can give the earlier ones to their own suites and experiments. */
 import { expect, test } from 'vitest';
 import { translate, translateHeader } from '../../src/base/compatibility/formats.ts';
-import { commands } from '../../src/entry/commands/definitions/index.ts';
+import { commands } from '../../src/entry/extensions.ts';
 import { serializeSuite } from '../../src/judge/formats/suite-json.ts';
 import { readProjectFile } from '../../src/session/project/read-file.ts';
 import { execute } from '../entry/commands/execute.ts';

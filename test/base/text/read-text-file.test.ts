@@ -16,6 +16,7 @@ function read(content: string | Buffer, options?: TextFileOptions) {
 }
 
 const text = '# Größe, 大小\nretention.ms=1000\r\n';
+const notText = 'this is not a text file in UTF-8, or in UTF-16 with a byte-order mark';
 const utf16le = Buffer.from(text, 'utf16le');
 const utf16be = Buffer.from(utf16le).swap16();
 
@@ -24,8 +25,6 @@ test.each([
   ['UTF-8 with a byte-order mark', Buffer.from(`\ufeff${text}`)],
   ['UTF-16 with a mark', Buffer.concat([Buffer.of(0xff, 0xfe), utf16le])],
   ['big-endian UTF-16 with a mark', Buffer.concat([Buffer.of(0xfe, 0xff), utf16be])],
-  ['UTF-16 without a mark', utf16le],
-  ['big-endian UTF-16 without a mark', utf16be],
 ])('reads %s', (_, content) => {
   expect(read(content)).toBe(text.replace('\r', ''));
 });
@@ -50,8 +49,10 @@ test.each([
   [gzipSync(text), 'this is an archive; unpack it first'],
   [Buffer.from('PK\x03\x04\x14'), 'this is a ZIP archive or an Office document; save its content as text'],
   ['<!DOCTYPE html>\n<html>', 'this is a web page; download the file itself'],
-  [Buffer.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0, 0, 0]), 'this is not a text file'],
-  [Buffer.from('retention.ms=\x01\x02'), 'this is not a text file'],
+  [utf16le, notText],
+  [utf16be, notText],
+  [Buffer.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0, 0, 0]), notText],
+  [Buffer.from('retention.ms=\x01\x02'), notText],
   [Buffer.alloc(32e6 + 1, 'a'), 'the file is larger than 32 MB'],
 ])('refuses a file of the wrong kind: case %#', (content, why) => {
   expect(() => read(content)).toThrow(new UsageError(`mine: ${why}`));

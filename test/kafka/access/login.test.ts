@@ -79,7 +79,6 @@ describe('a password with other letters than those of ASCII', () => {
     ['an escape', text.replace('ä', '\\u00e4')],
     ['UTF-8 with a byte-order mark', `\ufeff${text}`],
     ['UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
-    ['UTF-16 without a mark', Buffer.from(text, 'utf16le')],
     ['UTF-8 in the settings of librdkafka', `${plain}sasl.username=alice\nsasl.password=s3cretä`],
     ['UTF-8 with such letters only in a comment', `# Schlüssel\n${text.replace('ä', '\\u00e4')}`],
   ])('is read from %s as it is', async (_, content) => {

@@ -35,7 +35,7 @@ test('the reason for an acceptance has no passwords and no commands for a termin
 test.each([
   ['a byte-order mark and CRLF', `\ufeff${teamYaml.replaceAll('\n', '\r\n')}`],
   ['UTF-16', Buffer.from(`\ufeff${teamYaml}`, 'utf16le')],
-  ['big-endian UTF-16 without a mark', Buffer.from(teamYaml, 'utf16le').swap16()],
+  ['big-endian UTF-16', Buffer.from(`\ufeff${teamYaml}`, 'utf16le').swap16()],
   ['tabs after colons and at line ends', teamYaml.replaceAll(': ', ':\t').replaceAll('\n', '\t\n')],
   ['mixed line ends, and none at the end', teamYaml.replace('\n', '\r\n').trim()],
   ['document markers', `---\n${teamYaml}---\n`],
