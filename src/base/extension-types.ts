@@ -20,3 +20,7 @@ export interface AddedFaultTraits {}
 export interface AddedSteps {}
 /** What a participant offers to its faults and steps. */
 export interface AddedControls {}
+/** The values of the options that are added to the commands which read a team's setup. */
+export interface AddedFlags {}
+/** What the rules of risks know about a team's setup. */
+export interface AddedSetup {}

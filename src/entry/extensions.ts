@@ -13,6 +13,7 @@ import { sweep } from '../jobs/sweep/index.ts';
 import { trend } from '../jobs/trend/index.ts';
 import { watch } from '../jobs/watch/index.ts';
 import type { AddedCommand, Extension } from '../session/extension.ts';
+import { installedExtensions } from '../session/extension.ts';
 import { type CommandDefinition, installedCommands } from '../session/options/command.ts';
 import type { CommandUse } from '../session/options/setup-use.ts';
 import { ownCommands } from './commands/definitions/index.ts';
@@ -67,6 +68,7 @@ export const commands: Readonly<Record<string, CommandDefinition>> = Object.from
   ].map(([name, definition]) => [name, addOptions(name, definition)]),
 );
 Object.assign(installedCommands, commands);
+installedExtensions.push(...extensions);
 
 function addOptions(name: string, definition: CommandDefinition): CommandDefinition {
   const { 'Output:': output, ...own } = definition.options ?? {};

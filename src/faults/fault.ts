@@ -12,7 +12,6 @@ import type { Gate } from '../kafka/requests/gate.ts';
 import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
-import type { LoadControl } from '../model/cluster/load-control.ts';
 import type { Link, Node, Topology } from '../model/cluster/topology.ts';
 import type { Evidence } from '../model/history/entry.ts';
 
@@ -34,8 +33,8 @@ export interface FaultContext<Needs extends AbilityName = never> extends AddedCo
   /** The gate through which the running consumer connects, if there is a consumer. */
   consumerGate?: Pick<Gate, 'close' | 'open' | 'connections' | 'refused'>;
   userService?: UserService | undefined;
-  load?: LoadControl | undefined;
-  mirror?: MirrorControl | undefined;
+  /** The topic with which a participant keeps the cluster busy. */
+  busyTopic?: string | undefined;
   /** The names of the client libraries that write and read in the run. */
   libraries?: Record<'writers' | 'readers', readonly string[]>;
   /** Called when links are damaged, before it is proved. */

@@ -41,8 +41,8 @@ export const reassign = defineFault({
   }),
   // Moving the load takes bandwidth from everybody.
   sparesService: ({ of }) => of === 'test',
-  async inject({ cluster, admin, load, signal, topic: testTopic }, partition, parameters) {
-    const topic = parameters.of === 'load' ? load?.topic : testTopic;
+  async inject({ cluster, admin, busyTopic, signal, topic: testTopic }, partition, parameters) {
+    const topic = parameters.of === 'load' ? busyTopic : testTopic;
     if (topic === undefined) throw new EnvironmentError('the run has no load; add --load');
     const { replicas: before } = await partitionState(admin, topic, partition);
     const { brokers } = await admin.topicState(topic);

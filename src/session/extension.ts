@@ -12,8 +12,15 @@ import type { Project } from './project/project.ts';
 export interface Extension {
   /** Its own commands, by name. */
   commands?: Readonly<Record<string, AddedCommand>>;
-  /** The options that it adds to other commands, by the name of the command. */
+  /**
+   * The options that it adds to other commands, by the name of the command. `runExperiments` reads those of
+   * `library` from a project file. Their values are declared in `AddedFlags`.
+   */
   options?: Readonly<Record<string, OptionGroups>>;
+  /** @returns the names of the values in `lower` that contradict those of `upper`, which have precedence */
+  listReplacedValues?(upper: Values, lower: Values): string[];
+  /** @returns the names of the values in the project file that the whole request cannot use */
+  listUnfitValues?(request: Values, typed: Values): string[];
   /** What `list` shows besides experiments, faults and steps, by the name of the list. */
   lists?: Readonly<Record<string, () => Promise<List>>>;
   /** Removes what a killed process has left behind. It runs before most commands, so it must be quick. */
@@ -46,3 +53,12 @@ export interface Entry {
   /** What `list NAME` shows below the summary. */
   details?(): Row[];
 }
+
+/** Arguments and options, by their names in the request. */
+type Values = Readonly<Record<string, unknown>>;
+
+/** The entry installs them. */
+export const installedExtensions: Extension[] = [];
+
+export const addToCommands = (names: readonly string[], groups: OptionGroups): Record<string, OptionGroups> =>
+  Object.fromEntries(names.map((name) => [name, groups]));

@@ -1,7 +1,16 @@
 /** What features and jobs have added to the planning of runs. */
+
+import type { AddedFlags } from '../base/extension-types.ts';
+import type { Gap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
+import type { Run } from '../judge/formats/run-json.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { installRun, type RunExtension } from '../runner/install-run.ts';
+import type { Terminal } from './options/command.ts';
+import type { FlagsOf } from './options/option.ts';
+import type { CommandUse } from './options/setup-use.ts';
+import type { clients, setup, sizeOptions } from './options/shared-options.ts';
+import type { AddedRisks, RealSetup } from './risks/rule.ts';
 
 /** The part of a feature or a job that plans and executes runs: its `run/index.ts`. */
 export interface SessionExtension extends RunExtension {
@@ -10,7 +19,35 @@ export interface SessionExtension extends RunExtension {
    * @returns what they change in each experiment
    * @throws UsageError if they are wrong
    */
-  readFlags?(flags: object, say: Say): Promise<ChangeExperiment> | ChangeExperiment;
+  readFlags?(
+    flags: Flags,
+    context: { say: Say; isWatched: boolean },
+  ): Promise<ChangeExperiment> | ChangeExperiment;
+  /** Whether its options keep the cluster busy, so that the speed of the cluster can be compared. */
+  isBusy?(flags: AddedFlags): boolean;
+  /** What the verdict of a command would seem to cover, but does not with these options. */
+  listGaps?(use: CommandUse, flags: Flags): Gap[];
+  /** Warns about options that change none of the experiments of `run`, or throws a UsageError. */
+  checkSelection?(selection: CheckedSelection, terminal: Terminal): void;
+  /** Whether an earlier run had its part of this experiment, so that a suite can be resumed. */
+  isAsPlanned?(run: Run, experiment: Experiment): boolean;
+  risks?: AddedRisks;
+}
+
+/** With the options of the engine that features read too. */
+export type Flags = AddedFlags &
+  FlagsOf<typeof clients & typeof setup & typeof sizeOptions> & {
+    cluster?: string | undefined;
+    parallel?: number | undefined;
+    maxOutage?: number | undefined;
+  };
+
+interface CheckedSelection {
+  flags: AddedFlags;
+  /** All that the request selects, and those of them that will run. */
+  selected: readonly Experiment[];
+  wanted: readonly Experiment[];
+  setup: RealSetup | undefined;
 }
 
 export type ChangeExperiment = (experiment: Experiment) => Experiment;
@@ -22,3 +59,7 @@ export function installSession(extension: SessionExtension): void {
   sessionExtensions.push(extension);
   installRun(extension);
 }
+
+export const listAddedRisks = (): AddedRisks[] => sessionExtensions.flatMap(({ risks }) => risks ?? []);
+
+export const isBusy = (flags: AddedFlags): boolean => sessionExtensions.some((each) => each.isBusy?.(flags));

@@ -2,7 +2,6 @@
 
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
-import { requireMirror } from '../features/mirror/run/participant.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import type { Results } from '../judge/formats/suite-json.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
@@ -11,6 +10,7 @@ import { explainUnfit } from '../runner/experiment/fits.ts';
 import { loadExperiment } from '../runner/experiment/load.ts';
 import { suites } from '../runner/experiment/suites.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../runner/suite/plan.ts';
+import { sessionExtensions } from './installed.ts';
 import { wrapForTerminal } from './layout.ts';
 import type { Terminal } from './options/command.ts';
 import type { RunRequest } from './options/run-command.ts';
@@ -36,10 +36,11 @@ export async function planRuns(
   request: RunRequest,
   { what, experiments: selected }: Selection,
   { cluster, setup, signal }: { cluster: ChosenCluster; setup: TeamSetup; signal: AbortSignal },
-  { say, project, typed }: Terminal,
+  terminal: Terminal,
   { only, names, change = (experiment) => experiment }: PlanVariation,
 ): Promise<{ runs: Planned[]; whole: Planned[]; shard: Results['shard']; skipped: Skipped }> {
   const { suite, repeat, longestPause, dryRun } = request;
+  const { say, project } = terminal;
   const { running, modes } = cluster;
   const attacks = names?.map(splitAttackName) ?? (await listTypedAttacks(request.experiment));
   const listServices = ({ name }: Experiment): string[] =>
@@ -54,15 +55,13 @@ export async function planRuns(
     .map((each) => (longestPause ? { ...each, method: changePauses(each.method, longestPause) } : each))
     .flatMap((each) => setup.equipForEachService(each, listServices(each)))
     .map((each) => change(each));
-  const forMirror = typed?.options.find(([flag]) => flag.startsWith('--mirror-'));
-  if (forMirror !== undefined) requireMirror(names === undefined ? changed : selected, forMirror[0]);
-  const isMirrorAssessed = Boolean(setup.assessment?.setup.flows.length);
-  if (
-    (request.mirrorConfig ?? request.mirrorVersion) !== undefined &&
-    !isMirrorAssessed &&
-    changed.every(({ workload }) => !workload.mirror)
-  )
-    say('mirror-config and mirror-version have no effect here; to test a failover, use --suite regions');
+  const checked = {
+    flags: request,
+    selected: names === undefined ? changed : selected,
+    wanted: changed,
+    setup: setup.assessment?.setup,
+  };
+  for (const each of sessionExtensions) each.checkSelection?.(checked, terminal);
   const isAttached = running !== undefined && changed.length > 0;
   const hasFixedModes =
     (request.mode ?? (suite && request.brokerConfig)) !== undefined || suite === 'essentials';

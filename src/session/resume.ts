@@ -1,16 +1,17 @@
 /** Resumes a suite that was interrupted: its folder has the results so far. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../base/errors.ts';
 import { maskData } from '../base/secrets/mask-data.ts';
-import { toShape } from '../features/load/run/options.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result, Results } from '../judge/formats/suite-json.ts';
 import { getIdentity } from '../judge/numbers/identity.ts';
 import { readResults } from '../judge/storage/read-results.ts';
 import { createTopology } from '../model/cluster/topology.ts';
 import { hasSameSettings, type Planned } from '../runner/suite/plan.ts';
+import { sessionExtensions } from './installed.ts';
 
 export const readEarlierResults = (folder: string | undefined): Results | undefined =>
   folder !== undefined && existsSync(join(folder, 'suite.json')) ? readResults(folder) : undefined;
@@ -47,18 +48,15 @@ function isAsPlanned(run: Run, { experiment, mode, sizes }: Planned): boolean {
   const { acks, intervalMs = workload.intervalMs } = experiment.workload;
   const namesOf = (items: readonly { name: string }[]) => items.map(({ name }) => name).join();
   return (
-    isDeepStrictEqual(getIdentity(run), getPlannedIdentity(run, experiment.workload)) &&
+    // Stored runs have their secrets masked.
+    isDeepStrictEqual(
+      getIdentity(run),
+      getIdentity({ ...run, ...maskData({ workload: experiment.workload }) }),
+    ) &&
+    sessionExtensions.every((each) => each.isAsPlanned?.(run, experiment) ?? true) &&
     (workload.topicPartitions ?? workload.partitions) === experiment.topic.partitions &&
     workload.acks === acks &&
     workload.intervalMs === intervalMs &&
     namesOf(cluster.nodes) === namesOf(createTopology(mode, sizes).nodes)
   );
-}
-
-/** The identity that a run would have with this workload. Stored runs have their secrets masked. */
-function getPlannedIdentity(run: Run, workload: Planned['experiment']['workload']): Record<string, string> {
-  const { brokers = 0, replicationFactor = 0 } = run.load?.requested ?? {};
-  const requested = workload.load && toShape(workload.load, brokers, replicationFactor);
-  const load = requested === undefined ? null : { ...run.load!, requested };
-  return getIdentity({ ...run, ...maskData({ workload }), load });
 }

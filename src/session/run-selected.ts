@@ -28,6 +28,7 @@ import { formatResults } from '../reports/terminal.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { describeUnchecked } from '../runner/experiment/fault-duration.ts';
 import { listVersions } from '../runner/method.ts';
+import { listDeclarations } from '../runner/participants/index.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import { planSharing } from '../runner/suite/share-clusters.ts';
 import { readGate } from './gate-options.ts';
@@ -224,13 +225,12 @@ async function chooseCluster(
   return cluster;
 }
 
-/**
- * Whether the experiment has a run with ZooKeeper if no mode is requested. MirrorMaker behaves the same in
- * both modes.
- */
-const needsZooKeeper = ({ modes, workload }: Experiment): boolean =>
-  (modes.includes('zk') && workload.mirror === undefined) ||
-  (modes.includes('zk-to-kraft') && !modes.includes('kraft'));
+/** Whether the experiment has a run with ZooKeeper if no mode is requested. */
+function needsZooKeeper(experiment: Experiment): boolean {
+  const { modes } = experiment;
+  if (modes.includes('zk-to-kraft') && !modes.includes('kraft')) return true;
+  return modes.includes('zk') && !listDeclarations(experiment).some(({ ignoresMode }) => ignoresMode);
+}
 
 /** An upgrade cannot begin with the newest version. */
 const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;

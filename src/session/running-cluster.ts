@@ -5,7 +5,6 @@ import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { wrapText } from '../base/text/words.ts';
 import { type ClusterFile, readClusterFile } from '../drivers/attached/cluster-file.ts';
-import { describeLoad } from '../features/load/run/options.ts';
 import type { Cluster } from '../model/cluster/cluster.ts';
 import type { Sizes } from '../model/cluster/mode.ts';
 import { findNodes, type Topology } from '../model/cluster/topology.ts';
@@ -14,6 +13,7 @@ import type { Experiment } from '../runner/experiment/experiment.ts';
 import { explainFewBrokers, explainUnfit } from '../runner/experiment/fits.ts';
 import { describeUse } from '../runner/fault-use.ts';
 import { listFaultNeeds, listFaults, needsProxies } from '../runner/method.ts';
+import { listDeclarations } from '../runner/participants/index.ts';
 import { readClusterFlags } from './options/cluster.ts';
 import { nameOnCommandLine } from './options/option.ts';
 import type { ClusterFlags } from './options/shared-options.ts';
@@ -121,7 +121,9 @@ export async function requireConsent(
     say('- all connections to the nodes are reset at the start and at the end of each run');
   const needs = experiments.flatMap(({ method }) => listFaultNeeds(method));
   for (const each of listSideEffects?.(needs) ?? []) say(wrapText(`- ${each}`, 80).join('\n  '));
-  const loads = new Set(experiments.flatMap(({ workload: { load } }) => (load ? describeLoad(load) : [])));
+  const loads = new Set(
+    experiments.flatMap(listDeclarations).flatMap((each) => (each.busy ? each.describe() : [])),
+  );
   if (loads.size > 0) say('Each run will also do this, and delete the topic afterwards:');
   for (const each of loads) say(wrapText(`- ${each}`, 80).join('\n  '));
   if (yes) return;

@@ -11,6 +11,7 @@ import { readSetup, type SetupFiles } from '../kafka/setup/read-setup.ts';
 import { fitToTeam } from '../runner/experiment/essential.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { EquippedExperiment } from '../runner/suite/plan.ts';
+import { listAddedRisks } from './installed.ts';
 import type { CommandUse } from './options/setup-use.ts';
 import { readWorkloadFlags, type WorkloadOptions } from './options/workload.ts';
 import type { Project } from './project/project.ts';
@@ -60,12 +61,13 @@ export async function resolveSetup(
   const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
     isWatched: use.system === 'existing',
   });
-  const { suite, brokerConfig, topics, clientConfig, mirrorConfig } = options;
+  const { suite, brokerConfig, topics, clientConfig } = options;
   const change = use.objectives === 'change' ? use.name : undefined;
   const isAssessed =
     use.assessesRisks &&
     options.cluster === undefined &&
-    (brokerConfig ?? topics ?? clientConfig ?? mirrorConfig) !== undefined;
+    ((brokerConfig ?? topics ?? clientConfig) !== undefined ||
+      listAddedRisks().some((each) => each.hasFiles(options)));
   const assessment = isAssessed ? assessRisks(files, options, project, change) : undefined;
   const isOfTeam =
     change !== undefined ||

@@ -3,13 +3,14 @@ import { listServiceTopics } from '../features/service/options/service.ts';
 import { isOwnService, type TeamService } from '../features/service/options/team-service.ts';
 import type { SetupFiles } from '../kafka/setup/read-setup.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
+import { sessionExtensions } from './installed.ts';
 import type { CommandUse } from './options/setup-use.ts';
 import type { WorkloadOptions } from './options/workload.ts';
 import type { Project } from './project/project.ts';
 
 /** The parts of a team's system that the verdict of a command would seem to cover. */
 export function listUnusedParts(
-  { name, system, upgrades }: CommandUse,
+  use: CommandUse,
   options: WorkloadOptions & {
     security?: string | undefined;
     set?: readonly string[] | undefined;
@@ -20,6 +21,7 @@ export function listUnusedParts(
     service,
   }: { project: Project | undefined; files: SetupFiles; service: TeamService | undefined },
 ): Gap[] {
+  const { name, system, upgrades } = use;
   const isUnused = (key: string): boolean => project?.unused.includes(key) ?? false;
   const reason =
     system === 'existing'
@@ -39,6 +41,7 @@ export function listUnusedParts(
     system !== 'existing' && options.cluster === undefined && findUnlistedTopics(options, files),
     lacksClients && { subject: 'your client settings', reason },
     ...(upgrades ? listUnrehearsed(options, hasService) : []),
+    ...sessionExtensions.flatMap((each) => each.listGaps?.(use, options) ?? []),
   ].filter((gap) => gap !== false);
 }
 
@@ -53,19 +56,11 @@ function findUnlistedTopics(options: WorkloadOptions, { topics }: SetupFiles): G
   );
 }
 
-const listUnrehearsed = (
-  { client, clientConfig, load }: WorkloadOptions,
-  hasService: boolean,
-): (Gap | false)[] => [
+const listUnrehearsed = ({ client, clientConfig }: WorkloadOptions, hasService: boolean): (Gap | false)[] => [
   (client ?? clientConfig) === undefined &&
     !hasService && {
       subject: 'your clients',
       reason: 'the rehearsal had neither --client nor your service',
       needs: 'client',
     },
-  load === undefined && {
-    subject: 'catch-up under load',
-    reason: 'the rehearsal had no --load',
-    needs: 'load',
-  },
 ];

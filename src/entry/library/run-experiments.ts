@@ -16,6 +16,7 @@ import { type ExperimentInput, parseExperiment } from '../../runner/experiment/e
 import { loadExperiment, removeDuplicates } from '../../runner/experiment/load.ts';
 import type { RunReporter } from '../../runner/run.ts';
 import { plan } from '../../runner/suite/plan.ts';
+import { listOptions } from '../../session/options/option.ts';
 import { runCommand } from '../../session/options/run-command.ts';
 import * as shared from '../../session/options/shared-options.ts';
 import { checkAcceptedNames } from '../../session/project/known-experiments.ts';
@@ -26,7 +27,7 @@ import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { openSession } from '../../session/session.ts';
 import { resolveSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster, listNamingSettings } from '../../session/test-cluster.ts';
-import { getUse } from '../extensions.ts';
+import { extensions, getUse } from '../extensions.ts';
 import type { Run } from './run-schema.ts';
 
 const values = z.record(z.string(), z.string()).optional();
@@ -39,11 +40,10 @@ const projectOptions = [
     shared.testCluster,
     shared.setup,
     shared.clients,
-    shared.load,
     shared.serviceOptions,
     shared.serviceRecords,
-    shared.mirror,
   ].flatMap(Object.keys),
+  ...extensions.flatMap(({ options }) => listOptions(options?.library ?? {})).map(([name]) => name),
   'maxOutage',
 ];
 

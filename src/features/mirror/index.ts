@@ -1,7 +1,28 @@
 /** A standby cluster in another region, to which MirrorMaker 2 copies a topic and its consumer groups. */
-import type { Extension } from '../../session/extension.ts';
+import { addToCommands, type Extension } from '../../session/extension.ts';
+import { type FlagsOf, text } from '../../session/options/option.ts';
+
+export const defaultMirrorVersion = '4.3.1';
+
+const options = {
+  mirrorConfig: text(
+    '<file>',
+    "your mm2.properties, or Strimzi's KafkaMirrorMaker2 resource; its addresses are replaced (default: MirrorMaker's defaults, with offset sync on)",
+  ),
+  mirrorVersion: text(
+    '<version>',
+    `Kafka version of MirrorMaker (default: the version in Strimzi's resource, or ${defaultMirrorVersion})`,
+  ),
+};
 
 export const mirror: Extension = {
+  options: addToCommands(['run', 'sweep', 'library'], {
+    'Your standby cluster (for the suite regions):': options,
+  }),
   loadResults: () => import('./results.ts'),
   loadRun: () => import('./run/index.ts'),
 };
+
+declare module '../../base/extension-types.ts' {
+  interface AddedFlags extends FlagsOf<typeof options> {}
+}

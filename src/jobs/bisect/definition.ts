@@ -2,7 +2,6 @@ import type { CommandDefinition } from '../../session/options/command.ts';
 import { option, text } from '../../session/options/option.ts';
 import {
   clients,
-  load,
   oneMode,
   runOptions,
   security,
@@ -56,7 +55,6 @@ export const bisectCommand = {
     },
     [setupHeading]: setup,
     'Clients:': clients,
-    'Load:': load,
   },
   examples: [
     'bisect kill-leader --good 3.9.2 --bad 4.4.0',

@@ -2,7 +2,6 @@ import type { CommandDefinition } from '../../session/options/command.ts';
 import { option, text, yes } from '../../session/options/option.ts';
 import {
   clients,
-  load,
   oneMode,
   ownCluster,
   recordsHeading,
@@ -42,7 +41,6 @@ export const exploreCommand = {
     'Your own cluster:': ownCluster,
     [setupHeading]: setup,
     'Clients:': clients,
-    'Load:': load,
     'Your service:': serviceOptions,
     [recordsHeading]: serviceRecords,
   },

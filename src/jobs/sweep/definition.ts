@@ -4,9 +4,6 @@ import type { Values } from '../../session/options/setup-use.ts';
 import {
   clients,
   image,
-  load,
-  mirror,
-  mirrorHeading,
   oneMode,
   recordsHeading,
   runOptions,
@@ -68,10 +65,8 @@ export const sweepCommand = {
     },
     [setupHeading]: setup,
     'Clients:': clients,
-    'Load:': load,
     'Your service:': serviceOptions,
     [recordsHeading]: serviceRecords,
-    [mirrorHeading]: mirror,
     'Output:': {
       out: text('<dir>', 'folder for the results; use the same folder again to resume an interrupted sweep'),
     },

@@ -21,6 +21,7 @@ import { mergeSettings } from '../../model/cluster/settings.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { plan } from '../../runner/suite/plan.ts';
+import { isBusy } from '../../session/installed.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
 import { chooseSeed } from '../../session/options/values.ts';
 import { printTotals } from '../../session/print-totals.ts';
@@ -71,7 +72,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   };
   const hasOwnService = isOwnService(setup.service) && hasRecords(setup.service);
   const hasOwnClients = project !== undefined && (clients.length > 0 || hasOwnService);
-  const isLight = hasOwnClients && (flags.load ?? flags.maxGroupWait) === undefined;
+  const isLight = hasOwnClients && !isBusy(flags) && flags.maxGroupWait === undefined;
   const changeWorkload = (original: Experiment) =>
     prepareComparison(equip(isLight ? useLightWorkload(original) : original));
   const planned = plan([changeWorkload(experiment)], cluster, { say });

@@ -9,6 +9,7 @@ import { defaultKafkaVersion, type Mode } from '../../model/cluster/mode.ts';
 import { parseSettings, rejectReservedSettings } from '../../model/cluster/settings.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { StepInput } from '../../runner/method.ts';
+import { isBusy } from '../../session/installed.ts';
 import { readClusterFlags, requireOneMode } from '../../session/options/cluster.ts';
 import { duration } from '../../session/options/values.ts';
 import { chooseModes } from '../../session/team-cluster.ts';
@@ -158,7 +159,7 @@ function readRollingUpgrade(
     rollbackAfter,
     topics,
     meanwhile,
-    mayKeepVersion: flags.load !== undefined,
+    mayKeepVersion: isBusy(flags),
   });
   return { request, experiment };
 }

@@ -7,7 +7,7 @@ import { type Cluster, explainMissing } from '../../model/cluster/cluster.ts';
 import { formatSettings } from '../../model/cluster/settings.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { allSteps, findStepKind, listFaultNeeds, listFaults } from '../method.ts';
-import { findRefusal, hasService } from '../participants/index.ts';
+import { findRefusal, hasService, listDeclarations } from '../participants/index.ts';
 import type { Experiment } from './experiment.ts';
 import { describeTopic } from './topic.ts';
 import { validateMode } from './validate-mode.ts';
@@ -55,8 +55,7 @@ function explainIncapable(experiment: Experiment, cluster: Cluster): string | un
   const needs = [
     ...allSteps(method).flatMap((step) => findStepKind(step).needs ?? []),
     ...listFaultNeeds(method),
-    ...(workload.load?.capacity === undefined ? [] : ['capacity' as const]),
-    ...(workload.load?.image === undefined ? [] : ['loadPods' as const]),
+    ...listDeclarations(experiment).flatMap(({ needs = [] }) => needs),
     ...(listLibraries(workload).some(({ javaVersion }) => javaVersion) ? ['javaClients' as const] : []),
   ];
   return explainMissing(cluster, needs);

@@ -2,7 +2,6 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
-import { findClientSetting } from '../../features/mirror/run/setting-names.ts';
 import { checkClientSettings } from '../../kafka/clients/check-settings.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
@@ -54,7 +53,7 @@ export async function refuseRun(
     rejectUnknownSettings(topology, settings, kafkaVersion, await facts.readSettings(kafkaVersion, 'nodes'));
 }
 
-/** The keys of `--set topic:…`, and those that `--set mirror:…` passes on to MirrorMaker's clients. */
+/** The keys of `--set topic:…`, and those that a participant passes on to its clients. */
 async function refuseUnknownKeys(facts: ClusterFacts, { experiment, settings }: Request): Promise<void> {
   const { kafkaVersion } = facts;
   const refuseUnknown = async (argument: string, of: SettingsOwner, name: string): Promise<void> => {
@@ -66,11 +65,9 @@ async function refuseUnknownKeys(facts: ClusterFacts, { experiment, settings }: 
   // An existing cluster may have the settings of its vendor. It refuses an unknown one itself.
   for (const key of facts.topology === undefined ? Object.keys(settings.topic ?? {}) : [])
     await refuseUnknown(`topic:${key}`, 'topics', key);
-  const { mirror } = experiment.workload;
-  for (const key of Object.keys(settings.mirror ?? {})) {
-    const ofClient = mirror && findClientSetting(key, mirror);
-    if (ofClient) await refuseUnknown(`mirror:${key}`, ofClient.role, ofClient.name);
-  }
+  for (const { listClientSettings } of listDeclarations(experiment))
+    for (const { argument, role, name } of listClientSettings?.(settings) ?? [])
+      await refuseUnknown(argument, role, name);
 }
 
 const listSettingUsers = (experiment: Experiment): ClientLibrary[] => [

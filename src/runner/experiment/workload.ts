@@ -2,7 +2,6 @@
 
 import { z } from 'zod';
 import type { AddedWorkloads } from '../../base/extension-types.ts';
-import { loadSchema } from '../../features/load/run/options.ts';
 import { findIgnoredSettings, type IgnoredSettings } from '../../kafka/clients/ignored-settings.ts';
 import { type ClientChoice, findLibrary, libraryNames } from '../../kafka/clients/index.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
@@ -113,8 +112,6 @@ export const workloadFields = {
     .optional(),
   /** Start a new client in this interval, which connects and requests the metadata of the topic. */
   newClients: z.strictObject({ intervalMs: milliseconds.default(1_000) }).optional(),
-  /** Producers and consumers that keep the cluster busy (docs/guides/load.md). */
-  load: loadSchema.optional(),
   /**
    * The workload of the essentials. To save CPU time, zones get no probes of their own, and the clients and
    * the service send less. All groups have the same coordinator.

@@ -16,7 +16,7 @@ import {
   needsProxies,
   replacesProcesses,
 } from '../method.ts';
-import { listDeclarations } from '../participants/index.ts';
+import { findBusy, listDeclarations } from '../participants/index.ts';
 
 export function requestCluster(
   experiment: Experiment,
@@ -41,7 +41,7 @@ export function requestCluster(
     settings,
     // A disk of limited size can fill up, and it outlives the container of the node.
     ...((fillsDisks || replacesProcesses(method)) && {
-      diskBytes: fillsDisks || workload.load === undefined ? defaultDiskBytes : Infinity,
+      diskBytes: fillsDisks || findBusy(experiment) === undefined ? defaultDiskBytes : Infinity,
     }),
     ...(needsProxies(method) && { needsProxies: true }),
     ...(declarations.some(({ isLocal }) => isLocal) && { hasLocalService: true }),

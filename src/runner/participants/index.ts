@@ -43,6 +43,9 @@ export async function inspectParticipants(
 export const hasService = (experiment: Experiment): boolean =>
   listDeclarations(experiment).some(({ isService }) => isService);
 
+export const findBusy = (experiment: Experiment): Declaration['busy'] =>
+  listDeclarations(experiment).find(({ busy }) => busy)?.busy;
+
 /** @returns why a participant cannot run on such a cluster */
 export const findRefusal = (
   experiment: Experiment,

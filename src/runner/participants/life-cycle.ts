@@ -1,10 +1,11 @@
 /** Takes all participants of a run through their life cycle together. */
+
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { missedService, missesService } from '../experiment/service-reach.ts';
 import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import { hasService, participantKinds } from './index.ts';
+import { findBusy, hasService, participantKinds } from './index.ts';
 import type { Join, Participant, ParticipantKind } from './participant.ts';
 import { startClients } from './start-clients.ts';
 
@@ -37,7 +38,8 @@ export async function prepareParticipants(workload: Workload, say: Say, cleanUp:
       };
       const first = startInTurn('before-probe');
       // The slow probe of a light workload needs no idle machine to start. A health check needs its service.
-      if (!workload.isLight || (workload.load ?? workload.serviceHealth) !== undefined) await first;
+      if (!workload.isLight || (findBusy(scene.experiment) ?? workload.serviceHealth) !== undefined)
+        await first;
       const [clients, , result] = await allSettledOrThrow([
         startProbeAndOthers(),
         startInTurn('beside-probe'),

@@ -13,6 +13,8 @@ import type { WrittenExpectation } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
+import type { Risk } from '../../judge/formats/risks.ts';
+import type { Step } from '../method.ts';
 
 /** An entry of the list in index.ts. */
 export interface ParticipantKind<Prepared = unknown> {
@@ -72,6 +74,23 @@ export interface Declaration {
   chooseLinks?(settings: Settings): Sizes['serviceLinks'];
   /** What its faults need only of these links, and not of the whole cluster. */
   meetsNeeds?: readonly Need[];
+  /** What the cluster must be able to do for it. */
+  needs?: readonly Need[];
+  /** It keeps the cluster busy with a topic of its own, and measures the speed of the cluster. */
+  busy?: {
+    /** How long a period has to be, so that its speed can be compared. */
+    comparedMs: number;
+    /** @returns the step that waits until it has caught up, with the preferred leaders */
+    settle(atMostMs: number): Step;
+  };
+  /** It behaves the same with ZooKeeper, so a suite needs no second mode for it. */
+  ignoresMode?: boolean;
+  /** The failure whose risks an experiment with it tests, whatever the faults are. */
+  tests?: Risk['failure'];
+  /** @returns the arguments of `--set` that it passes on to a producer or a consumer of Kafka */
+  listClientSettings?(
+    settings: Settings,
+  ): { argument: string; role: 'producer' | 'consumer'; name: string }[];
   /** The team's topics that it uses by name. */
   topics?: readonly string[];
   /** The client libraries that get the producer and consumer settings. */
@@ -97,7 +116,7 @@ export interface Participant extends AsyncDisposable {
   /** 5: returns when the first fault may begin. */
   prepareForFault?(): Promise<void>;
   /** 6: how faults and steps can reach it. */
-  controls?: Pick<FaultContext, 'consumerGate' | 'userService' | 'load' | 'mirror' | keyof AddedControls>;
+  controls?: Pick<FaultContext, 'consumerGate' | 'userService' | 'busyTopic' | keyof AddedControls>;
   /** 6: stops or resumes its writes, and keeps its connections. */
   setIdle?(isIdle: boolean): void;
   /** 7: the run waits up to a minute until this is true for all participants. */

@@ -15,7 +15,7 @@ export const awaitInSync = defineStep({
     ),
   }),
   describe: ({ atMostMs }) => `wait until every replica is in sync, at most ${atMostMs / 1000} s`,
-  async execute({ atMostMs }, { cluster, admin, topic, load, signal }) {
+  async execute({ atMostMs }, { cluster, admin, topic, busyTopic, signal }) {
     if (isExisting(cluster)) {
       // The team's topics need much longer than the test topic, and the next fault would take them offline.
       if (await waitForAllReplicas({ cluster, admin, signal }, atMostMs)) return;
@@ -23,7 +23,7 @@ export const awaitInSync = defineStep({
         `the replicas of the cluster were not in sync within ${atMostMs / 1000} s, so no further fault was injected`,
       );
     }
-    const topics = load === undefined ? [topic] : [topic, load.topic];
+    const topics = busyTopic === undefined ? [topic] : [topic, busyTopic];
     await Promise.all(topics.map((each) => waitForFullIsr(admin, each, atMostMs, signal)));
   },
 });

@@ -1,6 +1,5 @@
 /** All kinds of steps. A new one is a file beside this one, and a line here. */
 
-export { awaitLoad } from '../../features/load/run/await-load.ts';
 export { compareInventory } from '../../jobs/upgrade/run/compare-inventory.ts';
 export { finalize } from '../../jobs/upgrade/run/finalize.ts';
 export { migrate } from '../../jobs/upgrade/run/migrate.ts';

@@ -1,5 +1,6 @@
 /** A command as data. */
 
+import type { AddedFlags } from '../../base/extension-types.ts';
 import type { Project } from '../project/project.ts';
 import type { FlagsOf, OptionGroups } from './option.ts';
 import type { CommandUse } from './setup-use.ts';
@@ -78,7 +79,8 @@ type ArgumentsOf<Definition> = Definition extends { arguments: infer Arguments }
 
 /** The arguments and options that a user has given, checked. */
 export type RequestOf<Definition> = ArgumentsOf<Definition> &
-  (Definition extends { options: infer Groups } ? FlagsOf<Groups> : object);
+  (Definition extends { options: infer Groups } ? FlagsOf<Groups> : object) &
+  (Definition extends { setup: unknown } ? Omit<AddedFlags, never> : object);
 
 /** What a command does. @returns the exit status */
 export type CommandOf<Definition> = (request: RequestOf<Definition>, terminal: Terminal) => Promise<number>;

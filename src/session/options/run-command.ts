@@ -6,9 +6,6 @@ import {
   advice,
   bothModes,
   clients,
-  load,
-  mirror,
-  mirrorHeading,
   newFolder,
   ownCluster,
   recordsHeading,
@@ -83,7 +80,6 @@ export const runCommand = {
     'Your own cluster:': ownCluster,
     [setupHeading]: setup,
     'Clients:': clients,
-    'Load:': load,
     'Your service:': serviceOptions,
     'Your objectives:': {
       maxOutage: option(
@@ -99,7 +95,6 @@ export const runCommand = {
       ...advice,
     },
     [recordsHeading]: serviceRecords,
-    [mirrorHeading]: mirror,
     'Your alerts:': {
       alerts: list('<file>', 'Prometheus alert rules to evaluate during each run; can be repeated'),
     },

@@ -2,7 +2,6 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import { defaultMirrorVersion } from '../../features/mirror/run/options.ts';
 import { guarantees } from '../../features/service/events.ts';
 import { serviceLibraries } from '../../model/cluster/libraries/index.ts';
 import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../../model/cluster/mode.ts';
@@ -140,10 +139,6 @@ export const ownCluster = {
     '<file>',
     'inject the faults into the existing cluster that this file describes, instead of starting a test cluster; "attach" writes the file',
   ),
-  loadImage: text(
-    '<image>',
-    'on Kubernetes, run --load in one pod of this kafka-chaos image for each broker, instead of on this machine',
-  ),
   yes: yes('do not ask for confirmation before injecting faults into the cluster given with --cluster'),
 };
 
@@ -170,30 +165,6 @@ export const clients = {
     interval,
   ),
 };
-export const load = {
-  load: text('<rate>', 'keep the cluster busy with producers and consumers at this rate, such as 10MB/s'),
-  data: text('<size>', 'write this much data before the run, such as 1GB'),
-  recordSize: text('<size>', 'size of the records of the load (default: 1kB)'),
-  loadPartitions: text('<n>', "number of partitions of the load's topic (default: two for each broker)"),
-  loadConsumers: text('<n>', 'number of consumers that each read the whole load (default: 1)'),
-  capacity: text(
-    '<rate>',
-    "limit each broker's network to this rate in each direction, such as 10MB/s, so that the cluster is a scale model of a larger one",
-  ),
-};
-export type LoadFlags = FlagsOf<typeof load>;
-export const mirrorHeading = 'Your standby cluster (for the suite regions):';
-export const mirror = {
-  mirrorConfig: text(
-    '<file>',
-    "your mm2.properties, or Strimzi's KafkaMirrorMaker2 resource; its addresses are replaced (default: MirrorMaker's defaults, with offset sync on)",
-  ),
-  mirrorVersion: text(
-    '<version>',
-    `Kafka version of MirrorMaker (default: the version in Strimzi's resource, or ${defaultMirrorVersion})`,
-  ),
-};
-export type MirrorFlags = FlagsOf<typeof mirror>;
 export const serviceOptions = {
   serviceCommand: text(
     '<command>',
@@ -320,9 +291,7 @@ export const serviceRecords = {
     'do not write an aborted transaction to the input topic; by default, exactly-once tests write such a transaction to check that the service ignores aborted records',
   ),
 };
-export type WorkloadFlags = FlagsOf<
-  typeof clients & typeof load & typeof serviceOptions & typeof serviceRecords
->;
+export type WorkloadFlags = FlagsOf<typeof clients & typeof serviceOptions & typeof serviceRecords>;
 
 /** For people at a terminal, or for pull requests and CI servers. */
 export const readFormat = oneOf(['text', 'markdown']);

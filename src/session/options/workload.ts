@@ -1,9 +1,8 @@
 /** Options that describe the clients. */
 
 import { UsageError } from '../../base/errors.ts';
+import type { AddedFlags } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
-import { readLoadFlags } from '../../features/load/run/flags.ts';
-import { readMirrorFlags } from '../../features/mirror/run/flags.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
 import { readServiceFlags } from '../../features/service/options/service.ts';
 import { hasRecords, isOwnService, readTeamService } from '../../features/service/options/team-service.ts';
@@ -31,7 +30,7 @@ import { sessionExtensions } from '../installed.ts';
 import type { TeamClients } from './client-config.ts';
 import { readTeamClients } from './client-config.ts';
 import type { FlagsOf } from './option.ts';
-import type { MirrorFlags, setup, sizeOptions, WorkloadFlags } from './shared-options.ts';
+import type { setup, sizeOptions, WorkloadFlags } from './shared-options.ts';
 import { oneOf } from './values.ts';
 
 type SetupFlags = FlagsOf<typeof setup & typeof sizeOptions>;
@@ -42,7 +41,7 @@ interface OtherFlags {
   maxOutage?: number | undefined;
 }
 
-export type WorkloadOptions = WorkloadFlags & SetupFlags & MirrorFlags & OtherFlags;
+export type WorkloadOptions = WorkloadFlags & SetupFlags & AddedFlags & OtherFlags;
 
 interface TeamWorkload extends Pick<TeamClients, 'notChecked'> {
   /** The names of the team's client libraries. */
@@ -82,33 +81,31 @@ export async function readWorkloadFlags(
     throw new UsageError(
       `every consumer of ${[flags.input].flat().join(', ')} will receive the test inputs, so they must be valid records of that topic; describe such a record with --record`,
     );
-  const changeMirror = readMirrorFlags(flags, say);
-  const changeLoad = readLoadFlags(flags);
-  const addClients = (experiment: Experiment): Experiment =>
-    changeLoad({
-      ...experiment,
-      // A cluster that runs already has its own settings, and so has a team.
-      ...(isOwnService(service) &&
-        (flags.cluster ?? flags.brokerConfig) === undefined && {
-          settings: {
-            ...experiment.settings,
-            broker: { ...shapeNewTopics(flags, experiment), ...experiment.settings.broker },
-          },
-        }),
-      topic: { ...experiment.topic, ...(partitions !== undefined && { partitions }) },
-      workload: {
-        ...configureClients(withApplications(fitToLimit(experiment.workload, flags.maxOutage), applications)),
-        ...(probeIntervalMs !== undefined && { intervalMs: probeIntervalMs }),
-        ...(acks !== undefined && { acks }),
-        ...(serviceHealth !== undefined && { serviceHealth }),
-        ...changeMirror(experiment.workload),
-        ...changeService(
-          experiment.workload.service,
-          experiment.workload.isLight ? lightRates.inputsPerSecond : undefined,
-        ),
-      },
-    });
-  const changes = await Array.fromAsync(sessionExtensions, ({ readFlags }) => readFlags?.(flags, say));
+  const addClients = (experiment: Experiment): Experiment => ({
+    ...experiment,
+    // A cluster that runs already has its own settings, and so has a team.
+    ...(isOwnService(service) &&
+      (flags.cluster ?? flags.brokerConfig) === undefined && {
+        settings: {
+          ...experiment.settings,
+          broker: { ...shapeNewTopics(flags, experiment), ...experiment.settings.broker },
+        },
+      }),
+    topic: { ...experiment.topic, ...(partitions !== undefined && { partitions }) },
+    workload: {
+      ...configureClients(withApplications(fitToLimit(experiment.workload, flags.maxOutage), applications)),
+      ...(probeIntervalMs !== undefined && { intervalMs: probeIntervalMs }),
+      ...(acks !== undefined && { acks }),
+      ...(serviceHealth !== undefined && { serviceHealth }),
+      ...changeService(
+        experiment.workload.service,
+        experiment.workload.isLight ? lightRates.inputsPerSecond : undefined,
+      ),
+    },
+  });
+  const changes = await Array.fromAsync(sessionExtensions, ({ readFlags }) =>
+    readFlags?.(flags, { say, isWatched }),
+  );
   const addWorkload = (experiment: Experiment): Experiment =>
     fitToService(changes.reduce((changed, change) => change?.(changed) ?? changed, addClients(experiment)));
   return { addWorkload, clients: applications.map((each) => each.client), notChecked };

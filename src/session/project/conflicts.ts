@@ -1,11 +1,11 @@
 /** Which values of the project file give way, because they contradict what the user asked for. */
 
 import { chooseKafkaVersion, explainUnsupported, type Mode } from '../../model/cluster/mode.ts';
+import { installedExtensions } from '../extension.ts';
 import type { Values } from '../options/setup-use.ts';
 import {
   bothModes,
   clusterSetup,
-  load,
   serviceOptions,
   serviceRecords,
   testCluster,
@@ -61,6 +61,7 @@ export function giveWay(lower: Values, upper: Values): Values {
   if (upper.set?.some((each) => each.startsWith('cluster:security='))) names.push('security');
   if (!canRun(upper, lower)) names.push('kafka', 'image');
   if (!canRun(lower, upper)) names.push('mode');
+  for (const each of installedExtensions) names.push(...(each.listReplacedValues?.(upper, lower) ?? []));
   return omit(lower, names);
 }
 
@@ -80,7 +81,5 @@ export function fitToExistingCluster(values: Values, typed: Values): Values {
     ...ofCompose,
     'afterStart',
     ...((typed.input ?? typed.inputCommand) === undefined ? ofRecords : ['output', 'outputCommand']),
-    ...Object.keys(load),
-    ...(typed.load === undefined ? ['loadImage'] : []),
   ]);
 }

@@ -6,7 +6,7 @@ import { splitAttackName } from '../../judge/formats/attack-name.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { loadAllExperiments } from '../../runner/experiment/load.ts';
 import { loadExperiments } from '../options/arguments.ts';
-import { riskNames } from '../risks/rules/index.ts';
+import { listRiskNames } from '../risks/rules/index.ts';
 import { checkLimitedNames } from './limited-names.ts';
 import type { Project } from './project.ts';
 
@@ -28,7 +28,7 @@ export async function checkAcceptedNames(
 ): Promise<void> {
   if (project === undefined) return;
   await checkLimitedNames(project, selected);
-  const general = ['all', 'upgrade', 'watch', ...riskNames];
+  const general = ['all', 'upgrade', 'watch', ...listRiskNames()];
   const others = Object.keys(project.accept)
     .map((name) => splitAttackName(name).experiment)
     .filter((name) => !general.includes(name) && selected.every((each) => each.name !== name));

@@ -1,7 +1,9 @@
 /** What a command gets from the project file. Precedence: typed options, its section, the top level. */
+
 import { UsageError } from '../../base/errors.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { workloadRoles } from '../../model/cluster/settings.ts';
+import { installedExtensions } from '../extension.ts';
 import type { CommandUse, Values } from '../options/setup-use.ts';
 import { isRiskName } from '../risks/rules/index.ts';
 import { fitToExistingCluster, giveWay, omit } from './conflicts.ts';
@@ -44,7 +46,8 @@ export async function selectValues(
   const fitted = use.upgrades ? fitToUpgrade(remaining, top, upper, file) : remaining;
   let values = omit({ ...fitted, ...section }, ['set']);
   const request = { ...implied, ...values, ...typed };
-  values = request.cluster === undefined ? omit(values, ['loadImage']) : fitToExistingCluster(values, typed);
+  if (request.cluster !== undefined) values = fitToExistingCluster(values, typed);
+  for (const each of installedExtensions) values = omit(values, each.listUnfitValues?.(request, typed) ?? []);
 
   if (use.comparesSettings && !typed.study) values.set = section.set;
   const written = [...(top.set ?? []), ...(use.comparesSettings ? [] : (section.set ?? []))];

@@ -4,10 +4,10 @@
  */
 
 import { UsageError } from '../../base/errors.ts';
+import type { AddedFlags, AddedSetup } from '../../base/extension-types.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import type { Gap } from '../../base/gap.ts';
 import { matchPatterns } from '../../base/text/patterns.ts';
-import { readMirrorFlows } from '../../features/mirror/run/config-file.ts';
 import { type Assessment, isOpenRisk } from '../../judge/formats/risks.ts';
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
@@ -15,6 +15,7 @@ import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
+import { listAddedRisks } from '../installed.ts';
 import { inspectBasis } from './basis.ts';
 import { listKnownTopics } from './isr-weakness.ts';
 import { measurePlan } from './plan/plan-files.ts';
@@ -22,15 +23,13 @@ import { type Assessor, createPlan, type Plan } from './plan/prove-plan.ts';
 import { addRemedies } from './plan/remedies.ts';
 import { findTopicDefaults, listRealTopics } from './real-topics.ts';
 import type { FoundRisk, RealSetup } from './rule.ts';
-import { type RiskName, riskNames, rules } from './rules/index.ts';
+import { listRiskNames, listRules } from './rules/index.ts';
 import { listUnknowns } from './unknowns.ts';
 import { listUnreadValues } from './unread-values.ts';
 import { readDeclaredZones, type ZoneOptions } from './zones.ts';
 
-export interface RiskOptions extends SetupPaths, ZoneOptions {
+export interface RiskOptions extends SetupPaths, ZoneOptions, AddedFlags {
   clientConfig?: string | undefined;
-  mirrorConfig?: string | undefined;
-  mirrorVersion?: string | undefined;
   suite?: string | undefined;
 }
 
@@ -62,11 +61,11 @@ export function assessRisks(
   project?: Project,
   change?: string,
 ): FullAssessment {
-  const { brokerConfig, topics, clientConfig, mirrorConfig, mirrorVersion } = options;
+  const { brokerConfig, topics, clientConfig } = options;
   // A typed --set is an experiment, and says nothing about production.
   const { broker, controller, zookeeper } = parseSettings(project?.set ?? []);
   const nodes = findRealNodes(files);
-  const flows = mirrorConfig === undefined ? [] : readMirrorFlows(mirrorConfig, () => {});
+  const added: AddedSetup = Object.assign({}, ...listAddedRisks().map((each) => each.read(options, nodes)));
   const clients = clientConfig === undefined ? undefined : readClientFile(clientConfig);
   const hasTransactions = Boolean(clients && findClientTraits(clients, false).hasTransactionalId);
   const setup: RealSetup = {
@@ -75,7 +74,7 @@ export function assessRisks(
     topics: listRealTopics(files, { ...controller, ...broker }, hasTransactions),
     defaults: findTopicDefaults(files, { ...controller, ...broker }),
     clients,
-    flows: flows.map((flow) => ({ ...flow, version: mirrorVersion ?? flow.version ?? nodes.version })),
+    ...added,
   };
   const { basis, gaps } = inspectBasis(
     [brokerConfig, topics, clientConfig].filter((path) => path !== undefined),
@@ -121,8 +120,8 @@ export function findZoneWeakness(
   const nodes = findRealNodes(files);
   const zones = readDeclaredZones(options, nodes, files);
   if (zones === undefined || nodes.otherService) return undefined;
-  const setup: RealSetup = { nodes, zones, topics: listKnownTopics(files, added), flows: [] };
-  if (rules['weak-quorum'].find(setup).length > 0) return 'quorum';
+  const setup: RealSetup = { nodes, zones, topics: listKnownTopics(files, added) };
+  if (listRules()['weak-quorum'].find(setup).length > 0) return 'quorum';
   const accepted = listAcceptances('rack-placement', project, undefined);
   return applyRule('rack-placement', setup, accepted).some(isOpenRisk) ? 'replicas' : undefined;
 }
@@ -148,8 +147,8 @@ function createAssessor(
   project: Project | undefined,
   change: string | undefined,
 ): Assessor {
-  const names = riskNames.filter(
-    (name) => setup.nodes.otherService === undefined || !rules[name].isAboutBrokers,
+  const names = listRiskNames().filter(
+    (name) => setup.nodes.otherService === undefined || !listRules()[name]!.isAboutBrokers,
   );
   const ofRacks = listAcceptances('rack-placement', project, change);
   return {
@@ -161,8 +160,8 @@ function createAssessor(
 
 type Accepted = Acceptance & { key: string };
 
-function applyRule(name: RiskName, setup: RealSetup, acceptances: readonly Accepted[]): FoundRisk[] {
-  const { isPerTopic, find } = rules[name];
+function applyRule(name: string, setup: RealSetup, acceptances: readonly Accepted[]): FoundRisk[] {
+  const { isPerTopic, find } = listRules()[name]!;
   const findAs = (accepted: Accepted | undefined, topics = setup.topics): FoundRisk[] =>
     find({ ...setup, topics }).map((weakness) => ({
       name,
@@ -179,17 +178,13 @@ function applyRule(name: RiskName, setup: RealSetup, acceptances: readonly Accep
 }
 
 /** For the risks of unavailable topics, the experiment that tests the same failure. */
-const experimentsOfRisks: Partial<Record<RiskName, string>> = {
+const experimentsOfRisks: Partial<Record<string, string>> = {
   'too-few-replicas': 'broker-crashes',
   'replicas-out-of-sync': 'broker-crashes',
   'rack-placement': 'zone-is-lost',
 };
 
-function listAcceptances(
-  name: RiskName,
-  project: Project | undefined,
-  change: string | undefined,
-): Accepted[] {
+function listAcceptances(name: string, project: Project | undefined, change: string | undefined): Accepted[] {
   const experiment = experimentsOfRisks[name];
   const ofTopics = experiment === undefined ? [] : ['all', change ?? experiment];
   return [name, ...ofTopics].flatMap((key) => {

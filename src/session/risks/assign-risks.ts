@@ -11,7 +11,9 @@ import { createTopology } from '../../model/cluster/topology.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { exceedsTolerance } from '../../runner/experiment/tolerance.ts';
 import { listFaults } from '../../runner/method.ts';
+import { listDeclarations } from '../../runner/participants/index.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
+import { listAddedRisks } from '../installed.ts';
 import type { FullAssessment } from './assess.ts';
 import { isDemonstration } from './demonstrations.ts';
 import { getNames } from './rule.ts';
@@ -40,13 +42,11 @@ export function addUntested(
   planned: readonly Planned[],
   { setup }: WantedCluster,
 ): FullAssessment {
-  const lacksFailover =
-    assessment.setup.flows.length > 0 && planned.every(({ experiment }) => !experiment.workload.mirror);
-  const failover = {
-    subject: 'a failover with mirror-config',
-    reason: 'only "run --suite regions" tests it',
-  };
-  const untested = [...(setup?.differences ?? []), ...(lacksFailover ? [failover] : [])];
+  const experiments = planned.map(({ experiment }) => experiment);
+  const untested = [
+    ...(setup?.differences ?? []),
+    ...listAddedRisks().flatMap((each) => each.listUntested(assessment.setup, experiments)),
+  ];
   return { ...assessment, notChecked: [...assessment.notChecked, ...untested] };
 }
 
@@ -59,9 +59,10 @@ const listReportedTopics = ({ risks }: FullAssessment): string[] =>
 const outageFaults = ['kill', 'stop', 'restart', 'pause', 'wipe', 'disk-full', 'partition'];
 
 function listTestedFailures({ experiment, mode, sizes }: Planned): Risk['failure'][] {
-  const { method, workload } = experiment;
+  const { method } = experiment;
   if (isDemonstration(experiment) || exceedsTolerance(experiment)) return [];
-  if (workload.mirror !== undefined) return ['region'];
+  const declared = listDeclarations(experiment).flatMap(({ tests }) => tests ?? []);
+  if (declared.length > 0) return declared;
   if (method.some((step) => step.do === 'restart-brokers')) return ['broker'];
   return listFaults(method).flatMap(({ fault, target }): Risk['failure'][] => {
     const lost = nodeTarget.safeParse(isMap(target) && 'isolate' in target ? target.isolate : target).data;

@@ -1,11 +1,13 @@
 /** What a rule gets, and what it finds. */
 
+import type { AddedFlags, AddedSetup } from '../../base/extension-types.ts';
+import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';
-import type { MirrorFile } from '../../features/mirror/run/config-file.ts';
 import type { Risk } from '../../judge/formats/risks.ts';
 import type { ClientFile } from '../../kafka/access/client-settings.ts';
 import type { DescribedPartition } from '../../kafka/setup/described-partitions.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
+import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { RealTopic, TopicDefaults } from './real-topics.ts';
 
 /** The zone of each node, in no particular order. */
@@ -17,7 +19,7 @@ export interface DeclaredZones {
 }
 
 /** The team's setup as it is, before anything is fitted to a test cluster. */
-export interface RealSetup {
+export interface RealSetup extends AddedSetup {
   nodes: RealNodes;
   /** From `--zones`. The racks of `nodes` take precedence. */
   zones?: DeclaredZones | undefined;
@@ -25,8 +27,6 @@ export interface RealSetup {
   /** Missing without a broker configuration. */
   defaults?: TopicDefaults | undefined;
   clients?: ClientFile | undefined;
-  /** The first flow begins at this cluster. Empty without a mirror. */
-  flows: readonly MirrorFile[];
 }
 
 export interface FoundRisk extends Risk {
@@ -53,6 +53,22 @@ export interface Rule {
   /** It follows from how Apache Kafka replicates, so it does not apply to other products. */
   isAboutBrokers?: boolean;
   find(setup: RealSetup): Weakness[];
+}
+
+/** What a feature adds to the risks. */
+export interface AddedRisks {
+  /** By the name of their risk. */
+  rules: Readonly<Record<string, Rule>>;
+  /** Whether its options name a file, whose risks are then assessed. */
+  hasFiles(flags: AddedFlags): boolean;
+  /** @throws UsageError if a file cannot be read */
+  read(flags: AddedFlags, nodes: RealNodes): AddedSetup;
+  /** The parts of its files that cannot be interpreted. Each can hide a risk. */
+  listUnread(setup: RealSetup): (Gap | false)[];
+  /** What its files do not tell. */
+  listUnknowns(setup: RealSetup): (Gap | false)[];
+  /** What its files describe, and none of these experiments tests. */
+  listUntested(setup: RealSetup, experiments: readonly Experiment[]): Gap[];
 }
 
 export const getNames = (all: readonly { name: string }[]): string[] => all.map(({ name }) => name);

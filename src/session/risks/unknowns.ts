@@ -2,9 +2,8 @@
 
 import type { Gap } from '../../base/gap.ts';
 import { pluralize } from '../../base/text/words.ts';
-import { readMirrorFilter } from '../../features/mirror/risks/filters.ts';
-import { listOutgoingFlows } from '../../features/mirror/risks/rules.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
+import { listAddedRisks } from '../installed.ts';
 import { mapRacks } from './impacts.ts';
 import type { RealTopic } from './real-topics.ts';
 import type { RealSetup } from './rule.ts';
@@ -18,7 +17,9 @@ export function listUnknowns(setup: RealSetup): Gap[] {
   const gaps = otherService
     ? [describeOtherService(otherService), ...ofProducers(setup)]
     : [...ofTopics(setup), ...ofProducers(setup), ...ofNodes(setup)];
-  return [...gaps, ...ofMirror(setup)].filter((gap) => gap !== false);
+  return [...gaps, ...listAddedRisks().flatMap((each) => each.listUnknowns(setup))].filter(
+    (gap) => gap !== false,
+  );
 }
 
 const describeOtherService = (name: string): Gap => ({
@@ -112,15 +113,4 @@ function explainMissingRacks({ racks = {} }: RealNodes): Pick<Gap, 'reason' | 'n
     return { reason: 'your files do not have the rack of each broker', needs: 'cluster-copy' };
   if (rack === null) return { reason: 'your brokers have no broker.rack' };
   return { reason: `you have only rack ${rack}, and everything stops without it` };
-}
-
-function ofMirror(setup: RealSetup): (Gap | false)[] {
-  const flows = listOutgoingFlows(setup);
-  return [
-    flows.some((flow) => (readMirrorFilter(flow, 'group')?.written ?? '.*') !== '.*') && {
-      subject: "whether MirrorMaker's filter covers all of your consumer groups",
-      reason: 'your files do not list them',
-      isMinorInUpgrade: true,
-    },
-  ];
 }

@@ -1,13 +1,6 @@
 /** The parts of a team's files that kafka-chaos did not read or cannot interpret. Each can hide a risk. */
 
 import type { Gap } from '../../base/gap.ts';
-import {
-  hasInternalSuffix,
-  matchCopiedTopics,
-  readFlowSetting,
-  readMirrorFilter,
-} from '../../features/mirror/risks/filters.ts';
-import { findGroup, listOutgoingFlows, listOwnTopics } from '../../features/mirror/risks/rules.ts';
 import type { Assessment } from '../../judge/formats/risks.ts';
 import { isOfProducerAcks, otherClientsReason } from '../../kafka/access/client-settings.ts';
 import { isHidden } from '../../kafka/setup/check-values.ts';
@@ -19,11 +12,12 @@ import {
   findForm,
   mirrorForms,
 } from '../../model/cluster/setting-forms.ts';
+import { listAddedRisks } from '../installed.ts';
 import { formatSome, getNames, type RealSetup } from './rule.ts';
 
 type Values = Readonly<Record<string, string>>;
 
-const placeholderReason = 'its value is a placeholder';
+export const placeholderReason = 'its value is a placeholder';
 
 /** @param added the settings of brokers and controllers that only the project file has */
 export const listUnreadValues = (
@@ -37,7 +31,7 @@ export const listUnreadValues = (
     ...ofZooKeeper(files, addedToZooKeeper),
     ...ofProject(added),
     ...ofClients(setup, files),
-    ...ofMirror(setup).map((gap) => gap && { ...gap, isMinorInUpgrade: true }),
+    ...listAddedRisks().flatMap((each) => each.listUnread(setup)),
   ]
     .filter((gap) => gap !== false)
     .map((gap) => ({ ...gap, isUnreadValue: true }));
@@ -86,48 +80,5 @@ function ofClients({ clients }: RealSetup, files: SetupFiles): (Gap | false)[] {
     },
     ...unread,
     ...(origin?.unreadOfClients ?? []),
-  ];
-}
-
-const knownPolicy = /\.(Default|Identity)ReplicationPolicy$/;
-
-function ofMirror(setup: RealSetup): (Gap | false)[] {
-  const { flows, clients } = setup;
-  const hidden = flows
-    .flatMap(({ settings }) => Object.entries(settings))
-    .flatMap(([key, value]) => (findForm(mirrorForms, key) && isHidden(key, value) ? key : []));
-  const policies = flows.flatMap((flow) => readFlowSetting(flow, 'replication.policy.class') ?? []);
-  const canReturn = flows.some(({ target }) => target === flows[0]!.source);
-  const reason = 'kafka-chaos cannot evaluate its filter';
-  const uncertain = listOutgoingFlows(setup)
-    .filter(({ version }) => version === undefined)
-    .flatMap((flow) =>
-      getNames(listOwnTopics(setup)).filter(hasInternalSuffix).filter(matchCopiedTopics(flow)),
-    );
-  return [
-    ...Array.from(new Set(hidden), (key) => ({ subject: `MirrorMaker's ${key}`, reason: placeholderReason })),
-    flows.some((flow) => readMirrorFilter(flow, 'topic') === undefined) && {
-      subject: 'which topics MirrorMaker copies',
-      reason,
-    },
-    uncertain.length > 0 && {
-      subject: `whether MirrorMaker copies ${formatSome(uncertain)}`,
-      reason:
-        'versions before 4.0 skip names that end in "internal", and its version is unknown (set mirror-version)',
-    },
-    listOutgoingFlows(setup).some((flow) => readMirrorFilter(flow, 'group') === undefined) && {
-      subject: 'which consumer groups MirrorMaker copies',
-      reason,
-    },
-    flows.length > 0 &&
-      findGroup(clients) === null && {
-        subject: 'whether MirrorMaker copies the offsets of your consumer group',
-        reason: 'its id has a placeholder, quotes or a comment',
-      },
-    canReturn &&
-      policies.some((name) => !knownPolicy.test(name)) && {
-        subject: 'whether MirrorMaker copies records in a loop',
-        reason: 'kafka-chaos does not know your replication.policy.class',
-      },
   ];
 }

@@ -90,7 +90,7 @@ describe('a resumed sweep', async () => {
     expect(findCompletedRuns(large, '3.9.2', { ...before, results: stored })).toHaveLength(12);
   });
 
-  const changed = async (flags: WorkloadFlags) => {
+  const changed = async (flags: Parameters<typeof readWorkloadFlags>[0]) => {
     const { addWorkload: change } = await readWorkloadFlags(flags);
     return planned.map((each) => ({ ...each, experiment: change(each.experiment) }));
   };

@@ -1,7 +1,8 @@
 /** Options that describe the background load. */
+
 import { UsageError } from '../../../base/errors.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
-import type { LoadFlags } from '../../../session/options/shared-options.ts';
+import type { Flags } from '../../../session/installed.ts';
 import { parseNumber } from '../../../session/options/values.ts';
 import { loadSchema } from './options.ts';
 
@@ -22,9 +23,7 @@ const leastMeasuredMs = 10_000;
  * @returns a function that adds the load to an experiment, or changes its load. It throws a UsageError for a
  *   wrong option.
  */
-export function readLoadFlags(
-  flags: LoadFlags & { loadImage?: string | undefined; cluster?: string | undefined },
-): (experiment: Experiment) => Experiment {
+export function readLoadFlags(flags: Flags): (experiment: Experiment) => Experiment {
   const { load: rate, recordSize, loadPartitions, loadConsumers, data, capacity, loadImage: image } = flags;
   const texts = {
     rate,

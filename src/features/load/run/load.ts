@@ -7,7 +7,6 @@ import { formatBytes, formatRate } from '../../../base/text/bytes.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { trackProcessors } from '../../../kafka/workloads/observers/test-machine.ts';
 import { type Cluster, isExisting, withAbilities } from '../../../model/cluster/cluster.ts';
-import type { LoadControl } from '../../../model/cluster/load-control.ts';
 import type { Emit, RunClock } from '../../../model/history/clock.ts';
 import type { LoadSample, LoadShape, LoadTotals } from '../events.ts';
 import { areConsumersBehind, areProducersBehind } from '../measure/samples.ts';
@@ -18,6 +17,22 @@ import { observeBrokerCpus, observeReplicas } from './observe.ts';
 import { sampleReplicas } from './replicas.ts';
 import { createLoadTopic } from './topic.ts';
 import { judgeWarmUp } from './warm-up.ts';
+
+/** The background load of a run, as faults and steps use it. */
+interface LoadControl {
+  topic: string;
+  /**
+   * Waits until no producer, consumer or replica of the load has been behind for `forMs`.
+   * @param atMostMs after this time and `forMs`, it returns anyway
+   */
+  waitUntilCaughtUp(atMostMs: number, forMs: number): Promise<void>;
+}
+
+declare module '../../../base/extension-types.ts' {
+  interface AddedControls {
+    load?: LoadControl | undefined;
+  }
+}
 
 interface LoadContext {
   cluster: Cluster;

@@ -11,6 +11,7 @@ import { describeTopic } from '../../../runner/experiment/topic.ts';
 import { listLibraries, mergeClientSettings, type Workload } from '../../../runner/experiment/workload.ts';
 import { allSteps, listFaultNeeds } from '../../../runner/method.ts';
 import type { ParticipantKind } from '../../../runner/participants/participant.ts';
+import { comparedMs } from '../measure/phase.ts';
 import { usualTimeoutMs } from './leader-client.ts';
 import { startLoad } from './load.ts';
 import { describeLoad, expectOfLoad, explainOverCapacity, toShape } from './options.ts';
@@ -23,6 +24,11 @@ export const load: ParticipantKind = {
       describe: () => describeLoad(load),
       expectations: expectOfLoad(expectations),
       leaves: 'anything',
+      needs: [
+        ...(load.capacity === undefined ? [] : ['capacity' as const]),
+        ...(load.image === undefined ? [] : ['loadPods' as const]),
+      ],
+      busy: { comparedMs, settle: (atMostMs) => ({ do: 'await-load', atMostMs, electPreferred: true }) },
       refusals: {
         attached: load.replicationThrottle !== undefined && 'it sets a replication throttle on all brokers',
       },
@@ -51,7 +57,7 @@ export const load: ParticipantKind = {
       },
     );
     join({
-      controls: { load: running },
+      controls: { load: running, busyTopic: running.topic },
       async collect() {
         report.progress('waiting until everything has caught up with the load');
         await running.waitUntilCaughtUp(experiment.healAtMostMs, experiment.recoveryMs);

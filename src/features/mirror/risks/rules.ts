@@ -18,7 +18,7 @@ const infrastructure =
   /^(__|_confluent|mm2-|mirrormaker2-cluster-|strimzi\.cruisecontrol\.)|(^|\.)(heartbeats|checkpoints\.internal)$/;
 
 /** Without the copies that came from other clusters. */
-export function listOwnTopics({ topics, flows }: RealSetup): RealTopic[] {
+export function listOwnTopics({ topics, flows = [] }: RealSetup): RealTopic[] {
   const prefixes = flows
     .filter(({ target }) => target !== flows[0]!.source)
     .map((flow) => flow.target + (readFlowSetting(flow, 'replication.policy.separator') || '.'));
@@ -27,7 +27,7 @@ export function listOwnTopics({ topics, flows }: RealSetup): RealTopic[] {
   );
 }
 
-export const listOutgoingFlows = ({ flows }: RealSetup): MirrorFile[] =>
+export const listOutgoingFlows = ({ flows = [] }: RealSetup): MirrorFile[] =>
   flows.filter(({ source }) => source === flows[0]!.source);
 
 const nameFlow = ({ source, target }: MirrorFile): string => `${source}->${target}`;
@@ -60,9 +60,10 @@ export const topicsNotMirrored: Rule = {
 
 export const mirrorLoop: Rule = {
   find(setup) {
-    const home = setup.flows[0]?.source;
+    const { flows = [] } = setup;
+    const home = flows[0]?.source;
     // The default policy puts the source into the name of a copy, and so notices when a topic returns.
-    const blind = setup.flows
+    const blind = flows
       .filter((flow) =>
         readFlowSetting(flow, 'replication.policy.class')?.endsWith('.IdentityReplicationPolicy'),
       )
@@ -142,7 +143,7 @@ export const mirrorRecordSize: Rule = {
 const withoutOffsets = 'after a failover, consumers skip records or read everything again';
 
 export const offsetsNotMirrored: Rule = {
-  find({ flows: [flow], clients }) {
+  find({ flows: [flow] = [], clients }) {
     if (flow === undefined) return [];
     const changes = listSyncChanges(flow);
     if (changes.length > 0) {

@@ -16,3 +16,9 @@ export interface MirrorControl {
   /** Moves the clients of the mirrored topic to the standby cluster, for the rest of the run. */
   failOver(options: FailoverOptions): Promise<void>;
 }
+
+declare module '../../../base/extension-types.ts' {
+  interface AddedControls {
+    mirror?: MirrorControl | undefined;
+  }
+}

@@ -1,6 +1,8 @@
 import type { z } from 'zod';
 import type { SessionExtension } from '../../../session/installed.ts';
+import { risks } from '../risks/index.ts';
 import { failOver } from './fail-over.ts';
+import { checkSelection, readMirrorFlags } from './flags.ts';
 import { killMirror } from './kill-mirror.ts';
 import { mirrorSchema } from './options.ts';
 import { mirror } from './participant.ts';
@@ -10,6 +12,9 @@ export const run: SessionExtension = {
   faults: [killMirror],
   steps: [failOver],
   participants: [mirror],
+  readFlags: readMirrorFlags,
+  checkSelection,
+  risks,
 };
 
 declare module '../../../base/extension-types.ts' {

@@ -1,9 +1,10 @@
 /** The mirror of a run, as an experiment describes it. */
+
 import { z } from 'zod';
 import { compareVersions } from '../../../model/cluster/mode.ts';
+import { defaultMirrorVersion } from '../index.ts';
 import { fileFormats, laggingByMs, recordsPerSecond } from '../model.ts';
 
-export const defaultMirrorVersion = '4.3.1';
 /** The first with `IdentityReplicationPolicy` and `offset-syncs.topic.location`. */
 const oldestVersion = '3.0.0';
 

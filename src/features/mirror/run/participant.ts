@@ -13,6 +13,7 @@ import { conclude, failOver, waitForCopy } from './endings.ts';
 import { describeMirror } from './options.ts';
 import { mergeMirrorSettings } from './properties.ts';
 import { startRegions } from './regions.ts';
+import { findClientSetting } from './setting-names.ts';
 
 export const mirror: ParticipantKind<BuiltProgram | undefined> = {
   order: -4,
@@ -24,6 +25,13 @@ export const mirror: ParticipantKind<BuiltProgram | undefined> = {
       // With MirrorMaker's default intervals.
       extraMs: 160_000,
       leaves: 'anything',
+      ignoresMode: true,
+      tests: 'region',
+      listClientSettings: (settings) =>
+        Object.keys(settings.mirror ?? {}).flatMap((key) => {
+          const found = findClientSetting(key, mirror);
+          return found ? { argument: `mirror:${key}`, ...found } : [];
+        }),
       consumerSettings: ['auto.offset.reset'],
       refusals: { attached: 'it needs a test cluster, because it starts a standby cluster and MirrorMaker' },
       checkSettings: (settings) => mergeMirrorSettings(mirror, settings.mirror),

@@ -1,7 +1,6 @@
 /** Makes the experiment for a rolling upgrade. */
 
 import { UsageError } from '../../../base/errors.ts';
-import { comparedMs } from '../../../features/load/measure/phase.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import { compareVersions, explainUnsupported, getRelease, type Mode } from '../../../model/cluster/mode.ts';
 import { intact, type WrittenExpectation } from '../../../runner/experiment/expectation.ts';
@@ -12,6 +11,7 @@ import {
 } from '../../../runner/experiment/experiment.ts';
 import { lightWorkload } from '../../../runner/experiment/workload.ts';
 import type { Step, StepInput } from '../../../runner/method.ts';
+import { findBusy } from '../../../runner/participants/index.ts';
 import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../model/plan.ts';
 import { protocolKey } from '../model/stages.ts';
 import { createMethod } from './rehearsal-method.ts';
@@ -141,13 +141,15 @@ const settleMs = 15_000;
 
 /** Makes the speed under load comparable: both periods are long enough, and the same brokers lead in them. */
 export function prepareComparison(experiment: Experiment): Experiment {
-  if (experiment.workload.load === undefined) return experiment;
+  const busy = findBusy(experiment);
+  if (busy === undefined) return experiment;
+  const { comparedMs } = busy;
   const method: Step[] = [
     // The seeded topics cost CPU time, so they must be there in both periods.
     ...experiment.method.flatMap((step): Step[] =>
       step.do === 'seed' ? [step, { do: 'wait', durationMs: settleMs + comparedMs }] : [step],
     ),
-    { do: 'await-load', atMostMs: experiment.healAtMostMs, electPreferred: true },
+    busy.settle(experiment.healAtMostMs),
     { do: 'wait', durationMs: settleMs },
   ];
   const steadyMs = method.some((step) => step.do === 'seed') ? experiment.steadyMs : comparedMs;

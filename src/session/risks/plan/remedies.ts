@@ -3,7 +3,7 @@
 import { stepsName } from '../../../judge/formats/risks.ts';
 import type { RealTopic } from '../real-topics.ts';
 import { type FoundRisk, formatTopics, type RealSetup, type TopicChange } from '../rule.ts';
-import { type RiskName, rules } from '../rules/index.ts';
+import { listRules } from '../rules/index.ts';
 import { needsPlan, type Plan, type TopicPlan } from './prove-plan.ts';
 
 export function addRemedies(risks: readonly FoundRisk[], setup: RealSetup, plan: Plan): FoundRisk[] {
@@ -15,7 +15,7 @@ export function addRemedies(risks: readonly FoundRisk[], setup: RealSetup, plan:
       ({ name }) => JSON.stringify(plan.refused.get(name) ?? identifySteps(plan.proved.get(name)!)),
     );
     return [...groups.values()].flatMap((topics) => {
-      const parts = groups.size === 1 ? [risk] : rules[risk.name as RiskName].find({ ...setup, topics });
+      const parts = groups.size === 1 ? [risk] : listRules()[risk.name]!.find({ ...setup, topics });
       return parts.map((part) => ({ name: risk.name, ...part, ...createRemedy(topics, plan) }));
     });
   });

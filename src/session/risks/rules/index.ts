@@ -1,12 +1,7 @@
 /** All rules, by the name of their risk. The names are also keys under `accept` in the project file. */
 
-import {
-  mirrorLoop,
-  mirrorRecordSize,
-  mirrorReplicas,
-  offsetsNotMirrored,
-  topicsNotMirrored,
-} from '../../../features/mirror/risks/rules.ts';
+import { listAddedRisks } from '../../installed.ts';
+import type { Rule } from '../rule.ts';
 import { unsafeDefaults } from './defaults.ts';
 import { lowMinIsr, uncleanElection, weakAcks } from './durability.ts';
 import { weakQuorum } from './quorum.ts';
@@ -15,7 +10,7 @@ import { replicasOutOfSync, tooFewReplicas } from './replicas.ts';
 import { ephemeralStorage } from './storage.ts';
 
 /** The worst news comes first. */
-export const rules = {
+const ownRules = {
   'weak-acks': weakAcks,
   'unclean-election': uncleanElection,
   'low-min-isr': lowMinIsr,
@@ -25,14 +20,11 @@ export const rules = {
   'rack-placement': rackPlacement,
   'replicas-out-of-sync': replicasOutOfSync,
   'unsafe-defaults': unsafeDefaults,
-  'topics-not-mirrored': topicsNotMirrored,
-  'mirror-loop': mirrorLoop,
-  'mirror-replicas': mirrorReplicas,
-  'mirror-record-size': mirrorRecordSize,
-  'offsets-not-mirrored': offsetsNotMirrored,
 };
 
-export type RiskName = keyof typeof rules;
-export const riskNames = Object.keys(rules) as RiskName[];
+export const listRules = (): typeof ownRules & Record<string, Rule> =>
+  Object.assign({}, ownRules, ...listAddedRisks().map(({ rules }) => rules));
 
-export const isRiskName = (text: string): text is RiskName => Object.hasOwn(rules, text);
+export const listRiskNames = (): string[] => Object.keys(listRules());
+
+export const isRiskName = (text: string): boolean => Object.hasOwn(listRules(), text);
