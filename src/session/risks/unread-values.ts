@@ -3,17 +3,11 @@
 import type { Gap } from '../../base/gap.ts';
 import type { Assessment } from '../../judge/formats/risks.ts';
 import { isOfProducerAcks, otherClientsReason } from '../../kafka/access/client-settings.ts';
-import { isHidden } from '../../kafka/setup/check-values.ts';
 import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
-import {
-  brokerRiskForms,
-  explainWrongValue,
-  findForm,
-  mirrorForms,
-} from '../../model/cluster/setting-forms.ts';
+import { brokerRiskForms, explainWrongValue, findForm } from '../../model/cluster/setting-forms.ts';
 import { listAddedRisks } from '../installed.ts';
-import { formatSome, getNames, type RealSetup } from './rule.ts';
+import { formatSome, type RealSetup } from './rule.ts';
 
 type Values = Readonly<Record<string, string>>;
 

@@ -8,7 +8,6 @@ import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { wantCluster } from '../../../src/model/cluster/wanted-cluster.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
-import type { WorkloadFlags } from '../../../src/session/options/shared-options.ts';
 import { readWorkloadFlags } from '../../../src/session/options/workload.ts';
 import { findCompletedRuns } from '../../../src/session/resume.ts';
 import { literalRun } from '../../judge/literal-results.ts';
