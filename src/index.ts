@@ -15,11 +15,9 @@ import type { ExperimentInput } from './runner/experiment/experiment.ts';
 
 export type { AttachOptions } from './entry/library/attach-cluster.ts';
 export type { ChaosCluster, TopicOptions, TopicRecord } from './entry/library/cluster.ts';
-export type { InjectedFault } from './entry/library/inject.ts';
 export type { ExperimentResult, RunOptions } from './entry/library/run-experiments.ts';
 export { type Run, runSchema } from './entry/library/run-schema.ts';
 export type { ClusterOptions } from './entry/library/start-cluster.ts';
-export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './entry/library/target.ts';
 export type { Watch, WatchOptions, WatchResult } from './entry/library/watch.ts';
 export type { FaultKind } from './faults/index.ts';
 export {
@@ -71,6 +69,8 @@ export type {
 export { defineEssential, type EssentialInput, untilClientsResume } from './runner/experiment/essential.ts';
 export { intact, recoversAfterHealing } from './runner/experiment/expectation.ts';
 export { defineExperiment, type ExperimentInput } from './runner/experiment/experiment.ts';
+export type { InjectedFault } from './session/library/inject.ts';
+export type { FaultArguments, NamedLinks, NamedNodes, TopicPartition } from './session/library/target.ts';
 
 /**
  * Returns the entries of a history.ndjson.gz, in the order of the file.

@@ -2,8 +2,8 @@
 
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import { hasRecords, isOwnService, type TeamService } from '../features/service/options/team-service.ts';
 import { maxPartitions } from '../features/service/run/experiment/service.ts';
+import { hasRecords, isOwnService, type TeamService } from '../features/service/run/session/suites.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import { findFaultDurationMs } from '../judge/formats/fault-duration.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';

@@ -4,9 +4,9 @@
  */
 
 import type { Say } from '../base/say.ts';
-import { readTeamService, type TeamService } from '../features/service/options/team-service.ts';
-import { attackEachService } from '../features/service/run/experiment/each-service.ts';
 import { resolveInputHosts } from '../features/service/run/session/compose-hosts.ts';
+import { attackEachService } from '../features/service/run/session/each-service.ts';
+import { readTeamService, type TeamService } from '../features/service/run/session/suites.ts';
 import { readSetup, type SetupFiles } from '../kafka/setup/read-setup.ts';
 import { fitToTeam } from '../runner/experiment/essential.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';

@@ -1,6 +1,6 @@
 import type { Gap } from '../base/gap.ts';
-import { listServiceTopics } from '../features/service/options/service.ts';
-import { isOwnService, type TeamService } from '../features/service/options/team-service.ts';
+import { listServiceTopics } from '../features/service/run/session/flags.ts';
+import { isOwnService, type TeamService } from '../features/service/run/session/suites.ts';
 import type { SetupFiles } from '../kafka/setup/read-setup.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
 import { sessionExtensions } from './installed.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { getUse } from '../../src/entry/extensions.ts';
-import { readTeamService } from '../../src/features/service/options/team-service.ts';
+import { readTeamService } from '../../src/features/service/run/session/suites.ts';
 import { listUnusedParts } from '../../src/session/unused-parts.ts';
 
 const list = (command: string, options: object, files = {}) =>

@@ -22,7 +22,7 @@ import { hasToxiproxyImage, toxiproxyReference } from '../../drivers/docker/imag
 import { tryEngine } from '../../drivers/docker/trial.ts';
 import { findUnmetNeeds } from '../../drivers/docker/try-kernel.ts';
 import { findCompose } from '../../features/service/compose/command.ts';
-import { findComposeFile } from '../../jobs/init/compose/find-project.ts';
+import { findComposeFile } from '../../features/service/compose/find-project.ts';
 import { explainUnmet, type MissingAbilities, type Need } from '../../model/cluster/abilities/index.ts';
 import { adviseOnOffset, describeOffset } from '../../model/cluster/clock-offset.ts';
 import { loadAllExperiments } from '../../runner/experiment/load.ts';

@@ -3,7 +3,7 @@
 import { inspect } from 'node:util';
 import { programName } from '../../base/program-name.ts';
 import { portKinds } from '../../model/cluster/topology.ts';
-import { readTarget } from '../library/target.ts';
+import { readTarget } from '../../session/library/target.ts';
 import { readTypedTarget } from './typed-target.ts';
 
 const summaries: Record<string, Record<string, string>> = {

@@ -16,9 +16,9 @@ import { loadExperiment } from '../../runner/experiment/load.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import { listFaults } from '../../runner/method.ts';
 import { formatCommandLine, getTextWidth } from '../../session/layout.ts';
+import { readFault } from '../../session/library/inject.ts';
+import { readTarget } from '../../session/library/target.ts';
 import type { Requests } from '../library/background.ts';
-import { readFault } from '../library/inject.ts';
-import { readTarget } from '../library/target.ts';
 import { formatTypedTarget, readTypedTarget } from './typed-target.ts';
 
 /** @throws UsageError if the fault, its target or its parameters are invalid */

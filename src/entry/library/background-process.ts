@@ -10,6 +10,8 @@ import { json } from 'node:stream/consumers';
 import { causes, UsageError } from '../../base/errors.ts';
 import type { FaultKind } from '../../faults/index.ts';
 import { type ClientFiles, writeClientFiles } from '../../kafka/access/client-files.ts';
+import { type FaultScene, healAll, type InjectedFault } from '../../session/library/inject.ts';
+import type { FaultArguments } from '../../session/library/target.ts';
 import { loadExtensions } from '../extensions.ts';
 import {
   type BootMessage,
@@ -20,10 +22,8 @@ import {
   socketPath,
 } from './background.ts';
 import { type ChaosCluster, operateCluster } from './cluster.ts';
-import { type FaultScene, healAll, type InjectedFault } from './inject.ts';
 import { requireQuorumToStart, selectFaults } from './select-faults.ts';
 import { provideCluster } from './start-cluster.ts';
-import type { FaultArguments } from './target.ts';
 import { trackHealth } from './track-health.ts';
 
 type Handlers = {

@@ -12,8 +12,8 @@ import { describeEnding, launchModule } from '../../base/launch.ts';
 import { programName } from '../../base/program-name.ts';
 import { nameSocketFile } from '../../base/socket-file.ts';
 import type { FaultKind } from '../../faults/index.ts';
+import type { InjectedFault } from '../../session/library/inject.ts';
 import type { Health } from './health.ts';
-import type { InjectedFault } from './inject.ts';
 import type { ClusterOptions } from './start-cluster.ts';
 
 /** A cluster as `up --json` and `status --json` print it. */

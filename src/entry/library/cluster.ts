@@ -19,8 +19,8 @@ import { type Cluster, isExisting } from '../../model/cluster/cluster.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { createRandom } from '../../runner/random.ts';
-import { type FaultScene, healAll, type InjectedFault, injectFault } from './inject.ts';
-import type { FaultArguments } from './target.ts';
+import { type FaultScene, healAll, type InjectedFault, injectFault } from '../../session/library/inject.ts';
+import type { FaultArguments } from '../../session/library/target.ts';
 import {
   acknowledgedBeforeRead,
   type FaultAwareWatch,

@@ -5,8 +5,8 @@ import { programName } from '../../base/program-name.ts';
 import { pluralize, shortenList } from '../../base/text/words.ts';
 import { findMembers } from '../../model/cluster/targets.ts';
 import { findNode, type Topology } from '../../model/cluster/topology.ts';
+import type { InjectedFault } from '../../session/library/inject.ts';
 import { canCoordinate, type Health } from './health.ts';
-import type { InjectedFault } from './inject.ts';
 
 type Placed = Pick<InjectedFault, 'fault' | 'nodes' | 'links'>;
 

@@ -5,7 +5,7 @@ import { exitStatus } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
-import { hasRecords } from '../../features/service/options/team-service.ts';
+import { hasRecords } from '../../features/service/run/session/suites.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import { explainUnfit } from '../../runner/experiment/fits.ts';

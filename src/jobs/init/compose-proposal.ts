@@ -3,13 +3,17 @@ import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { shortenList } from '../../base/text/words.ts';
 import { findKafka, type ProjectKafka } from '../../features/service/compose/brokers.ts';
 import { nameFiles } from '../../features/service/compose/files.ts';
+import {
+  type FoundProject,
+  findComposeFile,
+  findProject,
+} from '../../features/service/compose/find-project.ts';
 import type { ComposeModel } from '../../features/service/compose/model.ts';
 import { selectServices } from '../../features/service/compose/plan.ts';
 import { type Connector, chooseChain } from './compose/chain.ts';
 import { type Client, listBuiltApplications, listClients } from './compose/clients.ts';
 import { findConnectors, hasRegistration, proposeRegistration } from './compose/connectors.ts';
 import { describeDevelopmentKafka } from './compose/development-kafka.ts';
-import { type FoundProject, findComposeFile, findProject } from './compose/find-project.ts';
 import { formatLines, type Line } from './compose/line.ts';
 import { proposeInput, proposeResults } from './compose/records.ts';
 import type { DevelopmentKafka } from './original.ts';

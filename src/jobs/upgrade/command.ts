@@ -11,7 +11,7 @@ import { shortenPath } from '../../base/shorten-path.ts';
 import { version } from '../../base/version.ts';
 import type { Command } from '../../entry/commands/definitions/index.ts';
 import { getUse } from '../../entry/extensions.ts';
-import { hasRecords, isOwnService } from '../../features/service/options/team-service.ts';
+import { hasRecords, isOwnService } from '../../features/service/run/session/suites.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';

@@ -4,10 +4,10 @@ import { UsageError } from '../../base/errors.ts';
 import type { AddedFlags } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
 import { findEndpoint } from '../../features/service/endpoint.ts';
-import { readServiceFlags } from '../../features/service/options/service.ts';
-import { hasRecords, isOwnService, readTeamService } from '../../features/service/options/team-service.ts';
 import { loadRecord } from '../../features/service/run/experiment/service-record.ts';
 import { fitToService } from '../../features/service/run/experiment/service-use.ts';
+import { readServiceFlags } from '../../features/service/run/session/flags.ts';
+import { hasRecords, isOwnService, readTeamService } from '../../features/service/run/session/suites.ts';
 import {
   type ClientChoice,
   findLibrary,

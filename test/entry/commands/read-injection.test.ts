@@ -6,8 +6,6 @@ import {
   suggestFaults,
 } from '../../../src/entry/commands/read-injection.ts';
 import { formatTypedTarget, readTypedTarget } from '../../../src/entry/commands/typed-target.ts';
-import { readFault } from '../../../src/entry/library/inject.ts';
-import { readTarget } from '../../../src/entry/library/target.ts';
 import { linkTargetForms } from '../../../src/model/cluster/link-targets.ts';
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import { nodeTargetForms } from '../../../src/model/cluster/targets.ts';
@@ -16,6 +14,8 @@ import { parseExperiment } from '../../../src/runner/experiment/experiment.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
 import { validateUse } from '../../../src/runner/fault-use.ts';
 import { listFaults } from '../../../src/runner/method.ts';
+import { readFault } from '../../../src/session/library/inject.ts';
+import { readTarget } from '../../../src/session/library/target.ts';
 import '../../with-extensions.ts';
 
 const listed = listTargets().map(({ name, group }) => [name.replaceAll("'", ''), group] as const);

@@ -1,8 +1,8 @@
 import '../../faults/mocks.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { type FaultScene, healAll, injectFault } from '../../../src/entry/library/inject.ts';
 import type { FaultKind } from '../../../src/faults/index.ts';
 import { createRandom } from '../../../src/runner/random.ts';
+import { type FaultScene, healAll, injectFault } from '../../../src/session/library/inject.ts';
 import { SimulatedCluster, topic, useSimulatedTime } from '../../faults/simulated-cluster.ts';
 import { createContext } from '../../faults/simulated-driver.ts';
 

@@ -4,8 +4,8 @@ import { parse } from 'yaml';
 import { exitStatus } from '../../../src/base/errors.ts';
 import { findCompose } from '../../../src/features/service/compose/command.ts';
 import type { ComposeModel } from '../../../src/features/service/compose/model.ts';
+import { refusePlaceholders } from '../../../src/features/service/run/session/placeholders.ts';
 import { proposeCompose, proposeLines } from '../../../src/jobs/init/compose-proposal.ts';
-import { refusePlaceholders } from '../../../src/session/options/placeholders.ts';
 import { execute } from '../../entry/commands/execute.ts';
 import { createFolder } from './folder.ts';
 

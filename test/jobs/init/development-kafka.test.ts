@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { findProject } from '../../../src/jobs/init/compose/find-project.ts';
+import { findProject } from '../../../src/features/service/compose/find-project.ts';
 import type { Original } from '../../../src/jobs/init/original.ts';
 import { draftProject } from '../../../src/jobs/init/project-file.ts';
 
 // Only Docker Compose can read a Compose file.
-vi.mock('../../../src/jobs/init/compose/find-project.ts', () => ({
+vi.mock('../../../src/features/service/compose/find-project.ts', () => ({
   findComposeFile: () => 'compose.yaml',
   findProject: vi.fn(),
 }));

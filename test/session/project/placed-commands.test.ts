@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { commands } from '../../../src/entry/extensions.ts';
-import { readServiceFlags } from '../../../src/features/service/options/service.ts';
 import {
   describeServiceLoad,
   loadServiceRecord,
@@ -8,6 +7,7 @@ import {
   type Service,
 } from '../../../src/features/service/run/experiment/service.ts';
 import { describeSteps } from '../../../src/features/service/run/experiment/service-commands.ts';
+import { readServiceFlags } from '../../../src/features/service/run/session/flags.ts';
 import { readProjectFile } from '../../../src/session/project/read-file.ts';
 import { enterProject } from './in-project.ts';
 

@@ -1,9 +1,9 @@
 /** Reads the version and the mode of the Kafka in a Compose project. */
 import { getSetting, isZooKeeper, listBrokers } from '../../../features/service/compose/brokers.ts';
 import { nameFiles } from '../../../features/service/compose/files.ts';
+import type { FoundProject } from '../../../features/service/compose/find-project.ts';
 import { compareVersions, getRelease, translateConfluentVersion } from '../../../model/cluster/mode.ts';
 import type { DevelopmentKafka } from '../original.ts';
-import type { FoundProject } from './find-project.ts';
 
 /** The tags of other images, such as debezium/kafka, are not Kafka versions. */
 const kafkaTag =

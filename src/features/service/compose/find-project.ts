@@ -2,13 +2,13 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
-import { findKafka, listBrokers } from '../../../features/service/compose/brokers.ts';
-import { readComposeFile } from '../../../features/service/compose/command.ts';
-import { findFiles } from '../../../features/service/compose/files.ts';
-import type { ComposeModel } from '../../../features/service/compose/model.ts';
-import type { ComposeFiles } from '../../../features/service/compose/project.ts';
-import { readSmallFile } from '../../../features/service/compose/secrets.ts';
-import { listClients } from './clients.ts';
+import { listClients } from '../../../jobs/init/compose/clients.ts';
+import { findKafka, listBrokers } from './brokers.ts';
+import { readComposeFile } from './command.ts';
+import { findFiles } from './files.ts';
+import type { ComposeModel } from './model.ts';
+import type { ComposeFiles } from './project.ts';
+import { readSmallFile } from './secrets.ts';
 
 export interface FoundProject {
   file: ComposeFiles;

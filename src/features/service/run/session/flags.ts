@@ -1,15 +1,15 @@
 /** Options that describe a service. */
 
-import { UsageError } from '../../../base/errors.ts';
-import { describeIssue } from '../../../base/text/parse-data.ts';
-import { nameOnCommandLine } from '../../../session/options/option.ts';
-import { refusePlaceholders } from '../../../session/options/placeholders.ts';
-import type { WorkloadFlags } from '../../../session/options/shared-options.ts';
-import { oneOf } from '../../../session/options/values.ts';
-import { findEndpoint } from '../endpoint.ts';
-import { builtInServiceNames, builtInServices } from '../run/built-in/index.ts';
-import { maxPartitions, type Service, serviceSchema } from '../run/experiment/service.ts';
-import { listTopics } from '../run/topics.ts';
+import { UsageError } from '../../../../base/errors.ts';
+import { describeIssue } from '../../../../base/text/parse-data.ts';
+import { nameOnCommandLine } from '../../../../session/options/option.ts';
+import type { WorkloadFlags } from '../../../../session/options/shared-options.ts';
+import { oneOf } from '../../../../session/options/values.ts';
+import { findEndpoint } from '../../endpoint.ts';
+import { builtInServiceNames, builtInServices } from '../built-in/index.ts';
+import { maxPartitions, type Service, serviceSchema } from '../experiment/service.ts';
+import { listTopics } from '../topics.ts';
+import { refusePlaceholders } from './placeholders.ts';
 
 /** The options whose fields have other names. */
 const optionOf: Readonly<Record<string, string>> = {

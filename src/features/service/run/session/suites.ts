@@ -1,7 +1,7 @@
 /** The kind of service that the options describe. */
 
-import type { WorkloadFlags } from '../../../session/options/shared-options.ts';
-import { findEndpoint } from '../endpoint.ts';
+import type { WorkloadFlags } from '../../../../session/options/shared-options.ts';
+import { findEndpoint } from '../../endpoint.ts';
 
 export interface TeamService {
   /** `running` if kafka-chaos does not start it. */

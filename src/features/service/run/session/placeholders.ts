@@ -1,8 +1,8 @@
 /** The words in capitals that `init` leaves in the lines for a Compose project, for the team to replace. */
 
-import { UsageError } from '../../base/errors.ts';
-import { nameOnCommandLine } from './option.ts';
-import type { WorkloadFlags } from './shared-options.ts';
+import { UsageError } from '../../../../base/errors.ts';
+import { nameOnCommandLine } from '../../../../session/options/option.ts';
+import type { WorkloadFlags } from '../../../../session/options/shared-options.ts';
 
 /** Each counts only where `init` writes it, because SQL and shell commands have such words too. */
 const placeholders: readonly [option: keyof WorkloadFlags, pattern: RegExp][] = [
