@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
+import type { Prometheus } from '../../src/features/alerts/run/api.ts';
 import { pushExporterMetrics } from '../../src/features/alerts/run/exporter-metrics.ts';
 import { readAlerts } from '../../src/features/alerts/run/read-alerts.ts';
 import { readMetrics } from '../../src/features/alerts/run/read-metrics.ts';
@@ -28,7 +29,6 @@ import { type RunningConsumer, startConsumer } from '../../src/kafka/workloads/c
 import { startNewClients } from '../../src/kafka/workloads/new-clients.ts';
 import { startObservers } from '../../src/kafka/workloads/observers/index.ts';
 import { startTransactions } from '../../src/kafka/workloads/transactions.ts';
-import type { Prometheus } from '../../src/model/cluster/abilities/prometheus.ts';
 import type { Cluster } from '../../src/model/cluster/cluster.ts';
 import type { Driver } from '../../src/model/cluster/driver.ts';
 import { defaultSizes } from '../../src/model/cluster/mode.ts';

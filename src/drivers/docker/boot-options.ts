@@ -1,8 +1,8 @@
+import type { Monitoring } from '../../features/alerts/run/prometheus.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { Topology } from '../../model/cluster/topology.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import type { startNodeProcess } from './node-process.ts';
-import type { Monitoring } from './prometheus.ts';
 
 export interface BootOptions {
   topology: Topology;

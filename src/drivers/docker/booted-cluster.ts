@@ -2,6 +2,7 @@
 
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
+import { startPrometheus } from '../../features/alerts/run/prometheus.ts';
 import { startProject } from '../../features/service/run/project/start-project.ts';
 import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
 import { controlQuotas } from '../../kafka/requests/quotas.ts';
@@ -40,7 +41,6 @@ import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
 import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
-import { startPrometheus } from './prometheus.ts';
 import type { Proxies } from './proxies.ts';
 import { controlResolver } from './resolver.ts';
 import { controlCertificates, controlLogins } from './security/control-secrets.ts';

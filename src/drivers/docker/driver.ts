@@ -4,6 +4,14 @@ import type Docker from 'dockerode';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
+import { findMetricsAgent } from '../../features/alerts/run/metrics-agent.ts';
+import {
+  checkRules,
+  configureAgent,
+  type Monitoring,
+  rulesFolder,
+} from '../../features/alerts/run/prometheus.ts';
+import { findPrometheusImage } from '../../features/alerts/run/prometheus-image.ts';
 import type { Driver, RuleFile } from '../../model/cluster/driver.ts';
 import { isInitialNode } from '../../model/cluster/migration.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
@@ -15,9 +23,6 @@ import { connectEngine } from './engine/engine.ts';
 import { findOtherClusters } from './engine/leftovers.ts';
 import { readDocumentedSettings } from './image-facts.ts';
 import { findKafkaImage, type KafkaImage } from './images/kafka-image.ts';
-import { findMetricsAgent } from './images/metrics-agent.ts';
-import { findPrometheusImage } from './images/prometheus-image.ts';
-import { checkRules, configureAgent, type Monitoring, rulesFolder } from './prometheus.ts';
 
 export interface DockerDriver extends Driver {
   docker: Docker;

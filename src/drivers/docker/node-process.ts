@@ -1,5 +1,6 @@
 /** Starts the process of a node: one JVM in a container that joins the network of the node's host. */
 import type Docker from 'dockerode';
+import type { MetricsAgent } from '../../features/alerts/run/prometheus.ts';
 import { jmxOptions } from '../../model/cluster/jmx.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import type { Node } from '../../model/cluster/topology.ts';
@@ -10,7 +11,6 @@ import { bindDisk, type Host } from './hosts.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import { loggingFor } from './logs.ts';
 import { nodeCommand, propertiesFile } from './node-command.ts';
-import type { MetricsAgent } from './prometheus.ts';
 import { withSlowDisk } from './slow-disks.ts';
 import type { ContainerFile } from './tar.ts';
 

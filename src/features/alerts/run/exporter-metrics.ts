@@ -8,7 +8,7 @@ import type { Admin, TopicState } from '../../../kafka/requests/admin.ts';
 import { countMembers, fetchOffsets, findCoordinator } from '../../../kafka/requests/group-offsets.ts';
 import { fetchEndOffset, findServer } from '../../../kafka/requests/log-requests.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import type { Prometheus } from '../../../model/cluster/abilities/prometheus.ts';
+import type { Prometheus } from './api.ts';
 
 const everyMs = 5_000;
 /** The default of kafka_exporter's option `refresh.metadata`. */

@@ -4,10 +4,10 @@
  */
 
 import { allSettledOrThrow } from '../../../base/promises.ts';
-import type { Prometheus } from '../../../model/cluster/abilities/prometheus.ts';
 import type { EventBody } from '../../../model/history/entry.ts';
 import type { Scene } from '../../../runner/loop/scene.ts';
 import type { ParticipantKind } from '../../../runner/participants/participant.ts';
+import type { Prometheus } from './api.ts';
 import { pushExporterMetrics } from './exporter-metrics.ts';
 import { readAlerts } from './read-alerts.ts';
 import { readMetrics } from './read-metrics.ts';

@@ -1,9 +1,9 @@
 /** Reads what happened to each alert during a run, as Prometheus evaluated it. */
 
 import { suggestNames } from '../../../base/text/suggest.ts';
-import type { Prometheus, Series } from '../../../model/cluster/abilities/prometheus.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
+import type { Prometheus, Series } from './api.ts';
 import { findEventWindowMs } from './event-window.ts';
 import { getMetricName, listNeededSelectors } from './selectors.ts';
 

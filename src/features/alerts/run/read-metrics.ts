@@ -1,7 +1,8 @@
 /** Reads the metrics that people watch during an incident, as Prometheus saw them during a run. */
-import type { Prometheus, Series } from '../../../model/cluster/abilities/prometheus.ts';
+
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
+import type { Prometheus, Series } from './api.ts';
 
 type MetricEvent = BodyOf<'metric'>;
 

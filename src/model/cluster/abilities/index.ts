@@ -3,6 +3,7 @@
  * that it needs. No function waits until a started node is ready.
  */
 
+import type { PrometheusServer } from '../../../features/alerts/run/api.ts';
 import type { ComposeProjects } from '../../../features/service/compose/project.ts';
 import type { LoadPods } from '../load-control.ts';
 import type { Java, JavaClients } from './java.ts';
@@ -21,7 +22,6 @@ import type {
 } from './network.ts';
 import type { Drains, Evictions, PodDeletion, Pods } from './pods.ts';
 import type { Cpus, Logs, Memory, Pausing, Processes, Replacement } from './processes.ts';
-import type { PrometheusServer } from './prometheus.ts';
 import type { Acls, Certificates, Logins, Quotas } from './security.ts';
 import type { Disks, Files, SlowDisks } from './storage.ts';
 import type { Engine, Helpers, Relay, Standby } from './surroundings.ts';

@@ -8,17 +8,17 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import pRetry from 'p-retry';
 import { stringify } from 'yaml';
-import { EnvironmentError, UsageError } from '../../base/errors.ts';
-import type { Prometheus, Series } from '../../model/cluster/abilities/prometheus.ts';
-import type { Node, Topology } from '../../model/cluster/topology.ts';
-import { type TimeConverter, unmeasuredClock } from '../../model/cluster/wall-clock.ts';
-import { configurationDirectory } from './configuration.ts';
-import { startContainer } from './container.ts';
-import type { Host } from './hosts.ts';
-import { definitionFolder } from './images/definition.ts';
-import type { Proxies } from './proxies.ts';
-import { runOnce } from './run-once.ts';
-import type { ContainerFile } from './tar.ts';
+import { EnvironmentError, UsageError } from '../../../base/errors.ts';
+import { configurationDirectory } from '../../../drivers/docker/configuration.ts';
+import { startContainer } from '../../../drivers/docker/container.ts';
+import type { Host } from '../../../drivers/docker/hosts.ts';
+import { definitionFolder } from '../../../drivers/docker/images/definition.ts';
+import type { Proxies } from '../../../drivers/docker/proxies.ts';
+import { runOnce } from '../../../drivers/docker/run-once.ts';
+import type { ContainerFile } from '../../../drivers/docker/tar.ts';
+import type { Node, Topology } from '../../../model/cluster/topology.ts';
+import { type TimeConverter, unmeasuredClock } from '../../../model/cluster/wall-clock.ts';
+import type { Prometheus, Series } from './api.ts';
 
 /** The folder of all rule files in the container. */
 export const rulesFolder = `${configurationDirectory}/rules`;

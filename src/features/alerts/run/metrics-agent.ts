@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cached } from '../../../base/cache.ts';
 import { EnvironmentError } from '../../../base/errors.ts';
-import { findMaven } from './maven.ts';
+import { findMaven } from '../../../drivers/docker/images/maven.ts';
 
 const version = '1.0.1';
 const artifact = 'jmx_prometheus_javaagent';

@@ -1,10 +1,10 @@
 /** Finds the image of Prometheus: the official one, or one that is built from Debian's package. */
 import type Docker from 'dockerode';
-import { buildOnce } from './build.ts';
-import { findBuiltImage, type ImageDefinition } from './definition.ts';
-import { importPackages } from './import-packages.ts';
-import { findLocalCopy, pullImage } from './pull.ts';
-import { tryInTurn } from './source.ts';
+import { buildOnce } from '../../../drivers/docker/images/build.ts';
+import { findBuiltImage, type ImageDefinition } from '../../../drivers/docker/images/definition.ts';
+import { importPackages } from '../../../drivers/docker/images/import-packages.ts';
+import { findLocalCopy, pullImage } from '../../../drivers/docker/images/pull.ts';
+import { tryInTurn } from '../../../drivers/docker/images/source.ts';
 
 const official = 'prom/prometheus:v3.5.0';
 const fromDebian: ImageDefinition = { reference: 'kafka-chaos/prometheus:debian', hash: 'trixie-2' };

@@ -1,4 +1,4 @@
-import type { TimeConverter } from '../wall-clock.ts';
+import type { TimeConverter } from '../../../model/cluster/wall-clock.ts';
 
 /** The values of a series, one for each second in which it had data. */
 export interface Series {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { decideAlertGate } from '../../src/features/alerts/gate.ts';
-import type { Alert } from '../../src/features/alerts/measure.ts';
-import { alertTables, formatAlerts } from '../../src/features/alerts/pages.ts';
-import { literalResult, literalRun } from '../judge/literal-results.ts';
+import { decideAlertGate } from '../../../src/features/alerts/gate.ts';
+import type { Alert } from '../../../src/features/alerts/measure.ts';
+import { alertTables, formatAlerts } from '../../../src/features/alerts/pages.ts';
+import { literalResult, literalRun } from '../../judge/literal-results.ts';
 
 const alert = (name: string, state: Alert['state'], afterMs: number | null = null): Alert => {
   return {

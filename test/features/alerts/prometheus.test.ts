@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findComplaint, queryRange, rulesFolder } from '../../../src/drivers/docker/prometheus.ts';
-import type { Series } from '../../../src/model/cluster/abilities/prometheus.ts';
+import type { Series } from '../../../src/features/alerts/run/api.ts';
+import { findComplaint, queryRange, rulesFolder } from '../../../src/features/alerts/run/prometheus.ts';
 
 test.each([
   [
