@@ -24,3 +24,5 @@ export interface AddedControls {}
 export interface AddedFlags {}
 /** What the rules of risks know about a team's setup. */
 export interface AddedSetup {}
+/** What a `ClusterAddOn` makes a booted cluster able to do. */
+export interface AddedAbilities {}

@@ -1,4 +1,5 @@
 import { type Block, type Content, type Output, toBlocks } from '../base/document/blocks.ts';
+import { renderTerminal } from '../base/document/terminal.ts';
 import { listResultsExtensions } from '../judge/extensions/installed.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Results } from '../judge/formats/suite-json.ts';
@@ -21,4 +22,10 @@ export function listSuiteSections(suite: Results, output: Output): { before: Blo
     before: toBlocks(all.map((each) => each?.before)),
     after: toBlocks(all.map((each) => each?.after)),
   };
+}
+
+/** For a terminal, after the runs. */
+export function formatSuiteSections(suite: Results): string {
+  const { after } = listSuiteSections(suite, 'terminal');
+  return after.length === 0 ? '' : `${renderTerminal(after).trimEnd()}\n\n`;
 }

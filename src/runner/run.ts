@@ -68,7 +68,7 @@ export async function runExperiment(
   await refuseRun(plan, driver);
   await using cleanUp = new AsyncDisposableStack();
   const participants = await unlessAborted(
-    prepareParticipants(experiment.workload, reporter.say, cleanUp),
+    prepareParticipants(experiment.workload, reporter.say, driver, cleanUp),
     interruption,
   );
 

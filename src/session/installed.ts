@@ -3,6 +3,8 @@
 import type { AddedFlags } from '../base/extension-types.ts';
 import type { Gap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
+import type { ClusterAddOn } from '../drivers/docker/boot-options.ts';
+import type { DockerDriver } from '../drivers/docker/driver.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { installRun, type RunExtension } from '../runner/install-run.ts';
@@ -32,6 +34,12 @@ export interface SessionExtension extends RunExtension {
   /** Whether an earlier run had its part of this experiment, so that a suite can be resumed. */
   isAsPlanned?(run: Run, experiment: Experiment): boolean;
   risks?: AddedRisks;
+  /** For a feature whose options change the clusters that `run` boots. No two runs share such a cluster. */
+  addOn?: {
+    /** @returns plain data, which each process of a parallel suite gets; undefined if it is not wanted */
+    read(flags: Flags & { clusters?: string | undefined }): unknown;
+    prepare(docker: DockerDriver['docker'], data: unknown, say: Say): Promise<ClusterAddOn>;
+  };
 }
 
 /** With the options of the engine that features read too. */

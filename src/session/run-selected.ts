@@ -9,14 +9,11 @@ import { describeGap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
 import { shortenPath } from '../base/shorten-path.ts';
 import { pluralize, wrapParagraph } from '../base/text/words.ts';
-import { formatAlerts } from '../features/alerts/pages.ts';
-import { readRuleFiles } from '../features/alerts/run/rule-files.ts';
 import { diagnose } from '../judge/diagnosis/diagnose.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../judge/formats/fault-duration.ts';
 import { listMissedRisks } from '../judge/formats/risks.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import { getFinalResults, isSingleExperiment } from '../judge/verdicts/outcomes.ts';
-import type { RuleFile } from '../model/cluster/driver.ts';
 import { modeNames } from '../model/cluster/mode.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
 import { formatWorsened } from '../reports/compare/worsened.ts';
@@ -24,6 +21,7 @@ import { answerNight, type ObjectivesAnswer } from '../reports/objectives/answer
 import { explainHowToContinue } from '../reports/objectives/next-steps.ts';
 import { formatAnswer } from '../reports/objectives/text.ts';
 import { formatRisks } from '../reports/risks.ts';
+import { formatSuiteSections } from '../reports/sections.ts';
 import { formatResults } from '../reports/terminal.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { describeUnchecked } from '../runner/experiment/fault-duration.ts';
@@ -32,6 +30,7 @@ import { listDeclarations } from '../runner/participants/index.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import { planSharing } from '../runner/suite/share-clusters.ts';
 import { readGate } from './gate-options.ts';
+import { sessionExtensions } from './installed.ts';
 import type { Terminal } from './options/command.ts';
 import { type RunRequest, runCommand } from './options/run-command.ts';
 import type { CommandUse } from './options/setup-use.ts';
@@ -84,10 +83,10 @@ export async function runSelected(
   );
   const ofFiles = setup.assessment && addUntested(setup.assessment, whole, cluster);
   const assessment = addOutageRisks(ofFiles, findPlannedOutageRisks(whole, request, setup.files));
-  const rules = readAlerts(request);
+  const addOns = sessionExtensions.map(({ addOn }) => addOn?.read(request));
   const gate = readGate(request, whole, say);
   const wanted = { what: selection.what, out, seed: chooseSeed(request.seed), planned: runs, cluster };
-  const isFresh = request.clusters === 'fresh' || rules !== undefined;
+  const isFresh = request.clusters === 'fresh' || addOns.some(Boolean);
   if (request.dryRun) {
     const isBrief = request.suite !== undefined && !verbose;
     const describe = isBrief ? summarizeSuite : undefined;
@@ -110,7 +109,7 @@ export async function runSelected(
   say(`${pluralize(runs.length, 'run')} on Kafka ${cluster.kafkaVersion}`);
   const sharing = isFresh ? undefined : planSharing(runs);
   const driver =
-    cluster.file === undefined ? { cluster, rules, sharing } : await session.attach(cluster.file);
+    cluster.file === undefined ? { cluster, addOns, sharing } : await session.attach(cluster.file);
   const planned = await addRepeatCommands(
     sharing?.planned ?? runs,
     typed,
@@ -181,7 +180,7 @@ function formatSuite(
     (answer === undefined
       ? hint
       : formatAnswer(answer, shortenPath(folder), getFinalResults(suite.results))) +
-    formatAlerts(suite.results)
+    formatSuiteSections(suite)
   );
 }
 
@@ -234,20 +233,6 @@ function needsZooKeeper(experiment: Experiment): boolean {
 
 /** An upgrade cannot begin with the newest version. */
 const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;
-
-function readAlerts({ alerts, cluster, clusters }: RunRequest): RuleFile[] | undefined {
-  if (alerts === undefined) return undefined;
-  const rules = readRuleFiles(alerts);
-  if (cluster !== undefined) {
-    throw new UsageError(
-      '--alerts cannot be combined with --cluster: Prometheus can scrape only the nodes that kafka-chaos has started',
-    );
-  }
-  if (clusters === 'shared') {
-    throw new UsageError('--alerts needs a new cluster for each run; remove --clusters shared or --alerts');
-  }
-  return rules;
-}
 
 function formatJson({ suite, folder, compared }: EndedSuite): string {
   const { results, ...about } = suite;

@@ -137,6 +137,7 @@ export function stageRun(input: Partial<ExperimentInput> = {}) {
       return { ...cluster, release };
     },
     findOtherClusters: () => step('look for other clusters').then(() => state.neighbours),
+    provideProgram: async () => ({ command: [], containers: undefined }),
     addVersion: async () => {},
     readSettings: async () => undefined as never,
     writeComposeFile: () => 'services: {}',

@@ -134,7 +134,6 @@ export function createAttachedCluster(
     requests: uncontained === undefined ? missingForSecurity.requests : withoutContainer,
     acls: explainUnknownUser(access),
     capacity: 'kafka-chaos can limit the network only of brokers that it has started',
-    prometheus: 'Prometheus can scrape only nodes that kafka-chaos has started',
   };
   for (const [name, reason] of Object.entries(pods?.missing ?? {}) as [AbilityName, string | undefined][]) {
     if (reason === undefined) continue;

@@ -16,6 +16,7 @@ import { removeLeftovers } from '../docker/environment.ts';
 import { readDocumentedSettings } from '../docker/image-facts.ts';
 import { findKafkaImage } from '../docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../docker/images/toxiproxy-image.ts';
+import { javaProgram } from '../java/java-program.ts';
 import { accessTo } from './access.ts';
 import { createAttachedCluster } from './attached-cluster.ts';
 import { type ClusterFile, topologyOf } from './cluster-file.ts';
@@ -111,6 +112,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     kafkaVersion: file.kafka,
     provide: ({ needsProxies }, { say }, signal) => provide(healthyWithinMs.later, say, signal, needsProxies),
     findOtherClusters: async () => (engine === undefined ? [] : await findOtherClusters(engine.docker)),
+    provideProgram: (mainClass, say) => javaProgram(mainClass)(say),
     async addVersion(version, say) {
       if (engine === undefined) return findLocalJava()?.requireVersion(version, say);
       if (engine.kafkaImages.has(version)) return;

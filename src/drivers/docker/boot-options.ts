@@ -1,8 +1,13 @@
-import type { Monitoring } from '../../features/alerts/run/prometheus.ts';
+import type Docker from 'dockerode';
+import type { AddedAbilities } from '../../base/extension-types.ts';
+import type { Access } from '../../model/cluster/access.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { Topology } from '../../model/cluster/topology.ts';
+import type { Host } from './hosts.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import type { startNodeProcess } from './node-process.ts';
+import type { Proxies } from './proxies.ts';
+import type { ContainerFile } from './tar.ts';
 
 export interface BootOptions {
   topology: Topology;
@@ -17,8 +22,26 @@ export interface BootOptions {
   slowDisks?: readonly string[] | undefined;
   /** See `ClusterRequest`. */
   hasLocalService?: true;
-  /** Makes every node serve its metrics, and the cluster able to start a Prometheus. */
-  monitoring?: Monitoring | undefined;
+  addOns?: readonly ClusterAddOn[];
   /** Starts the process of a node. The boot benchmark compares other ways. */
   launch?: typeof startNodeProcess;
+}
+
+/** What a feature adds to each cluster that is booted. */
+export interface ClusterAddOn {
+  /** They are published, for programs that share the network of Toxiproxy. */
+  ports?: readonly number[];
+  /** Every node gets them. */
+  files?: readonly ContainerFile[];
+  jvmOptions?: readonly string[];
+  addAbilities(cluster: RunningParts): Partial<AddedAbilities>;
+}
+
+export interface RunningParts extends BootOptions {
+  docker: Docker;
+  id: string;
+  proxies: Proxies;
+  hosts: ReadonlyMap<string, Host>;
+  /** @param source of links, such as the clients of a zone */
+  accessOf(user: 'admin' | 'application', source?: string): Access;
 }

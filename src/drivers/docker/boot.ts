@@ -4,7 +4,6 @@ import { randomBytes } from 'node:crypto';
 import type Docker from 'dockerode';
 import { causes } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
-import { prometheusPort } from '../../features/alerts/run/prometheus.ts';
 import { aclsOfApplications, createAcls } from '../../kafka/requests/acls.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
@@ -99,7 +98,7 @@ async function boot(
   options: BootOptions,
   signal: AbortSignal,
 ): Promise<BootedCluster> {
-  const { topology, image, toxiproxyImage, settings, diskBytes, monitoring } = options;
+  const { topology, image, toxiproxyImage, settings, diskBytes, addOns = [] } = options;
   const initial = topology.nodes.filter((node) => isInitialNode(topology, node));
   const later = topology.nodes.filter((node) => !initial.includes(node));
   const isInQuorum = (node: Node) => node.roles.some((role) => role !== 'broker');
@@ -114,7 +113,7 @@ async function boot(
 
   const clusterId = randomUuid();
   const hosts = new Map<string, Host>();
-  const otherPorts = monitoring === undefined ? [] : [prometheusPort];
+  const otherPorts = addOns.flatMap(({ ports = [] }) => ports);
   const proxiesStart = startProxies(docker, id, topology, toxiproxyImage, otherPorts);
   const security = getSecurity(settings);
   const protecting =

@@ -2,7 +2,7 @@
 
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
-import { startPrometheus } from '../../features/alerts/run/prometheus.ts';
+import type { AddedAbilities } from '../../base/extension-types.ts';
 import { startProject } from '../../features/service/run/project/start-project.ts';
 import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
 import { controlQuotas } from '../../kafka/requests/quotas.ts';
@@ -70,7 +70,7 @@ const missing: MissingAbilities = {
 
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const { id, topology, image, images = [], toxiproxyImage, proxies, hosts, processes } = parts;
-  const { slowDisks = [], monitoring, protection, bootMs, missingOnEngine } = parts;
+  const { slowDisks = [], addOns = [], protection, bootMs, missingOnEngine } = parts;
   const { containerOf, isMember, coordinatedBy, replacement } = processes;
   const hostNamed = (name: string) => hosts.get(findNode(topology, name).name)!;
   const hostOf = ({ name }: Node) => hostNamed(name);
@@ -131,7 +131,12 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     };
     return { ...loss, countLost };
   };
+  const added: Partial<AddedAbilities> = Object.assign(
+    {},
+    ...addOns.map((each) => each.addAbilities({ ...parts, docker, accessOf })),
+  );
   return {
+    ...added,
     ...(hasZones && {
       zones: new Map(listZones(topology).map((zone) => [zone, accessOf('application', clientsIn(zone))])),
     }),
@@ -200,12 +205,6 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
         certificates: controlCertificates(topology, protection, access, { containerOf, hostOf }),
       }),
     ...(clientAccess.login?.mechanism.startsWith('SCRAM') && { logins: controlLogins(access) }),
-    ...(monitoring !== undefined && {
-      prometheus: {
-        start: (signal, clock) =>
-          startPrometheus(docker, { id, topology, proxies, hostOf }, monitoring, signal, clock),
-      },
-    }),
     ...(hasStandby(topology) && {
       standby: { remoteAccess: accessOf('admin', mirrorMaker), boot: parts.bootStandby },
     }),

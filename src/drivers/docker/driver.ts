@@ -1,22 +1,14 @@
 /** Boots the clusters of runs in containers. */
 
 import type Docker from 'dockerode';
-import { allSettledOrThrow } from '../../base/promises.ts';
-import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
-import { findMetricsAgent } from '../../features/alerts/run/metrics-agent.ts';
-import {
-  checkRules,
-  configureAgent,
-  type Monitoring,
-  rulesFolder,
-} from '../../features/alerts/run/prometheus.ts';
-import { findPrometheusImage } from '../../features/alerts/run/prometheus-image.ts';
-import type { Driver, RuleFile } from '../../model/cluster/driver.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
 import { isInitialNode } from '../../model/cluster/migration.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
 import { hasProject, hasStandby, listZones } from '../../model/cluster/topology.ts';
+import { javaProgram } from '../java/java-program.ts';
 import { bootCluster, newClusterId } from './boot.ts';
+import type { ClusterAddOn } from './boot-options.ts';
 import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 import { composeFile } from './compose-file.ts';
 import { connectEngine } from './engine/engine.ts';
@@ -30,28 +22,23 @@ export interface DockerDriver extends Driver {
   toxiproxyImage: string;
   /** Makes nodes and clients of the image's Kafka version use this image. */
   addImage(image: KafkaImage): void;
-  /**
-   * Makes the clusters able to start a Prometheus.
-   * @param rules as the user wrote them
-   * @param evaluated the same rules, as Prometheus gets them
-   * @throws UsageError if Prometheus refuses a rule
-   * @throws EnvironmentError if a part cannot be had
-   */
-  addMonitoring(rules: readonly RuleFile[], evaluated: readonly RuleFile[], say: Say): Promise<void>;
+  /** Later clusters get what is added here. */
+  addOns: ClusterAddOn[];
 }
 
 export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: string): DockerDriver {
   const images = new Map([[image.kafkaVersion, image]]);
-  let monitoring: Monitoring | undefined;
+  const addOns: ClusterAddOn[] = [];
   return {
     docker,
+    addOns,
     image,
     toxiproxyImage,
     kafkaVersion: image.kafkaVersion,
     async provide(request, { say, progress }, signal) {
       // The engine may have stopped since the last run, or during one.
       const reconnect = () => connectEngine({ install: true, say });
-      const options = { ...request, image, images, toxiproxyImage, monitoring };
+      const options = { ...request, image, images, toxiproxyImage, addOns };
       const { topology } = request;
       const nodes = topology.nodes.filter((node) => isInitialNode(topology, node));
       progress(`booting ${pluralize(nodes.length, 'node')}`);
@@ -87,19 +74,9 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
       });
     },
     addImage: (added) => void images.set(added.kafkaVersion, added),
+    provideProgram: (mainClass, say) => javaProgram(mainClass)(say),
     async addVersion(version, say) {
       if (!images.has(version)) images.set(version, await findKafkaImage(docker, { version, say }));
-    },
-    async addMonitoring(rules, evaluated, say) {
-      const inFolder = (files: readonly RuleFile[]) =>
-        files.map(({ name, content }) => ({ name: `${rulesFolder}/${name}`, content }));
-      const [prometheus, jar] = await allSettledOrThrow([
-        findPrometheusImage(docker, say),
-        findMetricsAgent(say),
-      ]);
-      await checkRules(docker, prometheus, inFolder(rules));
-      const agent = configureAgent(jar, rules.map(({ content }) => content).join());
-      monitoring = { image: prometheus, agent, rules: inFolder(evaluated) };
     },
   };
 }

@@ -1,6 +1,5 @@
 /** Starts the process of a node: one JVM in a container that joins the network of the node's host. */
 import type Docker from 'dockerode';
-import type { MetricsAgent } from '../../features/alerts/run/prometheus.ts';
 import { jmxOptions } from '../../model/cluster/jmx.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import type { Node } from '../../model/cluster/topology.ts';
@@ -23,14 +22,14 @@ export async function startNodeProcess(
     host: Host;
     image: KafkaImage;
     context: ConfigurationContext;
-    metrics?: MetricsAgent | undefined;
+    addOns: readonly { files?: readonly ContainerFile[]; jvmOptions?: readonly string[] }[];
     /** Whether the disk of the node can be slow. */
     hasSlowDisk?: boolean;
     /** By path in the data directory. */
     data: readonly ContainerFile[];
   },
 ): Promise<Docker.Container> {
-  const { cluster, node, host, image, context, metrics, data } = options;
+  const { cluster, node, host, image, context, addOns, data } = options;
   // The controllers' metrics show the progress of a migration.
   const needsJmx = context.topology.mode === 'zk-to-kraft' && node.roles.includes('controller');
   const coordinatedBy = context.coordinatedBy ?? getInitialCoordination(context.topology, node);
@@ -39,7 +38,7 @@ export async function startNodeProcess(
     loggingFor(image.kafkaVersion).file,
     propertiesFile(node, context),
     ...names.files,
-    ...(metrics?.files ?? []),
+    ...addOns.flatMap(({ files = [] }) => files),
     ...(context.protection?.files(node) ?? []),
     // The user's image may lack this folder, and Docker would create it for root only.
     ...(image.source === 'given' ? [{ name: `${dataDirectory}/`, content: '' }] : []),
@@ -48,7 +47,7 @@ export async function startNodeProcess(
   const jvmOptions = [
     ...names.jvmOptions,
     ...(needsJmx ? jmxOptions : []),
-    ...(metrics?.jvmOptions ?? []),
+    ...addOns.flatMap(({ jvmOptions = [] }) => jvmOptions),
     ...(context.protection?.jvmOptions(node, coordinatedBy) ?? []),
   ];
   const create = {

@@ -52,7 +52,7 @@ export function createProcesses(
     directoryIds?: ReadonlyMap<string, string>;
   },
 ): NodeProcesses {
-  const { cluster, topology, settings, hosts, monitoring, format, launch = startNodeProcess } = options;
+  const { cluster, topology, settings, hosts, addOns = [], format, launch = startNodeProcess } = options;
   const containers = new Map<string, Docker.Container>();
   const changes = new Map<string, NodeChange>();
   const getCoordination = (node: Node) =>
@@ -95,7 +95,7 @@ export function createProcesses(
     }
     const host = hosts.get(node.name)!;
     const hasSlowDisk = options.slowDisks?.includes(node.name) ?? false;
-    const parts = { cluster, node, host, image, context, metrics: monitoring?.agent, data, hasSlowDisk };
+    const parts = { cluster, node, host, image, context, addOns, data, hasSlowDisk };
     containers.set(node.name, await launch(docker, parts));
   };
 

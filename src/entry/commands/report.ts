@@ -6,7 +6,6 @@ import { exitStatus, UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
-import { formatAlerts } from '../../features/alerts/pages.ts';
 import { readUpgradeRequest } from '../../jobs/upgrade/model/upgrade-file.ts';
 import { readRehearsal, writeUpgradeDocuments } from '../../jobs/upgrade/pages/files.ts';
 import { formatVerdict } from '../../jobs/upgrade/pages/terminal.ts';
@@ -26,6 +25,7 @@ import { formatImpact } from '../../reports/impact/table.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
+import { formatSuiteSections } from '../../reports/sections.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
 import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
@@ -72,7 +72,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
 
   process.stdout.write(formatFindings(results, compared, shortenPath(folder)));
-  process.stdout.write(formatAlerts(results.results));
+  process.stdout.write(formatSuiteSections(results));
   printTotals({ suite: results, folder, hasReports: true, compared });
   if (rehearsal !== undefined) {
     const [page, runbook] = ['upgrade.html', 'runbook.html'].map((name) => join(shortenPath(folder), name));

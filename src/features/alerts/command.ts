@@ -1,14 +1,18 @@
 /** `alerts`: runs a suite, and lets Prometheus evaluate the user's rules. */
+
 import { exitStatus } from '../../base/errors.ts';
-import type { Command } from '../../entry/commands/definitions/index.ts';
-import { getUse } from '../../entry/extensions.ts';
+import type { CommandOf } from '../../session/options/command.ts';
 import { runSelected } from '../../session/run-selected.ts';
+import { alertsCommand } from './definition.ts';
 import { decideAlertGate } from './gate.ts';
 import { explainInconclusiveGate } from './pages.ts';
 
-export const alerts: Command<'alerts'> = async ({ file, suite = 'smoke', gate, ...flags }, terminal) => {
+export const alerts: CommandOf<typeof alertsCommand> = async (
+  { file, suite = 'smoke', gate, ...flags },
+  terminal,
+) => {
   const { status, results } = await runSelected({ ...flags, experiment: [], suite, alerts: file }, terminal, {
-    use: getUse('alerts'),
+    use: alertsCommand.setup,
   });
   if (!gate || flags.dryRun) return status;
   const decided = decideAlertGate(results);

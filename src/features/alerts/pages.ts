@@ -1,8 +1,17 @@
 /** What alerts noticed in a suite: a matrix of failures and alerts, and the alerts that nobody can trust. */
 
-import { formatRows } from '../../base/document/terminal.ts';
-import type { Table } from '../../base/text/table.ts';
-import { formatLongDuration, formatRange, pluralize, wrapParagraph } from '../../base/text/words.ts';
+import {
+  aside,
+  type Block,
+  type Output,
+  type Row,
+  rows,
+  section,
+  styled,
+  table,
+  toBlocks,
+} from '../../base/document/blocks.ts';
+import { formatLongDuration, formatRange, pluralize } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { formatOutages } from '../../reports/tables.ts';
@@ -16,7 +25,7 @@ import {
   noticeableOutageMs,
   type RunWithAlerts,
 } from './gate.ts';
-import type { Alert } from './measure.ts';
+import type { Alert, Alerts } from './measure.ts';
 
 const nameRun = ({ experiment, mode, kafkaVersion }: Pick<Run, 'experiment' | 'mode' | 'kafkaVersion'>) =>
   `${experiment} ${mode} ${kafkaVersion}`;
@@ -57,27 +66,48 @@ function formatTimes(found: readonly Alert[]): string {
   return fired.length > 0 ? text : `(${text})`;
 }
 
-const aboutMatrix = {
-  title: 'Alerts by failure',
-  notes: [
-    'The time from the failure until each alert fired. A time in parentheses means that the alert was still pending, and would have fired at that time if the failure had continued.',
-  ],
-};
+/** Nothing without alerts. */
+export function showSuite(results: readonly Result[], output: Output): Block[] {
+  const problems = listProblems(results).map(({ title, note, heads, rows: listed }) =>
+    listed.length === 0
+      ? section(title)
+      : section(
+          title,
+          note && aside(note),
+          output === 'terminal' ? rows(listed) : table({ title, heads, rows: listed }),
+        ),
+  );
+  return toBlocks([showMatrix(results, output), problems]);
+}
 
-/** For summary.md and report.html. Empty without alerts. */
-export function alertTables(results: readonly Result[]): Table[] {
+function showMatrix(results: readonly Result[], output: Output): Block | undefined {
   const failures = groupByFailure(results);
+  if (failures.length < 2) return undefined;
+  const title = 'Alerts by failure';
+  const note = aside(
+    'The time from the failure until each alert fired. A time in parentheses means that the alert was still pending, and would have fired at that time if the failure had continued.',
+  );
+  // A terminal is too narrow for the matrix.
+  if (output === 'terminal') {
+    const listed = failures.map(
+      ({ name, alerts }): Row => [
+        name,
+        alerts.map((alert) => `${alert.name} ${alert.text}`).join(', ') || '–',
+      ],
+    );
+    return section(title, note, rows(listed));
+  }
   const names = [...new Set(failures.flatMap(({ alerts }) => alerts.map(({ name }) => name)))].toSorted();
-  const matrix: Table = {
-    ...aboutMatrix,
+  const matrix = table({
+    title,
     heads: ['failure', 'writes unavailable', ...names],
     rows: failures.map(({ name, repeats, alerts }) => [
       name,
       formatOutages(repeats, 'writes'),
       ...names.map((column) => alerts.find((alert) => alert.name === column)?.text ?? ''),
     ]),
-  };
-  return [...(failures.length < 2 ? [] : [matrix]), ...listProblems(results)];
+  });
+  return section(title, note, names.length > 1 ? styled('matrix', matrix) : matrix);
 }
 
 /** "18.4 s; the first alert would have fired after 62.0 s", "32.0 s and 1,041 records lost; no alert". */
@@ -92,7 +122,9 @@ function describeSilence(run: RunWithAlerts): string {
   return `${formatLongDuration(run.produce.longestMs!)}${loss}; ${first}`;
 }
 
-function listProblems(results: readonly Result[]): Table[] {
+function listProblems(
+  results: readonly Result[],
+): { title: string; note?: string; heads: string[]; rows: Row[] }[] {
   const runs = listRunsWithAlerts(results);
   const failures = new Set(runs.filter(({ faults }) => faults.length > 0).map(nameRun));
   // Several rules can have the same name, such as a warning and a critical alert.
@@ -103,12 +135,10 @@ function listProblems(results: readonly Result[]): Table[] {
     ),
   ];
   const noticeable = runs.filter(isNoticeable);
-  const tables: Table[] = [
+  return [
     {
       title: `Writes unavailable for ${formatLongDuration(noticeableOutageMs)} or more, and no alert fired`,
-      notes: [
-        `An alert fired in ${noticeable.filter(hasFired).length} of ${pluralize(noticeable.length, 'failure')} that made writes unavailable for at least this long. In the failures below, writes recovered before any alert fired. In production, alerts arrive later than shown here if your Prometheus scrapes less often or your alerts are grouped.`,
-      ],
+      note: `An alert fired in ${noticeable.filter(hasFired).length} of ${pluralize(noticeable.length, 'failure')} that made writes unavailable for at least this long. In the failures below, writes recovered before any alert fired. In production, alerts arrive later than shown here if your Prometheus scrapes less often or your alerts are grouped.`,
       heads: ['failure', 'writes unavailable'],
       rows: listSilentRuns(results).map((run) => [nameRun(run), describeSilence(run)]),
     },
@@ -122,9 +152,7 @@ function listProblems(results: readonly Result[]): Table[] {
     },
     {
       title: 'Alerts that may never fire',
-      notes: [
-        'These alerts react to a change, which leaves the range of their query before "for" is over. They fire only if the change keeps happening. Make "for" shorter than the range.',
-      ],
+      note: 'These alerts react to a change, which leaves the range of their query before "for" is over. They fire only if the change keeps happening. Make "for" shorter than the range.',
       heads: ['alert', 'for'],
       rows: alerts.flatMap(([name, rules]) => {
         const uncertain = rules.find(({ state }) => state === 'uncertain');
@@ -152,23 +180,38 @@ function listProblems(results: readonly Result[]): Table[] {
         .map(([name, rules]) => [name, rules[0]!.severity ?? '']),
     },
   ];
-  return tables.filter(({ rows }) => rows.length > 0);
 }
 
-/** For a terminal, which is too narrow for the matrix. */
-export function formatAlerts(results: readonly Result[]): string {
-  const failures = groupByFailure(results);
-  const rows = failures.map(({ name, alerts }) => [
-    name,
-    alerts.map((alert) => `${alert.name} ${alert.text}`).join(', ') || '–',
-  ]);
-  const matrix = { ...aboutMatrix, heads: [], rows };
-  return [...(failures.length < 2 ? [] : [matrix]), ...listProblems(results)]
-    .flatMap(({ title, notes = [], rows }) => [
-      title,
-      ...notes.map(wrapParagraph),
-      formatRows(rows.map(([name = '', text = '']) => [name, text])),
-    ])
-    .map((part) => `${part}\n\n`)
-    .join('');
+/** In the order of the table. */
+const alertStates = {
+  fired: 'fired',
+  pending: 'would fire if the fault lasted longer',
+  'false alarm': 'false alarm',
+  uncertain: 'may never fire',
+  'no data': 'no data',
+  silent: 'did not fire',
+};
+
+export function showRun({ rules }: Alerts): Block {
+  const after = (ms: number | null) => (ms === null ? '–' : formatLongDuration(ms));
+  const order = Object.keys(alertStates);
+  const listed = rules
+    .toSorted((a, b) => order.indexOf(a.state) - order.indexOf(b.state))
+    .map(({ name, severity, state, afterMs, forMs, missing }) => [
+      name,
+      severity ?? '–',
+      alertStates[state],
+      after(afterMs),
+      after(forMs),
+      missing.join('; ') || '–',
+    ]);
+  const heads = [
+    'alert',
+    'severity',
+    'state',
+    'time after the fault',
+    'pending period (for)',
+    'missing data',
+  ];
+  return section('Alerts', table({ title: 'alerts', heads, rows: listed }));
 }

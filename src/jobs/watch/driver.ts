@@ -1,7 +1,9 @@
 /** A driver that has an address and nothing else. It creates one topic, and deletes it at the end. */
+
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
+import { javaProgram } from '../../drivers/java/java-program.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -94,6 +96,7 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
     kafkaVersion,
     provide,
     findOtherClusters: async () => [],
+    provideProgram: (mainClass, say) => javaProgram(mainClass)(say),
     addVersion: async () => {},
     readSettings: () => Promise.reject(new UsageError(javaNeedsDocker)),
   };

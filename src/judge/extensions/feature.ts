@@ -48,6 +48,8 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
   summary?(result: Result, run: JudgedContext): SummaryParts;
   answer?(result: Result, run: JudgedContext): Answer;
   table?: FigureTable<Result>;
+  /** Its field of timeline.json, if that has another name than its field of run.json. */
+  trackedAs?: string;
   /** The result is null if there is nothing to draw. */
   track?(): Fold<OverTime | null>;
   /** @param overTime is missing in the timelines of earlier versions */

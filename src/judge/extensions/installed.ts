@@ -52,7 +52,9 @@ export function measureFeatures(context: MeasureContext): Fold<AddedResults> {
 }
 
 export function trackFeatures(): Fold<AddedTimelines> {
-  const folds = listFeatures().flatMap(([name, { track }]) => (track ? [[name, track()] as const] : []));
+  const folds = listFeatures().flatMap(([name, { track, trackedAs = name }]) =>
+    track ? [[trackedAs, track()] as const] : [],
+  );
   return mapResult(combineFolds(Object.fromEntries(folds)), (tracked) =>
     Object.fromEntries(Object.entries(tracked).filter(([, overTime]) => overTime !== null)),
   );

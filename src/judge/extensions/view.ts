@@ -85,6 +85,9 @@ export interface Drawing {
   };
   /** Below the charts of the probe. */
   charts?: LineChart[];
+  steps?: StepChart[];
+  /** Among the rows of events. */
+  signals?: Signals;
   /** Before the timeline, with a time axis of its own. */
   picture?: Picture | undefined;
 }
@@ -151,4 +154,17 @@ export interface LineChart {
   periods: Period[];
   /** By the name of the line, a value for each period. */
   lines: Record<string, (number | null)[]>;
+}
+
+/** A value after each change; null while it is unknown. Compared runs have the same scale for a name. */
+export interface StepChart {
+  name: string;
+  note: string;
+  values: { atMs: number; value: number | null }[];
+}
+
+/** Conditions that are pending for a while before they fire. */
+export interface Signals {
+  label: string;
+  rows: { name: string; active: (Period & { firingMs: number | null })[] }[];
 }

@@ -49,12 +49,6 @@ export interface LagOverTime {
 
 export type LeadershipStep = Omit<EventItem<'leadership'>, 'replicas'>;
 
-/** A metric as Prometheus saw it: its value after each change, null while it had no data. */
-export interface MetricOverTime {
-  name: string;
-  values: { atMs: number; value: number | null }[];
-}
-
 export interface Timeline extends AddedTimelines {
   schema: typeof timelineVersion;
   durationMs: number;
@@ -70,8 +64,6 @@ export interface Timeline extends AddedTimelines {
   signs: (EventItem<'node-log'> & { times: number })[];
   group: EventItem<'group'>[];
   stalls: Stall[];
-  /** Missing in older timelines. */
-  metrics?: MetricOverTime[];
   /** The number of items that were cut from each list; missing for complete lists. */
   leftOut: Partial<Record<'lanes' | 'leadership' | 'controller' | 'signs' | 'group' | 'stalls', number>>;
 }

@@ -61,7 +61,6 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     latency: found.latency,
     errors: found.errors,
     lag: found.lag,
-    metrics: marks.metrics,
     ...found.features,
     ...kept,
     leftOut: Object.fromEntries(
@@ -89,7 +88,7 @@ function weighLeadership(steps: readonly LeadershipStep[]): (step: LeadershipSte
   };
 }
 
-type Marks = Required<Pick<Timeline, 'leadership' | 'controller' | 'signs' | 'group' | 'metrics'>> & {
+type Marks = Required<Pick<Timeline, 'leadership' | 'controller' | 'signs' | 'group'>> & {
   phases: Pick<Timeline['phases'][number], 'name' | 'fromMs'>[];
 };
 
@@ -102,12 +101,9 @@ const ofApplication = /^kafka-chaos-.+-\d+$/;
 /** The page shows what the consumer itself noticed. */
 const ofGroups: readonly NodeLogSign[] = ['rebalance-began', 'member-expired', 'group-stable'];
 
-/**
- * Collects phases, changes of leaders and controllers, signs in logs, steps of the consumer group, and
- * metrics.
- */
+/** Collects phases, changes of leaders and controllers, signs in logs, and steps of the consumer group. */
 export function collectMarks(): Fold<Marks> {
-  const marks: Marks = { phases: [], leadership: [], controller: [], signs: [], group: [], metrics: [] };
+  const marks: Marks = { phases: [], leadership: [], controller: [], signs: [], group: [] };
 
   function addSign({ node, what, line }: EventOf<'node-log'>, atMs: number): void {
     const last = marks.signs.findLast((sign) => sign.node === node && sign.what === what);
@@ -138,11 +134,6 @@ export function collectMarks(): Fold<Marks> {
           if (ofApplication.test(entry.group)) break;
           marks.group.push({ atMs, group: entry.group, what: entry.what, error: entry.error });
           break;
-        case 'metric': {
-          const values = entry.values.map(({ atNs, value }) => ({ atMs: Math.round(atNs / nsPerMs), value }));
-          marks.metrics.push({ name: entry.name, values });
-          break;
-        }
       }
     },
     result: () => marks,

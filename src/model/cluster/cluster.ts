@@ -15,7 +15,7 @@ import type { Access } from './access.ts';
 import type { Coordination } from './migration.ts';
 import type { Journal } from './repairs.ts';
 import type { Node, Role, Topology } from './topology.ts';
-import type { WallClock } from './wall-clock.ts';
+import type { TimeConverter, WallClock } from './wall-clock.ts';
 import type { Watched } from './watched.ts';
 
 export interface Cluster extends Partial<Abilities> {
@@ -49,6 +49,8 @@ export interface Cluster extends Partial<Abilities> {
   watched?: Watched;
   /** The first line of the engine's /proc/stat, during a run with an engine on another machine. */
   getEngineStat?(): string | undefined;
+  /** Converts the timestamps of the engine's machine, if its clock is being followed. */
+  engineClock?: TimeConverter;
   /** The wall clocks that are being followed. */
   listClocks?(): readonly WallClock[];
   /** Whether the node belongs to the cluster now. Some nodes join later, and others were removed. */

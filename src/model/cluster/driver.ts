@@ -1,4 +1,5 @@
 /** Provides the clusters of runs. */
+import type { BuiltProgram } from './built-program.ts';
 import type { Cluster } from './cluster.ts';
 import type { DocumentedSettings, Settings, SettingsOwner } from './settings.ts';
 import type { Topology } from './topology.ts';
@@ -39,12 +40,6 @@ export interface ClusterRequest {
   toleratesElections?: true;
 }
 
-/** A file of alert rules, as Prometheus reads them. */
-export interface RuleFile {
-  name: string;
-  content: string;
-}
-
 export interface Report {
   /** A warning, which stays on the screen. */
   say(line: string): void;
@@ -69,6 +64,8 @@ export interface Driver {
   findOtherClusters(): Promise<string[]>;
   /** Provides another Kafka version, for upgrades and for Java clients. */
   addVersion(version: string, say: (line: string) => void): Promise<void>;
+  /** Builds a Java program that comes with kafka-chaos, unless that was done before. */
+  provideProgram(mainClass: string, say: (line: string) => void): Promise<BuiltProgram>;
   /** The settings that a Kafka version has. A driver that boots no nodes knows only those of the clients. */
   readSettings(kafkaVersion: string, of: SettingsOwner): Promise<DocumentedSettings>;
   /** The same cluster as a compose file, for people without this program. */

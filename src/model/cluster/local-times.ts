@@ -12,14 +12,14 @@ type IsOnEngine = (node: string) => boolean;
 const disorderMs = 50;
 
 export function withLocalTimes(cluster: Cluster, clock: TimeConverter): Cluster {
-  const { engine, logs, processes, javaClients, prometheus } = cluster;
+  const { engine, logs, processes, javaClients } = cluster;
   const isOnEngine = (node: string) => engine?.runs(node) ?? false;
   return {
     ...cluster,
     ...(logs && { logs: convertLogs(logs, clock, isOnEngine) }),
     ...(processes && { processes: convertProcesses(processes, clock, isOnEngine) }),
     ...(javaClients && { javaClients: convertJavaClients(javaClients, clock) }),
-    ...(prometheus && { prometheus: { start: (signal) => prometheus.start(signal, clock) } }),
+    engineClock: clock,
   };
 }
 

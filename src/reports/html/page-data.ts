@@ -6,7 +6,6 @@
 import type { Block, Row, Shape } from '../../base/document/blocks.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Table } from '../../base/text/table.ts';
-import { alertTables } from '../../features/alerts/pages.ts';
 import {
   type ComparedFolders,
   compareFolders,
@@ -119,7 +118,6 @@ export interface PageData extends Omit<Results, 'results'> {
   tradeoff?: PageTradeoff | undefined;
   objectives?: ObjectivesAnswer | undefined;
   risks?: RiskAnswer | undefined;
-  alerts: Table[];
   /** Those of features and jobs. */
   sections: { before: Block[]; after: Block[] };
   /** How the reader starts kafka-chaos. */
@@ -159,7 +157,6 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     tradeoff: pageTradeoff(results),
     objectives,
     risks: objectives ? undefined : results.assessment && answerRisks(results.assessment),
-    alerts: alertTables(results.results),
     sections: listSuiteSections(results, 'html'),
     program: programName,
     leftOut: [],

@@ -72,10 +72,10 @@ export type DrawnTimeline = Timeline & { drawings?: Drawing[] };
 
 /** Replaces the data of the features by their drawings. */
 export function drawFeatures(run: AddedResults, timeline: Timeline): DrawnTimeline {
-  const drawings = askFeatures(run, ({ draw }, result, name) =>
-    draw?.(result, timeline[name as keyof AddedTimelines]),
+  const drawings = askFeatures(run, ({ draw, trackedAs }, result, name) =>
+    draw?.(result, timeline[(trackedAs ?? name) as keyof AddedTimelines]),
   );
   const drawn: DrawnTimeline = { ...timeline, ...(drawings.length > 0 && { drawings }) };
-  for (const [name] of listFeatures()) delete drawn[name as keyof AddedTimelines];
+  for (const [name, { trackedAs = name }] of listFeatures()) delete drawn[trackedAs as keyof AddedTimelines];
   return drawn;
 }

@@ -9,7 +9,6 @@ import { describeGap } from '../../base/gap.ts';
 import { escapeMarkdown } from '../../base/text/markup.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { formatUtc, pluralize, shortenList } from '../../base/text/words.ts';
-import { alertTables } from '../../features/alerts/pages.ts';
 import {
   describeHealthOutages,
   earlyHealthOutage,
@@ -92,7 +91,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
 
   const gate = compared ? `${nameGateOutcome(compared)}; ` : '';
   const showsRuns = answer === undefined || isSingleExperiment(suite);
-  const tables = [...(showsRuns ? clientTables(results) : []), ...alertTables(results)];
+  const tables = showsRuns ? clientTables(results) : [];
   // The answer counts an experiment once, however often it was repeated.
   const counted =
     answer && answer.rows.length < last.length

@@ -5,7 +5,6 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
-import { javaProgram } from '../../drivers/java/java-program.ts';
 import { describeIgnored } from '../../kafka/clients/ignored-settings.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import { librdkafka } from '../../kafka/clients/librdkafka.ts';
@@ -43,10 +42,10 @@ export const clientLibraries: ParticipantKind<Map<string, BuiltProgram>> = {
     };
   },
   /** @returns the programs of the libraries that have to be built, by name */
-  async prepare(workload, say) {
+  async prepare(workload, say, driver) {
     const programs = new Map<string, BuiltProgram>();
     for (const { name, javaClass } of listLibraries(workload))
-      if (javaClass !== undefined) programs.set(name, await javaProgram(javaClass)(say));
+      if (javaClass !== undefined) programs.set(name, await driver.provideProgram(javaClass, say));
     return programs;
   },
   async start(scene, join, programs) {

@@ -2,6 +2,7 @@
 
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
 import { missedService, missesService } from '../experiment/service-reach.ts';
 import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
@@ -12,9 +13,14 @@ import { startClients } from './start-clients.ts';
 export type Participants = Awaited<ReturnType<typeof prepareParticipants>>;
 
 /** @param cleanUp gets each participant when it joins */
-export async function prepareParticipants(workload: Workload, say: Say, cleanUp: AsyncDisposableStack) {
+export async function prepareParticipants(
+  workload: Workload,
+  say: Say,
+  driver: Driver,
+  cleanUp: AsyncDisposableStack,
+) {
   const prepared = new Map<ParticipantKind, unknown>();
-  for (const kind of participantKinds) prepared.set(kind, await kind.prepare?.(workload, say));
+  for (const kind of participantKinds) prepared.set(kind, await kind.prepare?.(workload, say, driver));
   const joined: Participant[] = [];
   const join: Join = (participant) => void joined.push(cleanUp.use(participant));
 

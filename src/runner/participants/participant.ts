@@ -3,17 +3,18 @@
 import type { AddedControls } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
 import type { FaultContext } from '../../faults/fault.ts';
+import type { Risk } from '../../judge/formats/risks.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
 import type { RunningGroup } from '../../kafka/workloads/consumer.ts';
 import type { RunningWorkload } from '../../kafka/workloads/open-loop.ts';
 import type { Need } from '../../model/cluster/abilities/index.ts';
+import type { Driver } from '../../model/cluster/driver.ts';
 import type { RequestedSizes, Sizes } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WrittenExpectation } from '../experiment/expectation.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import type { Risk } from '../../judge/formats/risks.ts';
 import type { Step } from '../method.ts';
 
 /** An entry of the list in index.ts. */
@@ -37,7 +38,7 @@ export interface ParticipantKind<Prepared = unknown> {
   /** By default it starts when the probe and the entries before it are running. */
   starts?: 'before-probe' | 'beside-probe';
   /** Before 1: does what takes long or can fail, so that no cluster boots in vain. */
-  prepare?(workload: Workload, say: Say): Promise<Prepared>;
+  prepare?(workload: Workload, say: Say, driver: Driver): Promise<Prepared>;
   /** 4: starts it, if the run has asked for it. */
   start(scene: Scene, join: Join, prepared: Prepared): Promise<void>;
 }

@@ -26,6 +26,8 @@ export function trackFailedStarts(): FailedStarts {
 /** A service may fail only with a login, with certain settings, or with a second instance. */
 function identifyStart({ experiment, mode, set, settings }: Planned): string | undefined {
   const [startKey] = listDeclarations(experiment).flatMap((each) => each.startKey ?? []);
-  const { load, mirror } = experiment.workload;
-  return startKey && JSON.stringify([startKey, mode, set, settings.cluster, load, mirror]);
+  const others = listDeclarations(experiment).flatMap((each) =>
+    each.leaves === 'anything' ? each.describe() : [],
+  );
+  return startKey && JSON.stringify([startKey, mode, set, settings.cluster, others]);
 }

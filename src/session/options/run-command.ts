@@ -95,9 +95,6 @@ export const runCommand = {
       ...advice,
     },
     [recordsHeading]: serviceRecords,
-    'Your alerts:': {
-      alerts: list('<file>', 'Prometheus alert rules to evaluate during each run; can be repeated'),
-    },
     'Output:': {
       out: newFolder,
       verbose,

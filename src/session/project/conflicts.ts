@@ -36,7 +36,6 @@ const replaces: Readonly<Record<string, readonly string[]>> = {
   keep: ['since'],
   explain: ['since', 'json'],
   json: ['explain'],
-  alerts: ['clusters'],
   // The earlier results are those of another cluster.
   cluster: ['since'],
   to: ['then', 'toImage'],
@@ -76,7 +75,7 @@ function canRun({ mode = [] }: Values, { kafka, from, image }: Values): boolean 
 export function fitToExistingCluster(values: Values, typed: Values): Values {
   return omit(values, [
     ...Object.keys({ ...bothModes, ...testCluster, ...clusterSetup }),
-    ...['keep', 'parallel', 'clusters', 'alerts'],
+    ...['keep', 'parallel', 'clusters'],
     ...ofService,
     ...ofCompose,
     'afterStart',

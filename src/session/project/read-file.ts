@@ -73,7 +73,7 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
       throw new UsageError('the file has no keys; describe your setup in it, or remove it');
     for (const field of fields) {
       const { key, line, data } = field;
-      // `alerts` is also an option.
+      // A command and an option can have the same name.
       const isSection = listSections(commands).includes(key) && (isMap(data) || data === '');
       if (isSection) file.entries.push(...readMap(field).map((each) => readEntry(each, key)));
       else if (key === 'suites') file.suites = readEach(field, (suite) => readSuite(suite, folder));

@@ -17,8 +17,10 @@ import '../../with-extensions.ts';
 
 vi.mock('../../../src/session/run-and-report.ts', () => ({ runAndReport: vi.fn() }));
 vi.mock('../../../src/drivers/docker/environment.ts', () => ({
-  prepareEnvironment: async () => ({ addMonitoring() {}, readSettings() {} }),
+  prepareEnvironment: async () => ({ addOns: [], readSettings() {} }),
 }));
+
+vi.mock('../../../src/features/alerts/run/prometheus.ts');
 
 type Flags = Partial<Request<'run'>>;
 const endWith = (results: Result[]) =>

@@ -1,8 +1,17 @@
 import { expect, test } from 'vitest';
+import type { Table } from '../../../src/base/document/blocks.ts';
+import { renderTerminal } from '../../../src/base/document/terminal.ts';
 import { decideAlertGate } from '../../../src/features/alerts/gate.ts';
 import type { Alert } from '../../../src/features/alerts/measure.ts';
-import { alertTables, formatAlerts } from '../../../src/features/alerts/pages.ts';
+import { showSuite } from '../../../src/features/alerts/pages.ts';
+import type { Result } from '../../../src/judge/formats/suite-json.ts';
 import { literalResult, literalRun } from '../../judge/literal-results.ts';
+
+const formatAlerts = (results: readonly Result[]): string => renderTerminal(showSuite(results, 'terminal'));
+const alertTables = (results: readonly Result[]): Table[] =>
+  showSuite(results, 'markdown').flatMap((each) =>
+    each.kind === 'section' ? each.blocks.filter((block) => block.kind === 'table') : [],
+  );
 
 const alert = (name: string, state: Alert['state'], afterMs: number | null = null): Alert => {
   return {

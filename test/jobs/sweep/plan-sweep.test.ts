@@ -11,6 +11,7 @@ import type { Planned } from '../../../src/runner/suite/plan.ts';
 import { readWorkloadFlags } from '../../../src/session/options/workload.ts';
 import { findCompletedRuns } from '../../../src/session/resume.ts';
 import { literalRun } from '../../judge/literal-results.ts';
+import '../../with-extensions.ts';
 
 const experiment = (name: string) =>
   checkExperiment(

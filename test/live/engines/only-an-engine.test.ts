@@ -118,7 +118,7 @@ test('a Java service is killed in its container, beside a Java client that logs 
 });
 
 test('the metrics agent is downloaded in a container', async () => {
-  const module = join(programFolder, '../kafka-chaos/dist/src/drivers/docker/images/metrics-agent.js');
+  const module = join(programFolder, '../kafka-chaos/dist/src/features/alerts/run/metrics-agent.js');
   const script = `const jar = await (await import('${module}')).findMetricsAgent(console.log); console.log(jar.includes('JavaAgent.class'));`;
   expect(await expectExit(createUser().execute('node', '--eval', script))).toContain('true');
 });

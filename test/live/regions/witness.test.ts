@@ -1,8 +1,8 @@
 /** The counts of a failover equal those of Kafka's own client, also if MirrorMaker has a known bug. */
 import { spawn } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';
-import { findMirrorMaker } from '../../../src/drivers/java/java-program.ts';
 import { groupNames } from '../../../src/features/mirror/model.ts';
+import { findMirrorMaker } from '../../../src/features/mirror/run/mirror-maker.ts';
 import { follow } from '../follow.ts';
 import { resultsFolder, start } from '../program.ts';
 import { beside, readProperties, readRun } from './run-folder.ts';

@@ -12,6 +12,7 @@ import { assessRisks, type RiskOptions } from '../../../src/session/risks/assess
 import { execute } from '../../entry/commands/execute.ts';
 import { enterProject } from '../project/in-project.ts';
 import { printBrokers, printPools, printTopics } from './files.ts';
+import '../../with-extensions.ts';
 
 beforeEach(() => enterProject({}));
 

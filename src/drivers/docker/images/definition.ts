@@ -16,9 +16,7 @@ export interface ImageDefinition {
   hash: string;
 }
 
-export function definitionFolder(
-  name: 'fault-tools' | 'java' | 'kafka' | 'mirror-maker' | 'services' | 'prometheus',
-): string {
+export function definitionFolder(name: string): string {
   return join(import.meta.dirname, '../../../../compose', name);
 }
 

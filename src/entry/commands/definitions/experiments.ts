@@ -1,10 +1,8 @@
 /** Commands that run experiments. */
 
-import { docsPath } from '../../../base/installation.ts';
 import { defaultKafkaVersion } from '../../../model/cluster/mode.ts';
-import { suites } from '../../../runner/experiment/suites.ts';
 import type { CommandDefinition } from '../../../session/options/command.ts';
-import { commaSeparated, list, no, option, text, yes } from '../../../session/options/option.ts';
+import { commaSeparated, list, no, option, text } from '../../../session/options/option.ts';
 import { runCommand, verbose } from '../../../session/options/run-command.ts';
 import {
   bothModes,
@@ -23,7 +21,7 @@ import {
   testCluster,
   zones,
 } from '../../../session/options/shared-options.ts';
-import { duration, listOfModes, oneOf, versions } from '../../../session/options/values.ts';
+import { duration, listOfModes, versions } from '../../../session/options/values.ts';
 
 export const experimentCommands = {
   run: runCommand,
@@ -56,38 +54,6 @@ export const experimentCommands = {
     },
     examples: ['clients', 'clients kill-leader --client java,librdkafka', 'clients --mode kraft --repeat 3'],
     setup: { name: 'clients', system: 'test-cluster', objectives: 'comparison' },
-  },
-  alerts: {
-    summary: 'Test which of your alert rules fire in a failure, and how soon.',
-    details:
-      'It runs a suite while Prometheus evaluates your rules. It accepts Prometheus rule files and Kubernetes PrometheusRule resources.',
-    arguments: { '<file...>': 'files with alert rules, or patterns such as "rules/*.yml"' },
-    commonOptions: {
-      suite: 'the suite to run (default: smoke)',
-      gate: 'fail if no alert fires in a write outage of 10 s or more',
-      mode: 'one or more of zk, kraft and kraft-combined',
-      kafka: 'Kafka version',
-      out: 'new folder for the results',
-      dryRun: 'print the plan without starting anything',
-    },
-    options: {
-      suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, (name, flag) =>
-        oneOf(suites)(name, flag),
-      ),
-      ...bothModes,
-      ...testCluster,
-      client: clients.client,
-      ...setup,
-      gate: yes('exit with status 1 if writes are unavailable for 10 s or more and no alert fires'),
-      out: newFolder,
-      dryRun: runOptions.dryRun,
-      verbose,
-    },
-    examples: [
-      `alerts ${docsPath('alerts/kafka.rules.yml')}`,
-      'alerts "rules/*.yml" --suite extended --gate',
-    ],
-    setup: { name: 'alerts', system: 'test-cluster', objectives: 'comparison' },
   },
   upgrade: {
     summary: 'Rehearse an upgrade or a KRaft migration, and get a Go or No-go.',

@@ -20,10 +20,14 @@ export interface Prometheus {
   query(expression: string, sinceMs: number): Promise<Series[]>;
 }
 
-export interface PrometheusServer {
-  /**
-   * Starts a Prometheus that reads every node and evaluates the rules of the request.
-   * @param signal also aborts all later requests
-   */
-  start(signal: AbortSignal, clock?: TimeConverter): Promise<Prometheus>;
+declare module '../../../base/extension-types.ts' {
+  interface AddedAbilities {
+    prometheus: {
+      /**
+       * Starts a Prometheus that reads every node and evaluates the rules.
+       * @param signal also aborts all later requests
+       */
+      start(signal: AbortSignal, clock?: TimeConverter): Promise<Prometheus>;
+    };
+  }
 }

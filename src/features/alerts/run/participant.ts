@@ -18,7 +18,7 @@ export const monitoring: ParticipantKind = {
   async start(scene, join) {
     const { cluster, admin, topic, group } = scene;
     if (cluster.prometheus === undefined) return;
-    const prometheus = await cluster.prometheus.start(scene.signal);
+    const prometheus = await cluster.prometheus.start(scene.signal, cluster.engineClock);
     const end = new AbortController();
     // Nobody waits for its end: requests to a broken cluster take long, and their errors are ignored.
     void pushExporterMetrics(prometheus, { admin, topic, group }, end.signal);

@@ -9,31 +9,53 @@ import type Docker from 'dockerode';
 import pRetry from 'p-retry';
 import { stringify } from 'yaml';
 import { EnvironmentError, UsageError } from '../../../base/errors.ts';
+import { allSettledOrThrow } from '../../../base/promises.ts';
+import type { Say } from '../../../base/say.ts';
+import type { ClusterAddOn, RunningParts } from '../../../drivers/docker/boot-options.ts';
 import { configurationDirectory } from '../../../drivers/docker/configuration.ts';
 import { startContainer } from '../../../drivers/docker/container.ts';
-import type { Host } from '../../../drivers/docker/hosts.ts';
 import { definitionFolder } from '../../../drivers/docker/images/definition.ts';
-import type { Proxies } from '../../../drivers/docker/proxies.ts';
 import { runOnce } from '../../../drivers/docker/run-once.ts';
 import type { ContainerFile } from '../../../drivers/docker/tar.ts';
-import type { Node, Topology } from '../../../model/cluster/topology.ts';
+import type { Node } from '../../../model/cluster/topology.ts';
 import { type TimeConverter, unmeasuredClock } from '../../../model/cluster/wall-clock.ts';
 import type { Prometheus, Series } from './api.ts';
+import { findMetricsAgent } from './metrics-agent.ts';
+import { findPrometheusImage } from './prometheus-image.ts';
+import { adaptToRun, type RuleFile } from './rule-files.ts';
 
 /** The folder of all rule files in the container. */
 export const rulesFolder = `${configurationDirectory}/rules`;
 /** The port of Prometheus' API. */
-export const prometheusPort = 9090;
+const prometheusPort = 9090;
 const agentPort = 9404;
 /** A scrape takes about 0.1 s of processor time on each node. */
 const scrapeEveryS = 5;
 const evaluateEveryS = 1;
 const startRetries = { retries: 60, minTimeout: 100, factor: 1.2, maxTimeout: 500 };
 
-/** What a node needs to serve its metrics. */
-export interface MetricsAgent {
-  files: ContainerFile[];
-  jvmOptions: string[];
+/**
+ * Makes every node serve its metrics, and the cluster able to start a Prometheus.
+ * @throws UsageError if Prometheus refuses a rule
+ * @throws EnvironmentError if a part cannot be had
+ */
+export async function prepareMonitoring(
+  docker: Docker,
+  rules: readonly RuleFile[],
+  say: Say,
+): Promise<ClusterAddOn> {
+  const inFolder = (files: readonly RuleFile[]): ContainerFile[] =>
+    files.map(({ name, content }) => ({ name: `${rulesFolder}/${name}`, content }));
+  const [image, jar] = await allSettledOrThrow([findPrometheusImage(docker, say), findMetricsAgent(say)]);
+  await checkRules(docker, image, inFolder(rules));
+  const monitoring = { image, rules: inFolder(rules.map(adaptToRun)) };
+  return {
+    ...configureAgent(jar, rules.map(({ content }) => content).join()),
+    ports: [prometheusPort],
+    addAbilities: (cluster) => ({
+      prometheus: { start: (signal, clock) => startPrometheus(cluster, monitoring, signal, clock) },
+    }),
+  };
 }
 
 /**
@@ -53,7 +75,7 @@ const expensiveBeans: [metrics: RegExp, beans: string[]][] = [
  * @param jar of `findMetricsAgent`
  * @param needed text that names the needed metrics: expensive ones are served only if they occur in it
  */
-export function configureAgent(jar: Buffer, needed: string): MetricsAgent {
+function configureAgent(jar: Buffer, needed: string): Pick<ClusterAddOn, 'files' | 'jvmOptions'> {
   const [program, configuration] = ['jar', 'yaml'].map((type) => `${configurationDirectory}/metrics.${type}`);
   const excluded = expensiveBeans.flatMap(([metrics, beans]) => (metrics.test(needed) ? [] : beans));
   const names = readFileSync(join(definitionFolder('prometheus'), 'metrics-agent.yaml'), 'utf8');
@@ -75,7 +97,7 @@ function getJob({ roles }: Node): string {
   return roles.includes('broker') ? 'kafka' : 'kafka-controller';
 }
 
-function configure({ topology, hostOf }: Pick<MonitoredCluster, 'topology' | 'hostOf'>) {
+function configure({ topology, hosts }: RunningParts): string {
   const jobs = Map.groupBy(topology.nodes, getJob);
   return stringify({
     global: {
@@ -88,26 +110,11 @@ function configure({ topology, hostOf }: Pick<MonitoredCluster, 'topology' | 'ho
     scrape_configs: [...jobs].map(([job, nodes]) => ({
       job_name: job,
       static_configs: nodes.map((node) => ({
-        targets: [`${hostOf(node).address}:${agentPort}`],
+        targets: [`${hosts.get(node.name)!.address}:${agentPort}`],
         labels: { instance: node.name },
       })),
     })),
   });
-}
-
-/** What a cluster needs to be monitored. */
-export interface Monitoring {
-  image: string;
-  agent: MetricsAgent;
-  /** By absolute path. */
-  rules: readonly ContainerFile[];
-}
-
-interface MonitoredCluster {
-  id: string;
-  topology: Topology;
-  hostOf(node: Node): Host;
-  proxies: Proxies;
 }
 
 /**
@@ -115,10 +122,9 @@ interface MonitoredCluster {
  * up to a second of CPU time, which would disturb a measurement. On a busy machine it can time out, and an
  * alert on `up` would then look like a false alarm.
  */
-export async function startPrometheus(
-  docker: Docker,
-  cluster: MonitoredCluster,
-  { image, rules }: Monitoring,
+async function startPrometheus(
+  cluster: RunningParts,
+  { image, rules }: { image: string; rules: readonly ContainerFile[] },
   signal: AbortSignal,
   clock: TimeConverter = unmeasuredClock,
 ): Promise<Prometheus> {
@@ -140,13 +146,9 @@ export async function startPrometheus(
     },
   };
   const files = [{ name: configuration, content: configure(cluster) }, ...rules];
-  await startContainer(docker, cluster.id, 'prometheus', create, files);
+  await startContainer(cluster.docker, cluster.id, 'prometheus', create, files);
   const address = `http://127.0.0.1:${cluster.proxies.publishedPort(prometheusPort)}/api/v1`;
 
-  /**
-   * Requests a resource of Prometheus' HTTP API.
-   * @throws EnvironmentError with Prometheus' own message
-   */
   async function request<Data>(resource: string, parameters: Record<string, string> = {}): Promise<Data> {
     const search = new URLSearchParams(parameters);
     for (const name of ['start', 'end'].filter((each) => search.has(each)))
@@ -156,7 +158,6 @@ export async function startPrometheus(
     if (error !== undefined) throw new EnvironmentError(`Prometheus: ${error}`);
     return data;
   }
-  /** Evaluates an expression for each second since a time (ms). */
   const query = (expression: string, sinceMs: number): Promise<Series[]> =>
     queryRange(request, expression, { fromS: sinceMs / 1_000, toS: Date.now() / 1_000 });
   await pRetry(
@@ -197,11 +198,7 @@ export async function queryRange(
  * Checks rule files with Prometheus' own tool.
  * @throws UsageError with its first complaint
  */
-export async function checkRules(
-  docker: Docker,
-  image: string,
-  rules: readonly ContainerFile[],
-): Promise<void> {
+async function checkRules(docker: Docker, image: string, rules: readonly ContainerFile[]): Promise<void> {
   const command = ['promtool', 'check', 'rules', ...rules.map(({ name }) => name)];
   await runOnce(docker, { image, command, files: rules }, ({ status, lines }) => {
     if (status !== 0) throw new UsageError(findComplaint(lines));

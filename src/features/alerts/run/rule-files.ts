@@ -6,7 +6,12 @@ import * as yaml from 'yaml';
 import { UsageError } from '../../../base/errors.ts';
 import { helmTemplate } from '../../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../../base/text/read-text-file.ts';
-import type { RuleFile } from '../../../model/cluster/driver.ts';
+
+/** A file of alert rules, as Prometheus reads them. */
+export interface RuleFile {
+  name: string;
+  content: string;
+}
 
 /**
  * @param patterns paths, or globs such as `rules/*.yml`

@@ -5,8 +5,12 @@ import { join } from 'node:path';
 import { StartError } from '../../../base/errors.ts';
 import { formatCommand } from '../../../base/format-command.ts';
 import { waitUntil } from '../../../base/promises.ts';
+import type { Say } from '../../../base/say.ts';
 import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
 import { writeWholeFile } from '../../../base/write-files.ts';
+import { findMaven } from '../../../drivers/docker/images/maven.ts';
+import { findJava } from '../../../drivers/java/find-java.ts';
+import { buildInCache, jvmOptions } from '../../../drivers/java/java-program.ts';
 import { formatProperties } from '../../../kafka/access/client-files.ts';
 import { findCause } from '../../../kafka/workloads/start-failure.ts';
 import { superviseIn } from '../../../kafka/workloads/supervise.ts';
@@ -96,5 +100,39 @@ export async function startMirrorMaker(launch: Launch): Promise<MirrorMaker> {
       await supervised.end('SIGKILL');
       await supervised.close();
     },
+  };
+}
+
+/** Like the logs of Kafka's nodes. Each client would print its whole configuration. */
+const mirrorLogging = [
+  'showDateTime=true',
+  "dateTimeFormat='['yyyy-MM-dd'T'HH:mm:ss,SSS']'",
+  'showThreadName=false',
+  'showShortLogName=true',
+  'log.org.apache.kafka.clients=warn',
+  'log.org.apache.kafka.common=warn',
+  'log.org.reflections=error',
+].map((setting) => `-Dorg.slf4j.simpleLogger.${setting}`);
+
+/**
+ * @returns the command that starts MirrorMaker 2, without its arguments
+ * @throws EnvironmentError if Java or Maven cannot be had, or the version cannot be downloaded
+ */
+export async function findMirrorMaker(version: string, say: Say): Promise<BuiltProgram> {
+  const built = await buildInCache('mirror-maker', [version], async (folder) => {
+    const maven = await findMaven(say);
+    say(`downloading MirrorMaker ${version} (first time only)`);
+    const args = [`-Dkafka.version=${version}`, 'dependency:copy-dependencies'];
+    await maven(args, folder).catch(({ message }: Error) => {
+      throw new StartError(
+        `could not download MirrorMaker ${version}: ${message}; if that version does not exist, choose another version with --mirror-version`,
+      );
+    });
+  });
+  const options = [...jvmOptions, ...mirrorLogging, '-Duser.timezone=UTC'];
+  const { classPath, containers } = await findJava(built, say);
+  return {
+    command: ['java', ...options, '-cp', classPath, 'org.apache.kafka.connect.mirror.MirrorMaker'],
+    containers,
   };
 }

@@ -1,7 +1,6 @@
 /** A standby cluster, MirrorMaker 2, and the clients of a mirrored topic. */
 
 import { UsageError } from '../../../base/errors.ts';
-import { findMirrorMaker } from '../../../drivers/java/java-program.ts';
 import type { BuiltProgram } from '../../../model/cluster/built-program.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import { describeTopic } from '../../../runner/experiment/topic.ts';
@@ -10,6 +9,7 @@ import type { Scene } from '../../../runner/loop/scene.ts';
 import type { ParticipantKind } from '../../../runner/participants/participant.ts';
 import type { OffsetReset } from '../model.ts';
 import { conclude, failOver, waitForCopy } from './endings.ts';
+import { findMirrorMaker } from './mirror-maker.ts';
 import { describeMirror } from './options.ts';
 import { mergeMirrorSettings } from './properties.ts';
 import { startRegions } from './regions.ts';

@@ -3,7 +3,7 @@
  * that it needs. No function waits until a started node is ready.
  */
 
-import type { PrometheusServer } from '../../../features/alerts/run/api.ts';
+import type { AddedAbilities } from '../../../base/extension-types.ts';
 import type { ComposeProjects } from '../../../features/service/compose/project.ts';
 import type { LoadPods } from '../load-control.ts';
 import type { Java, JavaClients } from './java.ts';
@@ -26,7 +26,7 @@ import type { Acls, Certificates, Logins, Quotas } from './security.ts';
 import type { Disks, Files, SlowDisks } from './storage.ts';
 import type { Engine, Helpers, Relay, Standby } from './surroundings.ts';
 
-export interface Abilities {
+export interface Abilities extends AddedAbilities {
   processes: Processes;
   /** A process that has ended can be kept down until `processes.start`. */
   downtime: true;
@@ -57,7 +57,6 @@ export interface Abilities {
   certificates: Certificates;
   logins: Logins;
   quotas: Quotas;
-  prometheus: PrometheusServer;
   standby: Standby;
   compose: ComposeProjects;
   helpers: Helpers;

@@ -1,5 +1,6 @@
 /** The rows of events in the timeline of a run. */
 
+import type { Signals } from '../../../judge/extensions/view.ts';
 import type { Timeline } from '../../../judge/numbers/timeline.ts';
 import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
 import { brokerName } from '../../../model/cluster/broker-name.ts';
@@ -162,13 +163,13 @@ export function consumerRow(timeline: Timeline): EventRow | null {
   };
 }
 
-/** A row for each alert that was active since the steady phase began: pale while it was pending. */
-export function alertRows({ alerts }: PageRun, timeline: Timeline): EventRow[] {
-  const rules = (alerts?.rules ?? [])
+/** A row for each signal that was active since the steady phase began: pale while it was pending. */
+export function signalRows({ label, rows }: Signals, timeline: Timeline): EventRow[] {
+  const signals = rows
     .map(({ name, active }) => ({ name, active: active.filter(({ toMs }) => toMs > steadyMs(timeline)) }))
     .filter(({ active }) => active.length > 0);
-  return rules.map(({ name, active }, index) => ({
-    label: index === 0 ? 'alerts' : '',
+  return signals.map(({ name, active }, index) => ({
+    label: index === 0 ? label : '',
     draw(pen, y) {
       const write = textWriter(pen);
       for (const { fromMs, toMs, firingMs } of active) {

@@ -53,12 +53,12 @@ function showPage(): void {
 
 /** The overview of a single experiment would be one row, so the report opens with its timelines. */
 function findFirstAddress(): string {
-  const { results, tradeoff, previous, alerts, risks, sections } = data;
+  const { results, tradeoff, previous, risks, sections } = data;
   const [first] = results;
   const hasMore =
     (tradeoff ?? risks) !== undefined ||
     previous !== null ||
-    [...alerts, ...sections.before, ...sections.after].length > 0;
+    [...sections.before, ...sections.after].length > 0;
   const isDrawn = ({ experiment, timeline }: PageResult) =>
     experiment === first?.experiment && timeline !== undefined;
   if (first === undefined || hasMore || !results.every(isDrawn)) return '#/';

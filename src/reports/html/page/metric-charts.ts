@@ -1,9 +1,11 @@
 /**
- * Charts of the metrics of a run over time: latency, errors, ISR size, consumer lag, and those of Prometheus.
+ * Charts of the metrics of a run over time: latency, errors, ISR size, consumer lag, and those of features.
  */
 
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
-import type { MetricOverTime, Timeline } from '../../../judge/formats/timeline-json.ts';
+import type { StepChart } from '../../../judge/extensions/view.ts';
+import type { Timeline } from '../../../judge/formats/timeline-json.ts';
+import type { DrawnTimeline } from '../run-view.ts';
 import { colour, type Pen, seriesColour } from './canvas.ts';
 import type { Chart } from './chart.ts';
 import { h } from './dom.ts';
@@ -12,13 +14,13 @@ import { h } from './dom.ts';
 export interface Scales {
   latencyMs: number;
   lag: number;
-  /** Of the metrics of Prometheus, by name. */
+  /** Of the step charts, by name. */
   metrics: Record<string, number>;
 }
 
-export function scalesOf(timelines: readonly Timeline[]): Scales {
+export function scalesOf(timelines: readonly DrawnTimeline[]): Scales {
   const byName = Map.groupBy(
-    timelines.flatMap(({ metrics = [] }) => metrics),
+    timelines.flatMap(({ drawings = [] }) => drawings.flatMap(({ steps = [] }) => steps)),
     ({ name }) => name,
   );
   return {
@@ -220,12 +222,11 @@ export function lagChart({ lag }: Timeline, scales: Scales): Chart | null {
   };
 }
 
-/** A metric as Prometheus saw it, a few seconds late. */
-export function prometheusChart({ name, values }: MetricOverTime, scales: Scales): Chart {
+export function stepChart({ name, note, values }: StepChart, scales: Scales): Chart {
   return {
-    name: 'prometheus',
+    name: 'steps',
     title: name,
-    note: 'scraped by Prometheus every 5 s',
+    note,
     height: 70,
     y: { min: 0, max: 1.1 * scales.metrics[name]! },
     unit: formatCount,

@@ -1,7 +1,6 @@
 /** The first page: all runs of a suite, the worst first. */
 
 import { sum } from 'd3-array';
-import type { Table } from '../../../base/text/table.ts';
 import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../base/text/words.ts';
 import { getRepeatKey, groupRepeats } from '../../../judge/numbers/repeats.ts';
 import {
@@ -14,7 +13,7 @@ import { storedModes } from '../../../model/cluster/mode.ts';
 import { aboutRecovery } from '../../impact/figures.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
-import { aside, type Child, h, list, render, section, table } from './dom.ts';
+import { aside, type Child, h, list, render, section } from './dom.ts';
 import { entriesOf, getShownOutage } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
 import { objectivesSection } from './objectives.ts';
@@ -32,7 +31,6 @@ export function overview(data: PageData): HTMLElement {
     objectives !== undefined && objectivesSection(objectives, data),
     risks !== undefined && risks.state !== 'open' && risksSection(risks),
     (objectives === undefined || isSingleExperiment(data)) && runList(data),
-    ...data.alerts.map(alertSection),
     render(data.sections.after),
     timeTotals(data),
   );
@@ -59,11 +57,6 @@ function runList(data: PageData): Child[] {
     container,
     removed.length > 0 && aside(`These runs are only in the earlier results: ${removed.join('; ')}.`),
   ];
-}
-
-function alertSection(alerts: Table): HTMLElement {
-  const { title = '', notes = [], heads } = alerts;
-  return section(title, ...notes.map((note) => aside(note)), table(alerts, heads.length > 3 ? 'matrix' : ''));
 }
 
 function heading({

@@ -33,7 +33,7 @@ import { pictureSection } from './picture.ts';
 import { recoveryStairs } from './recovery.ts';
 import { delayBreakdown } from './run-delays.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
-import { alertTable, clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
+import { clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
 import {
   descriptionOf,
   experimentAddress,
@@ -144,7 +144,6 @@ function findings(run: PageRun): Child[] {
       run.decision === undefined && section('Expectations', ...expectationTable(run)),
     ),
     hasViolations(run) && section('Guarantees for the test records', ...guaranteeTable(run)),
-    run.alerts !== null && section('Alerts', alertTable(run.alerts)),
     ...render(run.view.sections),
     listClients(run).length > 1 && section('Clients', clientTable(run)),
   ];

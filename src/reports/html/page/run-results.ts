@@ -1,6 +1,6 @@
 /** The results of a run as tables: faults, expectations, guarantees and clients. */
 
-import { formatCount, formatCounts, formatDuration, formatLongDuration } from '../../../base/text/words.ts';
+import { formatCount, formatCounts, formatDuration } from '../../../base/text/words.ts';
 import { guarantees } from '../../../judge/numbers/guarantees.ts';
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
@@ -126,40 +126,6 @@ function witnessOf(run: PageRun, witness: PageRun['verdicts'][number]['witnesses
     h('p', value !== null && h('code', value), ` ${finding} (${place.join(', ')})`),
     table({ title: 'operations', heads, rows }),
   );
-}
-
-/** In the order of the table. */
-const alertStates = {
-  fired: 'fired',
-  pending: 'would fire if the fault lasted longer',
-  'false alarm': 'false alarm',
-  uncertain: 'may never fire',
-  'no data': 'no data',
-  silent: 'did not fire',
-};
-
-export function alertTable({ rules }: NonNullable<PageRun['alerts']>): Child {
-  const after = (ms: number | null) => (ms === null ? '–' : formatLongDuration(ms));
-  const order = Object.keys(alertStates);
-  const rows = rules
-    .toSorted((a, b) => order.indexOf(a.state) - order.indexOf(b.state))
-    .map(({ name, severity, state, afterMs, forMs, missing }) => [
-      name,
-      severity ?? '–',
-      alertStates[state],
-      number(after(afterMs)),
-      number(after(forMs)),
-      missing.join('; ') || '–',
-    ]);
-  const heads = [
-    'alert',
-    'severity',
-    'state',
-    'time after the fault',
-    'pending period (for)',
-    'missing data',
-  ];
-  return table({ title: 'alerts', heads, rows });
 }
 
 /** The probe and the applications side by side. */

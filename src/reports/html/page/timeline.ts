@@ -15,7 +15,6 @@ import { colour, type Pen } from './canvas.ts';
 import { type Backdrop, type Chart, chartGroup } from './chart.ts';
 import { aside, h } from './dom.ts';
 import {
-  alertRows,
   type Bands,
   consumerRow,
   controllerRow,
@@ -24,6 +23,7 @@ import {
   markRow,
   nodeLogRow,
   partitionRow,
+  signalRows,
   stallRow,
   stateNames,
   steadyMs,
@@ -34,9 +34,9 @@ import {
   isrChart,
   lagChart,
   latencyChart,
-  prometheusChart,
   type Scales,
   scalesOf,
+  stepChart,
 } from './metric-charts.ts';
 import { findingRow, laneRow } from './own-rows.ts';
 import { faultText, nameOrigin, originMs } from './run-text.ts';
@@ -98,7 +98,7 @@ export function timelineCharts(
     isrChart(timeline),
     lagChart(timeline, scales),
     ...(timeline.drawings ?? []).flatMap(({ charts = [] }) => charts.map(lineChart)),
-    ...(timeline.metrics ?? []).map((metric) => prometheusChart(metric, scales)),
+    ...(timeline.drawings ?? []).flatMap(({ steps = [] }) => steps.map((each) => stepChart(each, scales))),
   ];
   const charts = parts
     .flatMap((part) =>
@@ -196,7 +196,7 @@ const stateKey = (names: Readonly<Record<string, string>>) =>
     ...Object.entries(names).flatMap(([state, name]) => [h('i', { class: `key-${state}` }), `${name} `]),
   );
 
-function eventChart(run: PageRun, timeline: Timeline, bands: Bands): Chart {
+function eventChart(run: PageRun, timeline: DrawnTimeline, bands: Bands): Chart {
   const rows = [
     markRow(run),
     faultRow(run, bands),
@@ -204,7 +204,7 @@ function eventChart(run: PageRun, timeline: Timeline, bands: Bands): Chart {
     controllerRow(timeline),
     nodeLogRow(timeline),
     consumerRow(timeline),
-    ...alertRows(run, timeline),
+    ...(timeline.drawings ?? []).flatMap(({ signals }) => (signals ? signalRows(signals, timeline) : [])),
     stallRow(timeline),
   ];
   return { name: 'events', title: 'Writes of test records', note: stateKey(stateNames), ...stackRows(rows) };

@@ -1,0 +1,44 @@
+import { docsPath } from '../../base/installation.ts';
+import { suites } from '../../runner/experiment/suites.ts';
+import type { CommandDefinition } from '../../session/options/command.ts';
+import { option, yes } from '../../session/options/option.ts';
+import { verbose } from '../../session/options/run-command.ts';
+import {
+  bothModes,
+  clients,
+  newFolder,
+  runOptions,
+  setup,
+  testCluster,
+} from '../../session/options/shared-options.ts';
+import { oneOf } from '../../session/options/values.ts';
+
+export const alertsCommand = {
+  summary: 'Test which of your alert rules fire in a failure, and how soon.',
+  details:
+    'It runs a suite while Prometheus evaluates your rules. It accepts Prometheus rule files and Kubernetes PrometheusRule resources.',
+  arguments: { '<file...>': 'files with alert rules, or patterns such as "rules/*.yml"' },
+  commonOptions: {
+    suite: 'the suite to run (default: smoke)',
+    gate: 'fail if no alert fires in a write outage of 10 s or more',
+    mode: 'one or more of zk, kraft and kraft-combined',
+    kafka: 'Kafka version',
+    out: 'new folder for the results',
+    dryRun: 'print the plan without starting anything',
+  },
+  options: {
+    suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, (name, flag) =>
+      oneOf(suites)(name, flag),
+    ),
+    ...bothModes,
+    ...testCluster,
+    client: clients.client,
+    ...setup,
+    gate: yes('exit with status 1 if writes are unavailable for 10 s or more and no alert fires'),
+    out: newFolder,
+    dryRun: runOptions.dryRun,
+    verbose,
+  },
+  examples: [`alerts ${docsPath('alerts/kafka.rules.yml')}`, 'alerts "rules/*.yml" --suite extended --gate'],
+  setup: { name: 'alerts', system: 'test-cluster', objectives: 'comparison' },
+} satisfies CommandDefinition;
