@@ -3,17 +3,17 @@
  * and a tenth of them. Then a watch has to find one deleted group and one deleted ACL.
  * `npm run bench -- large-cluster 3 zk` uses Kafka 2.8, which needs a request for each group.
  */
+
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { commitOffsets } from '../../src/jobs/upgrade/run/seed-cluster.ts';
 import { compareSurveys } from '../../src/jobs/watch/differences.ts';
 import { computeMedianInterval } from '../../src/judge/numbers/median.ts';
 import { acl, createAcls, deleteAcls } from '../../src/kafka/requests/acls.ts';
 import { type Admin, openAdmin } from '../../src/kafka/requests/admin.ts';
 import { sendRequest } from '../../src/kafka/requests/apis.ts';
-import { requestCoordinator } from '../../src/kafka/requests/inventory.ts';
+import { commitOffsets, surveyCluster } from '../../src/kafka/requests/describe-cluster.ts';
+import { sendToCoordinator } from '../../src/kafka/requests/group-offsets.ts';
 import { rawProducer } from '../../src/kafka/requests/raw-producer.ts';
-import { surveyCluster } from '../../src/kafka/requests/survey.ts';
 import { findFreePort, host, startKafka } from '../live/real-world/kafka-process.ts';
 import { runWatch } from '../live/real-world/run-cli.ts';
 import { startDelayingProxy } from './delaying-proxy.ts';
@@ -70,7 +70,7 @@ export async function benchLargeCluster(repeats: number, wantedMode: string | un
   const [group, rule] = ['group-1234', listAcls('group-4321')[0]!];
   const { text, readRun } = await runWatch(kafka.folder, [address], async () => {
     await deleteAcls(admin, [rule]);
-    await requestCoordinator(admin, 'the group cannot be deleted', group, (connection) =>
+    await sendToCoordinator(admin.connections, group, (connection) =>
       sendRequest(connection, 'DeleteGroups', [group]),
     );
   });

@@ -3,6 +3,7 @@
  * 1,000, in a minute without a change. `npm run bench -- watch 1 OTHER_CHECKOUT` measures another version on
  * the same cluster, too.
  */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
@@ -12,8 +13,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntil } from '../../src/base/promises.ts';
 import { startCluster } from '../../src/index.ts';
-import { commitOffsets } from '../../src/jobs/upgrade/run/seed-cluster.ts';
 import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import { commitOffsets } from '../../src/kafka/requests/describe-cluster.ts';
 import { createTopics, openBulkConnections } from '../../src/kafka/requests/topics.ts';
 
 const measuredMs = 60_000;

@@ -1,8 +1,11 @@
 /** Combines the settings of all brokers into those of one server.properties. */
+
 import { shortenList } from '../../base/text/words.ts';
+import type { DescribedTopic } from '../../model/cluster/description.ts';
+import { countReplicas } from '../../model/cluster/description.ts';
 import type { Properties } from './original.ts';
 import { selectPortable } from './portable-settings.ts';
-import type { ClusterContents, ReadTopic } from './read-cluster.ts';
+import type { ClusterContents } from './read-cluster.ts';
 
 interface CombinedSettings {
   settings: Properties;
@@ -10,10 +13,6 @@ interface CombinedSettings {
   leftOut: string[];
   notes: string[];
 }
-
-/** The weakest partition counts. A reassignment only adds replicas while it is in progress. */
-export const countReplicas = ({ replicas }: ReadTopic): number =>
-  replicas.reduce((least, { length }) => Math.min(least, length), Infinity);
 
 const listKeys = (all: readonly Properties[]): string[] => [...new Set(all.flatMap(Object.keys))].sort();
 
@@ -48,7 +47,7 @@ interface InternalSetting {
   topic: string;
   key: string;
   byDefault: number;
-  read(topic: ReadTopic, configured: number): number;
+  read(topic: DescribedTopic, configured: number): number;
 }
 
 /** Kafka reads these only when it creates the topic, which may have been long before their last change. */

@@ -13,15 +13,21 @@ import {
   listVoterIds,
 } from '../../kafka/setup/real-nodes.ts';
 import { getMechanism, getProtocol } from '../../model/cluster/access.ts';
+import type { DescribedTopic } from '../../model/cluster/description.ts';
+import {
+  countReplicas,
+  type DescribedPartition,
+  decisiveSettings,
+  listHosts,
+} from '../../model/cluster/description.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
 import { isOwn } from '../../model/cluster/partitions.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
-import { combineBrokerSettings, countReplicas } from './broker-settings.ts';
+import { combineBrokerSettings } from './broker-settings.ts';
 import type { FoundSetup, Original, Properties } from './original.ts';
 import { selectPortable } from './portable-settings.ts';
-import type { ReadCluster, ReadTopic } from './read-cluster.ts';
-import { decisiveSettings } from './read-cluster.ts';
-import type { Reassignment } from './read-state.ts';
+import type { ReadCluster } from './read-cluster.ts';
+import { omitHidden } from './read-cluster.ts';
 import { formatStandInTopic, standInSettings } from './stand-in.ts';
 
 export const copiesFolder = 'kafka-chaos';
@@ -71,58 +77,54 @@ export function copyCluster(cluster: ReadCluster, clientSettings: Properties): F
   return setup;
 }
 
-const byName = (a: ReadTopic, b: ReadTopic): number => (a.name < b.name ? -1 : 1);
+const byName = (a: DescribedTopic, b: DescribedTopic): number => (a.name < b.name ? -1 : 1);
 
 /** Kafka does not mark the topic of tiered storage as internal. */
-const isOfTeam = ({ name, isInternal }: ReadTopic): boolean =>
+const isOfTeam = ({ name, isInternal }: DescribedTopic): boolean =>
   !isInternal && !isOwn(name) && name !== '__remote_log_metadata';
 
 /** As `kafka-topics.sh --describe` prints it: thousands of such lines are read much faster than YAML. */
-function formatTopic(topic: ReadTopic, brokerSettings: Properties, cluster: ReadCluster): string {
+function formatTopic(topic: DescribedTopic, brokerSettings: Properties, cluster: ReadCluster): string {
+  const [own, effective] = [omitHidden(topic.config), omitHidden(topic.effective)];
   // The copy of the broker settings can be missing or incomplete.
   const inherited = decisiveSettings.flatMap(({ key, brokerKey, byDefault }) => {
-    const value = topic.effective?.[key];
+    const value = effective[key];
     return value === undefined || value === (brokerSettings[brokerKey] ?? byDefault) ? [] : [[key, value]];
   });
-  const configs = Object.entries(selectPortable({ ...Object.fromEntries(inherited), ...topic.config })).map(
-    (entry) => entry.join('='),
+  const configs = Object.entries(selectPortable({ ...Object.fromEntries(inherited), ...own })).map((entry) =>
+    entry.join('='),
   );
   // They tell which replicas are observers, and contain only counts and racks.
-  const constraints = topic.config?.[placementKey];
+  const constraints = own[placementKey];
   if (constraints) configs.push(`${placementKey}=${constraints.replaceAll(/\s/g, '')}`);
-  const moving = new Map(cluster.reassignments?.get(topic.name)?.map((each) => [each.partitionIndex, each]));
-  const targets = topic.replicas.map((ids, index) => {
-    const move = moving.get(index);
-    return move?.replicas.filter((id) => !move.removingReplicas.includes(id)) ?? ids;
-  });
-  const line = `Topic: ${topic.name}\tPartitionCount: ${targets.length}\tReplicationFactor: ${countReplicas({ ...topic, replicas: targets })}\tConfigs: ${configs.sort().join()}`;
-  const partitions = targets.map((_, index) => formatPartition(topic, index, moving.get(index), cluster));
+  const line = `Topic: ${topic.name}\tPartitionCount: ${topic.partitions.length}\tReplicationFactor: ${countReplicas(topic)}\tConfigs: ${configs.sort().join()}`;
+  const partitions = topic.partitions.map((each) => formatPartition(each, Boolean(constraints), cluster));
   return [line, ...partitions].map((each) => `${each.trimEnd()}\n`).join('');
 }
 
 function formatPartition(
-  topic: ReadTopic,
-  index: number,
-  move: Reassignment | undefined,
+  partition: DescribedPartition,
+  hasObservers: boolean,
   { topology }: ReadCluster,
 ): string {
-  const replicas = move?.replicas ?? topic.replicas[index]!;
-  const inSync = topic.inSync[index]!;
+  const { topic, index, inSync, reassignment } = partition;
+  const replicas = listHosts(partition);
   const isr = replicas.filter((id) => inSync.includes(id));
-  const isOffline = (id: number): boolean => findNodes(topology, 'broker').every((node) => node.id !== id);
+  const isOffline = (id: string): boolean =>
+    findNodes(topology, 'broker').every((node) => `${node.id}` !== id);
   const columns = [
-    `\tTopic: ${topic.name}\tPartition: ${index}\tLeader: ${inSync[0] ?? 'none'}\tReplicas: ${replicas}\tIsr: ${isr}`,
+    `\tTopic: ${topic}\tPartition: ${index}\tLeader: ${inSync[0] ?? 'none'}\tReplicas: ${replicas}\tIsr: ${isr}`,
     // The ISR does not show whether an observer is running.
-    topic.config?.[placementKey] && `Offline: ${replicas.filter(isOffline)}`,
-    move && `Adding Replicas: ${move.addingReplicas}\tRemoving Replicas: ${move.removingReplicas}`,
+    hasObservers && `Offline: ${replicas.filter(isOffline)}`,
+    reassignment && `Adding Replicas: ${reassignment.adding}\tRemoving Replicas: ${reassignment.removing}`,
   ];
   return columns.filter(Boolean).join('\t');
 }
 
 /** The metadata lists only the brokers that are running, but the others still have replicas. */
-function findStoppedBrokers({ topics, topology }: ReadCluster): number[] {
-  const running = new Set(findNodes(topology, 'broker').map(({ id }) => id));
-  return [...new Set(topics.flatMap(({ replicas }) => replicas.flat())).difference(running)];
+function findStoppedBrokers({ topics, topology }: ReadCluster): string[] {
+  const running = new Set(findNodes(topology, 'broker').map(({ id }) => `${id}`));
+  return [...new Set(topics.flatMap(({ partitions }) => partitions.flatMap(listHosts))).difference(running)];
 }
 
 function describeOriginal(cluster: ReadCluster): Original {
@@ -176,7 +178,7 @@ export function describeCopiedCluster(
   };
 }
 
-const listUnreadTopics = (topics: readonly ReadTopic[]): string[] =>
+const listUnreadTopics = (topics: readonly DescribedTopic[]): string[] =>
   topics.filter(({ config }) => config === undefined).map(({ name }) => name);
 
 function listUnread({ release, topics, brokerSettings, canSeeAllTopics, strimzi }: ReadCluster): Gap[] {

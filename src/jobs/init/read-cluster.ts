@@ -10,34 +10,22 @@ import {
 } from '../../drivers/attached/kubernetes/namespace-access.ts';
 import { findKafka, listParts } from '../../drivers/attached/kubernetes/strimzi/resources.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
-import { type Config, describeConfig, fetchTopicConfigs } from '../../kafka/requests/configuration.ts';
+import { describeConfig } from '../../kafka/requests/configuration.ts';
+import { addReassignments, fetchTopics, selectValues } from '../../kafka/requests/describe-cluster.ts';
 import { hasKafkaController } from '../../kafka/requests/kafka-version.ts';
-import { fetchMetadata, ifAvailable, type Request, sendWithRetries } from '../../kafka/requests/request.ts';
+import { ifAvailable, sendWithRetries } from '../../kafka/requests/request.ts';
 import { findVisibility } from '../../kafka/requests/visibility.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
 import type { ClusterState } from '../../kafka/setup/cluster-state.ts';
 import type { StrimziCluster } from '../../kafka/setup/strimzi/kafka.ts';
-import { defaultMaxMessageBytes } from '../../session/risks/real-topics.ts';
+import type { ByName, DescribedTopic } from '../../model/cluster/description.ts';
 import type { Properties } from './original.ts';
-import { type ReadState, readState } from './read-state.ts';
-
-export interface ReadTopic {
-  name: string;
-  isInternal: boolean;
-  /** The broker ids of each partition, in the order of the partitions. */
-  replicas: number[][];
-  /** The same for the ISR, which begins with the leader here. It is empty without a leader. */
-  inSync: number[][];
-  /** Its own overrides; undefined if the login may not read them. */
-  config: Properties | undefined;
-  /** The values of `decisiveSettings`, wherever they come from. */
-  effective?: Properties | undefined;
-}
+import { readState } from './read-state.ts';
 
 export interface ClusterContents {
   /** What is configured on each broker, statically or dynamically; empty if the login may not read it. */
   brokerSettings: Properties[];
-  topics: ReadTopic[];
+  topics: DescribedTopic[];
   canSeeAllTopics: boolean;
 }
 
@@ -46,15 +34,7 @@ export interface ReadCluster
     Pick<FoundCluster, 'id' | 'release' | 'otherService' | 'topology' | 'access'> {
   strimzi?: StrimziCluster | undefined;
   state?: ClusterState;
-  reassignments?: ReadState['reassignments'];
 }
-
-/** The settings of a topic that decide which failures it survives. */
-export const decisiveSettings = [
-  { key: 'min.insync.replicas', brokerKey: 'min.insync.replicas', byDefault: '1' },
-  { key: 'unclean.leader.election.enable', brokerKey: 'unclean.leader.election.enable', byDefault: 'false' },
-  { key: 'max.message.bytes', brokerKey: 'message.max.bytes', byDefault: `${defaultMaxMessageBytes}` },
-];
 
 /** @param wanted has an address or a namespace */
 export async function readCluster(wanted: WantedCluster, say: Say): Promise<ReadCluster> {
@@ -76,14 +56,15 @@ export async function readCluster(wanted: WantedCluster, say: Say): Promise<Read
     otherService,
     strimzi,
     ...contents,
-    reassignments,
+    topics: addReassignments(contents.topics, reassignments),
     state: { ...state, operator: strimzi?.operator },
   };
 }
 
 function isLikeKafka({ offer }: FoundCluster, { topics, brokerSettings }: ClusterContents): boolean {
   // In Apache Kafka, every partition has a replica.
-  if (topics.some(({ replicas }) => replicas.every(({ length }) => length === 0))) return false;
+  if (topics.some(({ partitions }) => partitions.every(({ replicas }) => replicas.length === 0)))
+    return false;
   // A gateway in front of Apache Kafka can hide requests, but the settings still show the mode.
   return (
     hasKafkaController(offer) ||
@@ -106,9 +87,14 @@ export async function readStrimzi(
 }
 
 export async function readContents(admin: Admin, brokers: readonly number[]): Promise<ClusterContents> {
+  const brokerSettings = (await ifAvailable(readBrokerSettings(admin, brokers))) ?? [];
+  const topics = await sendWithRetries(admin.connections, 'any', 'the topics cannot be read', (connection) =>
+    fetchTopics(connection),
+  );
   return {
-    brokerSettings: (await ifAvailable(readBrokerSettings(admin, brokers))) ?? [],
-    topics: await readAllTopics(admin),
+    brokerSettings,
+    // A topic has no partitions while it is being created or deleted.
+    topics: topics.filter(({ partitions }) => partitions.length > 0),
     canSeeAllTopics: (await findVisibility(admin.connections)).allTopics,
   };
 }
@@ -118,48 +104,15 @@ async function readBrokerSettings(admin: Admin, brokers: readonly number[]): Pro
   const settings: Properties[] = [];
   for (const broker of brokers) {
     const config = await describeConfig(admin, { broker });
-    settings.push(selectValues(config, (key) => Boolean(config.get(key)!.isStatic || ofAll?.has(key))));
+    const values = selectValues(
+      config,
+      (entry, key) => entry.isOverridden || entry.isStatic || ofAll?.has(key),
+    );
+    settings.push(omitHidden(values));
   }
   return settings;
 }
 
-/** Kafka describes every setting of each topic, so this keeps a response to some thousand entries. */
-const topicsPerRequest = 100;
-
-async function readAllTopics({ connections }: Admin): Promise<ReadTopic[]> {
-  const ask = <T>(request: Request<T>): Promise<T> =>
-    sendWithRetries(connections, 'any', 'the topics cannot be read', request);
-  const metadata = await ask((connection) => fetchMetadata(connection, null));
-  // A topic has no partitions while it is being created or deleted.
-  const listed = metadata.topics.filter(({ partitions }) => partitions.length > 0);
-  const topics: ReadTopic[] = [];
-  for (let at = 0; at < listed.length; at += topicsPerRequest) {
-    const batch = listed.slice(at, at + topicsPerRequest);
-    const names = batch.map(({ name }) => name!);
-    const configs = await ask((connection) => fetchTopicConfigs(connection, names));
-    for (const { name, isInternal, partitions } of batch) {
-      const config = configs.get(name!);
-      const sorted = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
-      topics.push({
-        name: name!,
-        isInternal,
-        replicas: sorted.map(({ replicaNodes }) => replicaNodes),
-        inSync: sorted.map(({ leaderId, isrNodes }) =>
-          leaderId < 0 ? [] : [...new Set([leaderId, ...isrNodes])],
-        ),
-        config: config && selectValues(config),
-        effective: config && selectValues(config, (key) => decisiveSettings.some((each) => each.key === key)),
-      });
-    }
-  }
-  return topics;
-}
-
-/** Selects the overrides. Kafka returns no value for a secret, or for a setting of a plug-in. */
-function selectValues(config: Config, isAlsoWanted: (key: string) => boolean = () => false): Properties {
-  return Object.fromEntries(
-    [...config].flatMap(([key, { value, isOverridden }]) =>
-      value !== null && (isOverridden || isAlsoWanted(key)) ? [[key, value]] : [],
-    ),
-  );
-}
+/** Kafka returns no value for a secret, or for a setting of a plug-in. */
+export const omitHidden = (values: ByName<string | null> = {}): Properties =>
+  Object.fromEntries(Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== null));

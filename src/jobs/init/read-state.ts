@@ -1,8 +1,10 @@
 /** Reads what the history of a cluster has left behind, for the checks before an upgrade. */
+
 import { sendRequest } from '../../kafka/requests/apis.ts';
 import type { BrokerConnections } from '../../kafka/requests/broker-connections.ts';
+import type { Reassignment } from '../../kafka/requests/describe-cluster.ts';
+import { fetchReassignments } from '../../kafka/requests/describe-cluster.ts';
 import { fetchFeatures } from '../../kafka/requests/features.ts';
-import { requestTimeoutMs, sendTo } from '../../kafka/requests/request.ts';
 import type { ClusterState } from '../../kafka/setup/cluster-state.ts';
 import type { Properties } from './original.ts';
 
@@ -14,33 +16,15 @@ const migrationKey = 'zookeeper.metadata.migration.enable';
 /** A project works without these answers, and `upgrade` lists the missing ones as not checked. */
 const ifAnswered = <T>(request: Promise<T>): Promise<T | undefined> => request.catch(() => undefined);
 
-/** A partition that is being reassigned, as the controller lists it. */
-export interface Reassignment {
-  partitionIndex: number;
-  /** The old and the new ones together. */
-  replicas: number[];
-  addingReplicas: number[];
-  removingReplicas: number[];
-}
-
-export interface ReadState extends ClusterState {
-  /** By the name of the topic. */
-  reassignments?: ReadonlyMap<string, readonly Reassignment[]> | undefined;
-}
-
 export async function readState(
   connections: BrokerConnections,
   brokerSettings: readonly Properties[],
-): Promise<ReadState> {
+): Promise<ClusterState & { reassignments: Reassignment[] | undefined }> {
   const features = await ifAnswered(fetchFeatures(connections));
   const fencedBrokers = await ifAnswered(
     connections.sendToAny((connection) => sendRequest(connection, 'ListFencedBrokers')),
   );
-  const reassignments = await ifAnswered(
-    sendTo(connections, 'controller', (connection) =>
-      sendRequest(connection, 'ListPartitionReassignments', requestTimeoutMs, null),
-    ),
-  );
+  const reassignments = await fetchReassignments(connections);
   // A migration has begun as soon as one broker is in migration mode.
   const checked = brokerSettings
     .flatMap((settings) => Object.entries(settings))
@@ -48,9 +32,8 @@ export async function readState(
   return {
     features: features && Object.fromEntries(features),
     fencedBrokers,
-    reassignedTopics: reassignments?.topics.map(({ name }) => name).sort(),
-    reassignments:
-      reassignments && new Map(reassignments.topics.map(({ name, partitions }) => [name, partitions])),
+    reassignedTopics: reassignments && [...new Set(reassignments.map(({ topic }) => topic))].sort(),
+    reassignments,
     settings: Object.fromEntries(checked),
   };
 }

@@ -3,8 +3,8 @@
  */
 
 import { shortenList } from '../../base/text/words.ts';
-import { compareItems, type Difference } from '../../kafka/requests/compare-inventory.ts';
-import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
+import { compareProperties, type Difference } from '../../kafka/requests/compare-inventory.ts';
+import type { ClusterDescription } from '../../model/cluster/description.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
 
 const nameBrokers = (ids: readonly number[]) =>
@@ -17,7 +17,7 @@ const nameBrokers = (ids: readonly number[]) =>
   );
 
 /** "3.9", or "4.3 on broker-1 and 3.9 on broker-2, broker-3". */
-function describeVersions({ brokers }: ClusterSurvey): { text: string; isMixed: boolean } {
+function describeVersions({ brokers }: ClusterDescription): { text: string; isMixed: boolean } {
   const ids = [...brokers.keys()].sort((a, b) => a - b);
   const byRelease = [...Map.groupBy(ids, (id) => brokers.get(id)!.release)];
   if (byRelease.length === 1) return { text: byRelease[0]![0], isMixed: false };
@@ -27,7 +27,7 @@ function describeVersions({ brokers }: ClusterSurvey): { text: string; isMixed: 
   };
 }
 
-export function compareVersions(before: ClusterSurvey, after: ClusterSurvey): string[] {
+function compareVersions(before: ClusterDescription, after: ClusterDescription): string[] {
   const [was, is] = [describeVersions(before), describeVersions(after)];
   return was.text === is.text || is.isMixed
     ? []
@@ -35,7 +35,7 @@ export function compareVersions(before: ClusterSurvey, after: ClusterSurvey): st
 }
 
 /** Such as after a script that has skipped a broker. */
-export function findMixedVersions(before: ClusterSurvey, after: ClusterSurvey): Difference[] {
+export function findMixedVersions(before: ClusterDescription, after: ClusterDescription): Difference[] {
   const { text, isMixed } = describeVersions(after);
   const brokers = [...after.brokers].flatMap(([id, { release }]) => [nameBroker(id), release]);
   return isMixed && text !== describeVersions(before).text
@@ -44,9 +44,9 @@ export function findMixedVersions(before: ClusterSurvey, after: ClusterSurvey): 
 }
 
 /** Eligible leader replicas replace the value in the brokers' files with that of the controllers. */
-export function findLoweredMinIsr(before: ClusterSurvey, after: ClusterSurvey): Difference[] {
+export function findLoweredMinIsr(before: ClusterDescription, after: ClusterDescription): Difference[] {
   const property = 'min.insync.replicas';
-  const [was = 1, is = 1] = [before, after].map(({ brokers, inventory: { brokerConfigs } }) => {
+  const [was = 1, is = 1] = [before, after].map(({ brokers, brokerConfigs }) => {
     const values = Array.from(brokers, ([id, { settings }]) => {
       const effective = { ...settings, ...brokerConfigs['all brokers'], ...brokerConfigs[`broker ${id}`] };
       return Number(effective[property] ?? 1);
@@ -57,36 +57,30 @@ export function findLoweredMinIsr(before: ClusterSurvey, after: ClusterSurvey): 
   return is < was ? [{ text, property }] : [];
 }
 
-export function compareFeatures(before: ClusterSurvey, after: ClusterSurvey): string[] {
-  const toItems = ({ features }: ClusterSurvey) => ({ levels: Object.fromEntries(features) });
-  return compareItems('feature', toItems(before), toItems(after)).map(({ text }) =>
-    text.replace(' levels:', ''),
-  );
-}
-
 /**
  * A restart with other settings is a usual change, so they are only listed. Brokers with the same difference
  * share a text.
  */
-export function compareBrokers(before: ClusterSurvey, after: ClusterSurvey): string[] {
-  const findOnlyIn = (one: ClusterSurvey, other: ClusterSurvey) =>
+export function compareBrokers(before: ClusterDescription, after: ClusterDescription): string[] {
+  const findOnlyIn = (one: ClusterDescription, other: ClusterDescription) =>
     [...one.brokers.keys()].filter((id) => !other.brokers.has(id));
   const [added, removed] = [findOnlyIn(after, before), findOnlyIn(before, after)];
   const settings = [...before.brokers].flatMap(([id, { settings }]) =>
-    compareItems('', { '': settings }, { '': after.brokers.get(id)?.settings ?? settings }).map(
-      ({ text }) => ({
-        id,
-        text: text.trimStart(),
-      }),
-    ),
+    compareProperties(settings, after.brokers.get(id)?.settings ?? settings).map(({ text }) => ({
+      id,
+      text,
+    })),
   );
+  const features = compareProperties(Object.fromEntries(before.features), Object.fromEntries(after.features));
   return [
+    ...compareVersions(before, after),
+    ...features.map(({ text }) => `feature ${text}`),
     ...(added.length === 0 ? [] : [`added: ${nameBrokers(added)}`]),
     ...(removed.length === 0 ? [] : [`gone: ${nameBrokers(removed)}`]),
     ...Array.from(
       Map.groupBy(settings, ({ text }) => text),
       ([text, same]) =>
-        `${same.length === after.brokers.size ? 'all brokers' : nameBrokers(same.map(({ id }) => id))}${text}`,
+        `${same.length === after.brokers.size ? 'all brokers' : nameBrokers(same.map(({ id }) => id))}: ${text}`,
     ),
   ];
 }

@@ -4,47 +4,35 @@
  */
 
 import type { Gap } from '../../base/gap.ts';
-import type { Properties } from '../../kafka/requests/inventory.ts';
-import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
+import type { ClusterDescription } from '../../model/cluster/description.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
 import { hasTopicId } from '../../model/cluster/partitions.ts';
 
 /** @returns both surveys without the parts that either of them lacks, and these parts */
 export function findCommonGround(
-  before: ClusterSurvey,
-  after: ClusterSurvey,
-): { before: ClusterSurvey; after: ClusterSurvey; unsupported: Gap[] } {
+  before: ClusterDescription,
+  after: ClusterDescription,
+): { before: ClusterDescription; after: ClusterDescription; unsupported: Gap[] } {
   const reasons = new Map([...after.unsupported, ...before.unsupported]);
   const withoutId = new Set(
-    [before, after].flatMap(({ inventory }) =>
-      Object.entries(inventory.topics).flatMap(([name, { id }]) => (hasTopicId(String(id)) ? [] : name)),
-    ),
+    [...before.topics, ...after.topics].flatMap(({ name, id = '' }) => (hasTopicId(id) ? [] : name)),
   );
-  const reduceTopic = (name: string, topic: Properties): Properties =>
-    Object.fromEntries(
-      Object.entries(topic).filter(([key]) =>
-        key === 'id'
-          ? !withoutId.has(name)
-          : key.startsWith('partition ') || !reasons.has('settings of topics'),
-      ),
-    );
-  const reduce = ({ inventory, denied, ...survey }: ClusterSurvey): ClusterSurvey => ({
+  const reduce = (survey: ClusterDescription): ClusterDescription => ({
     ...survey,
-    denied: denied.filter((part) => !reasons.has(part)),
-    inventory: {
-      ...inventory,
-      topics: Object.fromEntries(
-        Object.entries(inventory.topics).map(([name, topic]) => [name, reduceTopic(name, topic)]),
-      ),
-      ...(reasons.has('settings of brokers') && { brokerConfigs: {} }),
-      ...(reasons.has('committed offsets') && { groups: {} }),
-      ...(reasons.has('ACLs') && { acls: null }),
-      ...(reasons.has('quotas') && { quotas: {} }),
-      ...(reasons.has('SCRAM users') && { scramUsers: {} }),
-    },
+    denied: survey.denied.filter((part) => !reasons.has(part)),
+    topics: survey.topics.map((topic) => ({
+      ...topic,
+      ...(withoutId.has(topic.name) && { id: undefined }),
+      ...(reasons.has('settings of topics') && { config: undefined }),
+    })),
+    ...(reasons.has('settings of brokers') && { brokerConfigs: {} }),
+    ...(reasons.has('committed offsets') && { groups: {} }),
+    ...(reasons.has('ACLs') && { acls: null }),
+    ...(reasons.has('quotas') && { quotas: {} }),
+    ...(reasons.has('SCRAM users') && { scramUsers: {} }),
   });
   const unsupported: Gap[] = Array.from(reasons, ([subject, reason]) => ({ subject, reason }));
-  if (Object.keys(before.inventory.topics).some((name) => withoutId.has(name)))
+  if (before.topics.some(({ name }) => withoutId.has(name)))
     unsupported.push({
       subject: 'whether a topic was deleted and created again',
       reason: 'the brokers do not report topic ids',

@@ -3,12 +3,14 @@
  * say when an offset was committed, but that cannot have been before the last record that the group has read
  * was written.
  */
+
 import type { Admin } from '../../kafka/requests/admin.ts';
 import { describeConfig } from '../../kafka/requests/configuration.ts';
 import { listOffsets } from '../../kafka/requests/partition-offsets.ts';
 import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { ifAvailable } from '../../kafka/requests/request.ts';
-import type { ClusterSurvey } from '../../kafka/requests/survey.ts';
+import type { ClusterDescription } from '../../model/cluster/description.ts';
+import { namePartition } from '../../model/cluster/partitions.ts';
 
 const defaultRetentionMinutes = 10_080;
 
@@ -18,16 +20,17 @@ const defaultRetentionMinutes = 10_080;
  */
 export async function findExpiredGroups(
   admin: Admin,
-  before: ClusterSurvey,
-  after: ClusterSurvey,
+  before: ClusterDescription,
+  after: ClusterDescription,
 ): Promise<string[]> {
-  const missing = Object.entries(before.inventory.groups).flatMap(([group, offsets]) => {
-    const now = Object.hasOwn(after.inventory.groups, group) ? after.inventory.groups[group] : undefined;
+  const missing = Object.entries(before.groups).flatMap(([group, offsets]) => {
+    const now = Object.hasOwn(after.groups, group) ? after.groups[group] : undefined;
     // The offsets of a group with members expire only for topics that it no longer reads.
     if (now === undefined && !before.idleGroups.includes(group)) return [];
-    return Object.entries(offsets)
-      .filter(([key]) => now?.[key] === undefined)
-      .map(([key, offset]) => ({ group, partition: key.replace('offset of ', ''), offset: Number(offset) }));
+    const kept = new Set(now?.map(({ topic, partition }) => namePartition(topic, partition)));
+    return offsets
+      .map(({ topic, partition, offset }) => ({ group, partition: namePartition(topic, partition), offset }))
+      .filter(({ partition }) => !kept.has(partition));
   });
   if (missing.length === 0) return [];
   const { connections } = admin;

@@ -7,8 +7,9 @@ import {
   type SettingTest,
 } from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
-import { type ClusterSurvey, surveyCluster } from '../../kafka/requests/survey.ts';
+import { surveyCluster } from '../../kafka/requests/describe-cluster.ts';
 import type { Access } from '../../model/cluster/access.ts';
+import type { ClusterDescription } from '../../model/cluster/description.ts';
 import { defaultSizes } from '../../model/cluster/mode.ts';
 import type { EventBody } from '../../model/history/entry.ts';
 import type { Change } from '../../runner/change.ts';
@@ -62,7 +63,7 @@ export async function watchChange(
   const { folder } = session;
   const { allowed } = plan;
   await using cleanUp = new AsyncDisposableStack();
-  let start: { access: Access; admin: Admin; survey: ClusterSurvey } | undefined;
+  let start: { access: Access; admin: Admin; survey: ClusterDescription } | undefined;
   const takeFirstSurvey = async (access: Access) => {
     const admin = cleanUp.use(openAdmin(access, 'kafka-chaos'));
     start = { access, admin, survey: await surveyCluster(admin) };

@@ -1,4 +1,5 @@
 /** Access control lists: who may do what. */
+import type { Connection } from '@platformatic/kafka';
 import {
   type Acl,
   AclOperations,
@@ -7,6 +8,7 @@ import {
   ResourceTypes,
 } from '@platformatic/kafka';
 import type { Access } from '../../model/cluster/access.ts';
+import { type AclRule, type ByName, formatAcl } from '../../model/cluster/description.ts';
 import { type Admin, openAdmin } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import { errorNamesOf, fetchMetadata, type Request, sendWithRetries } from './request.ts';
@@ -97,4 +99,42 @@ async function changeAcls(admin: Admin, change: string, request: Request<unknown
     if (errorNamesOf((error as Error).cause).includes('SECURITY_DISABLED')) return false;
     throw error;
   }
+}
+
+const anyAcl = {
+  resourceType: ResourceTypes.ANY,
+  resourceName: null,
+  resourcePatternType: ResourcePatternTypes.ANY,
+  principal: null,
+  host: null,
+  operation: AclOperations.ANY,
+  permissionType: AclPermissionTypes.ANY,
+};
+
+/** @returns the rules in the order of their texts; null if the cluster has no authorizer */
+export async function fetchAcls(connection: Connection): Promise<AclRule[] | null> {
+  try {
+    const { resources } = await sendRequest(connection, 'DescribeAcls', anyAcl);
+    return resources
+      .flatMap(({ acls, ...resource }) => acls.map((each) => toAclRule({ ...resource, ...each })))
+      .sort((a, b) => (formatAcl(a) < formatAcl(b) ? -1 : 1));
+  } catch (error) {
+    if (errorNamesOf(error).includes('SECURITY_DISABLED')) return null;
+    throw error;
+  }
+}
+
+export const toAclRule = (acl: Acl): AclRule => ({
+  principal: acl.principal,
+  host: acl.host,
+  permission: acl.permissionType === AclPermissionTypes.DENY ? 'DENY' : 'ALLOW',
+  operation: nameIn(AclOperations, acl.operation),
+  resourceType: nameIn(ResourceTypes, acl.resourceType),
+  resourceName: acl.resourceName,
+  patternType: nameIn(ResourcePatternTypes, acl.resourcePatternType),
+});
+
+/** The name of a value in one of the library's enumerations; an unknown value stays a number. */
+export function nameIn(names: ByName<number>, value: number): string {
+  return Object.keys(names).find((name) => names[name] === value) ?? String(value);
 }

@@ -1,109 +1,99 @@
 /** Compares two inventories of a cluster item by item. */
-
 import { isDeepStrictEqual } from 'node:util';
-import { sum } from 'd3-array';
-import { pluralize } from '../../base/text/words.ts';
+import {
+  type AclRule,
+  type ByName,
+  type DescribedTopic,
+  formatAcl,
+  type Inventory,
+  listHosts,
+  type Properties,
+  subtractAcls,
+} from '../../model/cluster/description.ts';
 import { hasTopicId } from '../../model/cluster/partitions.ts';
-import { type ByName, getAclResource, type Inventory, type Properties } from './inventory.ts';
+
+type Value = Properties[string] | undefined;
 
 export interface Difference {
   /** Such as "topic orders: retention.ms is 1000, was 2000". */
   text: string;
-  /** Of the item that differs, such as "topic". */
-  kind?: string;
+  /** Of the item that differs. */
+  kind?: 'topic' | 'configuration' | 'group' | 'ACL' | 'quota' | 'SCRAM user';
   /** Of the item, or of the resource of an ACL. */
-  name?: string | undefined;
+  name?: string;
   /** Undefined if the whole item was added or is missing. */
   property?: string;
+  /** Of the property, if there is one, and otherwise of the item. */
+  change?: 'added' | 'missing' | 'changed';
+  was?: Value;
+  is?: Value;
+  acl?: AclRule;
   /** Names, values and keywords. Users pass their words to `--allow`, so they do not change with `text`. */
   terms?: readonly string[];
 }
 
-export const compareInventories = (before: Inventory, after: Inventory): string[] =>
-  listDifferences(before, after).map(({ text }) => text);
-
-export function listDifferences(before: Inventory, after: Inventory): Difference[] {
+/** @param describeLayout what has to stay of the partitions of a topic */
+export function listDifferences(
+  before: Inventory,
+  after: Inventory,
+  describeLayout = listReplicas,
+): Difference[] {
   return [
-    ...compareItems('topic', before.topics, after.topics),
+    ...compareItems('topic', toItems(before.topics, describeLayout), toItems(after.topics, describeLayout)),
     // A resource without a configuration or a quota is the same as one without any values.
     ...compareItems('configuration', before.brokerConfigs, after.brokerConfigs, {}),
-    ...compareItems('group', before.groups, after.groups),
+    ...compareItems('group', listOffsets(before), listOffsets(after)),
     ...compareAcls(before.acls, after.acls),
     ...compareItems('quota', before.quotas, after.quotas, {}),
     ...compareItems('SCRAM user', before.scramUsers, after.scramUsers),
-    ...comparePermissions(before.permissions, after.permissions),
   ];
 }
 
-/** "6 topics (58 partitions), 3 ACLs, 2 quotas, offsets of 1 group, 1 broker configuration". */
-export function countInventory(inventory: Inventory): string {
-  const topics = Object.values(inventory.topics);
-  const partitions = sum(topics, (each) => countPartitions(each));
-  const scramUsers = Object.keys(inventory.scramUsers).length;
-  return [
-    `${pluralize(topics.length, 'topic')} (${pluralize(partitions, 'partition')})`,
-    inventory.acls === null ? 'no authorizer' : pluralize(inventory.acls.length, 'ACL'),
-    pluralize(entriesWithin(inventory.quotas), 'quota'),
-    `offsets of ${pluralize(Object.keys(inventory.groups).length, 'group')}`,
-    pluralize(entriesWithin(inventory.brokerConfigs), 'broker configuration'),
-    ...(scramUsers === 0 ? [] : [pluralize(scramUsers, 'SCRAM user')]),
-    ...(inventory.permissions === undefined
-      ? []
-      : [`${pluralize(entriesWithin(inventory.permissions), 'permission')} checked`]),
-  ].join(', ');
-}
+/** Leaders and ISR are left out, because they change by themselves. */
+export const listReplicas = ({ partitions }: DescribedTopic): Properties =>
+  Object.fromEntries(partitions.map((each) => [`partition ${each.index}`, `on ${listHosts(each)}`]));
 
-export function countPartitions(topic: Properties): number {
-  return Object.keys(topic).filter((name) => name.startsWith('partition ')).length;
-}
+export const toItems = (
+  topics: Inventory['topics'],
+  describeLayout: typeof listReplicas,
+): ByName<Properties> =>
+  Object.fromEntries(
+    topics.map((topic) => [
+      topic.name,
+      { ...(topic.id && { id: topic.id }), ...describeLayout(topic), ...topic.config },
+    ]),
+  );
 
-const entriesWithin = (byName: ByName<Properties>): number =>
-  sum(Object.values(byName), (each) => Object.keys(each).length);
+const listOffsets = ({ groups }: Inventory): ByName<Properties> =>
+  Object.fromEntries(
+    Object.entries(groups).map(([name, offsets]) => [
+      name,
+      Object.fromEntries(
+        offsets.map(({ topic, partition, offset }) => [`offset of ${topic}-${partition}`, offset]),
+      ),
+    ]),
+  );
 
 const presenceWords = { added: 'was added', missing: 'is missing' };
-type Presence = keyof typeof presenceWords;
 
 function compareAcls(was: Inventory['acls'], is: Inventory['acls']): Difference[] {
-  const missingIn = (other: Inventory['acls'], acls: Inventory['acls']) =>
-    [...new Set(acls).difference(new Set(other))].sort();
-  const describe = (acl: string, change: Presence): Difference => ({
-    text: `ACL ${acl} ${presenceWords[change]}`,
-    kind: 'ACL',
-    name: getAclResource(acl),
-    terms: ['ACL', acl, change],
-  });
-  return [
-    ...(was !== null && is === null
-      ? [{ text: 'the authorizer is missing', terms: ['authorizer', 'missing'] }]
-      : []),
-    ...(was === null && is !== null
-      ? [{ text: 'an authorizer was added', terms: ['authorizer', 'added'] }]
-      : []),
-    ...missingIn(is, was).map((acl) => describe(acl, 'missing')),
-    ...missingIn(was, is).map((acl) => describe(acl, 'added')),
-  ];
-}
-
-/** A lost authorizer changes the same for all users, so they share a text. */
-function comparePermissions(
-  before: Inventory['permissions'] = {},
-  after: Inventory['permissions'] = {},
-): Difference[] {
-  const changes = Object.entries(before).flatMap(([user, was]) =>
-    findDifferences(was, after[user] ?? {}).map(([operation, old, now]) => ({
-      user,
-      text: `permission to ${operation} changed from ${formatValue(old)} to ${formatValue(now)}`,
-    })),
-  );
-  return [...Map.groupBy(changes, ({ text }) => text)].map(([text, same]) => ({
-    text: `${same.map(({ user }) => user).join(', ')}: ${text}`,
-  }));
+  const listOnlyIn = (acls: typeof was, other: typeof was, change: 'added' | 'missing'): Difference[] => {
+    const kind = 'ACL';
+    const rules = subtractAcls(acls ?? [], other ?? []).map((acl): Difference => {
+      const text = `ACL ${formatAcl(acl)} ${presenceWords[change]}`;
+      return { text, kind, name: acl.resourceName, change, acl, terms: [kind, formatAcl(acl), change] };
+    });
+    if (acls === null || other !== null) return rules;
+    const text = `${change === 'added' ? 'an' : 'the'} authorizer ${presenceWords[change]}`;
+    return [{ text, kind, change, terms: ['authorizer', change] }, ...rules];
+  };
+  return [...listOnlyIn(was, is, 'missing'), ...listOnlyIn(is, was, 'added')];
 }
 
 /** A topic gets its id with the protocol 2.8, and a setting that the new version lacks loses its value. */
-function comesWithUpgrade([property, old, now]: [string, unknown, unknown]): boolean {
-  if (old === undefined) return false;
-  return property === 'id' ? !hasTopicId(String(old)) : now === null;
+function comesWithUpgrade({ property, was, is }: Difference): boolean {
+  if (was === undefined) return false;
+  return property === 'id' ? !hasTopicId(String(was)) : is === null;
 }
 
 /**
@@ -111,30 +101,41 @@ function comesWithUpgrade([property, old, now]: [string, unknown, unknown]): boo
  *   differs
  */
 export function compareItems(
-  kind: string,
+  kind: NonNullable<Difference['kind']>,
   before: ByName<Properties>,
   after: ByName<Properties>,
   absent?: Properties,
 ): Difference[] {
-  return findDifferences(before, after).flatMap(([name, was = absent, is = absent]) => {
+  return findDifferences(before, after).flatMap(([name, was = absent, is = absent]): Difference[] => {
     const item = ['configuration', 'quota'].includes(kind) ? `the ${kind} of ${name}` : `${kind} ${name}`;
     if (was === undefined || is === undefined) {
       const change = was === undefined ? 'added' : 'missing';
-      return [{ text: `${item} ${presenceWords[change]}`, kind, name, terms: [kind, name, change] }];
+      return [{ text: `${item} ${presenceWords[change]}`, kind, name, change, terms: [kind, name, change] }];
     }
-    return findDifferences(was, is)
-      .filter((change) => kind !== 'topic' || !comesWithUpgrade(change))
-      .map(([property, old, now]) => ({
-        text: `${item}: ${property} is ${formatValue(now)}, was ${formatValue(old)}`,
+    return compareProperties(was, is)
+      .filter((each) => kind !== 'topic' || !comesWithUpgrade(each))
+      .map((each) => ({
+        ...each,
+        text: `${item}: ${each.text}`,
         kind,
         name,
-        property,
-        terms: [kind, name, property, formatValue(old), formatValue(now)],
+        terms: [kind, name, ...each.terms!],
       }));
   });
 }
 
-function formatValue(value: string | number | null | undefined): string {
+/** Each text is like "retention.ms is 1000, was 2000". */
+export const compareProperties = (before: Properties, after: Properties): Difference[] =>
+  findDifferences(before, after).map(([property, was, is]) => ({
+    text: `${property} is ${formatValue(is)}, was ${formatValue(was)}`,
+    property,
+    change: was === undefined ? 'added' : is === undefined ? 'missing' : 'changed',
+    was,
+    is,
+    terms: [property, formatValue(was), formatValue(is)],
+  }));
+
+export function formatValue(value: Value): string {
   if (value === undefined) return 'missing';
   if (value === null) return 'hidden';
   return value === '' ? 'empty' : String(value);

@@ -1,6 +1,7 @@
 /** Coordinators and committed offsets of consumer groups. There are no retries: callers poll. */
 
 import type { Connection } from '@platformatic/kafka';
+import type { CommittedOffset } from '../../model/cluster/description.ts';
 import { type ArgumentsOf, type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { errorNamesOf, getResponse, ifAllowed, type Request } from './request.ts';
@@ -38,12 +39,6 @@ export async function listGroups(
 ): Promise<string[]> {
   const { groups } = await sendRequest(connection, 'ListGroups', states, []);
   return groups.map(({ groupId }) => groupId);
-}
-
-export interface CommittedOffset {
-  topic: string;
-  partition: number;
-  offset: number;
 }
 
 /** No topics means all topics. Offsets of open transactions are not waited for. */

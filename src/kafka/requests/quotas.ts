@@ -1,9 +1,11 @@
 /** Sets the produce quota of a client id, and asks the brokers whether they throttle that client. */
+
+import type { Connection } from '@platformatic/kafka';
 import type { Quotas } from '../../model/cluster/abilities/security.ts';
 import type { Access } from '../../model/cluster/access.ts';
+import type { ByName, Properties } from '../../model/cluster/description.ts';
 import { openAdmin } from './admin.ts';
 import { sendRequest } from './apis.ts';
-import { describeEntity, fetchQuotas } from './inventory.ts';
 import { type Request, requestTimeoutMs, sendWithRetries } from './request.ts';
 
 const key = 'producer_byte_rate' as const;
@@ -47,4 +49,25 @@ export function controlQuotas(access: Access): Quotas {
       );
     },
   };
+}
+
+export async function fetchQuotas(connection: Connection): Promise<ByName<Properties>> {
+  // No filter, and not strict: all entities.
+  const { entries } = await sendRequest(connection, 'DescribeClientQuotas', [], false);
+  return Object.fromEntries(
+    (entries ?? []).map(({ entity, values }) => [
+      describeEntity(entity),
+      Object.fromEntries(values.map(({ key, value }) => [key, value])),
+    ]),
+  );
+}
+
+/** The entity of a quota: "client-id c, user <default>". */
+export function describeEntity(
+  entity: readonly { entityType: string; entityName?: string | null | undefined }[],
+): string {
+  return entity
+    .map(({ entityType, entityName }) => `${entityType} ${entityName ?? '<default>'}`)
+    .sort()
+    .join(', ');
 }

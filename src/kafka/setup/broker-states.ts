@@ -1,5 +1,5 @@
 /** Which of the team's brokers were running when its files were made. */
-import { listHosts, listLagging } from './described-partitions.ts';
+import { listHosts, listLagging } from '../../model/cluster/description.ts';
 import type { SetupFiles } from './read-setup.ts';
 
 /** A broker is in neither set if the files do not tell. */

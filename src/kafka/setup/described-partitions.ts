@@ -1,29 +1,10 @@
 /** Reads the state of each partition from the output of `kafka-topics.sh --describe`. */
+
 import { sum } from 'd3-array';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
+import type { DescribedPartition } from '../../model/cluster/description.ts';
 import type { TopicSpec } from '../requests/topics.ts';
-
-export interface DescribedPartition {
-  topic: string;
-  index: number;
-  /** Broker ids, without observers, and without those that a reassignment is removing. */
-  replicas: string[];
-  /** Empty without a leader, although Kafka then keeps the last leader in the ISR. */
-  inSync: string[];
-  /** Only while it is in progress. */
-  reassignment?: { adding: string[]; removing: string[] };
-  /** Only if Confluent's placement constraints decide where the replicas are. */
-  placement?: Placement;
-}
-
-interface Placement {
-  /** They replicate asynchronously, so a healthy observer is not in the ISR. */
-  observers: string[];
-  offlineObservers: string[];
-  /** The leader adds observers to an ISR that has become too small. */
-  canPromote: boolean;
-}
 
 export const placementKey = 'confluent.placement.constraints';
 
@@ -133,16 +114,4 @@ function readConstraints(json: string): Constraints {
     // Constraints that cannot be read must not make a partition look safer.
     return { synchronous: 0, total: 0, canPromote: false };
   }
-}
-
-/** All brokers that have a copy of the partition, or are getting one. */
-export const listHosts = ({ replicas, reassignment, placement }: DescribedPartition): string[] =>
-  reassignment || placement
-    ? [...replicas, ...(reassignment?.removing ?? []), ...(placement?.observers ?? [])]
-    : replicas;
-
-/** The replicas that should be in sync, but are not. New replicas of a reassignment need time to catch up. */
-export function listLagging({ replicas, inSync, reassignment, placement }: DescribedPartition): string[] {
-  const behind = replicas.filter((id) => !inSync.includes(id) && !reassignment?.adding.includes(id));
-  return placement ? [...behind, ...placement.offlineObservers] : behind;
 }

@@ -1,7 +1,7 @@
 /** The nodes of the team's own cluster. A field is missing if the files do not tell. */
 
+import { listHosts } from '../../model/cluster/description.ts';
 import { isHidden } from './check-values.ts';
-import { listHosts } from './described-partitions.ts';
 import type { CopyOrigin } from './origin.ts';
 import { runsApacheKafka } from './provider.ts';
 import type { SetupFiles } from './setup-files.ts';

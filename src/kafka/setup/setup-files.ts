@@ -1,10 +1,10 @@
 /** What a team's files say about its cluster. */
 
+import type { DescribedPartition } from '../../model/cluster/description.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import type { BrokerConfig } from './broker-config.ts';
 import type { BrokerFile } from './broker-file.ts';
 import type { UnresolvedSetting } from './check-values.ts';
-import type { DescribedPartition } from './described-partitions.ts';
 import type { CopyOrigin } from './origin.ts';
 
 /** A user's `server.properties`, or Strimzi's resources. */

@@ -1,8 +1,8 @@
 /** What the loss of each broker and of each rack does to each partition. */
 
 import { sum } from 'd3-array';
-import { type DescribedPartition, listHosts } from '../../kafka/setup/described-partitions.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
+import { type DescribedPartition, listHosts } from '../../model/cluster/description.ts';
 import { countNeededReplicas } from '../../model/cluster/min-isr.ts';
 import type { RealTopic } from './real-topics.ts';
 import type { RealSetup } from './rule.ts';

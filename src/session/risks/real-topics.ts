@@ -1,8 +1,9 @@
 /** The team's topics with their effective settings, Kafka's internal topics included. */
 
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
-import type { DescribedPartition } from '../../kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import type { DescribedPartition } from '../../model/cluster/description.ts';
+import { defaultMaxMessageBytes } from '../../model/cluster/description.ts';
 import type { Replication } from '../../model/cluster/min-isr.ts';
 import { brokerRiskForms, explainWrongValue } from '../../model/cluster/setting-forms.ts';
 
@@ -26,8 +27,6 @@ export interface TopicDefaults {
   minIsr: number | undefined;
   allowsUncleanElection: boolean;
 }
-
-export const defaultMaxMessageBytes = 1_048_588;
 
 /** @param added the settings of brokers and controllers that only the project file has */
 export function listRealTopics(

@@ -5,8 +5,8 @@ import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';
 import type { Risk } from '../../judge/formats/risks.ts';
 import type { ClientFile } from '../../kafka/access/client-settings.ts';
-import type { DescribedPartition } from '../../kafka/setup/described-partitions.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
+import type { DescribedPartition } from '../../model/cluster/description.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { RealTopic, TopicDefaults } from './real-topics.ts';
 

@@ -2,16 +2,12 @@ import { ResponseError } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { copiedPaths, copyCluster, describeCopiedCluster } from '../../../src/jobs/init/copy-cluster.ts';
-import {
-  type ReadCluster,
-  type ReadTopic,
-  readContents,
-  readStrimzi,
-} from '../../../src/jobs/init/read-cluster.ts';
+import { type ReadCluster, readContents, readStrimzi } from '../../../src/jobs/init/read-cluster.ts';
 import { parseBrokerFile } from '../../../src/kafka/setup/broker-file.ts';
 import { readTopics } from '../../../src/kafka/setup/topics-file.ts';
 import { createTopology, findNodes, type Topology } from '../../../src/model/cluster/topology.ts';
 import { apiKeys, clusterOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
+import { describeTopic as topic } from '../../kafka/requests/written-inventory.ts';
 import { printPools } from '../../session/risks/files.ts';
 
 const topology: Topology = createTopology('kraft', { brokers: 3, controllers: 5, zookeepers: 0, zones: 3 });
@@ -38,14 +34,6 @@ function copy(cluster: Partial<ReadCluster>, clientSettings = {}) {
     ),
   };
 }
-
-const topic = (name: string, replicas: number[][], config = {}): ReadTopic => ({
-  name,
-  isInternal: name.startsWith('__'),
-  replicas,
-  inSync: replicas,
-  config,
-});
 
 test('describes the cluster, and writes no empty files', () => {
   const { original, files, paths } = copy({ topics: [topic('__consumer_offsets', [[1, 2, 3]])] });

@@ -49,7 +49,9 @@ test('reads the state, without addresses or users', async () => {
     features: { 'metadata.version': 21 },
     fencedBrokers: [7],
     reassignedTopics: ['orders'],
-    reassignments: new Map([['orders', partitions]]),
+    reassignments: [
+      { topic: 'orders', index: 0, replicas: ['2'], reassignment: { adding: ['2'], removing: ['1'] } },
+    ],
     settings,
   });
 });

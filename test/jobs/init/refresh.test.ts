@@ -1,8 +1,11 @@
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { type ReadCluster, readCluster } from '../../../src/jobs/init/read-cluster.ts';
+import { addReassignments } from '../../../src/kafka/requests/describe-cluster.ts';
+import type { DescribedTopic } from '../../../src/model/cluster/description.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { execute } from '../../entry/commands/execute.ts';
+import { describeTopic } from '../../kafka/requests/written-inventory.ts';
 import { enterProject } from '../../session/project/in-project.ts';
 import { readFolder } from './folder.ts';
 
@@ -12,12 +15,9 @@ vi.mock('node:fs', async (load) => {
   return { ...fs, renameSync: vi.fn(fs.renameSync) };
 });
 
-const topic = (name: string, ids: number[]) => ({
-  name,
-  isInternal: false,
-  replicas: [ids],
-  inSync: [ids],
-  config: {},
+const topic = (name: string, ids: number[], inSync = ids): DescribedTopic => ({
+  ...describeTopic(name, []),
+  partitions: [{ topic: name, index: 0, replicas: ids.map(String), inSync: inSync.map(String) }],
 });
 const first = [topic('orders', [1, 2, 3])];
 const later = [...first, topic('refunds', [1, 4, 2])];
@@ -70,9 +70,18 @@ test('a copy of the client settings remembers the profile that was not read', as
 });
 
 test('a copy has the reassignments in progress, so that their targets are assessed', async () => {
-  const move = { partitionIndex: 0, replicas: [1, 2, 4, 3], addingReplicas: [4], removingReplicas: [3] };
-  const topics = [{ ...topic('orders', move.replicas), inSync: [[1, 2, 3]] }];
-  const { stdout } = await init({ topics, reassignments: new Map([['orders', [move]]]) }, '--refresh');
+  const topics = addReassignments(
+    [topic('orders', [1, 2, 4, 3], [1, 2, 3])],
+    [
+      {
+        topic: 'orders',
+        index: 0,
+        replicas: ['1', '2', '4'],
+        reassignment: { adding: ['4'], removing: ['3'] },
+      },
+    ],
+  );
+  const { stdout } = await init({ topics }, '--refresh');
   expect(stdout).toMatch(/New risk +rack-placement \(orders-0\)/);
   expect(readFolder('kafka-chaos')['topics.txt']).toContain('ReplicationFactor: 3');
   expect(Object.keys(readFolder('kafka-chaos'))).not.toContain('reassignment.json');
@@ -84,7 +93,7 @@ test.each([
 ])('a copy tells whether observer %i is running', async (observer, answer) => {
   const constraints = '{"version":2,"replicas":[{"count":2}],"observers":[{"count":1}]}';
   const config = { 'confluent.placement.constraints': constraints };
-  const topics = [{ ...topic('orders', [1, 2, observer]), inSync: [[1, 2]], config }];
+  const topics = [{ ...topic('orders', [1, 2, observer], [1, 2]), config }];
   expect((await init({ topics }, '--refresh')).stdout).toContain(answer);
 });
 

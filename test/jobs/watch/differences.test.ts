@@ -1,42 +1,43 @@
 import { describe, expect, test } from 'vitest';
 import { matchRequestedSettings } from '../../../src/drivers/attached/kubernetes/strimzi/intentions.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
-import type { Inventory } from '../../../src/kafka/requests/inventory.ts';
-import type { ClusterSurvey } from '../../../src/kafka/requests/survey.ts';
+import { addReassignments } from '../../../src/kafka/requests/describe-cluster.ts';
+import type { ClusterDescription } from '../../../src/model/cluster/description.ts';
 import { createState } from '../../drivers/attached/kubernetes/strimzi-state.ts';
+import type { WrittenInventory } from '../../kafka/requests/written-inventory.ts';
+import { toInventory, writeAcl } from '../../kafka/requests/written-inventory.ts';
 
 const orders = { id: 'a', 'partition 0': 'on 1,2,3', 'retention.ms': '1000' };
-const inventory: Inventory = {
+const inventory: WrittenInventory = {
   topics: { orders },
   brokerConfigs: {},
   groups: { billing: { 'offset of orders-0': 50 } },
-  acls: ['User:a may read'],
+  acls: [writeAcl('a')],
   quotas: {},
   scramUsers: {},
 };
 const brokers = (...releases: string[]) =>
   new Map(releases.map((release, i) => [i + 1, { release, settings: { 'log.retention.hours': '720' } }]));
-const before: ClusterSurvey = {
-  inventory,
+const before: ClusterDescription = {
+  ...toInventory(inventory),
   denied: [],
   unsupported: new Map(),
   idleGroups: ['billing'],
-  reassigned: new Map(),
   features: new Map([['metadata.version', 21]]),
   brokers: brokers('3.9', '3.9'),
 };
 const compare = (
-  content: Partial<Inventory>,
-  others: Partial<ClusterSurvey> = {},
+  content: Partial<WrittenInventory>,
+  others: Partial<ClusterDescription> = {},
   allowed: string[] = [],
 ) => {
-  const after = { ...before, inventory: { ...inventory, ...content }, ...others };
+  const after = { ...before, ...toInventory({ ...inventory, ...content }), ...others };
   const { differences, changed } = compareSurveys(before, after, allowed);
   return { differences, changed };
 };
 
 describe('counts against a change', () => {
-  test.each<[string, Partial<Inventory>]>([
+  test.each<[string, Partial<WrittenInventory>]>([
     ['topic orders is missing', { topics: {} }],
     ['topic orders was deleted and created again', { topics: { orders: { ...orders, id: 'b' } } }],
     ['topic orders: retention.ms is 5, was 1000', { topics: { orders: { ...orders, 'retention.ms': '5' } } }],
@@ -54,8 +55,8 @@ describe('counts against a change', () => {
       { quotas: { 'user a': { producer_byte_rate: 1 } } },
     ],
     ['group billing is missing', { groups: {} }],
-    ['ACL User:a may read is missing', { acls: [] }],
-    ['ACL User:a DENY READ was added', { acls: ['User:a DENY READ', 'User:a may read'] }],
+    [`ACL ${writeAcl('a')} is missing`, { acls: [] }],
+    [`ACL ${writeAcl('a', 'DENY READ')} was added`, { acls: [writeAcl('a', 'DENY READ'), writeAcl('a')] }],
     [
       'the configuration of all brokers: min.insync.replicas is 3, was missing',
       { brokerConfigs: { 'all brokers': { 'min.insync.replicas': '3' } } },
@@ -82,7 +83,7 @@ describe('counts against a change', () => {
     expect(compare({ topics }, {}, ['retention.*']).differences).toEqual([]);
   });
 
-  test.each<[string, Partial<Inventory>, Partial<ClusterSurvey>?]>([
+  test.each<[string, Partial<WrittenInventory>, Partial<ClusterDescription>?]>([
     ['a', { acls: [] }],
     ['ACL', { acls: [] }],
     ['authorizer', { acls: null }],
@@ -116,7 +117,10 @@ describe('only lists', () => {
 
   test('an idle group that has expired beside others', () => {
     const busy = { busy: { 'offset of orders-0': 1 } };
-    const withGroups = (groups: Inventory['groups']) => ({ ...before, inventory: { ...inventory, groups } });
+    const withGroups = (groups: WrittenInventory['groups']) => ({
+      ...before,
+      ...toInventory({ ...inventory, groups }),
+    });
     const first = withGroups({ ...inventory.groups, ...busy });
     expect(compareSurveys(first, withGroups(busy), [], ['billing'])).toMatchObject({
       differences: [],
@@ -145,8 +149,15 @@ describe('only lists', () => {
     const brokerConfigs = { 'broker 1': { 'leader.replication.throttled.rate': '1024' } };
     const first = {
       ...before,
-      inventory: { ...inventory, topics: { orders: moving }, brokerConfigs },
-      reassigned: new Map([['orders-0', 3]]),
+      brokerConfigs,
+      topics: addReassignments(toInventory({ ...inventory, topics: { orders: moving } }).topics, [
+        {
+          topic: 'orders',
+          index: 0,
+          replicas: ['1', '2', '3'],
+          reassignment: { adding: ['3'], removing: ['4'] },
+        },
+      ]),
     };
     const { differences, incidental } = compareSurveys(first, before, []);
     expect(differences).toEqual([]);
@@ -156,7 +167,7 @@ describe('only lists', () => {
   test('the min.insync.replicas that Kafka moves when it enables eligible leader replicas', () => {
     const withMinimum = (owner: string, level: number) => ({
       ...before,
-      inventory: { ...inventory, brokerConfigs: { [owner]: { 'min.insync.replicas': '2' } } },
+      ...toInventory({ ...inventory, brokerConfigs: { [owner]: { 'min.insync.replicas': '2' } } }),
       features: new Map([['eligible.leader.replicas.version', level]]),
     });
     expect(compareSurveys(withMinimum('broker 1', 0), withMinimum('all brokers', 1), []).differences).toEqual(
@@ -171,7 +182,7 @@ describe('only lists', () => {
     const after = {
       ...before,
       brokers: new Map([[1, { release: '3.9', settings: {} }]]),
-      inventory: { ...inventory, brokerConfigs: { 'all brokers': { 'min.insync.replicas': '1' } } },
+      ...toInventory({ ...inventory, brokerConfigs: { 'all brokers': { 'min.insync.replicas': '1' } } }),
       features: new Map([['eligible.leader.replicas.version', 1]]),
     };
     expect(compareSurveys(first, after, []).differences).toEqual([
@@ -183,7 +194,7 @@ describe('only lists', () => {
   test('the settings of a broker that was removed', () => {
     const first = {
       ...before,
-      inventory: { ...inventory, brokerConfigs: { 'broker 2': { 'num.replica.fetchers': '4' } } },
+      ...toInventory({ ...inventory, brokerConfigs: { 'broker 2': { 'num.replica.fetchers': '4' } } }),
     };
     expect(compareSurveys(first, { ...before, brokers: brokers('3.9') }, []).differences).toEqual([]);
     expect(compareSurveys(first, before, []).differences).toHaveLength(1);
@@ -192,7 +203,7 @@ describe('only lists', () => {
   test('the topics of CI jobs, which show nothing about the change', () => {
     const withTopic = (name: string) => ({
       ...before,
-      inventory: { ...inventory, topics: { orders, [name]: orders } },
+      ...toInventory({ ...inventory, topics: { orders, [name]: orders } }),
     });
     const both = ['topic ci-1 is missing', 'topic ci-2 was added'];
     const compareAllowing = (name: string) => compareSurveys(withTopic('ci-1'), withTopic('ci-2'), [name]);
@@ -224,7 +235,7 @@ test.each([
     spec: { kafka: { listeners: [], config } },
   });
   const brokerConfigs = { 'broker 1': { 'num.replica.fetchers': '2' } };
-  const after = { ...before, inventory: { ...inventory, brokerConfigs } };
+  const after = { ...before, ...toInventory({ ...inventory, brokerConfigs }) };
   const texts = ['the configuration of broker 1: num.replica.fetchers is 2, was missing'];
   expect(
     compareSurveys(before, after, [], [], matchRequestedSettings(withConfig(was), withConfig(is))),

@@ -2,17 +2,19 @@
  * What brokers cannot report, or report only after an upgrade, must neither count against a change nor be
  * claimed.
  */
+
 import { describe, expect, test } from 'vitest';
 import { findCommonGround } from '../../../src/jobs/watch/common-ground.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
 import type { Snapshot } from '../../../src/jobs/watch/evidence/scene.ts';
 import { trackTruncation } from '../../../src/jobs/watch/evidence/truncation.ts';
 import { merge } from '../../../src/jobs/watch/observers/snapshots.ts';
-import type { Inventory } from '../../../src/kafka/requests/inventory.ts';
 import { mergeLeadership } from '../../../src/kafka/requests/merge-leadership.ts';
 import { explainUnsupported } from '../../../src/kafka/requests/needed-requests.ts';
-import type { ClusterSurvey } from '../../../src/kafka/requests/survey.ts';
+import type { ClusterDescription } from '../../../src/model/cluster/description.ts';
 import { fullOffer } from '../../kafka/requests/fake-connection.ts';
+import type { WrittenInventory } from '../../kafka/requests/written-inventory.ts';
+import { toInventory } from '../../kafka/requests/written-inventory.ts';
 import { type Log, leadersOf } from './evidence/logs.ts';
 import { createScene, partition, snapshot } from './evidence/scene.ts';
 
@@ -21,10 +23,10 @@ const noId = '00000000-0000-0000-0000-000000000000';
 describe('the comparison', () => {
   const survey = (
     id: string,
-    content: Partial<Inventory> = {},
-    others: Partial<ClusterSurvey> = {},
-  ): ClusterSurvey => ({
-    inventory: {
+    content: Partial<WrittenInventory> = {},
+    others: Partial<ClusterDescription> = {},
+  ): ClusterDescription => ({
+    ...toInventory({
       topics: { orders: { id, 'partition 0': 'on 1' } },
       brokerConfigs: {},
       groups: {},
@@ -32,18 +34,17 @@ describe('the comparison', () => {
       quotas: {},
       scramUsers: {},
       ...content,
-    },
+    }),
     ...{
       denied: [],
       unsupported: new Map(),
       idleGroups: [],
-      reassigned: new Map(),
       features: new Map(),
       brokers: new Map(),
     },
     ...others,
   });
-  const compare = (first: ClusterSurvey, last: ClusterSurvey) => {
+  const compare = (first: ClusterDescription, last: ClusterDescription) => {
     const { before, after, unsupported } = findCommonGround(first, last);
     return {
       differences: compareSurveys(before, after, []).differences,

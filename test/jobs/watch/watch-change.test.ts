@@ -12,19 +12,24 @@ import { createSpreadTopic } from '../../../src/jobs/watch/placement.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { openWatchJournal } from '../../../src/jobs/watch/running-watches.ts';
 import { type Changer, watchChange } from '../../../src/jobs/watch/watch-change.ts';
+import { surveyCluster } from '../../../src/kafka/requests/describe-cluster.ts';
 import { readAll } from '../../../src/kafka/requests/final-reader.ts';
 import { rawProducer } from '../../../src/kafka/requests/raw-producer.ts';
-import { type ClusterSurvey, surveyCluster } from '../../../src/kafka/requests/survey.ts';
+import type { ClusterDescription } from '../../../src/model/cluster/description.ts';
 import type { Driver } from '../../../src/model/cluster/driver.ts';
 import { runExperiment } from '../../../src/runner/run.ts';
 import { openSession, type Session } from '../../../src/session/session.ts';
 import { everybody, fail, passTime, stageRun } from '../../runner/staged-run.ts';
 import '../../with-extensions.ts';
 
-vi.mock('../../../src/kafka/requests/survey.ts');
+vi.mock('../../../src/kafka/requests/describe-cluster.ts');
 vi.mock('../../../src/session/session.ts', () => ({ openSession: vi.fn() }));
 vi.mock('../../../src/jobs/watch/common-ground.ts', () => ({
-  findCommonGround: (before: ClusterSurvey, after: ClusterSurvey) => ({ before, after, unsupported: [] }),
+  findCommonGround: (before: ClusterDescription, after: ClusterDescription) => ({
+    before,
+    after,
+    unsupported: [],
+  }),
 }));
 vi.mock('../../../src/jobs/watch/delete-traces.ts');
 vi.mock('../../../src/jobs/watch/differences.ts');
@@ -58,7 +63,7 @@ function stageWatch(input: Parameters<typeof stageRun>[0] = {}, release = '3.9')
   vi.mocked(deleteTraces).mockImplementation(() => step('delete the topic'));
   vi.mocked(rememberHealth).mockResolvedValue({ degradedBefore: 0, findProblems: async () => [...problems] });
   vi.mocked(surveyCluster).mockImplementation(() =>
-    step('survey the cluster').then(() => ({}) as ClusterSurvey),
+    step('survey the cluster').then(() => ({}) as ClusterDescription),
   );
   vi.mocked(compareSurveys).mockReturnValue({ kind: 'note', what: 'nothing differs' } as never);
   vi.mocked(collectEvidence).mockImplementation(async () => ({

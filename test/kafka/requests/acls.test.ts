@@ -5,8 +5,9 @@ import {
   createAcls,
   deleteAcls,
   isAclKnown,
+  toAclRule,
 } from '../../../src/kafka/requests/acls.ts';
-import { describeAcl } from '../../../src/kafka/requests/inventory.ts';
+import { formatAcl } from '../../../src/model/cluster/description.ts';
 import { apiKeys, clusterOf, emptyCluster } from './fake-cluster.ts';
 
 /** What Kafka 4.4.0 checks for each request of its own clients. */
@@ -17,7 +18,7 @@ test.each([
   ['VerifiableShareConsumer', 'ALTER_CONFIGS on GROUP'],
   ['TransactionalMessageCopier', 'WRITE on TRANSACTIONAL_ID'],
 ])('%s may do what it does: %s', (_, right) => {
-  expect(aclsOfApplications('application').map(describeAcl)).toContain(
+  expect(aclsOfApplications('application').map(toAclRule).map(formatAcl)).toContain(
     `User:application from host * ALLOW ${right} * (LITERAL)`,
   );
 });

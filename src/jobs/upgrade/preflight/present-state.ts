@@ -1,8 +1,9 @@
 /** Checks the present state of the user's cluster. The test cluster is new, so no rehearsal can show it. */
-import { listHosts } from '../../../kafka/setup/described-partitions.ts';
+
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../../kafka/setup/real-nodes.ts';
 import { findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
+import { listHosts } from '../../../model/cluster/description.ts';
 import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
 import { commands, fillIn } from '../model/commands.ts';
 import { listNames, raisesMetadataVersion, type SetupProblem, type Upgrade } from './finding.ts';

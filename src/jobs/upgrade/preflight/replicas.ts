@@ -1,7 +1,7 @@
 /** Reports the brokers that are down in the user's cluster. In the test cluster, all are running. */
 import { findBrokerStates } from '../../../kafka/setup/broker-states.ts';
-import { type DescribedPartition, listHosts } from '../../../kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { type DescribedPartition, listHosts } from '../../../model/cluster/description.ts';
 import { listNames, type SetupProblem, type Upgrade } from './finding.ts';
 
 export function checkReplicas(files: SetupFiles, { mode }: Upgrade): SetupProblem[] {

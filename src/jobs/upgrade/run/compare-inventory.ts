@@ -1,16 +1,19 @@
 import { randomUUID } from 'node:crypto';
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { pluralize } from '../../../base/text/words.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import {
-  compareInventories,
-  compareItems,
-  countInventory,
+  compareProperties,
+  type Difference,
+  formatValue,
+  listDifferences,
 } from '../../../kafka/requests/compare-inventory.ts';
-import { type Inventory, type Properties, takeInventory } from '../../../kafka/requests/inventory.ts';
+import { takeInventory } from '../../../kafka/requests/describe-cluster.ts';
 import { adminTopicPrefix } from '../../../kafka/workloads/admin-probe.ts';
 import { groupPrefix } from '../../../kafka/workloads/consumer.ts';
+import type { ByName, Inventory, Properties } from '../../../model/cluster/description.ts';
 import { defineStep, type StepContext } from '../../../runner/steps/step.ts';
 import { tryNewTopic } from './new-topic.ts';
 import { tryPermissions } from './permissions.ts';
@@ -38,15 +41,11 @@ export const compareInventory = defineStep({
       throw new EnvironmentError('there is nothing to compare with; add a `seed` step before this step');
     }
     const inventory = await takeComparableInventory({ admin, cluster });
-    const differences = compareInventories(
-      seeded,
-      hasService ? ignoreServiceProgress(seeded, inventory) : inventory,
-    );
+    const differences = compareInventories(seeded, inventory, hasService);
     let compared = countInventory(inventory);
     if (newTopic && topicDefaults !== undefined) {
       const now = await findTopicDefaults(admin);
-      const changes = compareItems('a new', { topic: topicDefaults }, { topic: now });
-      differences.push(...changes.map(({ text }) => text));
+      differences.push(...compareProperties(topicDefaults, now).map(({ text }) => `a new topic: ${text}`));
       compared += `, the defaults of a new topic (${describeDefaults(now)})`;
     }
     if (judged) emit({ kind: 'inventory', compared, differences });
@@ -57,28 +56,68 @@ export const compareInventory = defineStep({
   },
 });
 
+export interface SeededInventory extends Inventory {
+  /** What users may do, by user (permissions.ts); missing in a cluster where everybody may do everything. */
+  permissions?: ByName<Properties>;
+}
+
+export function compareInventories(
+  before: SeededInventory,
+  after: SeededInventory,
+  hasService = false,
+): string[] {
+  const differences = listDifferences(before, after).filter(
+    (each) => !hasService || !isServiceProgress(each),
+  );
+  return [
+    ...differences.map(({ text }) => text),
+    ...comparePermissions(before.permissions, after.permissions),
+  ];
+}
+
 /**
  * A service commits offsets, and can create topics and groups at any time. An offset that moves backwards,
  * and anything that disappears, remains a difference.
  */
-export function ignoreServiceProgress(before: Inventory, after: Inventory): Inventory {
-  const listKnown = <T>(now: Record<string, T>, earlier: object): [string, T][] =>
-    Object.entries(now).filter(([name]) => Object.hasOwn(earlier, name));
-  const groups = listKnown(after.groups, before.groups).map(([group, offsets]) => {
-    if (group === seededGroup) return [group, offsets];
-    const earlier = before.groups[group]!;
-    const capped = listKnown(offsets, earlier).map(([name, offset]) => [
-      name,
-      Number(offset) > Number(earlier[name]) ? earlier[name] : offset,
-    ]);
-    return [group, Object.fromEntries(capped)];
-  });
-  return {
-    ...after,
-    topics: Object.fromEntries(listKnown(after.topics, before.topics)),
-    groups: Object.fromEntries(groups),
-  };
+function isServiceProgress({ kind, name, property, change, was, is }: Difference): boolean {
+  if (kind === 'topic') return change === 'added' && property === undefined;
+  return kind === 'group' && name !== seededGroup && (change === 'added' || Number(is) > Number(was));
 }
+
+/** A lost authorizer changes the same for all users, so they share a text. */
+function comparePermissions(before: ByName<Properties> = {}, after: ByName<Properties> = {}): string[] {
+  const changes = Object.entries(before).flatMap(([user, permissions]) =>
+    compareProperties(permissions, after[user] ?? {}).map(({ property, was, is }) => ({
+      user,
+      text: `permission to ${property} changed from ${formatValue(was)} to ${formatValue(is)}`,
+    })),
+  );
+  return Array.from(
+    Map.groupBy(changes, ({ text }) => text),
+    ([text, same]) => `${same.map(({ user }) => user).join(', ')}: ${text}`,
+  );
+}
+
+/** "6 topics (58 partitions), 3 ACLs, 2 quotas, offsets of 1 group, 1 broker configuration". */
+export function countInventory(inventory: SeededInventory): string {
+  const { topics } = inventory;
+  const partitions = sum(topics, (each) => each.partitions.length);
+  const scramUsers = Object.keys(inventory.scramUsers).length;
+  return [
+    `${pluralize(topics.length, 'topic')} (${pluralize(partitions, 'partition')})`,
+    inventory.acls === null ? 'no authorizer' : pluralize(inventory.acls.length, 'ACL'),
+    pluralize(entriesWithin(inventory.quotas), 'quota'),
+    `offsets of ${pluralize(Object.keys(inventory.groups).length, 'group')}`,
+    pluralize(entriesWithin(inventory.brokerConfigs), 'broker configuration'),
+    ...(scramUsers === 0 ? [] : [pluralize(scramUsers, 'SCRAM user')]),
+    ...(inventory.permissions === undefined
+      ? []
+      : [`${pluralize(entriesWithin(inventory.permissions), 'permission')} checked`]),
+  ].join(', ');
+}
+
+const entriesWithin = (byName: ByName<Properties>): number =>
+  sum(Object.values(byName), (each) => Object.keys(each).length);
 
 /** The prefix keeps the topic out of the inventory. */
 export const findTopicDefaults = (admin: Admin): Promise<Properties> =>
@@ -97,7 +136,7 @@ const describeDefaults = (topic: Properties): string =>
 export async function takeComparableInventory({
   admin,
   cluster: { acls },
-}: Pick<StepContext, 'admin' | 'cluster'>): Promise<Inventory> {
+}: Pick<StepContext, 'admin' | 'cluster'>): Promise<SeededInventory> {
   const changing = { withoutGroups: [groupPrefix], withoutTopics: [adminTopicPrefix] };
   return {
     ...(await takeInventory(admin, changing)),

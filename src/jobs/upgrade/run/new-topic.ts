@@ -1,8 +1,8 @@
 /** Finds out what a topic gets if its creator specifies only the name. */
+
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { sendRequest } from '../../../kafka/requests/apis.ts';
 import { fetchConfigs } from '../../../kafka/requests/configuration.ts';
-import type { Properties } from '../../../kafka/requests/inventory.ts';
 import {
   fetchMetadata,
   type Request,
@@ -11,6 +11,7 @@ import {
   sendWithRetries,
 } from '../../../kafka/requests/request.ts';
 import { createTopic } from '../../../kafka/requests/topics.ts';
+import type { Properties } from '../../../model/cluster/description.ts';
 
 const useDefault = -1;
 

@@ -2,16 +2,17 @@
  * What each user may really do: every operation is tried with the login of the user. The list of ACLs is not
  * enough, because a lost authorizer, or a forgotten super user, changes nothing in it.
  */
+
 import type { Acl, Connection } from '@platformatic/kafka';
 import { acl } from '../../../kafka/requests/acls.ts';
 import { type Admin, openAdmin } from '../../../kafka/requests/admin.ts';
 import { sendRequest } from '../../../kafka/requests/apis.ts';
-import type { ByName, Properties } from '../../../kafka/requests/inventory.ts';
 import { fetchPage, findLeaders, type Source } from '../../../kafka/requests/log-requests.ts';
 import { encodePayload } from '../../../kafka/requests/payload.ts';
 import { errorNamesOf, requestTimeoutMs, retryRequest } from '../../../kafka/requests/request.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import { type Access, accessThrough } from '../../../model/cluster/access.ts';
+import type { ByName, Properties } from '../../../model/cluster/description.ts';
 
 /** The topic with which the permissions are tried. */
 export const triedTopic: TopicSpec = {

@@ -7,21 +7,16 @@ import type { Acl } from '@platformatic/kafka';
 import { sum } from 'd3-array';
 import { UsageError } from '../../../base/errors.ts';
 import { pluralize } from '../../../base/text/words.ts';
-import { acl, createAcls } from '../../../kafka/requests/acls.ts';
+import { acl, createAcls, toAclRule } from '../../../kafka/requests/acls.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { registeredBrokers } from '../../../kafka/requests/administration.ts';
 import { type ArgumentsOf, sendRequest } from '../../../kafka/requests/apis.ts';
-import { countPartitions } from '../../../kafka/requests/compare-inventory.ts';
 import { alterConfig } from '../../../kafka/requests/configuration.ts';
-import { requestCommit } from '../../../kafka/requests/group-offsets.ts';
-import {
-  describeAcl,
-  describeEntity,
-  requestCoordinator,
-  takeInventory,
-} from '../../../kafka/requests/inventory.ts';
+import { commitOffsets, takeInventory } from '../../../kafka/requests/describe-cluster.ts';
+import { describeEntity } from '../../../kafka/requests/quotas.ts';
 import { retryRequest, sendWithRetries } from '../../../kafka/requests/request.ts';
 import { createTopic, type TopicSpec } from '../../../kafka/requests/topics.ts';
+import { formatAcl } from '../../../model/cluster/description.ts';
 import { permissionsOf, triedTopic } from './permissions.ts';
 
 export const seededGroup = 'seeded-group';
@@ -139,7 +134,7 @@ export async function seedCluster(
     ...['all brokers', `broker ${configuredBroker}`].map((name) => `the configuration of ${name}`),
     ...quotas.map(({ entities }) => `the quota of ${describeEntity(entities)}`),
     ...(first === undefined ? [] : [`group ${seededGroup}`]),
-    ...(hasAcls ? acls.map((each) => `ACL ${describeAcl(each)}`) : []),
+    ...(hasAcls ? acls.map((each) => `ACL ${formatAcl(toAclRule(each))}`) : []),
   ]);
   const partitions = sum(wanted, (each) => each.partitions);
   return [
@@ -156,18 +151,6 @@ const withAtMostReplicas = (brokers: number, topic: TopicSpec): TopicSpec => ({
   replicationFactor: Math.min(topic.replicationFactor, brokers),
 });
 
-/** Commits like a consumer with manually assigned partitions that has stopped since. */
-export async function commitOffsets(
-  admin: Admin,
-  group: string,
-  name: string,
-  byPartition: ReadonlyMap<number, number>,
-): Promise<void> {
-  await requestCoordinator(admin, 'offsets cannot be committed', group, (connection) =>
-    requestCommit(connection, group, name, byPartition),
-  );
-}
-
 /** Brokers learn of changes shortly after the controller has confirmed them. */
 async function waitForBrokers(admin: Admin, expected: readonly string[]): Promise<void> {
   await retryRequest(
@@ -175,11 +158,11 @@ async function waitForBrokers(admin: Admin, expected: readonly string[]): Promis
     async () => {
       const { topics, ...found } = await takeInventory(admin);
       const known = new Set([
-        ...Object.entries(topics).map(([name, topic]) => topicText(name, countPartitions(topic))),
+        ...topics.map(({ name, partitions }) => topicText(name, partitions.length)),
         ...Object.keys(found.brokerConfigs).map((name) => `the configuration of ${name}`),
         ...Object.keys(found.quotas).map((entity) => `the quota of ${entity}`),
         ...Object.keys(found.groups).map((name) => `group ${name}`),
-        ...(found.acls ?? []).map((acl) => `ACL ${acl}`),
+        ...(found.acls ?? []).map((acl) => `ACL ${formatAcl(acl)}`),
       ]);
       const missing = expected.find((each) => !known.has(each));
       if (missing !== undefined) throw new Error(`${missing} is missing`);

@@ -5,9 +5,10 @@
  */
 
 import { formatDuration } from '../../../base/text/words.ts';
-import { fetchAcls, getAclResource, isDeny } from '../../../kafka/requests/inventory.ts';
+import { fetchAcls } from '../../../kafka/requests/acls.ts';
 import { ifAvailable } from '../../../kafka/requests/request.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
+import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
 import { compareAcls } from './restriction-rules.ts';
 import type { Restrictions } from './restrictions.ts';
 import type { ConnectedScene } from './scene.ts';
@@ -63,10 +64,9 @@ export async function observePermissions(
           text: 'ACLs',
           reason: whyUnsupported ?? 'the Kafka user has no Describe permission',
         });
-      for (const [acl, ms] of withdrawals.longestMs) {
-        const text = `ACL ${acl} was ${isDeny(acl) ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
-        const resource = getAclResource(acl);
-        if (resource === undefined || !isAllowed(resource))
+      for (const { acl, ms } of withdrawals.longest.values()) {
+        const text = `ACL ${formatAcl(acl)} was ${acl.permission === 'DENY' ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
+        if (!isAllowed(acl.resourceName))
           report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
       }
       if (calmPauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
@@ -82,28 +82,26 @@ export async function observePermissions(
 }
 
 /**
- * `longestMs` has, by ACL, the longest time in which an ALLOW was missing or a new DENY existed. It has only
+ * `longest` has, by ACL, the longest time in which an ALLOW was missing or a new DENY existed. It has only
  * times that have ended.
  */
-export function trackWithdrawals(first: readonly string[]): {
-  longestMs: ReadonlyMap<string, number>;
-  add(acls: readonly string[], nowMs: number): void;
-  isOngoing(): boolean;
-} {
-  const before = new Set(first);
-  const sinceMs = new Map<string, number>();
-  const longestMs = new Map<string, number>();
+export function trackWithdrawals(first: readonly AclRule[]) {
+  const ongoing = new Map<string, { acl: AclRule; sinceMs: number }>();
+  const longest = new Map<string, { acl: AclRule; ms: number }>();
   return {
-    longestMs,
-    isOngoing: () => sinceMs.size > 0,
-    add(acls, nowMs) {
-      const different = before.symmetricDifference(new Set(acls));
-      const harmful = new Set(different.values().filter((acl) => isDeny(acl) !== before.has(acl)));
-      for (const acl of harmful) if (!sinceMs.has(acl)) sinceMs.set(acl, nowMs);
-      for (const [acl, fromMs] of sinceMs) {
-        if (harmful.has(acl)) continue;
-        longestMs.set(acl, Math.max(longestMs.get(acl) ?? 0, nowMs - fromMs));
-        sinceMs.delete(acl);
+    longest,
+    isOngoing: (): boolean => ongoing.size > 0,
+    add(acls: readonly AclRule[], nowMs: number): void {
+      const withdrawn = [
+        ...subtractAcls(first, acls).filter(({ permission }) => permission === 'ALLOW'),
+        ...subtractAcls(acls, first).filter(({ permission }) => permission === 'DENY'),
+      ];
+      const harmful = new Map(withdrawn.map((acl) => [formatAcl(acl), acl]));
+      for (const [key, acl] of harmful) if (!ongoing.has(key)) ongoing.set(key, { acl, sinceMs: nowMs });
+      for (const [key, { acl, sinceMs }] of ongoing) {
+        if (harmful.has(key)) continue;
+        longest.set(key, { acl, ms: Math.max(longest.get(key)?.ms ?? 0, nowMs - sinceMs) });
+        ongoing.delete(key);
       }
     },
   };

@@ -2,8 +2,10 @@
  * Which changes of settings, ACLs and quotas can stop a client. No other change is blamed for a batch job
  * that happens to end at the same time.
  */
+
 import type { Config } from '../../../kafka/requests/configuration.ts';
-import type { Inventory } from '../../../kafka/requests/inventory.ts';
+import type { Inventory } from '../../../model/cluster/description.ts';
+import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
 
 /** The producers of a topic, or a group that reads it. */
 export interface Traffic {
@@ -81,45 +83,43 @@ export function compareQuotas(before: Inventory['quotas'], now: Inventory['quota
   );
 }
 
-type Acl = Record<'text' | 'client' | 'effect' | 'operation' | 'type' | 'name' | 'pattern', string>;
-
-/** The inverse of `describeAcl`. */
-const aclPattern =
-  /^(?<text>(?<client>.+) (?<effect>ALLOW|DENY) (?<operation>\w+) on (?<type>\w+) (?<name>.+) \((?<pattern>\w+)\))$/;
-const parseAcls = (texts: Iterable<string>): Acl[] =>
-  [...texts].flatMap((text) => (aclPattern.exec(text)?.groups as Acl | undefined) ?? []);
-
-function isAbout({ type, name, pattern }: Acl, { topic, group }: Traffic): boolean {
+function isAbout(
+  { resourceType: type, resourceName: name, patternType }: AclRule,
+  { topic, group }: Traffic,
+): boolean {
   if (type === 'TRANSACTIONAL_ID') return group === undefined;
   const used = { TOPIC: topic, GROUP: group }[type];
-  return used !== undefined && (pattern === 'PREFIXED' ? used.startsWith(name) : [used, '*'].includes(name));
+  return (
+    used !== undefined && (patternType === 'PREFIXED' ? used.startsWith(name) : [used, '*'].includes(name))
+  );
 }
 
-const isDecisive = (acl: Acl, traffic: Traffic): boolean =>
+const isDecisive = (acl: AclRule, traffic: Traffic): boolean =>
   isAbout(acl, traffic) && ['ALL', traffic.group === undefined ? 'WRITE' : 'READ'].includes(acl.operation);
 
-export function compareAcls(before: readonly string[], now: readonly string[]): Restriction[] {
-  const known = new Set(before);
-  const changed = parseAcls(known.symmetricDifference(new Set(now)));
-  if (changed.length === 0) return [];
-  const [old, present] = [parseAcls(before), Map.groupBy(parseAcls(now), ({ client }) => client)];
-  return changed.flatMap((acl): Restriction | [] => {
-    const isRemoved = known.has(acl.text);
+export function compareAcls(before: readonly AclRule[], now: readonly AclRule[]): Restriction[] {
+  const removed = new Set(subtractAcls(before, now));
+  const nameClient = ({ principal, host }: AclRule): string => `${principal} ${host}`;
+  const present = Map.groupBy(now, nameClient);
+  return [...removed, ...subtractAcls(now, before)].flatMap((acl): Restriction | [] => {
+    const isRemoved = removed.has(acl);
     const common = {
       kind: 'acl',
-      text: `ACL ${acl.text} was ${isRemoved ? 'removed' : 'added'}`,
-      isTargeted: acl.type !== 'TRANSACTIONAL_ID' && acl.name !== '*',
+      text: `ACL ${formatAcl(acl)} was ${isRemoved ? 'removed' : 'added'}`,
+      isTargeted: acl.resourceType !== 'TRANSACTIONAL_ID' && acl.resourceName !== '*',
     } as const;
-    if (acl.effect === 'DENY')
+    if (acl.permission === 'DENY')
       return isRemoved ? [] : { ...common, canStop: (each) => isDecisive(acl, each) };
     const isStillAllowed = (traffic: Traffic): boolean =>
-      (present.get(acl.client) ?? []).some(
-        (each) => each.effect === 'ALLOW' && each.type === acl.type && isDecisive(each, traffic),
+      (present.get(nameClient(acl)) ?? []).some(
+        (each) =>
+          each.permission === 'ALLOW' && each.resourceType === acl.resourceType && isDecisive(each, traffic),
       );
     if (isRemoved) return { ...common, canStop: (each) => isDecisive(acl, each) && !isStillAllowed(each) };
     // With allow.everyone.if.no.acl.found, the first ACL of a resource locks everybody else out.
     const isFirst = (traffic: Traffic): boolean =>
-      isAbout(acl, traffic) && !old.some((each) => each.type === acl.type && isAbout(each, traffic));
+      isAbout(acl, traffic) &&
+      !before.some((each) => each.resourceType === acl.resourceType && isAbout(each, traffic));
     return { ...common, canStop: isFirst, isTargeted: false };
   });
 }

@@ -1,6 +1,6 @@
 /** Finds out when settings, ACLs and quotas became stricter. Times are in ns since the run began. */
 import { type Config, fetchConfigs } from '../../../kafka/requests/configuration.ts';
-import { fetchQuotas } from '../../../kafka/requests/inventory.ts';
+import { fetchQuotas } from '../../../kafka/requests/quotas.ts';
 import { fetchSettings } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { isOwn } from '../../../model/cluster/partitions.ts';

@@ -1,9 +1,10 @@
 /** What a topic needs to survive the loss of a broker or a rack, or why the cluster cannot provide it. */
 import { pluralize } from '../../../base/text/words.ts';
 import { findBrokerStates } from '../../../kafka/setup/broker-states.ts';
-import { type DescribedPartition, placementKey } from '../../../kafka/setup/described-partitions.ts';
+import { placementKey } from '../../../kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
+import type { DescribedPartition } from '../../../model/cluster/description.ts';
 import { mapRacks, type Racks } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
 import { formatBrokers, type RealSetup } from '../rule.ts';

@@ -1,5 +1,5 @@
 /** Chooses the brokers for new replicas: across the racks first, and then by their load. */
-import { type DescribedPartition, listHosts } from '../../../kafka/setup/described-partitions.ts';
+import { type DescribedPartition, listHosts } from '../../../model/cluster/description.ts';
 import type { RealTopic } from '../real-topics.ts';
 
 /** What one partition needs. */

@@ -4,8 +4,8 @@
  * in the plan only if both risks are gone, and no other risk is new.
  */
 import { isOpenRisk } from '../../../judge/formats/risks.ts';
-import type { DescribedPartition } from '../../../kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import type { DescribedPartition } from '../../../model/cluster/description.ts';
 import { namePartition } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
 import type { FoundRisk, RealSetup } from '../rule.ts';

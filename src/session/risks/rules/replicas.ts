@@ -1,7 +1,7 @@
 /** Partitions that cannot spare a broker. */
 
 import { pluralize } from '../../../base/text/words.ts';
-import { listLagging } from '../../../kafka/setup/described-partitions.ts';
+import { listLagging } from '../../../model/cluster/description.ts';
 import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import {
   canSpareBroker,

@@ -1,9 +1,11 @@
 import { ResponseError } from '@platformatic/kafka';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../../src/base/errors.ts';
+import { compareInventories, countInventory } from '../../../../src/jobs/upgrade/run/compare-inventory.ts';
 import { seedCluster } from '../../../../src/jobs/upgrade/run/seed-cluster.ts';
-import { compareInventories, countInventory } from '../../../../src/kafka/requests/compare-inventory.ts';
-import { takeInventory } from '../../../../src/kafka/requests/inventory.ts';
+import { listReplicas, toItems } from '../../../../src/kafka/requests/compare-inventory.ts';
+import { takeInventory } from '../../../../src/kafka/requests/describe-cluster.ts';
+import { formatAcl } from '../../../../src/model/cluster/description.ts';
 import { useSimulatedTime } from '../../../faults/simulated-cluster.ts';
 import { apiKeys, clusterOf, emptyCluster } from '../../../kafka/requests/fake-cluster.ts';
 
@@ -24,14 +26,14 @@ describe('seedCluster', () => {
     );
     const inventory = await takeInventory(admin);
     expect(countInventory(inventory)).toBe(summary);
-    expect(inventory.topics['seeded-audit']).toMatchObject({
+    expect(toItems(inventory.topics, listReplicas)['seeded-audit']).toMatchObject({
       'partition 0': 'on 1,2',
       'cleanup.policy': 'compact,delete',
     });
     expect(Object.keys(inventory.brokerConfigs)).toEqual(['all brokers', 'broker 1']);
     expect(Object.keys(inventory.groups['seeded-group']!)).toHaveLength(6);
     expect(Object.keys(inventory.quotas)).toContain('client-id seeded-client, user seeded-user');
-    expect(inventory.acls).toContain(
+    expect(inventory.acls?.map(formatAcl)).toContain(
       'User:seeded-user from host * ALLOW READ on TOPIC seeded-secret (LITERAL)',
     );
   });

@@ -3,6 +3,7 @@ import { trackGroupProgress } from '../../../../src/jobs/watch/evidence/group-pr
 import { compareAcls } from '../../../../src/jobs/watch/evidence/restriction-rules.ts';
 import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
 import type { GroupState } from '../../../../src/model/cluster/partitions.ts';
+import { toAcl } from '../../../kafka/requests/written-inventory.ts';
 import { createScene } from './scene.ts';
 
 /**
@@ -196,7 +197,7 @@ test.each([
   const acl = `User:a from host * ALLOW ${right} (LITERAL)`;
   const restrictions = new Restrictions();
   restrictions.add('ACLs', [], second * 1e9, second * 1e9);
-  restrictions.add('ACLs', compareAcls([acl], []), (second + 1) * 1e9, (second + 1) * 1e9);
+  restrictions.add('ACLs', compareAcls([toAcl(acl)], []), (second + 1) * 1e9, (second + 1) * 1e9);
   const [said] = follow((now) => [upTo(Math.min(now, 5)), true], 'billing', 10, restrictions).said;
   expect(said).toMatch(/^broken: group billing has not committed/);
   expect(said!.endsWith(`(likely cause: ACL ${acl} was removed)`)).toBe(isBlamed);

@@ -1,9 +1,11 @@
 import { NetworkError, ResponseError } from '@platformatic/kafka';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { takeInventory } from '../../../src/kafka/requests/inventory.ts';
-import { surveyCluster } from '../../../src/kafka/requests/survey.ts';
+import { listReplicas, toItems } from '../../../src/kafka/requests/compare-inventory.ts';
+import { surveyCluster, takeInventory } from '../../../src/kafka/requests/describe-cluster.ts';
+import type { Inventory } from '../../../src/model/cluster/description.ts';
 import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
 import { apiKeys, type Contents, clusterOf, emptyCluster } from './fake-cluster.ts';
+import { toInventory } from './written-inventory.ts';
 
 vi.mock('../../../src/kafka/requests/features.ts');
 
@@ -70,43 +72,55 @@ function atFirst(key: number, times: number, otherwise: (nth: number) => unknown
   return (apiKey: number) => (apiKey === key && count++ < times ? otherwise(count) : undefined);
 }
 
+const selectKept = (inventory: Inventory) => ({
+  ...inventory,
+  topics: toItems(inventory.topics, listReplicas),
+});
+
 describe('takeInventory', () => {
   test('contains everything, and only configuration values set on the resource itself', async () => {
     const { admin } = clusterOf(fullCluster());
-    expect(await takeInventory(admin)).toEqual({
-      topics: {
-        orders: {
-          id: 'id of orders',
-          'partition 0': 'on 1,2',
-          'partition 1': 'on 2,3',
-          'retention.ms': '1000',
-        },
-        __consumer_offsets: {
-          id: 'id of __consumer_offsets',
-          'partition 0': 'on 3,1',
-          'cleanup.policy': 'compact',
-        },
-        'probe-7': { id: 'id of probe-7', 'partition 0': 'on 1' },
-      },
-      brokerConfigs: { 'all brokers': { 'log.retention.ms': '5' }, 'broker 3': { 'max.connections': '9' } },
-      groups: {
-        idle: { 'offset of orders-0': 4, 'offset of probe-7-0': 1 },
-        busy: { 'offset of orders-0': 100 },
-      },
-      acls: [
-        'User:a from host 10.0.0.1 DENY ALL on TOPIC orders (LITERAL)',
-        'User:b from host * ALLOW READ on GROUP g (PREFIXED)',
-      ],
-      quotas: { 'client-id <default>, user u': { request_percentage: 12.5 } },
-      scramUsers: { alice: { SCRAM_SHA_256: 4096 } },
-    });
+    expect(selectKept(await takeInventory(admin))).toEqual(
+      selectKept(
+        toInventory({
+          topics: {
+            orders: {
+              id: 'id of orders',
+              'partition 0': 'on 1,2',
+              'partition 1': 'on 2,3',
+              'retention.ms': '1000',
+            },
+            __consumer_offsets: {
+              id: 'id of __consumer_offsets',
+              'partition 0': 'on 3,1',
+              'cleanup.policy': 'compact',
+            },
+            'probe-7': { id: 'id of probe-7', 'partition 0': 'on 1' },
+          },
+          brokerConfigs: {
+            'all brokers': { 'log.retention.ms': '5' },
+            'broker 3': { 'max.connections': '9' },
+          },
+          groups: {
+            idle: { 'offset of orders-0': 4, 'offset of probe-7-0': 1 },
+            busy: { 'offset of orders-0': 100 },
+          },
+          acls: [
+            'User:a from host 10.0.0.1 DENY ALL on TOPIC orders (LITERAL)',
+            'User:b from host * ALLOW READ on GROUP g (PREFIXED)',
+          ],
+          quotas: { 'client-id <default>, user u': { request_percentage: 12.5 } },
+          scramUsers: { alice: { SCRAM_SHA_256: 4096 } },
+        }),
+      ),
+    );
   });
 
   test('leaves out excluded groups and topics', async () => {
     const { admin } = clusterOf(fullCluster());
     const inventory = await takeInventory(admin, { withoutGroups: ['busy'], withoutTopics: ['probe-'] });
-    expect(Object.keys(inventory.topics)).toEqual(['orders', '__consumer_offsets']);
-    expect(inventory.groups).toEqual({ idle: { 'offset of orders-0': 4 } });
+    expect(inventory.topics.map(({ name }) => name)).toEqual(['orders', '__consumer_offsets']);
+    expect(inventory.groups).toEqual({ idle: [{ topic: 'orders', partition: 0, offset: 4 }] });
   });
 
   test('distinguishes a missing authorizer from no ACLs', async () => {
@@ -118,8 +132,8 @@ describe('takeInventory', () => {
   test('contains topics without a leader', async () => {
     const contents = fullCluster();
     contents.topics.orders!.hasLeader = false;
-    expect(await takeInventory(clusterOf(contents).admin)).toEqual(
-      await takeInventory(clusterOf(fullCluster()).admin),
+    expect(selectKept(await takeInventory(clusterOf(contents).admin))).toEqual(
+      selectKept(await takeInventory(clusterOf(fullCluster()).admin)),
     );
   });
 
@@ -133,7 +147,7 @@ describe('takeInventory', () => {
       { brokers: [1] },
     );
     const inventory = await takeInventory(admin);
-    expect(inventory.topics['t-249']).toMatchObject({ n: '249' });
+    expect(inventory.topics[249]).toMatchObject({ name: 't-249', config: { n: '249' } });
     // Three for topics, one for the default of all brokers, one for the broker.
     expect(requests.filter(({ apiKey }) => apiKey === apiKeys.describeConfigs)).toHaveLength(5);
   });
@@ -143,7 +157,7 @@ describe('takeInventory', () => {
     const { admin, requests } = clusterOf({ ...emptyCluster(), offsets: Object.fromEntries(groups) });
     const inventory = await takeInventory(admin);
     expect(Object.keys(inventory.groups)).toHaveLength(250);
-    expect(inventory.groups['g-249']).toEqual({ 'offset of orders-0': 249 });
+    expect(inventory.groups['g-249']).toEqual([{ topic: 'orders', partition: 0, offset: 249 }]);
     const count = (key: number) => requests.filter(({ apiKey }) => apiKey === key).length;
     expect([count(apiKeys.offsetFetch), count(apiKeys.findCoordinator)]).toEqual([3, 0]);
   });
@@ -156,7 +170,9 @@ describe('takeInventory', () => {
     ];
     const denied = new ResponseError(apiKeys.offsetFetch, 8, { '/groups/0': [30, null] }, { groups });
     const { admin } = clusterOf(fullCluster(), { intercept: atFirst(apiKeys.offsetFetch, 1, () => denied) });
-    expect((await takeInventory(admin)).groups).toEqual({ idle: { 'offset of orders-0': 4 } });
+    expect((await takeInventory(admin)).groups).toEqual({
+      idle: [{ topic: 'orders', partition: 0, offset: 4 }],
+    });
   });
 
   test('waits until the brokers agree', async () => {

@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest';
-import { ignoreServiceProgress } from '../../src/jobs/upgrade/run/compare-inventory.ts';
-import { seededGroup } from '../../src/jobs/upgrade/run/seed-cluster.ts';
-import { compareInventories } from '../../src/kafka/requests/compare-inventory.ts';
-import type { Inventory } from '../../src/kafka/requests/inventory.ts';
+import { compareInventories } from '../../../../src/jobs/upgrade/run/compare-inventory.ts';
+import { seededGroup } from '../../../../src/jobs/upgrade/run/seed-cluster.ts';
+import type { WrittenInventory } from '../../../kafka/requests/written-inventory.ts';
+import { toInventory } from '../../../kafka/requests/written-inventory.ts';
 
-const before: Inventory = {
+const before: WrittenInventory = {
   topics: { orders: { 'partition 0': '1,2,3' } },
   groups: { billing: { 'offset of orders-0': 100 }, [seededGroup]: { 'offset of orders-0': 10 } },
   ...{ brokerConfigs: {}, acls: null, quotas: {}, scramUsers: {} },
 };
-const compare = (groups: Inventory['groups'], topics = before.topics) =>
+const compare = (groups: WrittenInventory['groups'], topics = before.topics) =>
   compareInventories(
-    before,
-    ignoreServiceProgress(before, { ...before, topics, groups: { ...before.groups, ...groups } }),
+    toInventory(before),
+    toInventory({ ...before, topics, groups: { ...before.groups, ...groups } }),
+    true,
   );
 
 test('a service may commit offsets, and create groups and topics, during a rehearsal', () => {

@@ -1,9 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compareInventories, countInventory } from '../../../src/kafka/requests/compare-inventory.ts';
-import type { Inventory, Properties } from '../../../src/kafka/requests/inventory.ts';
+import {
+  compareInventories as compare,
+  countInventory,
+} from '../../../../src/jobs/upgrade/run/compare-inventory.ts';
+import type { Properties } from '../../../../src/model/cluster/description.ts';
+import type { WrittenInventory } from '../../../kafka/requests/written-inventory.ts';
+import { toInventory, writeAcl } from '../../../kafka/requests/written-inventory.ts';
 
-const base = (): Inventory => ({
+const compareInventories = (before: WrittenInventory, after: WrittenInventory) =>
+  compare(toInventory(before), toInventory(after));
+
+const base = (): WrittenInventory => ({
   topics: {
     orders: {
       id: 'A',
@@ -16,19 +24,19 @@ const base = (): Inventory => ({
   },
   brokerConfigs: { 'all brokers': { 'log.retention.ms': '5' } },
   groups: { g: { 'offset of orders-0': 5, 'offset of orders-1': 7 } },
-  acls: ['User:a … orders', 'User:b … orders'],
+  acls: [writeAcl('a'), writeAcl('b')],
   quotas: { 'user u': { producer_byte_rate: 10, consumer_byte_rate: 20 } },
   scramUsers: { alice: { SCRAM_SHA_256: 4096 } },
 });
 
 const orders = base().topics.orders!;
-const withOrders = (changes: Properties, without?: string): Partial<Inventory> => {
+const withOrders = (changes: Properties, without?: string): Partial<WrittenInventory> => {
   const changed = Object.entries({ ...orders, ...changes }).filter(([name]) => name !== without);
   return { topics: { ...base().topics, orders: Object.fromEntries(changed) } };
 };
 
 /** Expected differences if the change happens after the first inventory, and if it is undone. */
-const differences: [name: string, change: Partial<Inventory>, after: string[], before: string[]][] = [
+const differences: [name: string, change: Partial<WrittenInventory>, after: string[], before: string[]][] = [
   ['a topic', { topics: { orders } }, ['topic empty is missing'], ['topic empty was added']],
   [
     "a topic's id",
@@ -101,15 +109,15 @@ const differences: [name: string, change: Partial<Inventory>, after: string[], b
   ],
   [
     'an ACL',
-    { acls: ['User:a … orders', 'User:c … orders'] },
-    ['ACL User:b … orders is missing', 'ACL User:c … orders was added'],
-    ['ACL User:c … orders is missing', 'ACL User:b … orders was added'],
+    { acls: [writeAcl('a'), writeAcl('c')] },
+    [`ACL ${writeAcl('b')} is missing`, `ACL ${writeAcl('c')} was added`],
+    [`ACL ${writeAcl('c')} is missing`, `ACL ${writeAcl('b')} was added`],
   ],
   [
     'the authorizer',
     { acls: null },
-    ['the authorizer is missing', 'ACL User:a … orders is missing', 'ACL User:b … orders is missing'],
-    ['an authorizer was added', 'ACL User:a … orders was added', 'ACL User:b … orders was added'],
+    ['the authorizer is missing', `ACL ${writeAcl('a')} is missing`, `ACL ${writeAcl('b')} is missing`],
+    ['an authorizer was added', `ACL ${writeAcl('a')} was added`, `ACL ${writeAcl('b')} was added`],
   ],
   [
     'a quota',
@@ -139,11 +147,11 @@ const name = fc.constantFrom('a', 'b', 'orders-2', 'orders-10', 'constructor', '
 const byName = <T>(value: fc.Arbitrary<T>, minKeys = 0) =>
   fc.dictionary(name, value, { minKeys, maxKeys: 3 });
 const value = fc.constantFrom('', '1', '2', 'a,b');
-const inventories: fc.Arbitrary<Inventory> = fc.record({
+const inventories: fc.Arbitrary<WrittenInventory> = fc.record({
   topics: byName(byName(value)),
   brokerConfigs: byName(byName(fc.option(value), 1)),
   groups: byName(byName(fc.nat(3), 1)),
-  acls: fc.option(fc.uniqueArray(name)),
+  acls: fc.option(fc.uniqueArray(name.map((user) => writeAcl(user)))),
   quotas: byName(byName(fc.nat(3), 1)),
   scramUsers: byName(byName(fc.nat(3), 1)),
 });
@@ -155,7 +163,7 @@ function reverseKeys<T>(value: T): T {
   return Object.fromEntries(entries.reverse()) as T;
 }
 
-const sortAcls = ({ acls, ...rest }: Inventory) => ({ ...rest, acls: acls?.toSorted() ?? null });
+const sortAcls = ({ acls, ...rest }: WrittenInventory) => ({ ...rest, acls: acls?.toSorted() ?? null });
 
 describe('compareInventories', () => {
   test.each(differences)('finds %s', (_, change, after, before) => {
@@ -209,14 +217,14 @@ describe('compareInventories', () => {
 
 describe('countInventory', () => {
   test('counts everything', () => {
-    expect(countInventory(base())).toBe(
+    expect(countInventory(toInventory(base()))).toBe(
       '2 topics (3 partitions), 2 ACLs, 2 quotas, offsets of 1 group, 1 broker configuration, 1 SCRAM user',
     );
   });
 
   test('mentions a missing authorizer, and omits SCRAM users if there are none', () => {
     const bare = { topics: {}, brokerConfigs: {}, groups: {}, acls: null, quotas: {}, scramUsers: {} };
-    expect(countInventory(bare)).toBe(
+    expect(countInventory(toInventory(bare))).toBe(
       '0 topics (0 partitions), no authorizer, 0 quotas, offsets of 0 groups, 0 broker configurations',
     );
   });
