@@ -26,3 +26,6 @@ export interface AddedFlags {}
 export interface AddedSetup {}
 /** What a `ClusterAddOn` makes a booted cluster able to do. */
 export interface AddedAbilities {}
+
+/** The methods of a cluster in the library. */
+export interface AddedClusterMethods {}

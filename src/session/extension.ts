@@ -6,6 +6,7 @@ import type { ResultsExtension } from '../judge/extensions/installed.ts';
 import type { SessionExtension } from './installed.ts';
 import type { CommandDefinition, Terminal } from './options/command.ts';
 import type { OptionGroups } from './options/option.ts';
+import { listOptions } from './options/option.ts';
 import type { Project } from './project/project.ts';
 
 /** The `index.ts` of its folder. `--help` reads it, so it imports only options, and loads the rest. */
@@ -21,6 +22,8 @@ export interface Extension {
   listReplacedValues?(upper: Values, lower: Values): string[];
   /** @returns the names of the values in the project file that the whole request cannot use */
   listUnfitValues?(request: Values, typed: Values): string[];
+  /** @returns the names of the file's top-level values that apply to a command on an existing system, too */
+  listKeptValues?(upper: Values, top: Values): string[];
   /** What `list` shows besides experiments, faults and steps, by the name of the list. */
   lists?: Readonly<Record<string, () => Promise<List>>>;
   /** Removes what a killed process has left behind. It runs before most commands, so it must be quick. */
@@ -62,3 +65,7 @@ export const installedExtensions: Extension[] = [];
 
 export const addToCommands = (names: readonly string[], groups: OptionGroups): Record<string, OptionGroups> =>
   Object.fromEntries(names.map((name) => [name, groups]));
+
+/** The names of the options that extensions add to a command. */
+export const listAddedOptions = (command: string): string[] =>
+  installedExtensions.flatMap(({ options }) => listOptions(options?.[command] ?? {})).map(([name]) => name);

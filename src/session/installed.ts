@@ -1,17 +1,20 @@
 /** What features and jobs have added to the planning of runs. */
 
-import type { AddedFlags } from '../base/extension-types.ts';
+import type { AddedClusterMethods, AddedFlags } from '../base/extension-types.ts';
 import type { Gap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
 import type { ClusterAddOn } from '../drivers/docker/boot-options.ts';
 import type { DockerDriver } from '../drivers/docker/driver.ts';
 import type { Run } from '../judge/formats/run-json.ts';
+import type { SetupFiles } from '../kafka/setup/read-setup.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { installRun, type RunExtension } from '../runner/install-run.ts';
+import type { ClusterHost } from './library/inject.ts';
 import type { Terminal } from './options/command.ts';
 import type { FlagsOf } from './options/option.ts';
 import type { CommandUse } from './options/setup-use.ts';
 import type { clients, setup, sizeOptions } from './options/shared-options.ts';
+import type { Project } from './project/project.ts';
 import type { AddedRisks, RealSetup } from './risks/rule.ts';
 
 /** The part of a feature or a job that plans and executes runs: its `run/index.ts`. */
@@ -28,7 +31,20 @@ export interface SessionExtension extends RunExtension {
   /** Whether its options keep the cluster busy, so that the speed of the cluster can be compared. */
   isBusy?(flags: AddedFlags): boolean;
   /** What the verdict of a command would seem to cover, but does not with these options. */
-  listGaps?(use: CommandUse, flags: Flags): Gap[];
+  listGaps?(use: CommandUse, flags: Flags, team: { project: Project | undefined; files: SetupFiles }): Gap[];
+  /** The service that its options describe. */
+  findService?(flags: AddedFlags): TeamService | undefined;
+  /** @returns why a suite skips the experiment with these options; undefined if it can run */
+  explainUnsuitable?(experiment: Experiment, flags: Flags): string | undefined;
+  /**
+   * The experiments that this one stands for, named `experiment@variant`.
+   * @param only the variants that the user has selected; empty for all
+   */
+  listVariants?(experiment: Experiment, only: readonly string[]): Experiment[];
+  /** Its methods of a cluster in the library. Their types are declared in `AddedClusterMethods`. */
+  extendCluster?(host: ClusterHost): Partial<AddedClusterMethods>;
+  /** Its lines of `doctor`. */
+  diagnose?(): Promise<Diagnosis[]>;
   /** Warns about options that change none of the experiments of `run`, or throws a UsageError. */
   checkSelection?(selection: CheckedSelection, terminal: Terminal): void;
   /** Whether an earlier run had its part of this experiment, so that a suite can be resumed. */
@@ -48,7 +64,29 @@ export type Flags = AddedFlags &
     cluster?: string | undefined;
     parallel?: number | undefined;
     maxOutage?: number | undefined;
+    suite?: string | undefined;
+    security?: string | undefined;
+    set?: readonly string[] | undefined;
   };
+
+export interface TeamService {
+  /** Whether it is the team's own service, and no built-in one. */
+  isOwn: boolean;
+  /** Whether kafka-chaos sends inputs to it, and checks its results. */
+  hasRecords: boolean;
+  /** Whether a shell command starts it. */
+  hasCommand: boolean;
+}
+
+/** The result of one check of `doctor`. */
+export interface Diagnosis {
+  subject: string;
+  found: string;
+  /** What to do; undefined if the check passed. */
+  fix?: string | undefined;
+  /** What cannot be tested on this machine. It does not fail the check. */
+  limit?: string;
+}
 
 interface CheckedSelection {
   flags: AddedFlags;
@@ -71,3 +109,6 @@ export function installSession(extension: SessionExtension): void {
 export const listAddedRisks = (): AddedRisks[] => sessionExtensions.flatMap(({ risks }) => risks ?? []);
 
 export const isBusy = (flags: AddedFlags): boolean => sessionExtensions.some((each) => each.isBusy?.(flags));
+
+export const findService = (flags: AddedFlags): TeamService | undefined =>
+  sessionExtensions.map((each) => each.findService?.(flags)).find(Boolean);

@@ -2,8 +2,6 @@
 
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import { maxPartitions } from '../features/service/run/experiment/service.ts';
-import { hasRecords, isOwnService, type TeamService } from '../features/service/run/session/suites.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import { findFaultDurationMs } from '../judge/formats/fault-duration.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
@@ -13,6 +11,8 @@ import { missedService, missesService } from '../runner/experiment/service-reach
 import { suites } from '../runner/experiment/suites.ts';
 import { exceedsTolerance } from '../runner/experiment/tolerance.ts';
 import { listFaults } from '../runner/method.ts';
+import { hasService } from '../runner/participants/index.ts';
+import { sessionExtensions, type TeamService } from './installed.ts';
 import { loadExperiments } from './options/arguments.ts';
 import type { RunRequest } from './options/run-command.ts';
 import { oneOf } from './options/values.ts';
@@ -59,7 +59,7 @@ async function loadSuite(
   oneOf([...new Set([...suites, ...listed.keys(), ...declared])])(suite, '--suite');
   // A regular test with the user's service has to break that service, too.
   const isAdded = (each: Experiment): boolean =>
-    suite === 'extended' && isOwnService(service) && hasRecords(service) && breaksService(each);
+    suite === 'extended' && Boolean(service?.isOwn && service.hasRecords) && breaksService(each);
   const select = (experiments: readonly Experiment[]): Experiment[] =>
     experiments.filter((each) => each.suites.includes(suite) || isAdded(each));
   // A project's suites and experiments may be older than the built-in ones of the same name.
@@ -71,11 +71,8 @@ async function loadSuite(
 /** Their experiments are in the folders of the same names. */
 const mainSuites = ['core', 'essentials'];
 
-const breaksService = ({ suites, workload }: Experiment): boolean =>
-  suites.includes('essentials') && workload.service !== undefined;
-
-const needsRecords =
-  'experiments that check the records of a service need --input and --output in addition to --service-command';
+const breaksService = (experiment: Experiment): boolean =>
+  experiment.suites.includes('essentials') && hasService(experiment);
 
 /** @returns why a suite skips the experiment with these options; undefined if it can run */
 export function explainUnsuitable(
@@ -83,27 +80,18 @@ export function explainUnsuitable(
   request: RunRequest,
   { clients, service }: TeamSetup,
 ): string | undefined {
-  const { suite, partitions = 0 } = request;
+  const { suite } = request;
   const { workload, method } = experiment;
-  if (breaksService(experiment) && !hasRecords(service))
-    return service === undefined
-      ? 'there is no service with --service-command, --input and --output'
-      : needsRecords;
+  const unsuitable = sessionExtensions
+    .map((each) => each.explainUnsuitable?.(experiment, request))
+    .find(Boolean);
+  if (unsuitable !== undefined) return unsuitable;
   const isNight = suite === 'essentials' || breaksService(experiment);
   if (request.cluster !== undefined && isNight && exceedsTolerance(experiment))
     return 'it stops more nodes than your cluster can tolerate (to run it anyway, name it)';
-  const hasGroup = workload.consumer !== false || hasRecords(service) || (workload.service ?? clients[0]);
+  const hasGroup = workload.consumer !== false || service?.hasRecords || hasService(experiment) || clients[0];
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
     return 'kafka-chaos knows no consumer group of yours without --client or --input';
-  if (workload.service !== undefined && suite !== 'service-guarantees' && suite !== 'service-operations') {
-    if (service?.start === 'command' && !hasRecords(service)) return needsRecords;
-    if (partitions > maxPartitions)
-      return `the topics of a service can have at most ${maxPartitions} partitions`;
-  }
-  if (workload.service !== undefined && (request.instances ?? Infinity) < workload.service.instances)
-    return `--instances ${request.instances} is too few`;
-  if (request.instances === 1 && listFaults(method).some(({ fault }) => fault === 'add-instance'))
-    return '--instances 1 says that your service runs only once';
   if (
     experiment.suites.includes('essentials') &&
     experiment.sizes.zones &&

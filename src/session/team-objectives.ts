@@ -8,6 +8,7 @@ import { isDuration } from '../judge/numbers/measures.ts';
 import { healthOutage } from '../runner/experiment/expectation.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { selectLimits } from '../runner/experiment/tolerance.ts';
+import { listDeclarations } from '../runner/participants/index.ts';
 import type { EquippedExperiment } from '../runner/suite/plan.ts';
 import type { CommandUse } from './options/setup-use.ts';
 import type { Acceptance, Project } from './project/project.ts';
@@ -27,7 +28,7 @@ export function addObjectives(
   options: { maxOutage?: number | undefined; faultIn?: string[] | undefined },
   { project, clients, isOfTeam, traits, notChecked }: TeamObjectives,
 ): EquippedExperiment {
-  const { workload, expectations, forcesOutage } = experiment;
+  const { expectations, forcesOutage } = experiment;
   const plannedMs = isRollingRestart(experiment) ? project?.maxPlannedOutageMs : undefined;
   const maxOutageMs = plannedMs ?? options.maxOutage;
   const isPlanned = use.objectives === 'change' ? options.faultIn === undefined : plannedMs !== undefined;
@@ -35,7 +36,7 @@ export function addObjectives(
   if (use.objectives === 'comparison') return { ...experiment, ...acceptInComparison(accepted) };
   if (!isOfTeam && maxOutageMs === undefined) return experiment;
   // Scripts rely on --max-outage with a health check to limit only the application.
-  if (!isOfTeam && workload.serviceHealth !== undefined)
+  if (!isOfTeam && listDeclarations(experiment).some(({ hasHealthCheck }) => hasHealthCheck))
     return { ...experiment, expectations: [...expectations, { ...healthOutage, atMost: maxOutageMs }] };
   const limits = selectLimits(project?.limits ?? {}, experiment);
   const objectives = { maxOutageMs, limits, clients, forcesOutage, accepted };

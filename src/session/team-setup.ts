@@ -4,16 +4,13 @@
  */
 
 import type { Say } from '../base/say.ts';
-import { resolveInputHosts } from '../features/service/run/session/compose-hosts.ts';
-import { attackEachService } from '../features/service/run/session/each-service.ts';
-import { readTeamService, type TeamService } from '../features/service/run/session/suites.ts';
 import { readSetup, type SetupFiles } from '../kafka/setup/read-setup.ts';
 import { fitToTeam } from '../runner/experiment/essential.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { EquippedExperiment } from '../runner/suite/plan.ts';
-import { listAddedRisks } from './installed.ts';
+import { type Flags, findService, listAddedRisks, sessionExtensions, type TeamService } from './installed.ts';
 import type { CommandUse } from './options/setup-use.ts';
-import { readWorkloadFlags, type WorkloadOptions } from './options/workload.ts';
+import { readWorkloadFlags } from './options/workload.ts';
 import type { Project } from './project/project.ts';
 import { assessRisks, type FullAssessment } from './risks/assess.ts';
 import { fitDemonstration } from './risks/demonstrations.ts';
@@ -26,7 +23,7 @@ import { listUnusedParts } from './unused-parts.ts';
 export const defaultPlannedOutageMs = 10_000;
 
 /** The options of a command, with the values of the project file. */
-export type SetupOptions = WorkloadOptions &
+export type SetupOptions = Flags &
   ClusterOptions &
   TraitOptions & {
     suite?: string | undefined;
@@ -52,12 +49,10 @@ export interface TeamSetup {
 /** @throws UsageError if a file cannot be read, or options contradict each other */
 export async function resolveSetup(
   use: CommandUse,
-  written: SetupOptions,
+  options: SetupOptions,
   { project, say }: { project?: Project | undefined; say: Say },
 ): Promise<TeamSetup> {
-  const options = { ...written, ...(await resolveInputHosts(written)) };
   const files = readSetup(options, say);
-  const service = readTeamService(options);
   const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
     isWatched: use.system === 'existing',
   });
@@ -79,7 +74,7 @@ export async function resolveSetup(
     clients,
     isOfTeam,
     traits: use.objectives === 'failures' ? readTeamTraits(options, files, project) : undefined,
-    notChecked: [...listUnusedParts(use, options, { project, files, service }), ...notChecked],
+    notChecked: [...listUnusedParts(use, options, { project, files }), ...notChecked],
   };
 
   const prepare = (experiment: Experiment): Experiment =>
@@ -93,10 +88,16 @@ export async function resolveSetup(
   return {
     files,
     cluster: readTeamCluster(options, files),
-    service,
+    service: findService(options),
     assessment,
     clients,
     equip: (experiment) => complete(prepare(experiment)),
-    equipForEachService: (experiment, only) => attackEachService(prepare(experiment), only).map(complete),
+    equipForEachService: (experiment, only) => listVariants(prepare(experiment), only).map(complete),
   };
 }
+
+const listVariants = (experiment: Experiment, only: readonly string[]): Experiment[] =>
+  sessionExtensions.reduce(
+    (all, extension) => all.flatMap((each) => extension.listVariants?.(each, only) ?? each),
+    [experiment],
+  );

@@ -21,24 +21,13 @@ import { imageSourceVariable } from '../../drivers/docker/images/source.ts';
 import { hasToxiproxyImage, toxiproxyReference } from '../../drivers/docker/images/toxiproxy-image.ts';
 import { tryEngine } from '../../drivers/docker/trial.ts';
 import { findUnmetNeeds } from '../../drivers/docker/try-kernel.ts';
-import { findCompose } from '../../features/service/compose/command.ts';
-import { findComposeFile } from '../../features/service/compose/find-project.ts';
 import { explainUnmet, type MissingAbilities, type Need } from '../../model/cluster/abilities/index.ts';
 import { adviseOnOffset, describeOffset } from '../../model/cluster/clock-offset.ts';
 import { loadAllExperiments } from '../../runner/experiment/load.ts';
 import { listClusterNeeds } from '../../runner/participants/index.ts';
+import { type Diagnosis, sessionExtensions } from '../../session/installed.ts';
 import type { Command } from './definitions/index.ts';
 import { usualKafkaVersions } from './setup.ts';
-
-/** The result of one check. */
-interface Diagnosis {
-  subject: string;
-  found: string;
-  /** What to do; undefined if the check passed. */
-  fix?: string | undefined;
-  /** What cannot be tested on this machine. It does not fail the check. */
-  limit?: string;
-}
 
 const afterSetup = `run "${programName} setup", and then "doctor" again`;
 const gibibyte = 2 ** 30;
@@ -47,7 +36,8 @@ const required = { node: 24, cores: 2, memoryBytes: 4 * gibibyte, diskBytes: 5 *
 
 /** Prints a line for each check. @returns the exit status: 2 if one of them failed */
 export const doctor: Command<'doctor'> = async () => {
-  const findings = [...aboutProgram(), ...(await aboutEngine()), ...(await aboutCompose())];
+  const findings = [...aboutProgram(), ...(await aboutEngine())];
+  for (const { diagnose } of sessionExtensions) findings.push(...((await diagnose?.()) ?? []));
   process.stdout.write(`${findings.map(formatFinding).join('\n')}\n`);
   return findings.every(({ fix }) => fix === undefined) ? exitStatus.passed : exitStatus.inconclusive;
 };
@@ -127,18 +117,6 @@ async function aboutEngine(): Promise<Diagnosis[]> {
     ...(await aboutFaults(docker)),
     await aboutLeftovers(docker),
   ];
-}
-
-/** Only a service in a Compose file needs it. */
-async function aboutCompose(): Promise<Diagnosis[]> {
-  const file = findComposeFile();
-  if (file === undefined) return [];
-  try {
-    return [{ subject: 'Compose', found: (await findCompose()).join(' ') }];
-  } catch {
-    const limit = `to test a service of ${file}, install Docker Compose 2 or newer`;
-    return [{ subject: 'Compose', found: 'missing or too old', limit }];
-  }
 }
 
 function aboutSize({ cores, memoryBytes }: { cores: number; memoryBytes: number }): Diagnosis[] {

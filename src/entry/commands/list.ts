@@ -13,7 +13,6 @@ import { previewCluster } from '../../drivers/attached/attached-cluster.ts';
 import { readClusterFile } from '../../drivers/attached/cluster-file.ts';
 import { faults } from '../../faults/index.ts';
 import { listPossibleFaults } from '../../faults/possible.ts';
-import { builtInServices } from '../../features/service/run/built-in/index.ts';
 import { libraries } from '../../kafka/clients/index.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { type Mode, modes } from '../../model/cluster/mode.ts';
@@ -140,18 +139,6 @@ const lists: Record<string, List> = {
           ...detailSettings('Producer', settings.producer),
           ...detailSettings('Consumer', settings.consumer),
           ['Run it', `${programName} run kill-leader --client ${name}`],
-        ],
-      })),
-  },
-  services: {
-    hit: { label: 'built-in service, for --built-in-service', weight: 0.3 },
-    entries: async () =>
-      builtInServices.map(({ name, summary, promises }) => ({
-        name,
-        summary,
-        details: () => [
-          ['Guarantee', promises],
-          ['Run it', `${programName} run --suite service-guarantees --built-in-service ${name}`],
         ],
       })),
   },

@@ -1,6 +1,7 @@
 /** `run`: experiments in one or several modes. */
 
 import { UsageError } from '../../base/errors.ts';
+import { findService } from '../../session/installed.ts';
 import { findLastFailed } from '../../session/last-failed.ts';
 import type { Terminal } from '../../session/options/command.ts';
 import { runSelected } from '../../session/run-selected.ts';
@@ -23,12 +24,7 @@ async function repeatLastFailed(flags: Request<'run'>, terminal: Terminal): Prom
     terminal.say,
     flags.lastFailedIn,
   );
-  const hasSetup =
-    (terminal.project ??
-      flags.experiment[0] ??
-      flags.serviceCommand ??
-      flags.compose ??
-      flags.builtInService) !== undefined;
+  const hasSetup = (terminal.project ?? flags.experiment[0] ?? findService(flags)) !== undefined;
   // A built-in service would take its place, and pass.
   if (hadOwnService && !hasSetup)
     throw new UsageError(

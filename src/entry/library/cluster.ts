@@ -1,15 +1,10 @@
 /** A running cluster for the tests of other programs, which break it and remove it by a few calls. */
 
 import { EnvironmentError } from '../../base/errors.ts';
+import type { AddedClusterMethods } from '../../base/extension-types.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { guardCall } from '../../base/secrets/guard-call.ts';
 import type { FaultKind } from '../../faults/index.ts';
-import {
-  type FaultAwareService,
-  type ServiceTest,
-  type ServiceTestOptions,
-  startServiceTest,
-} from '../../features/service/library.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { readAll } from '../../kafka/requests/final-reader.ts';
 import { decodeText } from '../../kafka/requests/partition-reader.ts';
@@ -19,7 +14,15 @@ import { type Cluster, isExisting } from '../../model/cluster/cluster.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import { createRandom } from '../../runner/random.ts';
-import { type FaultScene, healAll, type InjectedFault, injectFault } from '../../session/library/inject.ts';
+import { sessionExtensions } from '../../session/installed.ts';
+import {
+  type ClusterHost,
+  type FaultObserver,
+  type FaultScene,
+  healAll,
+  type InjectedFault,
+  injectFault,
+} from '../../session/library/inject.ts';
 import type { FaultArguments } from '../../session/library/target.ts';
 import {
   acknowledgedBeforeRead,
@@ -50,7 +53,7 @@ export interface TopicRecord {
  * A running Kafka cluster. `await using` removes it at the end of the block. An attached cluster is not
  * removed: its faults are healed, and the topics of kafka-chaos are deleted.
  */
-export interface ChaosCluster extends AsyncDisposable {
+export interface ChaosCluster extends AddedClusterMethods, AsyncDisposable {
   /** The cluster's container names start with `kafka-chaos-`, followed by this id. */
   id: string;
   mode: Mode;
@@ -98,12 +101,6 @@ export interface ChaosCluster extends AsyncDisposable {
    * @throws Error with the program's last output if it is not healthy within a minute
    */
   startProgram(command: string, health: string, logFile?: string): Promise<AsyncDisposable>;
-  /**
-   * Writes numbered records to a service's input topic, and reads its output topic. Returns when the
-   * first records appear in the output.
-   * @throws Error with the service's last log output if no record appears
-   */
-  service(options: ServiceTestOptions): Promise<ServiceTest>;
   /** Reads all committed records of a topic, sorted by partition and offset. */
   records(topic: string): Promise<TopicRecord[]>;
   /**
@@ -130,7 +127,7 @@ export function operateCluster(
   /** Injections that have not taken effect yet, such as that of a test that ended by its timeout. */
   const injecting = new Set<Promise<unknown>>();
   const watches = new Set<FaultAwareWatch>();
-  const services = new Set<FaultAwareService>();
+  const services = new Set<FaultObserver>();
   const programs = new Set<{ stop(): Promise<void> }>();
   const scene = { cluster, admin, random: createRandom(seed), signal: end.signal, active };
 
@@ -175,7 +172,11 @@ export function operateCluster(
     }
   };
 
+  const host: ClusterHost = { scene, inject, observe: (observer) => services.add(observer) };
+  const added = sessionExtensions.map(({ extendCluster }) => extendCluster?.(host));
+
   return {
+    ...(Object.assign({}, ...added) as AddedClusterMethods),
     id: cluster.id,
     mode: topology.mode,
     kafkaVersion: cluster.kafkaVersion,
@@ -214,18 +215,6 @@ export function operateCluster(
           killed.signal.throwIfAborted();
         },
       };
-    },
-    async service(options) {
-      const replicationFactor = Math.min(3, brokers);
-      const service = await guardCall(options, () =>
-        startServiceTest(
-          { ...scene, shape: { partitions: 3, replicationFactor, config: {} } },
-          options,
-          inject,
-        ),
-      );
-      services.add(service);
-      return service;
     },
     async records(topic) {
       const records: TopicRecord[] = [];

@@ -1,8 +1,6 @@
 /** The verdicts of the matchers for test runners, with the messages of their failures. */
 
 import { formatDuration } from '../../base/text/words.ts';
-import { explainCause } from '../../features/service/causes/explain-cause.ts';
-import type { ServiceResult } from '../../features/service/library.ts';
 import type { TopicRecord } from './cluster.ts';
 import { acknowledgedBeforeRead, type FaultAwareWatch, type WatchResult } from './watch.ts';
 
@@ -114,22 +112,4 @@ function fail(message: string): MatcherResult {
 function listErrors(errors: WatchResult['errors']): string {
   const sorted = Object.entries(errors).sort(([, a], [, b]) => b - a);
   return sorted.map(([message, times]) => `${message} (${times} times)`).join(', ') || 'no call completed';
-}
-
-/**
- * Whether a service has kept a guarantee.
- * @throws Error if that is inconclusive, so that a test with `not` fails, too
- */
-export function describeGuarantee({
-  violations,
-  lostByKafka,
-  answer,
-  causes,
-  expect,
-}: ServiceResult): MatcherResult {
-  if (violations === null) throw new Error(`inconclusive: ${answer}`);
-  const explanations = causes
-    .map((cause) => explainCause(cause, expect))
-    .flatMap(({ evidence, advice }) => [`Cause: ${evidence}`, `What to do: ${advice}`]);
-  return { pass: violations + lostByKafka === 0, message: () => [answer, ...explanations].join('\n') };
 }

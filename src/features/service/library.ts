@@ -2,13 +2,15 @@
 
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
+import type { AddedClusterMethods } from '../../base/extension-types.ts';
+import { guardCall } from '../../base/secrets/guard-call.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import { formatDuration } from '../../base/text/words.ts';
 import type { FaultKind, ParametersOf } from '../../faults/index.ts';
-import type { TopicSpec } from '../../kafka/requests/topics.ts';
+import { findNodes } from '../../model/cluster/topology.ts';
 import { startClock } from '../../model/history/clock.ts';
-import type { Entry, EventBody, Evidence } from '../../model/history/entry.ts';
-import type { FaultScene, InjectedFault } from '../../session/library/inject.ts';
+import type { Entry, EventBody } from '../../model/history/entry.ts';
+import type { ClusterHost, FaultObserver, InjectedFault } from '../../session/library/inject.ts';
 import type { Guarantee } from './events.ts';
 import { checkService, type MeasuredService } from './measure/index.ts';
 import { serviceFields, validateEnds, validateRecordOptions } from './run/experiment/service.ts';
@@ -76,17 +78,30 @@ export interface ServiceTest extends AsyncDisposable {
   result(expect?: Guarantee): Promise<ServiceResult>;
 }
 
-export interface FaultAwareService extends ServiceTest {
-  faultBegins(): void;
-  recordFault(kind: FaultKind, evidence: Evidence): void;
-  faultsEnd(): void;
+declare module '../../base/extension-types.ts' {
+  interface AddedClusterMethods {
+    /**
+     * Writes numbered records to a service's input topic, and reads its output topic. Returns when the
+     * first records appear in the output.
+     * @throws Error with the service's last log output if no record appears
+     */
+    service(options: ServiceTestOptions): Promise<ServiceTest>;
+  }
 }
 
-export async function startServiceTest(
-  scene: FaultScene & { shape: Omit<TopicSpec, 'name'> },
+export const extendCluster = (host: ClusterHost): Pick<AddedClusterMethods, 'service'> => ({
+  async service(options) {
+    const service = await guardCall(options, () => startServiceTest(host, options));
+    host.observe(service);
+    return service;
+  },
+});
+
+async function startServiceTest(
+  { scene, inject }: ClusterHost,
   written: ServiceTestOptions,
-  inject: (scene: FaultScene, kind: FaultKind, fault: readonly unknown[]) => Promise<InjectedFault>,
-): Promise<FaultAwareService> {
+): Promise<ServiceTest & FaultObserver> {
+  const replicationFactor = Math.min(3, findNodes(scene.cluster.topology, 'broker').length);
   const {
     start,
     input,
@@ -107,6 +122,7 @@ export async function startServiceTest(
   const service = await startService(
     {
       ...{ ...scene, clock },
+      shape: { partitions: 3, replicationFactor, config: {} },
       signal: AbortSignal.any([scene.signal, end.signal]),
       record: (entry) => entries.push(entry),
       say: (sentence) => process.emitWarning(`service with output in ${sinks}: ${sentence}`),

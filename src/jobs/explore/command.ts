@@ -5,7 +5,7 @@ import { exitStatus } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
-import { hasRecords } from '../../features/service/run/session/suites.ts';
+import { serviceRecords } from '../../features/service/options.ts';
 import { mergeSizes } from '../../model/cluster/mode.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import { explainUnfit } from '../../runner/experiment/fits.ts';
@@ -14,7 +14,6 @@ import type { CheckedUse } from '../../runner/fault-use.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
 import type { CommandOf, RequestOf } from '../../session/options/command.ts';
-import { serviceRecords } from '../../session/options/shared-options.ts';
 import { chooseSeed } from '../../session/options/values.ts';
 import { omit } from '../../session/project/conflicts.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../../session/running-cluster.ts';
@@ -39,7 +38,7 @@ export const explore: CommandOf<typeof exploreCommand> = async (given, { say, ha
   const attached = flags.cluster === undefined ? undefined : await readRunningCluster(flags.cluster, flags);
   const setup = await resolveSetup(exploreCommand.setup, flags, { project, say });
   const { equip } = setup;
-  const hasService = hasRecords(setup.service);
+  const hasService = setup.service?.hasRecords ?? false;
   const cluster: ChosenCluster =
     attached ?? (await chooseTestCluster(flags, setup, ['kraft'], { say, signal }));
   const { running, file, kafkaVersion, settings } = cluster;

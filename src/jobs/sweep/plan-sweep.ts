@@ -6,10 +6,10 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
-import { hasVisibleSetting } from '../../features/service/run/used-settings.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { listDeclarations } from '../../runner/participants/index.ts';
 import { createRandom } from '../../runner/random.ts';
 import { hasSameSettings, type Planned, plan } from '../../runner/suite/plan.ts';
 import type { Axis, Combination } from './grid.ts';
@@ -53,17 +53,11 @@ export function refuseUnprovenSettings(
 ): void {
   const axis = axes.find(({ setting }) => /^(consumer|producer):/.test(setting));
   for (const { experiment, settings } of axis ? planned : []) {
-    const { service, applications } = experiment.workload;
-    if (service === undefined || service.known !== undefined) continue;
-    if (applications.length > 0 && !measure.startsWith('service.')) continue;
-    if (service.command === undefined)
-      throw new UsageError(
-        `--set ${axis!.setting} does not reach the services of a Compose project; start your service with --service-command, or use --built-in-service`,
-      );
-    if (!hasVisibleSetting(settings))
-      throw new UsageError(
-        `--set ${axis!.setting}: kafka-chaos cannot see whether your service uses this setting; to prove that it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS, add a setting that its requests show, such as --set consumer:fetch.max.wait.ms=499`,
-      );
+    if (experiment.workload.applications.length > 0 && !measure.startsWith('service.')) continue;
+    for (const { explainUnprovenSettings } of listDeclarations(experiment)) {
+      const problem = explainUnprovenSettings?.(settings);
+      if (problem !== undefined) throw new UsageError(`--set ${axis!.setting}: ${problem}`);
+    }
   }
 }
 

@@ -11,7 +11,6 @@ import { shortenPath } from '../../base/shorten-path.ts';
 import { version } from '../../base/version.ts';
 import type { Command } from '../../entry/commands/definitions/index.ts';
 import { getUse } from '../../entry/extensions.ts';
-import { hasRecords, isOwnService } from '../../features/service/run/session/suites.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
@@ -70,7 +69,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
     ...copyTraits(addMetadataVersion(addSecurity(requested, files), files), files, request),
     versionOption,
   };
-  const hasOwnService = isOwnService(setup.service) && hasRecords(setup.service);
+  const hasOwnService = setup.service?.isOwn === true && setup.service.hasRecords;
   const hasOwnClients = project !== undefined && (clients.length > 0 || hasOwnService);
   const isLight = hasOwnClients && !isBusy(flags) && flags.maxGroupWait === undefined;
   const changeWorkload = (original: Experiment) =>

@@ -3,7 +3,7 @@
 import { clusterCommands } from '../../session/options/cluster-commands.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { commaSeparated, list, option, text, yes } from '../../session/options/option.ts';
-import { newFolder, ownServiceRecords, serviceOptions } from '../../session/options/shared-options.ts';
+import { newFolder } from '../../session/options/shared-options.ts';
 import { atMostOneDay, duration, rate } from '../../session/options/values.ts';
 
 const { attach } = clusterCommands;
@@ -80,13 +80,7 @@ export const watchCommands = {
         client: commaSeparated(
           text('<libraries>', 'also measure these client libraries, such as kafkajs,librdkafka'),
         ),
-        serviceCommand: serviceOptions.serviceCommand,
-        serviceHealth: text(
-          '<url>',
-          'health check URL of your service; kafka-chaos polls it to measure its outages. Without --service-command, the service must already be running',
-        ),
       },
-      'Your service (it receives test records):': ownServiceRecords,
       'Output:': {
         out: newFolder,
         verbose: yes('print all measurements'),

@@ -3,9 +3,6 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
-import { describeServiceLoad } from '../../features/service/run/experiment/service.ts';
-import { loadRecord } from '../../features/service/run/experiment/service-record.ts';
-import { listTopics, requireTopic } from '../../features/service/run/topics.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { mayUseGroup } from '../../kafka/requests/group-offsets.ts';
@@ -22,6 +19,7 @@ import { type Experiment, parseExperiment } from '../../runner/experiment/experi
 import { refuseTokenlessClients } from '../../runner/experiment/refuse-tokenless-clients.ts';
 import { countProbedPartitions, hasOwnGroup, listLibraries } from '../../runner/experiment/workload.ts';
 import { chooseSlowInterval } from '../../runner/loop/slow-start.ts';
+import { listDeclarations } from '../../runner/participants/index.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';
 import type { TeamSetup } from '../../session/team-setup.ts';
 import { findTarget, type Target, type WantedTarget } from './find-target.ts';
@@ -77,7 +75,7 @@ const watching = {
 export async function planWatch(request: WatchRequest, say: Say): Promise<WatchPlan> {
   const bare = parseExperiment(watching, 'watch');
   const { workload, objectives }: EquippedExperiment = request.setup?.equip(bare) ?? bare;
-  const { applications, service } = workload;
+  const { applications } = workload;
   if (listLibraries({ applications }).some(({ javaVersion }) => javaVersion !== undefined))
     throw new UsageError(`${javaNeedsDocker}; start your Java service with --service-command`);
   const target = await findTarget(request, say);
@@ -88,10 +86,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const topic = await (request.topic === undefined
     ? planNewTopic(admin, cluster, name)
     : inspectNamedTopic(admin, cluster, request.topic));
-  if (service !== undefined) {
-    await loadRecord(service.record, service);
-    for (const each of listTopics(service)) await requireTopic(admin, each);
-  }
+  for (const { checkCluster } of listDeclarations({ ...bare, workload })) await checkCluster?.(admin);
   const consumer =
     explainUnsupported(cluster.offer, 'ownGroup') === undefined &&
     (await mayUseGroup(admin.connections, group));
@@ -149,7 +144,8 @@ export function chooseInterval(
 
 /** What the owner of a cluster wants to know before it begins. */
 export function announceWatch({ cluster, topic, groups, experiment, visible }: WatchPlan): string[] {
-  const { intervalMs = 0, applications, service } = experiment.workload;
+  const { intervalMs = 0, applications } = experiment.workload;
+  const writers = listDeclarations(experiment).filter(({ isService, topics }) => isService && topics);
   const invisible = [...(visible.allTopics ? [] : ['topics']), ...(visible.allGroups ? [] : ['groups'])].join(
     ' and ',
   );
@@ -171,11 +167,10 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
           'If a broker has no other replicas, kafka-chaos reassigns the test topic, so that the broker can be removed. It never reassigns your topics.',
         ]
       : []),
-    ...(service === undefined
-      ? []
-      : [
-          `To test your service, kafka-chaos will also ${describeServiceLoad(service)}. These records are not deleted, and every consumer of these topics will receive them.`,
-        ]),
+    ...writers.map(
+      ({ describe }) =>
+        `To test your service, kafka-chaos will also ${describe().join(', ')}. These records are not deleted, and every consumer of these topics will receive them.`,
+    ),
     `kafka-chaos needs ${topic.isNew ? 'Create, Delete, ' : ''}Write and Read permissions on the test topic${groups.length > 0 ? `, and ${ofGroups}.` : `. It does not run its own consumer group, because ${whyNoGroup}.`}`,
     ...(invisible === ''
       ? []

@@ -6,7 +6,7 @@ import { EnvironmentError } from '../../base/errors.ts';
 import { maskLines } from '../../base/secrets/mask-text.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
-import { ownServiceRecords, serviceOptions } from '../../session/options/shared-options.ts';
+import { listAddedOptions } from '../../session/extension.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
 import { watchCommands } from './definitions.ts';
@@ -34,8 +34,8 @@ const targetSchema = z.strictObject({
 export type WatchTarget = z.input<typeof targetSchema>;
 
 /** The keys of a project file that describe the clients, the service and the objectives. */
-const projectOptions = [
-  ...Object.keys({ ...serviceOptions, ...ownServiceRecords }),
+const listProjectOptions = () => [
+  ...listAddedOptions('watch'),
   'client',
   'clientConfig',
   'allow',
@@ -120,7 +120,7 @@ export async function watchCluster(
     watchCommands.watch,
     config,
     given,
-    projectOptions,
+    listProjectOptions(),
     say,
   );
   const { maxOutage = defaultPlannedOutageMs } = flags;

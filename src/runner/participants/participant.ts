@@ -5,6 +5,7 @@ import type { Say } from '../../base/say.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { Risk } from '../../judge/formats/risks.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
+import type { Admin } from '../../kafka/requests/admin.ts';
 import type { RunningGroup } from '../../kafka/workloads/consumer.ts';
 import type { RunningWorkload } from '../../kafka/workloads/open-loop.ts';
 import type { Need } from '../../model/cluster/abilities/index.ts';
@@ -63,6 +64,8 @@ export interface Declaration {
   isService?: boolean;
   /** It is a service of kafka-chaos, not of the user. */
   isBuiltIn?: boolean;
+  /** Whether its outages are measured by its own health check. */
+  hasHealthCheck?: boolean;
   /** Equal for the runs in which it does the same. They get the same lines in a dry run. */
   identity?: string;
   /** Equal for the runs in which it starts in the same way. If it never starts, they are skipped. */
@@ -102,6 +105,10 @@ export interface Declaration {
   refusals?: { any?: string | undefined; attached?: string | false; tokens?: string | undefined };
   /** @returns why it cannot run with the method, or in a cluster of this size */
   explainUnfit?(brokers: number, replicationFactor: number): string | undefined;
+  /** @returns why a run could not show that it uses these settings of clients, as the end of a sentence */
+  explainUnprovenSettings?(settings: Settings): string | undefined;
+  /** @throws UsageError if a cluster in which kafka-chaos creates nothing for it lacks what it needs */
+  checkCluster?(admin: Admin): Promise<void>;
   /** @throws UsageError if it cannot run with these settings */
   checkSettings?(settings: Settings): void;
 }

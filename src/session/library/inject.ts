@@ -42,6 +42,21 @@ export interface FaultScene {
   controls?: AddedControls;
 }
 
+/** What a cluster of the library offers to the methods that extensions add to it. */
+export interface ClusterHost {
+  scene: FaultScene;
+  /** @param fault its target and its parameters */
+  inject(scene: FaultScene, kind: FaultKind, fault: readonly unknown[]): Promise<InjectedFault>;
+  /** The cluster disposes it when it is reset or removed. */
+  observe(observer: FaultObserver): void;
+}
+
+export interface FaultObserver extends AsyncDisposable {
+  faultBegins(): void;
+  recordFault(kind: FaultKind, evidence: Evidence): void;
+  faultsEnd(): void;
+}
+
 const schema = useSchema({});
 
 /**

@@ -13,6 +13,12 @@ export interface Option<Value = unknown> {
   hasCommas?: true;
   /** Its text is a path, unless it is a version of Kafka. */
   isFileOrVersion?: true;
+  /** Its text is a shell command, which may begin with the place where it runs. */
+  place?: {
+    prefix: RegExp;
+    /** Changes the command if it runs on this machine. @param keys those of the project file */
+    mapLocal(text: string, map: (command: string) => string, keys: readonly string[]): string;
+  };
   /** A switch that is on unless `--no-…` is given. */
   isOnByDefault?: true;
   /**

@@ -8,10 +8,7 @@ import {
   clients,
   newFolder,
   ownCluster,
-  recordsHeading,
   runOptions,
-  serviceOptions,
-  serviceRecords,
   setup,
   setupHeading,
   testCluster,
@@ -80,7 +77,6 @@ export const runCommand = {
     'Your own cluster:': ownCluster,
     [setupHeading]: setup,
     'Clients:': clients,
-    'Your service:': serviceOptions,
     'Your objectives:': {
       maxOutage: option(
         '<duration>',
@@ -94,7 +90,6 @@ export const runCommand = {
       ),
       ...advice,
     },
-    [recordsHeading]: serviceRecords,
     'Output:': {
       out: newFolder,
       verbose,

@@ -6,7 +6,7 @@ import { completeVersion, type Mode, modeNames, modes } from '../../model/cluste
 /** Unlike `Number`, does not read an empty text, such as an unset variable, as 0. */
 export const parseNumber = (text: string): number => (text.trim() === '' ? Number.NaN : Number(text));
 
-const wholeNumber =
+export const wholeNumber =
   (atMost: number) =>
   (text: string, name: string): number => {
     const count = Number(text);
@@ -20,8 +20,6 @@ export const count = wholeNumber(99);
 export const partitions = wholeNumber(2_000);
 /** Records per second. */
 export const rate = wholeNumber(5_000);
-export const inputRate = wholeNumber(1_000);
-export const instances = wholeNumber(10);
 export const interval = wholeNumber(10_000);
 
 export function decimal(text: string, name: string): number {

@@ -3,20 +3,10 @@
 import { chooseKafkaVersion, explainUnsupported, type Mode } from '../../model/cluster/mode.ts';
 import { installedExtensions } from '../extension.ts';
 import type { Values } from '../options/setup-use.ts';
-import {
-  bothModes,
-  clusterSetup,
-  serviceOptions,
-  serviceRecords,
-  testCluster,
-} from '../options/shared-options.ts';
+import { bothModes, clusterSetup, testCluster } from '../options/shared-options.ts';
 
 export const omit = (values: Values, names: readonly string[]): Values =>
   Object.fromEntries(Object.entries(values).filter(([name]) => !names.includes(name)));
-
-const ofRecords = Object.keys(serviceRecords);
-const ofCompose = ['compose', 'composeUp', 'service', 'store', 'dependency'];
-const ofService = Object.keys(serviceOptions);
 
 /** An option replaces these, besides itself. */
 const replaces: Readonly<Record<string, readonly string[]>> = {
@@ -25,13 +15,6 @@ const replaces: Readonly<Record<string, readonly string[]>> = {
   study: ['against', 'measure'],
   kafka: ['image'],
   image: ['kafka'],
-  builtInService: [...ofService, ...ofRecords],
-  serviceCommand: ['builtInService', 'parallel', 'service'],
-  compose: ['builtInService', 'serviceHealth'],
-  input: ['builtInService', 'inputCommand'],
-  inputCommand: ['builtInService', 'input'],
-  output: ['outputCommand'],
-  outputCommand: ['output'],
   since: ['keep', 'explain'],
   keep: ['since'],
   explain: ['since', 'json'],
@@ -48,15 +31,6 @@ export function giveWay(lower: Values, upper: Values): Values {
   const names = Object.keys(upper).flatMap((name) =>
     upper[name] === undefined ? [] : (replaces[name] ?? []),
   );
-  // A command keeps a project that has only its databases. Without the copy, it would reach the original.
-  if (upper.serviceCommand && lower.service && !upper.compose) names.push(...ofCompose);
-  if (upper.service && (upper.compose ?? lower.compose)) names.push(...ofService);
-  const input = upper.input ?? upper.inputCommand;
-  // Together they describe another service.
-  if (upper.serviceCommand && upper.serviceHealth && !input) names.push(...ofRecords);
-  if (upper.serviceCommand && input) names.push('serviceHealth');
-  // A topic returns no id.
-  if (upper.input && !String(upper.input).includes('://')) names.push('returnedId');
   if (upper.set?.some((each) => each.startsWith('cluster:security='))) names.push('security');
   if (!canRun(upper, lower)) names.push('kafka', 'image');
   if (!canRun(lower, upper)) names.push('mode');
@@ -71,14 +45,10 @@ function canRun({ mode = [] }: Values, { kafka, from, image }: Values): boolean 
   return !supports('kraft') || mode.every(supports);
 }
 
-/** In an existing cluster, only typed options may start a service or add traffic. */
-export function fitToExistingCluster(values: Values, typed: Values): Values {
+/** In an existing cluster, only typed options may change how it is tested. */
+export function fitToExistingCluster(values: Values): Values {
   return omit(values, [
     ...Object.keys({ ...bothModes, ...testCluster, ...clusterSetup }),
     ...['keep', 'parallel', 'clusters'],
-    ...ofService,
-    ...ofCompose,
-    'afterStart',
-    ...((typed.input ?? typed.inputCommand) === undefined ? ofRecords : ['output', 'outputCommand']),
   ]);
 }

@@ -16,7 +16,7 @@ import { migrateProject } from './migrate.ts';
 import { readAcceptance, readLimits } from './objectives.ts';
 import { type Commands, listKeys, listSections, readOption, typedOnly } from './option-keys.ts';
 import { relocateNameOrPath } from './paths.ts';
-import { placedKeys, readPlacedCommands } from './placed-commands.ts';
+import { readPlacedCommands } from './placed-commands.ts';
 import type { Project } from './project.ts';
 import { topLevelCommand } from './project.ts';
 
@@ -58,10 +58,10 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
     const named = listKeys(command).get(key);
     if (named === undefined) throw refuseKey(field, section, commands);
     // The container of a store does not have the folders of this machine.
-    const isInStore =
-      key === 'output-command' && readMap(parseFields(text)).some((each) => each.key === 'store');
-    const value = placedKeys.includes(key)
-      ? readPlacedCommands(field, named, folder, isInStore && command.setup?.system !== 'existing')
+    const listFileKeys = () =>
+      command.setup?.system === 'existing' ? [] : readMap(parseFields(text)).map((each) => each.key);
+    const value = named.option.place
+      ? readPlacedCommands(field, named.option, folder, listFileKeys())
       : readOption(field, named, folder);
     rememberSecrets({ [named.name]: value });
     return { name: named.name, value, key, line, section };

@@ -46,7 +46,7 @@ export async function selectValues(
   const fitted = use.upgrades ? fitToUpgrade(remaining, top, upper, file) : remaining;
   let values = omit({ ...fitted, ...section }, ['set']);
   const request = { ...implied, ...values, ...typed };
-  if (request.cluster !== undefined) values = fitToExistingCluster(values, typed);
+  if (request.cluster !== undefined) values = fitToExistingCluster(values);
   for (const each of installedExtensions) values = omit(values, each.listUnfitValues?.(request, typed) ?? []);
 
   if (use.comparesSettings && !typed.study) values.set = section.set;
@@ -98,22 +98,6 @@ export async function selectValues(
   return { values: omit(values, unset), used: entries.filter(isUsed), project };
 }
 
-/** They say how the service is judged, and neither start it nor write to its topics. */
-const aboutService = [
-  'results',
-  'record',
-  'recordKey',
-  'returnedId',
-  'recordHeader',
-  'recordSchema',
-  'schemaRegistry',
-  'deadLetters',
-  'expect',
-  'anyOrder',
-  'patience',
-  'inputRate',
-];
-
 const isJudged = ({ objectives }: CommandUse): boolean =>
   objectives === 'failures' || objectives === 'change';
 
@@ -136,8 +120,8 @@ function listInherited(
       ? top
       : [...top.filter(({ name }) => name !== 'maxOutage'), { ...planned, name: 'maxOutage' }];
   if (system !== 'existing') return all.filter(({ name }) => ownsTopLevel || !onlyForOwner.includes(name));
-  const isSameService = upper.input !== undefined && upper.input === toValues(top).input;
-  return all.filter(({ name }) => name === 'maxOutage' || (isSameService && aboutService.includes(name)));
+  const kept = installedExtensions.flatMap((each) => each.listKeptValues?.(upper, toValues(top)) ?? []);
+  return all.filter(({ name }) => name === 'maxOutage' || kept.includes(name));
 }
 
 function listUnusedObjectives(file: ProjectFile, use: CommandUse, names: readonly string[]): string[] {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { describeGuarantee } from '../../../src/entry/library/matchers.ts';
 import { explainCause } from '../../../src/features/service/causes/explain-cause.ts';
 import { explainDamage, findDamage, findWaits } from '../../../src/features/service/failure.ts';
+import { describeGuarantee } from '../../../src/features/service/matchers.ts';
 import { commit, fault, group, measure, type Outputs, signal, stalled, type Timed } from './timed-history.ts';
 
 const start = group(0, { a: [0], b: [1] });

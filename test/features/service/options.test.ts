@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { serviceRecords as options } from '../../../src/features/service/options.ts';
 import { serviceSchema } from '../../../src/features/service/run/experiment/service.ts';
 import { readServiceFlags } from '../../../src/features/service/run/session/flags.ts';
 import { intact } from '../../../src/runner/experiment/expectation.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
-import { serviceRecords as options } from '../../../src/session/options/shared-options.ts';
 import '../../with-extensions.ts';
 
 const own = { serviceCommand: './billing', input: 'orders', output: 'invoices' };

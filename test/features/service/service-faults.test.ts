@@ -1,4 +1,5 @@
 /** Which faults can hit which kind of service. */
+
 import { expect, test } from 'vitest';
 import { explainLocalData } from '../../../src/features/service/run/experiment/service-commands.ts';
 import { findLinks } from '../../../src/model/cluster/link-targets.ts';
@@ -7,18 +8,19 @@ import type { Experiment } from '../../../src/runner/experiment/experiment.ts';
 import { explainUnfit } from '../../../src/runner/experiment/fits.ts';
 import { listFaults } from '../../../src/runner/method.ts';
 import { addLinks, plan } from '../../../src/runner/suite/plan.ts';
+import type { Flags } from '../../../src/session/installed.ts';
 import { loadExperiments } from '../../../src/session/options/arguments.ts';
-import { readWorkloadFlags, type WorkloadOptions } from '../../../src/session/options/workload.ts';
+import { readWorkloadFlags } from '../../../src/session/options/workload.ts';
 import { explainUnsuitable } from '../../../src/session/select-experiments.ts';
 import '../../with-extensions.ts';
 
 const sink = { input: 'orders', outputCommand: 'cat rows' };
 
-async function equip(name: string, options: WorkloadOptions): Promise<Experiment> {
+async function equip(name: string, options: Flags): Promise<Experiment> {
   return (await readWorkloadFlags(options)).addWorkload((await loadExperiments([name]))[0]!);
 }
 
-async function planRun(name: string, options: WorkloadOptions, security = 'PLAINTEXT') {
+async function planRun(name: string, options: Flags, security = 'PLAINTEXT') {
   const cluster = { modes: ['kraft'], kafkaVersion: '3.9.2', sizes: {}, settings: { cluster: { security } } };
   return plan([await equip(name, options)], cluster as never)[0]!;
 }
@@ -134,7 +136,7 @@ test.each([
 
 test('an unknown schema id is written only with a schema registry', async () => {
   const withRegistry = { ...relay, schemaRegistry: 'http://127.0.0.1:1', recordSchema: 'order.avsc' };
-  const listOddities = async (options: WorkloadOptions) =>
+  const listOddities = async (options: Flags) =>
     listFaults((await equip('records-are-unusual', options)).method).map((use) => use.with.is);
   expect(await listOddities(relay)).toEqual(['tombstone', 'empty-value', 'keyless', 'empty-object']);
   expect(await listOddities(withRegistry)).toContain('unknown-schema');

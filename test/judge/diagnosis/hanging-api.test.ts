@@ -1,5 +1,6 @@
 /** An API while all brokers are away, from the history to the diagnosis. */
 
+import '../../with-extensions.ts';
 import { expect, test } from 'vitest';
 import allBrokersCrash from '../../../experiments/essentials/all-brokers-crash.ts';
 import { measureRequests } from '../../../src/features/service/measure/requests.ts';

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test, vi } from 'vitest';
 import { javaProgram } from '../../../src/drivers/java/java-program.ts';
 import type { ChaosCluster } from '../../../src/entry/library/cluster.ts';
-import { describeGuarantee } from '../../../src/entry/library/matchers.ts';
+import { describeGuarantee } from '../../../src/features/service/matchers.ts';
 import { type ServiceResult, startCluster } from '../../../src/index.ts';
 import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import { formatSettings, parseSettings, type Settings } from '../../../src/model/cluster/settings.ts';

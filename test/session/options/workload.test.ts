@@ -1,3 +1,4 @@
+import '../../with-extensions.ts';
 import { expect, test } from 'vitest';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import { readWorkloadFlags } from '../../../src/session/options/workload.ts';

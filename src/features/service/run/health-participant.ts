@@ -29,6 +29,7 @@ export const serviceHealth: ParticipantKind = {
     return {
       ...declareService(experiment),
       command: serviceHealth.command,
+      hasHealthCheck: true,
       describe: () => [
         `${serviceHealth.command === undefined ? '' : `run ${serviceHealth.command}, and `}send a health request to ${serviceHealth.health} every ${serviceHealth.intervalMs} ms`,
       ],

@@ -1,5 +1,8 @@
 import type { z } from 'zod';
-import type { SessionExtension } from '../../../session/installed.ts';
+import type { Diagnosis, SessionExtension } from '../../../session/installed.ts';
+import { findCompose } from '../compose/command.ts';
+import { findComposeFile } from '../compose/find-project.ts';
+import { extendCluster } from '../library.ts';
 import { serviceSchema } from './experiment/service.ts';
 import { addPartitions } from './faults/add-partitions.ts';
 import { changeAddress } from './faults/change-address.ts';
@@ -14,6 +17,9 @@ import { holdOutput, pauseStore, stopStore } from './faults/store.ts';
 import { healthSchema, serviceHealth } from './health-participant.ts';
 import { service } from './participant.ts';
 import type { ServiceControl } from './service-control.ts';
+import { attackEachService } from './session/each-service.ts';
+import { findService, readFlags } from './session/flags.ts';
+import { explainUnsuitable, listGaps } from './session/suites.ts';
 import * as steps from './steps.ts';
 
 const faults = [
@@ -40,7 +46,22 @@ export const run: SessionExtension = {
   faults,
   steps: Object.values(steps),
   participants: [service, serviceHealth],
+  ...{ readFlags, findService, explainUnsuitable, listGaps, extendCluster },
+  listVariants: attackEachService,
+  diagnose: aboutCompose,
 };
+
+/** Only a service in a Compose file needs it. */
+async function aboutCompose(): Promise<Diagnosis[]> {
+  const file = findComposeFile();
+  if (file === undefined) return [];
+  try {
+    return [{ subject: 'Compose', found: (await findCompose()).join(' ') }];
+  } catch {
+    const limit = `to test a service of ${file}, install Docker Compose 2 or newer`;
+    return [{ subject: 'Compose', found: 'missing or too old', limit }];
+  }
+}
 
 declare module '../../../base/extension-types.ts' {
   interface AddedWorkloads {

@@ -9,6 +9,7 @@ import { toOwnNames } from '../../../kafka/clients/library-settings.ts';
 import { programLibrary } from '../../../kafka/clients/program.ts';
 import { openAdmin } from '../../../kafka/requests/admin.ts';
 import { isOwn } from '../../../model/cluster/partitions.ts';
+import type { Settings } from '../../../model/cluster/settings.ts';
 import { mergeClientSettings } from '../../../runner/experiment/workload.ts';
 import type { Scene } from '../../../runner/loop/scene.ts';
 import { listFaults } from '../../../runner/method.ts';
@@ -32,7 +33,8 @@ import { shareOfStragglers } from './late-outputs.ts';
 import type { RunningService } from './running-service.ts';
 import { startService } from './service.ts';
 import type { ServiceOptions } from './service-options.ts';
-import { listTopics } from './topics.ts';
+import { listTopics, requireTopic } from './topics.ts';
+import { hasVisibleSetting } from './used-settings.ts';
 import { describeToEngine } from './user-service.ts';
 
 interface KeptService extends AsyncDisposable {
@@ -70,6 +72,10 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       ...(canOutliveRun(service) && { serviceKey: JSON.stringify([service, topic]) }),
       topics: listTopics(service),
       libraries: listOwnLibrary(service),
+      explainUnprovenSettings: (settings) => explainUnprovenSettings(service, settings),
+      async checkCluster(admin) {
+        for (const name of listTopics(service)) await requireTopic(admin, name);
+      },
       refusals: {
         any: explainMissedService(method, service),
         attached:
@@ -129,6 +135,15 @@ const estimateDuplicatesMs = (service: Service): number =>
   getGuarantee(service) === 'exactly-once'
     ? Math.max(0, shareOfStragglers * service.patienceMs - overlapMs)
     : 0;
+
+function explainUnprovenSettings({ known, command }: Service, settings: Settings): string | undefined {
+  if (known !== undefined) return undefined;
+  if (command === undefined)
+    return 'it does not reach the services of a Compose project; start your service with --service-command, or use --built-in-service';
+  return hasVisibleSetting(settings)
+    ? undefined
+    : 'kafka-chaos cannot see whether your service uses this setting; to prove that it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS, add a setting that its requests show, such as --set consumer:fetch.max.wait.ms=499';
+}
 
 const toServiceRun = ({ clock, record, signal, report, logFolder }: Scene): ServiceRun => ({
   ...{ clock, record, signal },

@@ -1,6 +1,9 @@
 /** The built-in services. A new one needs a program and an entry here. */
+
 import { extname, join } from 'node:path';
+import { programName } from '../../../../base/program-name.ts';
 import { javaProgram } from '../../../../drivers/java/java-program.ts';
+import type { List } from '../../../../session/extension.ts';
 import { type BuiltInService, defineBuiltInService } from './built-in-service.ts';
 
 const kafkajsProgram = join(import.meta.dirname, `kafkajs-program${extname(import.meta.filename)}`);
@@ -87,3 +90,16 @@ export const builtInServiceNames = builtInServices.map(({ name }) => name) as [
 
 export const findBuiltInService = (name: BuiltInServiceName): BuiltInService =>
   builtInServices.find((each) => each.name === name)!;
+
+export const serviceList: List = {
+  hit: { label: 'built-in service, for --built-in-service', weight: 0.3 },
+  entries: async () =>
+    builtInServices.map(({ name, summary, promises }) => ({
+      name,
+      summary,
+      details: () => [
+        ['Guarantee', promises],
+        ['Run it', `${programName} run --suite service-guarantees --built-in-service ${name}`],
+      ],
+    })),
+};

@@ -1,20 +1,20 @@
 /** A service of a Compose project has several host names, but plans and results know it by one. */
 
 import { EnvironmentError, UsageError } from '../../../../base/errors.ts';
-import type { WorkloadFlags } from '../../../../session/options/shared-options.ts';
+import type { Flags } from '../../../../session/installed.ts';
 import { listServiceAddresses, parseCommand } from '../../command.ts';
 import { type ComposeModel, listHostNames } from '../../compose/model.ts';
 import { readProject } from '../../compose/plan.ts';
 import { findEndpoint } from '../../endpoint.ts';
 
-type Inputs = Pick<WorkloadFlags, 'input' | 'inputCommand'>;
+type Inputs = Pick<Flags, 'input' | 'inputCommand'>;
 
 /**
  * Replaces an alias or a container name in the address of the inputs with the name of its service. The
  * service notices nothing, because a gateway passes on the requests in either case.
  * @returns the options that change
  */
-export async function resolveInputHosts({ compose, input, inputCommand }: WorkloadFlags): Promise<Inputs> {
+export async function resolveInputHosts({ compose, input, inputCommand }: Flags): Promise<Inputs> {
   const url = findEndpoint(input)?.url;
   const command = parseCommand(inputCommand ?? '');
   const addresses = command.service === undefined ? listServiceAddresses(command.line) : [];

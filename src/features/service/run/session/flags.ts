@@ -2,14 +2,63 @@
 
 import { UsageError } from '../../../../base/errors.ts';
 import { describeIssue } from '../../../../base/text/parse-data.ts';
+import { defaultSizes } from '../../../../model/cluster/mode.ts';
+import { replicateTopics } from '../../../../model/cluster/settings.ts';
+import type { Experiment } from '../../../../runner/experiment/experiment.ts';
+import { lightRates, type Workload } from '../../../../runner/experiment/workload.ts';
+import type { Flags, SessionExtension, TeamService } from '../../../../session/installed.ts';
 import { nameOnCommandLine } from '../../../../session/options/option.ts';
-import type { WorkloadFlags } from '../../../../session/options/shared-options.ts';
 import { oneOf } from '../../../../session/options/values.ts';
 import { findEndpoint } from '../../endpoint.ts';
 import { builtInServiceNames, builtInServices } from '../built-in/index.ts';
 import { maxPartitions, type Service, serviceSchema } from '../experiment/service.ts';
+import { loadRecord } from '../experiment/service-record.ts';
+import { fitToService } from '../experiment/service-use.ts';
+import { healthSchema } from '../health-participant.ts';
 import { listTopics } from '../topics.ts';
+import { resolveInputHosts } from './compose-hosts.ts';
 import { refusePlaceholders } from './placeholders.ts';
+
+/** @throws UsageError if the options contradict each other, or describe no record */
+export const readFlags: NonNullable<SessionExtension['readFlags']> = async (written, { isWatched }) => {
+  const flags = { ...written, ...(await resolveInputHosts(written)) };
+  if (flags.serviceCommand !== undefined && (flags.parallel ?? 1) > 1) {
+    throw new UsageError(
+      'runs with --service-command cannot be parallel, because all copies of your service would use the same address; remove --parallel',
+    );
+  }
+  const serviceHealth = readHealthCheck(flags, { mayRunAlready: isWatched });
+  const changeService = readServiceFlags(flags, { mayRunAlready: isWatched });
+  if (flags.record !== undefined) await loadRecord(flags.record, flags);
+  else if ((isWatched || flags.cluster !== undefined) && flags.input && !findEndpoint(flags.input))
+    throw new UsageError(
+      `every consumer of ${flags.input} will receive the test inputs, so they must be valid records of that topic; describe such a record with --record`,
+    );
+  // A cluster that runs already has its own settings, and so has a team.
+  const shapesTopics = findService(flags)?.isOwn && (flags.cluster ?? flags.brokerConfig) === undefined;
+  return (experiment) => {
+    const { settings, workload } = experiment;
+    return fitToService({
+      ...experiment,
+      ...(shapesTopics && {
+        settings: { ...settings, broker: { ...shapeNewTopics(flags, experiment), ...settings.broker } },
+      }),
+      workload: {
+        ...workload,
+        ...(serviceHealth !== undefined && { serviceHealth }),
+        ...changeService(workload.service, workload.isLight ? lightRates.inputsPerSecond : undefined),
+      },
+    });
+  };
+};
+
+/** @returns undefined if the options have no service. `readFlags` refuses incomplete ones. */
+export function findService(flags: Flags): TeamService | undefined {
+  if (flags.builtInService !== undefined) return { isOwn: false, hasRecords: true, hasCommand: false };
+  const input = flags.input ?? flags.inputCommand;
+  if ((flags.serviceCommand ?? flags.compose ?? input ?? flags.serviceHealth) === undefined) return undefined;
+  return { isOwn: true, hasRecords: input !== undefined, hasCommand: flags.serviceCommand !== undefined };
+}
 
 /** The options whose fields have other names. */
 const optionOf: Readonly<Record<string, string>> = {
@@ -28,14 +77,11 @@ const splitNames = (text?: string): string[] | undefined => text?.split(',').map
 const splitInput = (text?: string): string | string[] | undefined =>
   text?.includes('/') ? text : splitNames(text);
 
-export const listServiceTopics = ({ input, output, deadLetters }: WorkloadFlags): string[] =>
+export const listServiceTopics = ({ input, output, deadLetters }: Flags): string[] =>
   listTopics({ input: splitInput(input), output: splitNames(output), deadLetters: splitNames(deadLetters) });
 
 /** While Kafka fails, the first service is observed most closely, so that should be a consumer. */
-function readComposeServices({
-  service,
-  input,
-}: WorkloadFlags): Pick<Service, 'composeService' | 'composeServices'> {
+function readComposeServices({ service, input }: Flags): Pick<Service, 'composeService' | 'composeServices'> {
   const isApi = (name: string): boolean => name === URL.parse(findEndpoint(input)?.url ?? '')?.hostname;
   const names = [...new Set(splitNames(service))].sort((a, b) => Number(isApi(a)) - Number(isApi(b)));
   return { composeService: names[0], composeServices: names.length > 1 ? names : undefined };
@@ -56,7 +102,7 @@ function matchClient(service: Service, client = ''): Service {
  * @throws UsageError if the options contradict each other, or describe no service
  */
 export function readServiceFlags(
-  flags: WorkloadFlags & { cluster?: string | undefined },
+  flags: Flags,
   { mayRunAlready = false } = {},
 ): (ofExperiment: Service | undefined, defaultRate?: number) => { service?: Service } {
   const {
@@ -153,5 +199,43 @@ export function readServiceFlags(
     throw new UsageError(
       field === undefined ? message : `${nameOnCommandLine(optionOf[field] ?? field)}: ${message}`,
     );
+  };
+}
+
+function readHealthCheck(flags: Flags, { mayRunAlready = false } = {}): Workload['serviceHealth'] {
+  const { serviceHealth } = flags;
+  // If the records are checked, that part of the workload starts the service.
+  const checksRecords = findService(flags)?.hasRecords || (flags.output ?? flags.outputCommand) !== undefined;
+  const command = checksRecords ? undefined : flags.serviceCommand;
+  if (command === undefined && serviceHealth === undefined) return undefined;
+  if (flags.compose !== undefined && !mayRunAlready)
+    throw new UsageError(
+      'a Compose project is judged by its records; replace --service-health with --input and --output',
+    );
+  if (flags.serviceCommand === undefined && !mayRunAlready)
+    throw new UsageError(
+      '--service-health requires --service-command with the command that starts your service',
+    );
+  if (serviceHealth === undefined) {
+    throw new UsageError(
+      '--service-command requires either --service-health with a URL such as http://127.0.0.1:3000/health, or --input',
+    );
+  }
+  const { data } = healthSchema.safeParse({ command, health: serviceHealth });
+  if (data !== undefined) return data;
+  throw new UsageError(`--service-health ${serviceHealth} is not a URL such as http://127.0.0.1:3000/health`);
+}
+
+/** The settings of brokers for the topics that a service creates automatically. */
+function shapeNewTopics(flags: Flags, { sizes }: Experiment): Record<string, string> {
+  const brokers = flags.brokers ?? sizes.brokers ?? defaultSizes.brokers;
+  const { 'min.insync.replicas': minIsr, ...replicas } = replicateTopics(brokers);
+  const hasInnerTopics = findEndpoint(flags.input) || flags.inputCommand || flags.service?.includes(',');
+  return {
+    ...replicas,
+    // The team's own topics would inherit it.
+    ...(flags.topics === undefined && { 'min.insync.replicas': minIsr! }),
+    // A fault of one broker could miss a single partition.
+    ...(hasInnerTopics && { 'num.partitions': String(brokers) }),
   };
 }

@@ -1,11 +1,11 @@
 /** The words in capitals that `init` leaves in the lines for a Compose project, for the team to replace. */
 
 import { UsageError } from '../../../../base/errors.ts';
+import type { Flags } from '../../../../session/installed.ts';
 import { nameOnCommandLine } from '../../../../session/options/option.ts';
-import type { WorkloadFlags } from '../../../../session/options/shared-options.ts';
 
 /** Each counts only where `init` writes it, because SQL and shell commands have such words too. */
-const placeholders: readonly [option: keyof WorkloadFlags, pattern: RegExp][] = [
+const placeholders: readonly [option: keyof Flags, pattern: RegExp][] = [
   ['service', /^SERVICE$/g],
   ['serviceCommand', /^COMMAND$/g],
   ['afterStart', /(?<=-d '?@)FILE(?![\w./-])/g],
@@ -17,7 +17,7 @@ const placeholders: readonly [option: keyof WorkloadFlags, pattern: RegExp][] = 
 ];
 
 /** @throws UsageError that names all placeholders that are left */
-export function refusePlaceholders(flags: WorkloadFlags): void {
+export function refusePlaceholders(flags: Flags): void {
   if (flags.compose === undefined) return;
   const unfilled = placeholders.flatMap(([option, pattern]) => {
     const words = [flags[option] ?? []].flat().flatMap((value) => String(value).match(pattern) ?? []);

@@ -1,33 +1,62 @@
-/** The kind of service that the options describe. */
+/** Which experiments suit the service that the options describe, and what they leave unchecked. */
+import type { Gap } from '../../../../base/gap.ts';
+import type { SetupFiles } from '../../../../kafka/setup/read-setup.ts';
+import { parseSettings } from '../../../../model/cluster/settings.ts';
+import type { Experiment } from '../../../../runner/experiment/experiment.ts';
+import { listFaults } from '../../../../runner/method.ts';
+import type { Flags, SessionExtension } from '../../../../session/installed.ts';
+import { explainUnusedKey } from '../../../../session/unused-parts.ts';
+import { maxPartitions } from '../topics.ts';
+import { findService, listServiceTopics } from './flags.ts';
 
-import type { WorkloadFlags } from '../../../../session/options/shared-options.ts';
-import { findEndpoint } from '../../endpoint.ts';
+const needsRecords =
+  'experiments that check the records of a service need --input and --output in addition to --service-command';
 
-export interface TeamService {
-  /** `running` if kafka-chaos does not start it. */
-  start: 'command' | 'compose' | 'built-in' | 'running';
-  /** How its inputs reach it. Missing if the options name no input, as with a health check alone. */
-  input: 'topics' | 'http' | 'command' | undefined;
+export function explainUnsuitable(
+  { suites, workload, method }: Experiment,
+  flags: Flags,
+): string | undefined {
+  const { suite, partitions = 0, instances = Infinity } = flags;
+  const service = findService(flags);
+  if (workload.service !== undefined) {
+    if (suites.includes('essentials') && !service?.hasRecords)
+      return service ? needsRecords : 'there is no service with --service-command, --input and --output';
+    if (suite !== 'service-guarantees' && suite !== 'service-operations') {
+      if (service?.hasCommand && !service.hasRecords) return needsRecords;
+      if (partitions > maxPartitions)
+        return `the topics of a service can have at most ${maxPartitions} partitions`;
+    }
+    if (instances < workload.service.instances) return `--instances ${instances} is too few`;
+  }
+  return instances === 1 && listFaults(method).some(({ fault }) => fault === 'add-instance')
+    ? '--instances 1 says that your service runs only once'
+    : undefined;
 }
 
-/** @returns undefined if the options have no service. `readServiceFlags` refuses incomplete ones. */
-export function readTeamService(flags: WorkloadFlags): TeamService | undefined {
-  if (flags.builtInService !== undefined) return { start: 'built-in', input: 'topics' };
-  const input = findInput(flags);
-  if (flags.serviceCommand !== undefined) return { start: 'command', input };
-  if (flags.compose !== undefined) return { start: 'compose', input };
-  return (input ?? flags.serviceHealth) === undefined ? undefined : { start: 'running', input };
+export const listGaps: NonNullable<SessionExtension['listGaps']> = (use, flags, { project, files }) => {
+  const service = findService(flags);
+  const isUnused = project?.unused.some((key) => key === 'service-command' || key === 'compose') ?? false;
+  const isInCompose = service?.isOwn === true && !service.hasCommand && flags.compose !== undefined;
+  const security =
+    flags.security ?? parseSettings(flags.set ?? []).cluster?.security ?? files.brokerConfig?.security;
+  return [
+    isUnused && !service?.isOwn && { subject: 'your service', reason: explainUnusedKey(use) },
+    isInCompose &&
+      /SSL|SASL/i.test(`${security}`) && {
+        subject: 'the TLS and login of your service',
+        reason: 'in Compose, it connects without them',
+      },
+    use.system !== 'existing' && flags.cluster === undefined && findUnlistedTopics(flags, files),
+  ].filter((gap) => gap !== false);
+};
+
+/** In production, such a topic can have fewer replicas, or too few partitions for a second instance. */
+function findUnlistedTopics(options: Flags, { topics }: SetupFiles): Gap | false {
+  const unlisted = listServiceTopics(options).filter((name) => topics?.every((topic) => topic.name !== name));
+  return (
+    unlisted.length > 0 && {
+      subject: `your partitions and replicas of ${unlisted.join(', ')}`,
+      reason: 'a topic that is missing from your topics file is created like the test topic',
+    }
+  );
 }
-
-function findInput({ input, inputCommand }: WorkloadFlags): TeamService['input'] {
-  if (inputCommand !== undefined) return 'command';
-  if (input === undefined) return undefined;
-  return findEndpoint(input) === undefined ? 'topics' : 'http';
-}
-
-/** Whether kafka-chaos sends inputs to the service, and checks its results. */
-export const hasRecords = (service: TeamService | undefined): boolean => service?.input !== undefined;
-
-/** Whether it is the team's own service, and the options say how to judge it. */
-export const isOwnService = (service: TeamService | undefined): boolean =>
-  service !== undefined && service.start !== 'built-in';

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
-import { getUse } from '../../src/entry/extensions.ts';
-import { readTeamService } from '../../src/features/service/run/session/suites.ts';
-import { listUnusedParts } from '../../src/session/unused-parts.ts';
+import { getUse } from '../../../src/entry/extensions.ts';
+import { listUnusedParts } from '../../../src/session/unused-parts.ts';
+import '../../with-extensions.ts';
 
 const list = (command: string, options: object, files = {}) =>
   listUnusedParts(getUse(command), options, {
     project: undefined,
     files,
-    service: readTeamService(options),
   }).map(({ subject }) => subject);
 
 test('the login of a service in Compose is not checked, wherever the security comes from', () => {
