@@ -1,8 +1,8 @@
 /** The report of an upgrade in Chromium. */
+
 import { describe, expect, it } from 'vitest';
 import { readUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
-import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
-import { renderHtml } from '../../src/jobs/upgrade/pages/render.ts';
+import { readRehearsal, renderUpgradeHtml } from '../../src/jobs/upgrade/pages/document.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { evaluateRehearsal } from '../jobs/upgrade/checks/evaluate-rehearsal.ts';
 import { availability, literalUpgrade, request, window } from '../jobs/upgrade/checks/literal-upgrade.ts';
@@ -12,7 +12,7 @@ import { desktop, expectReadable, pages, phone } from './browser.ts';
 
 /** Real rehearsals, which have more steps and longer texts. */
 const reportAgain = (folder: string) =>
-  renderHtml(readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results));
+  renderUpgradeHtml(readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results));
 
 /** The width of A4 without the margins, in CSS pixels. */
 const paperWidth = 703;
@@ -22,16 +22,18 @@ const open = pages(async () => {
   const hostile = { troubles: [{ atMs: 1, task: 'roll', what: hostileName }], notes: [] };
   const { harness, safety } = literalUpgrade();
   return {
-    go: renderHtml(evaluateRehearsal(request, literalUpgrade({ produce }))),
+    go: renderUpgradeHtml(evaluateRehearsal(request, literalUpgrade({ produce }))),
     upgrade: reportAgain('results/reference/upgrade'),
     migration: reportAgain('results/reference/migration'),
     'whole-way': reportAgain('results/reference/teams/logistics/whole-way'),
-    long: renderHtml(rehearseMigration()),
-    refused: renderHtml(refuseMigration()),
-    inconclusive: renderHtml(
+    long: renderUpgradeHtml(rehearseMigration()),
+    refused: renderUpgradeHtml(refuseMigration()),
+    inconclusive: renderUpgradeHtml(
       evaluateRehearsal(request, literalUpgrade({ safety: { ...safety, lost: null } })),
     ),
-    'no-go': renderHtml(evaluateRehearsal(request, literalUpgrade({ harness: { ...harness, ...hostile } }))),
+    'no-go': renderUpgradeHtml(
+      evaluateRehearsal(request, literalUpgrade({ harness: { ...harness, ...hostile } })),
+    ),
   };
 }, 'h1');
 

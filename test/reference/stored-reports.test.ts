@@ -7,10 +7,8 @@ import { listChoices } from '../../src/jobs/explore/menu.ts';
 import { readSearch } from '../../src/jobs/explore/search-file.ts';
 import { summarizeSearch } from '../../src/jobs/explore/summary.ts';
 import { readUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
-import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
-import { renderMarkdown } from '../../src/jobs/upgrade/pages/render.ts';
-import { renderRunbookMarkdown } from '../../src/jobs/upgrade/runbook/render.ts';
-import { writeRunbook } from '../../src/jobs/upgrade/runbook/runbook.ts';
+import { readRehearsal, renderUpgradeMarkdown } from '../../src/jobs/upgrade/pages/document.ts';
+import { renderRunbookMarkdown, writeRunbook } from '../../src/jobs/upgrade/runbook/runbook.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { mergeSizes } from '../../src/model/cluster/mode.ts';
 import { createTopology } from '../../src/model/cluster/topology.ts';
@@ -29,7 +27,7 @@ test.each(suites)('the summary of %s', async (name) => {
 test.each(globSync('**/upgrade.json', { cwd: reference }).map(dirname))('the report of %s', async (name) => {
   const folder = join(reference, name);
   const rehearsal = readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results);
-  await expect(renderMarkdown(rehearsal)).toMatchFileSnapshot(join(folder, 'upgrade.md'));
+  await expect(renderUpgradeMarkdown(rehearsal)).toMatchFileSnapshot(join(folder, 'upgrade.md'));
   await expect(renderRunbookMarkdown(writeRunbook(rehearsal))).toMatchFileSnapshot(
     join(folder, 'runbook.md'),
   );

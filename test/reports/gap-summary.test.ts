@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { translate } from '../../src/base/compatibility/formats.ts';
 import { readUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
-import { readRehearsal } from '../../src/jobs/upgrade/pages/files.ts';
-import { renderMarkdown } from '../../src/jobs/upgrade/pages/render.ts';
-import { formatVerdict } from '../../src/jobs/upgrade/pages/terminal.ts';
+import {
+  formatVerdict,
+  readRehearsal,
+  renderUpgradeMarkdown,
+} from '../../src/jobs/upgrade/pages/document.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { summarizeGaps } from '../../src/reports/gap-summary.ts';
 import type { RealSetup } from '../../src/session/risks/rule.ts';
@@ -46,5 +48,5 @@ test('what cannot change a go is only in the report', () => {
   expect(text.match(/your internal topics/g)).toHaveLength(1);
   expect(text).toContain('The report has the full list');
   expect(text).not.toMatch(/znode|loss of a rack/);
-  expect(renderMarkdown(rehearsal)).toMatch(/## Not checked.*znode.*loss of a rack/s);
+  expect(renderUpgradeMarkdown(rehearsal)).toMatch(/## Not checked.*znode.*loss of a rack/s);
 });

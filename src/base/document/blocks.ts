@@ -118,6 +118,10 @@ export function labelRows(label: string, texts: string | readonly string[] = [])
 
 export const table = (content: Table): Block => ({ kind: 'table', ...content });
 
+/** A section with a table of the same title, and what follows the table. */
+export const tableSection = (content: Table & { title: string }, ...notes: Content[]): Block =>
+  section(content.title, table(content), notes);
+
 /** Lines to copy, which are never wrapped. */
 export const command = (lines: readonly string[], language = ''): Block => ({
   kind: 'command',

@@ -64,12 +64,16 @@ function renderBlock(block: Block, level: number): Shape {
     }
     case 'table':
       return renderTable(block);
-    case 'command':
-      return shape('pre', { tabindex: 0 }, ...block.lines.map((line) => highlight(line, block.language)));
+    case 'command': {
+      const lines = block.lines.flatMap((line) => ['\n', highlight(line, block.language)]);
+      return shape('pre', { tabindex: 0 }, ...lines.slice(1));
+    }
     case 'chart':
       return block.shape;
   }
 }
+
+const maxPhoneColumns = 4;
 
 /** A wide table scrolls in its own box, which the keyboard can focus. */
 function renderTable(table: Table): Shape {
@@ -86,7 +90,12 @@ function renderTable(table: Table): Shape {
   );
   return shape(
     'div',
-    { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': title },
+    {
+      class: heads.length > maxPhoneColumns ? 'scroll many-columns' : 'scroll',
+      tabindex: 0,
+      role: 'region',
+      'aria-label': title,
+    },
     shape(
       'table',
       {},
@@ -103,7 +112,7 @@ const ofLogs = { error: /\] (ERROR|FATAL) /, warning: /\] WARN / };
 function highlight(line: string, language: string): Shape | string {
   const patterns = Object.entries(language === 'log' ? ofLogs : ofFiles);
   const [name] = patterns.find(([, pattern]) => pattern.test(line)) ?? [];
-  return name === undefined ? `${line}\n` : shape('span', { class: name }, `${line}\n`);
+  return name === undefined ? line : shape('span', { class: name }, line);
 }
 
 const signs: Record<Status, string> = {
@@ -153,5 +162,5 @@ export function toMarkup({ name, attributes, children }: Shape, within?: string)
     typeof child === 'string' ? format(child) : toMarkup(child, verbatim),
   );
   const end = verbatim === 'svg' && children.length === 0 ? '/>' : `>${content.join('')}</${name}>`;
-  return `<${name}${written.join('')}${end}`;
+  return `<${name}${written.join('')}${end}${/^(h\d|p|li|tr|pre)$/.test(name) ? '\n' : ''}`;
 }

@@ -32,6 +32,10 @@ export const terminalSigns: Record<Status, string> = {
 /** @returns blocks with empty lines between them, and no line break at the end */
 export const renderTerminal = (...content: Content[]): string => renderBlocks(toBlocks(content), '', '\n\n');
 
+/** The same with an empty line at the end, for output that goes on. Empty without any block. */
+export const formatBlocks = (...content: Content[]): string =>
+  renderTerminal(content).replace(/(?<=.)$/, '\n\n');
+
 const renderBlocks = (blocks: readonly Block[], margin: string, separator: string): string =>
   blocks
     .map((block) => renderBlock(block, margin))

@@ -35,9 +35,14 @@ import { refuseUpgrade } from './checks/rehearsal.ts';
 import { describeInputFiles } from './input-files.ts';
 import { writeUpgradeRequest } from './model/upgrade-file.ts';
 import type { UpgradeRequest } from './model/upgrade-json.ts';
-import { readRehearsal, writeUpgradeDocuments } from './pages/files.ts';
-import { formatStages } from './pages/stages.ts';
-import { formatEdits, formatPreflight, formatVerdict } from './pages/terminal.ts';
+import {
+  formatEdits,
+  formatPreflight,
+  formatStages,
+  formatVerdict,
+  readRehearsal,
+  writeUpgradeDocuments,
+} from './pages/document.ts';
 import { readUpgrade } from './read-upgrade.ts';
 import { prepareComparison, seedTopics, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
 import { copyTraits } from './traits.ts';

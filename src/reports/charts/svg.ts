@@ -1,6 +1,6 @@
 import { type Shape, shape } from '../../base/document/blocks.ts';
 import { toMarkup } from '../../base/document/html.ts';
-import { readStyle } from '../style/read-style.ts';
+import { readStyle } from '../html/html-file.ts';
 
 /** A line across a chart, and its value to the left of it. */
 export function gridLine(left: number, right: number, y: number, value: string): Shape[] {

@@ -1,5 +1,10 @@
 /** The frame of every HTML file. Its policy forbids network requests, and all scripts but its own. */
+
 import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { Shape } from '../../base/document/blocks.ts';
+import { shape } from '../../base/document/blocks.ts';
+import { toMarkup } from '../../base/document/html.ts';
 import { escapeXml } from '../../base/text/markup.ts';
 
 /** @param body markup */
@@ -21,4 +26,15 @@ ${body}${script ? `\n<script type="module">${script}</script>` : ''}
 </body>
 </html>
 `;
+}
+
+/** @param path from src/ */
+export function readStyle(path: string): string {
+  return readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+}
+
+/** @param stylePath from src/ */
+export function renderStaticPage(title: string, stylePath: string, ...elements: (Shape | false)[]): string {
+  const style = ['reports/style/colours.css', 'reports/style/common.css', stylePath].map(readStyle).join('');
+  return htmlFile(title, style, toMarkup(shape('main', {}, ...elements)));
 }

@@ -6,7 +6,7 @@ import { type CompletePoint, isComplete } from '../../judge/analysis/tradeoff/po
 import type { Tradeoff } from '../../judge/analysis/tradeoff/recommend.ts';
 import { type ScatterPoint, scatter } from '../charts/scatter.ts';
 import { svgFile } from '../charts/svg.ts';
-import { readStyle } from '../style/read-style.ts';
+import { readStyle } from '../html/html-file.ts';
 import { failoverNoun, formatOutageInterval, formatRateInterval } from './sentences.ts';
 import { settingNames, stateOf } from './tables.ts';
 

@@ -128,14 +128,28 @@ test('a page in Markdown', () => {
 test('a page in HTML', () => {
   expect(toHtml(page)).toMatchInlineSnapshot(`
     "<p><span class="outcome is-failed"><span class="sign" aria-hidden="false">✗</span></span> <b>1 of 2 experiments misses your objectives</b></p>
-    <div class="reasons is-failed"><b>1.</b><ul><li><b>The session timeout is too long</b></li><li>Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</li><li>Run <code>kafka-chaos run a</code></li></ul></div>
-    <div class="scroll" tabindex="0" role="region" aria-label="outages"><table><caption class="unseen">outages</caption><thead><tr><th scope="col"></th><th scope="col">Experiment</th><th scope="col">Writes</th></tr></thead><tbody><tr><th scope="row"><span class="outcome is-failed"><span class="sign" aria-hidden="false">✗</span></span></th><td><a href="#/run/0.1">kill-leader</a></td><td>9.2 s</td></tr><tr><th scope="row"><span class="outcome is-passed"><span class="sign" aria-hidden="false">✓</span></span></th><td>stop-broker</td><td>none</td></tr></tbody></table></div>
+
+    <div class="reasons is-failed"><b>1.</b><ul><li><b>The session timeout is too long</b></li>
+    <li>Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</li>
+    <li>Run <code>kafka-chaos run a</code></li>
+    </ul></div>
+    <div class="scroll" tabindex="0" role="region" aria-label="outages"><table><caption class="unseen">outages</caption><thead><tr><th scope="col"></th><th scope="col">Experiment</th><th scope="col">Writes</th></tr>
+    </thead><tbody><tr><th scope="row"><span class="outcome is-failed"><span class="sign" aria-hidden="false">✗</span></span></th><td><a href="#/run/0.1">kill-leader</a></td><td>9.2 s</td></tr>
+    <tr><th scope="row"><span class="outcome is-passed"><span class="sign" aria-hidden="false">✓</span></span></th><td>stop-broker</td><td>none</td></tr>
+    </tbody></table></div>
     <p class="aside">Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</p>
+
     <dl class="summary"><div><dt>Fault</dt><dd>killed broker-1</dd></div><div><dt></dt><dd>Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</dd></div></dl>
-    <section><h2>What must change</h2><ol><li>Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</li><li>Restart.</li></ol><pre tabindex="0"><span class="comment"># why
-    </span>a=1
-    </pre></section>
-    <details><summary>Evidence</summary><div><p>Before:</p><ul><li>one</li><li>two</li></ul></div><svg role="img"/></details>"
+    <section><h2>What must change</h2>
+    <ol><li>Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</li>
+    <li>Restart.</li>
+    </ol><pre tabindex="0"><span class="comment"># why</span>
+    a=1</pre>
+    </section>
+    <details><summary>Evidence</summary><div><p>Before:</p>
+    <ul><li>one</li>
+    <li>two</li>
+    </ul></div><svg role="img"/></details>"
   `);
 });
 

@@ -6,7 +6,7 @@ import { UsageError } from '../../../src/base/errors.ts';
 import type { DockerDriver } from '../../../src/drivers/docker/driver.ts';
 import { listBlockers } from '../../../src/jobs/upgrade/checks/preflight.ts';
 import type { UpgradeRequest } from '../../../src/jobs/upgrade/model/upgrade-json.ts';
-import { renderHtml, renderMarkdown } from '../../../src/jobs/upgrade/pages/render.ts';
+import { renderUpgradeHtml, renderUpgradeMarkdown } from '../../../src/jobs/upgrade/pages/document.ts';
 import { copyTraits } from '../../../src/jobs/upgrade/traits.ts';
 import { addMetadataVersion, checkConfiguration } from '../../../src/jobs/upgrade/upgrade-configuration.ts';
 import { listDifferences } from '../../../src/kafka/setup/describe-setup.ts';
@@ -88,12 +88,12 @@ test('rehearses with the diff, and a go says so first', async () => {
   );
   expect(settings.broker).toEqual({ 'num.partitions': '2', 'log.message.timestamp.before.max.ms': '5000' });
   const rehearsal = evaluateRehearsal({ ...request, configuration }, literalUpgrade(), literalTimeline());
-  const markdown = renderMarkdown(rehearsal);
+  const markdown = renderUpgradeMarkdown(rehearsal);
   expect(markdown).toMatch(/^# Go, .+\n\n.* only with the 2 changes .+## Not checked\n\n- vendor\.a/s);
   expect(markdown).toContain(
     '```diff\n@@ server.properties @@\n-log.message.timestamp.difference.max.ms=5000\n+',
   );
-  expect(renderHtml(rehearsal)).toContain('-metrics.jmx.whitelist=&lt;pattern&gt;');
+  expect(renderUpgradeHtml(rehearsal)).toContain('-metrics.jmx.whitelist=&lt;pattern&gt;');
 });
 
 test('goes on if the only setting of the file was removed', async () => {
@@ -134,7 +134,7 @@ test('a migration says that it had the log directories and the authorizer of the
   expect(configuration).toMatchObject({ kept: 0, replaced: Object.keys(settings), leftOut: [] });
   expect(configuration.preflight?.notChecked[0]?.subject).toBe('the chroot path in zookeeper.connect');
   const rehearsal = evaluateRehearsal({ ...request, configuration }, literalUpgrade(), literalTimeline());
-  expect(renderMarkdown(rehearsal)).toContain(
+  expect(renderUpgradeMarkdown(rehearsal)).toContain(
     "To resemble your cluster, the test cluster had 2 log directories on each broker and Kafka's authorizer.",
   );
 });

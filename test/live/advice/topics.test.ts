@@ -1,9 +1,10 @@
 /** Topics that cannot be written during a restart, beside topics that follow the advice of upgrade.md. */
+
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, test, vi } from 'vitest';
 import '../../../src/kafka/clients/kafkajs-fixes.ts';
 import { startCluster } from '../../../src/index.ts';
-import { adviseOnTopic } from '../../../src/jobs/upgrade/pages/sections/changes.ts';
+import { adviseOnTopic } from '../../../src/jobs/upgrade/pages/verdict.ts';
 
 type Shape = [replicas: number, minIsr: number];
 

@@ -1,3 +1,8 @@
+/**
+ * The observers of a watch on 50,000 partitions. No machine of this size runs such a cluster, so its broker
+ * is a mock.
+ */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { formatRows } from '../../../src/base/document/terminal.ts';

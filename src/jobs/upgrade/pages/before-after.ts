@@ -3,6 +3,8 @@
  * `upgrade`.
  */
 
+import type { Block } from '../../../base/document/blocks.ts';
+import { tableSection } from '../../../base/document/blocks.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { pluralize } from '../../../base/text/words.ts';
 import { cellName } from '../../../judge/analysis/compare/cells.ts';
@@ -67,4 +69,22 @@ function selectMode(folder: string, mode: 'zk' | 'kraft'): Results {
   const selected = results.results.filter((each) => each.mode === mode);
   if (selected.length === 0) throw new UsageError(`${folder} has no results in ${mode} mode`);
   return { ...results, results: selected.map((each) => ({ ...each, mode: 'zk-to-kraft' })) };
+}
+
+export function writeFailureComparison({
+  before,
+  after,
+  alarms,
+  news,
+  counts,
+  remarks,
+}: FailureComparison): Block {
+  const heads = ['experiment', 'metric', 'before', 'after', 'difference (95 % interval)', 'verdict'];
+  return tableSection(
+    { title: 'Fault experiments before and after the upgrade', heads, rows: news },
+    `Before: ${before}. After: ${after}.`,
+    alarms,
+    news.length === 0 ? `No significant difference: ${counts}.` : `${counts}.`,
+    remarks,
+  );
 }

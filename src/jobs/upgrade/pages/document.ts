@@ -1,73 +1,181 @@
 /**
- * The content of the document for the people who have to approve the real upgrade. They do not know
- * kafka-chaos.
+ * The document for the people who have to approve the real upgrade, who do not know kafka-chaos, and the short
+ * form of it for the terminal.
  */
 
-import { listApplications } from '../../../judge/numbers/activities.ts';
-import type { Rehearsal } from '../checks/rehearsal.ts';
-import type { Section } from './section.ts';
-import { writeAbout } from './sections/about.ts';
-import { writeBehaviour } from './sections/behaviour.ts';
+import { join } from 'node:path';
+import type { Block, Content } from '../../../base/document/blocks.ts';
 import {
+  bold,
+  chart,
+  group,
+  link,
+  list,
+  numberedList,
+  paragraph,
+  section,
+  shape,
+  styled,
+} from '../../../base/document/blocks.ts';
+import { renderHtml } from '../../../base/document/html.ts';
+import { renderMarkdown } from '../../../base/document/markdown.ts';
+import { formatBlocks } from '../../../base/document/terminal.ts';
+import { writeWholeFile } from '../../../base/write-files.ts';
+import type { Result } from '../../../judge/formats/suite-json.ts';
+import { listApplications } from '../../../judge/numbers/activities.ts';
+import { addTimeline } from '../../../judge/storage/read-results.ts';
+import { summarizeGaps } from '../../../reports/gap-summary.ts';
+import { renderStaticPage } from '../../../reports/html/html-file.ts';
+import type { Rehearsal } from '../checks/rehearsal.ts';
+import { describeRehearsal } from '../checks/rehearsal.ts';
+import type { Stage } from '../model/stages.ts';
+import { listStages } from '../model/stages.ts';
+import { writeUpgradeRequest } from '../model/upgrade-file.ts';
+import type { ConfigurationSummary, UpgradeRequest } from '../model/upgrade-json.ts';
+import { renderRunbookHtml, renderRunbookMarkdown, writeRunbook } from '../runbook/runbook.ts';
+import { writeAbout, writeConfiguration } from './about.ts';
+import { writeFailureComparison } from './before-after.ts';
+import { summarizeBehaviour, writeBehaviour } from './behaviour.ts';
+import { writeApplications, writeImpact } from './impact.ts';
+import { writeProductionChecks } from './production-checks.ts';
+import { writeLastResort, writeRollbacks } from './rollbacks.ts';
+import { writeFaults, writePhases, writeSteps } from './steps.ts';
+import {
+  listGaps,
   listRequiredChanges,
+  writeChecklist,
   writeEdits,
-  writeOptionalChanges,
+  writeNotChecked,
   writeRequiredChanges,
-} from './sections/changes.ts';
-import { writeChecklist } from './sections/checklist.ts';
-import { writeConfiguration } from './sections/configuration.ts';
-import { writeFailureComparison, writeFaults } from './sections/failures.ts';
-import { writeApplications, writeImpact } from './sections/impact.ts';
-import { writeNotChecked } from './sections/not-checked.ts';
-import { writeProductionChecks } from './sections/production-checks.ts';
-import { writeLastResort, writeRollbacks } from './sections/rollbacks.ts';
-import { writePhases, writeSteps } from './sections/steps-table.ts';
-import { type Verdict, writeVerdict } from './sections/verdict.ts';
+  writeVerdict,
+} from './verdict.ts';
 
-interface UpgradeDocument {
-  verdict: Verdict;
-  /** What a change board needs for its decision: one page. */
-  sections: Section[];
-  /** The evidence. */
-  details: Section[];
+/** @param folder the folder of the results */
+export function readRehearsal(
+  folder: string,
+  request: UpgradeRequest,
+  results: readonly Result[],
+): Rehearsal {
+  const attempts = results.map((each) => addTimeline(folder, each));
+  return describeRehearsal(request, attempts);
 }
 
-export function writeDocument(rehearsal: Rehearsal): UpgradeDocument {
+/** What a change board needs for its decision: one page. */
+const writeDecision = (rehearsal: Rehearsal, runbook: string): Content => {
   const { request, report } = rehearsal;
-  const verdict = writeVerdict(rehearsal);
-  // Only a go can say that nothing must change.
-  const hasChanges = rehearsal.verdict === 'go' || listRequiredChanges(rehearsal).length > 0;
-  const changes = hasChanges ? [writeRequiredChanges(rehearsal)] : [];
-  const limits = [...writeNotChecked(rehearsal), ...writeAbout(rehearsal)];
-  const ofFiles = [...writeOptionalChanges(request), ...writeEdits(request)];
-  if (report === null) {
-    const details = hasChanges ? [writeProductionChecks(request, [])] : [];
-    return {
-      verdict,
-      sections: [...changes, ...writeBehaviour(rehearsal), ...limits],
-      details: [...ofFiles, ...details],
-    };
-  }
-  return {
-    verdict,
-    sections: [
-      ...changes,
-      writeImpact(report, request),
-      ...writeBehaviour(rehearsal),
-      ...writeRollbacks(report, request),
-      ...limits,
-    ],
-    details: [
-      ...ofFiles,
-      writeChecklist(report, request),
-      writeProductionChecks(request, report.steps),
-      ...writeLastResort(report),
-      writeSteps(rehearsal, report),
-      ...writeFaults(report.run.faults, report.steps),
-      ...writeApplications(listApplications(report.run), request),
-      ...writePhases(report),
-      ...writeConfiguration(rehearsal),
-      ...writeFailureComparison(request),
-    ],
-  };
+  return [
+    hasChanges(rehearsal) && writeRequiredChanges(rehearsal),
+    report && writeImpact(report, request),
+    writeBehaviour(rehearsal),
+    report && writeRollbacks(report, request),
+    writeNotChecked(rehearsal),
+    writeAbout(rehearsal),
+    paragraph("The operator's instructions are in the runbook, ", link(runbook, runbook), '.'),
+  ];
+};
+
+/** Only a go can say that nothing must change. */
+const hasChanges = (rehearsal: Rehearsal): boolean =>
+  rehearsal.verdict === 'go' || listRequiredChanges(rehearsal).length > 0;
+
+/** Nothing is collapsed, because browsers do not print what is. */
+function writeDetails(rehearsal: Rehearsal): Block {
+  const { request, report } = rehearsal;
+  if (report === null)
+    return section(
+      'Details',
+      writeEdits(request),
+      hasChanges(rehearsal) && writeProductionChecks(request, []),
+    );
+  return section(
+    'Details',
+    writeEdits(request),
+    writeChecklist(report, request),
+    writeProductionChecks(request, report.steps),
+    writeLastResort(report),
+    writeSteps(rehearsal, report),
+    writeFaults(report.run.faults, report.steps),
+    writeApplications(listApplications(report.run), request),
+    writePhases(report),
+    writeConfiguration(rehearsal),
+    request.beforeAfter && writeFailureComparison(request.beforeAfter),
+  );
 }
+
+export function renderUpgradeMarkdown(rehearsal: Rehearsal): string {
+  const { title, conclusion, grounds } = writeVerdict(rehearsal);
+  return renderMarkdown(
+    section(title, paragraph(bold(conclusion)), list(grounds), writeDecision(rehearsal, 'runbook.md')),
+    writeDetails(rehearsal),
+  );
+}
+
+export function renderUpgradeHtml(rehearsal: Rehearsal): string {
+  const { verdict } = rehearsal;
+  const { title, conclusion, grounds } = writeVerdict(rehearsal);
+  const header = shape(
+    'header',
+    { class: verdict },
+    shape('h1', {}, title),
+    ...renderHtml([conclusion, list(grounds)]),
+  );
+  // Only on paper.
+  const fields = [`${verdict === 'go' ? 'Approved' : 'Reviewed'} by`, 'Date', 'Signature'];
+  const signature = shape('p', { class: 'signature' }, ...fields.map((field) => shape('span', {}, field)));
+  const decision = group(chart(header), writeDecision(rehearsal, 'runbook.html'), chart(signature));
+  const content = [styled('decision', decision), styled('details', writeDetails(rehearsal))];
+  return renderStaticPage(title, 'jobs/upgrade/pages/upgrade.css', ...renderHtml(content));
+}
+
+export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {
+  writeUpgradeRequest(folder, rehearsal.request);
+  writeWholeFile(join(folder, 'upgrade.md'), renderUpgradeMarkdown(rehearsal));
+  writeWholeFile(join(folder, 'upgrade.html'), renderUpgradeHtml(rehearsal));
+  const runbook = writeRunbook(rehearsal);
+  writeWholeFile(join(folder, 'runbook.md'), renderRunbookMarkdown(runbook));
+  writeWholeFile(join(folder, 'runbook.html'), renderRunbookHtml(runbook));
+}
+
+export function formatVerdict(rehearsal: Rehearsal): string {
+  const { title, conclusion, grounds } = writeVerdict(rehearsal);
+  // No further check can turn another verdict into a go.
+  const gaps = rehearsal.verdict === 'go' ? listGaps(rehearsal) : [];
+  return `\n${formatBlocks(
+    group(`${title}:`, conclusion, list(grounds)),
+    listRequiredChanges(rehearsal).length > 0 && writeRequiredChanges(rehearsal),
+    summarizeBehaviour(rehearsal),
+    group(summarizeGaps(gaps, (gap) => !gap.isMinorInUpgrade)),
+  )}`;
+}
+
+const maxDiffLines = 60;
+
+export const formatEdits = (request: UpgradeRequest): string =>
+  formatBlocks(writeEdits(request, maxDiffLines));
+
+/** For a dry run. */
+export function formatPreflight(
+  planned: UpgradeRequest,
+  found: Pick<ConfigurationSummary, 'preflight' | 'managedBy'>,
+): string {
+  const request = { ...planned, configuration: found as ConfigurationSummary };
+  return formatBlocks(
+    listRequiredChanges({ request }).length > 0 && writeRequiredChanges({ request }),
+    writeEdits(request, maxDiffLines),
+    writeNotChecked({ request, report: null }),
+  );
+}
+
+/** @returns an empty text if there is only one stage */
+export function formatStages(request: UpgradeRequest): string {
+  const stages = listStages(request).map(describeStage);
+  const { length } = stages;
+  return formatBlocks(
+    length > 1 && section(`One cluster goes through ${length} stages:`, numberedList(stages)),
+  );
+}
+
+const describeStage = ({ kind, from, to }: Stage): string =>
+  kind === 'migration'
+    ? `migrate from ZooKeeper to KRaft on Kafka ${from}`
+    : `upgrade from Kafka ${from} to ${to} ${kind === 'upgrade' ? 'in KRaft' : 'with ZooKeeper'}`;

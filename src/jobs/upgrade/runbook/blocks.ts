@@ -1,17 +1,31 @@
-/** What a runbook consists of. */
+/** What the steps of a runbook are written from, and with. */
 
-export type Block =
-  /** Our own words. Backticks enclose code. */
-  | { kind: 'text'; text: string }
-  /** Says on which machines the following blocks are executed. */
-  | { kind: 'place'; text: string }
-  /** Can contain the user's text. */
-  | { kind: 'list'; items: string[] }
-  | { kind: 'code'; language: 'sh' | 'diff' | 'properties'; lines: string[] };
+import type { Block, Content } from '../../../base/document/blocks.ts';
+import { bold, code, command, paragraph, styled } from '../../../base/document/blocks.ts';
+import type { Properties } from '../model/edit.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
+import type { ControllerListener } from './controller-listener.ts';
+import type { OutlinedStep } from './outline.ts';
+
+/** What the instructions of a step are written from. */
+export interface StepContext {
+  request: UpgradeRequest;
+  step: OutlinedStep;
+  /** The brokers' file before the step, and the lines that the step changes in it. */
+  brokers: Properties;
+  diff: string[];
+  /** The new controllers' listener and their file, in a migration. */
+  listener: ControllerListener;
+  controllers: Readonly<Record<string, Properties>>;
+  /** The feature levels that the rehearsal has raised. */
+  raised: Readonly<Record<string, string>>;
+}
+
+export type StepWriter = (context: StepContext) => Instructions;
 
 export interface Instructions {
-  blocks: Block[];
-  wayBack: Block[];
+  blocks: Content[];
+  wayBack: Content[];
 }
 
 export interface Check {
@@ -22,16 +36,19 @@ export interface Check {
   output: string;
 }
 
-export const text = (sentences: string): Block => ({ kind: 'text', text: sentences });
+/** Only for our own words, in which backticks enclose code. */
+export const text = (sentences: string): Block =>
+  paragraph(...sentences.split('`').map((part, i) => (i % 2 === 0 ? part : code(part))));
 
-export const place = (where: string): Block => ({ kind: 'place', text: `On ${where}` });
+/** Says on which machines the following blocks are executed. */
+export const place = (where: string): Block => styled('place', paragraph(bold(`On ${where}`)));
 
-export const shell = (...lines: string[]): Block => ({ kind: 'code', language: 'sh', lines });
+export const shell = (...lines: string[]): Block => command(lines, 'sh');
 
-export function check(...checks: Check[]): Block[] {
+export function check(...checks: Check[]): Content {
   const lines = checks.flatMap(({ meaning, command, output }) => [
     `# ${meaning} Prints ${output || 'nothing'}.`,
     command,
   ]);
-  return lines.length === 0 ? [] : [text('Check:'), shell(...lines)];
+  return lines.length > 0 && ['Check:', shell(...lines)];
 }

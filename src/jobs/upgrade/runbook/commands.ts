@@ -4,7 +4,7 @@
 
 import { migrationGates } from '../../../model/cluster/migration.ts';
 import type { Check } from './blocks.ts';
-import { getInstallation } from './variables.ts';
+import { getInstallation } from './variables-file.ts';
 
 export const connect = (tool: string): string =>
   `${tool} --bootstrap-server "$BOOTSTRAP" --command-config "$ADMIN_CONFIG"`;

@@ -13,9 +13,8 @@ import {
 import { applyEdit, type Edit, type Properties } from '../model/edit.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { listFindings } from './outline.ts';
-import { removeKeys, selectKeys, showValue } from './properties.ts';
-import { readBrokerSettings } from './stored-settings.ts';
-import { inFile } from './variables.ts';
+import { readBrokerSettings, removeKeys, selectKeys, showValue } from './properties.ts';
+import { inFile } from './variables-file.ts';
 
 export interface ControllerListener {
   name: string;

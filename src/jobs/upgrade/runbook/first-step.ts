@@ -1,12 +1,14 @@
 /** What must be true before anything is changed. */
 
+import type { Content } from '../../../base/document/blocks.ts';
+import { list } from '../../../base/document/blocks.ts';
 import { capitalize } from '../../../reports/risks.ts';
 import type { Properties } from '../model/edit.ts';
-import { type Block, type Check, check, type Instructions, place, text } from './blocks.ts';
+import type { StepContext } from './blocks.ts';
+import { type Check, check, type Instructions, place, text } from './blocks.ts';
 import { areReplicasInSync, canUseZooKeeper, isRunningVersion, topicsTool } from './commands.ts';
 import { findStepOfFinding, listFindings } from './outline.ts';
-import type { StepContext } from './step-context.ts';
-import { readBrokerSettings } from './stored-settings.ts';
+import { readBrokerSettings } from './properties.ts';
 
 const listPartitions = (meaning: string, filter: string): Check => ({
   meaning,
@@ -27,8 +29,8 @@ const hasNoEarlierAttempt: Check = {
   output: '0',
 };
 
-const ofZooKeeper: Block[] = [
-  ...check(canUseZooKeeper, hasNoEarlierAttempt),
+const ofZooKeeper: Content = [
+  check(canUseZooKeeper, hasNoEarlierAttempt),
   text(
     'With data from an earlier migration, the controllers would skip the copy. If that migration was rolled back, run `zk delete /migration`.',
   ),
@@ -43,11 +45,11 @@ const securityKeys = [
 ];
 
 /** Without the brokers' complete file, a secured cluster would get controllers that admit everybody. */
-function checkAssumedListener(brokers: Properties): Block[] {
+function checkAssumedListener(brokers: Properties): Content {
   const assumed = securityKeys.filter((key) => !(key in brokers));
   if (brokers.listeners || brokers['advertised.listeners'] || assumed.length === 0) return [];
   return [
-    ...check({
+    check({
       meaning: "This broker has Kafka's default listener and security, as the files below assume.",
       command: `grep -cE '^[[:space:]]*(${assumed.join('|')})' "$CONFIG"`,
       output: '0',
@@ -61,22 +63,19 @@ export function checkCluster({ request }: StepContext): Instructions {
   const items = listFindings(request)
     .filter((finding) => finding.severity !== 'optional' && !findStepOfFinding(request, finding))
     .map(({ problem, remedy }) => `${capitalize(problem)}: ${remedy}.`);
-  const changes: Block[] = [text('Make these changes before you start:'), { kind: 'list', items }];
   return {
     blocks: [
-      ...(items.length === 0 ? [] : changes),
+      items.length > 0 && ['Make these changes before you start:', list(items)],
       text(
         `Go through "Check in production" in the report.${isMigration ? " Back up ZooKeeper's data directory." : ''}`,
       ),
       place('each broker'),
-      ...check(isRunningVersion(request.from)),
-      ...(isMigration ? checkAssumedListener(readBrokerSettings(request)) : []),
+      check(isRunningVersion(request.from)),
+      isMigration && checkAssumedListener(readBrokerSettings(request)),
       place('one broker'),
-      ...check(...ofPartitions),
-      text(
-        'If the last check lists partitions, raise their replication factor, or accept their outage during each restart.',
-      ),
-      ...(isMigration ? ofZooKeeper : []),
+      check(...ofPartitions),
+      'If the last check lists partitions, raise their replication factor, or accept their outage during each restart.',
+      isMigration && ofZooKeeper,
     ],
     wayBack: [],
   };

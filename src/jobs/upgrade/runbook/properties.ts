@@ -1,8 +1,9 @@
-/** Shows settings as the lines of a properties file, or of its diff. */
+/** The user's settings as the rehearsal has stored them, and as the lines of a properties file or its diff. */
 
 import { stringify } from 'dot-properties';
 import { placeholder } from '../../../base/secrets/names.ts';
 import type { Edit, Properties } from '../model/edit.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 
 export const selectKeys = (settings: Properties, isSelected: (key: string) => boolean): Properties =>
   Object.fromEntries(Object.entries(settings).filter(([key]) => isSelected(key)));
@@ -27,3 +28,12 @@ export function formatDiff(before: Properties, after: Properties): string[] {
     ...(after[key] === undefined ? [] : [`+${formatLine(key, showValue(key, after[key]))}`]),
   ]);
 }
+
+/** Earlier versions stored only the settings that the controllers need. */
+export const readBrokerSettings = ({ configuration }: UpgradeRequest): Properties =>
+  configuration?.settings?.brokers ?? readControllerSettings({ configuration });
+
+export const readControllerSettings = ({
+  configuration,
+}: Pick<UpgradeRequest, 'configuration'>): Properties =>
+  Object.fromEntries((configuration?.controllerSettings ?? []).map((line) => line.split(/=(.*)/s)));

@@ -1,34 +1,32 @@
 /** The runbook: the steps of the rehearsal, as an operator executes them on the team's own cluster. */
 
+import type { Block, Content } from '../../../base/document/blocks.ts';
+import { link, list, section, shape, styled, toBlocks } from '../../../base/document/blocks.ts';
+import { renderHtml } from '../../../base/document/html.ts';
+import { renderMarkdown } from '../../../base/document/markdown.ts';
+import { renderStaticPage } from '../../../reports/html/html-file.ts';
 import { verdictWords } from '../../../reports/run/verdict-word.ts';
 import type { Rehearsal } from '../checks/rehearsal.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
-import { nameRehearsal } from '../pages/sections/verdict.ts';
-import { type Block, shell, text } from './blocks.ts';
-import { changeBrokerFile, describePresentFile } from './broker-file.ts';
-import { describeControllerFile } from './controller-file.ts';
+import { nameRehearsal } from '../pages/verdict.ts';
+import type { Instructions, StepContext, StepWriter } from './blocks.ts';
+import { shell, text } from './blocks.ts';
 import { chooseControllerListener } from './controller-listener.ts';
 import { checkCluster } from './first-step.ts';
-import { declareFunctions } from './functions.ts';
 import { migrationSteps } from './migration-steps.ts';
+import { changeBrokerFile, describeControllerFile, describePresentFile } from './node-files.ts';
 import { findManager, type OutlinedStep, outlineRunbook, type StepId } from './outline.ts';
-import { formatDiff } from './properties.ts';
-import type { StepContext, StepWriter } from './step-context.ts';
-import { readBrokerSettings } from './stored-settings.ts';
+import { formatDiff, readBrokerSettings } from './properties.ts';
 import { upgradeSteps } from './upgrade-steps.ts';
-import { declareVariables, getInstallation } from './variables.ts';
+import { declareFunctions, declareVariables, getInstallation } from './variables-file.ts';
 
-export interface Runbook {
+interface Runbook {
   title: string;
   introduction: Block[];
   sections: Section[];
 }
 
-export interface Section {
-  title: string;
-  blocks: Block[];
-  wayBack: Block[];
-}
+type Section = Instructions & { title: string };
 
 const writers: Record<StepId, StepWriter> = { start: checkCluster, ...upgradeSteps, ...migrationSteps };
 
@@ -89,8 +87,8 @@ function writeSteps(request: UpgradeRequest, raised: StepContext['raised']): Sec
     const warning = 'This step cannot be undone. Do it only after the cluster has run well for some days.';
     return {
       title: `Step ${step.number}: ${step.title}${step.isIrreversible ? ' (point of no return)' : ''}`,
-      blocks: [...(step.isIrreversible ? [text(warning)] : []), ...blocks],
-      wayBack: [...wayBack, ...continueWayBack(step, outline[index - 1])],
+      blocks: [step.isIrreversible && warning, blocks],
+      wayBack: [wayBack, continueWayBack(step, outline[index - 1])],
     };
   });
 }
@@ -98,20 +96,16 @@ function writeSteps(request: UpgradeRequest, raised: StepContext['raised']): Sec
 /** The way back of the next step leads to the state after these, in which a cluster should not stay. */
 const undoneTogether: readonly StepId[] = ['migration-mode', 'dual-write', 'controller-upgrade'];
 
-const continueWayBack = (step: OutlinedStep, previous: OutlinedStep | undefined): Block[] =>
-  previous !== undefined && undoneTogether.includes(previous.id)
-    ? [
-        text(
-          `${step.id === 'dual-write' ? 'Follow' : 'To go back further, follow'} the way back of step ${previous.number}.`,
-        ),
-      ]
-    : [];
+const continueWayBack = (step: OutlinedStep, previous: OutlinedStep | undefined): Content =>
+  previous !== undefined &&
+  undoneTogether.includes(previous.id) &&
+  `${step.id === 'dual-write' ? 'Follow' : 'To go back further, follow'} the way back of step ${previous.number}.`;
 
 function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Section {
   const { from, via = from, to } = request;
   const brokers = readBrokerSettings(request);
-  const blocks = steps.flatMap((step) => [...step.blocks, ...step.wayBack]);
-  const code = blocks.flatMap((block) => (block.kind === 'code' ? block.lines : [])).join('\n');
+  const blocks = toBlocks(steps.map((step) => [step.blocks, step.wayBack]));
+  const code = blocks.flatMap((block) => (block.kind === 'command' ? block.lines : [])).join('\n');
   const functions = [`PATH="${getInstallation(via)}/bin:$PATH"`, ...declareFunctions(code, brokers)];
   const variables = declareVariables([code, ...functions].join('\n'), [...new Set([from, via, to])], brokers);
   return {
@@ -127,4 +121,22 @@ function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Sec
     ],
     wayBack: [],
   };
+}
+
+const toSection = ({ title, blocks, wayBack }: Section): Block =>
+  section(title, blocks, styled('way-back', section('Way back', wayBack)));
+
+export const renderRunbookMarkdown = ({ title, introduction, sections }: Runbook): string =>
+  renderMarkdown(section(title, introduction, sections.map(toSection)));
+
+export function renderRunbookHtml({ title, introduction, sections }: Runbook): string {
+  const contents = list(sections.map((each, i) => link(each.title, `#section-${i}`)));
+  return renderStaticPage(
+    title,
+    'jobs/upgrade/runbook/runbook.css',
+    shape('h1', {}, title),
+    ...renderHtml(introduction),
+    sections.length > 0 && shape('nav', {}, ...renderHtml(contents)),
+    ...sections.map((each, i) => shape('div', { id: `section-${i}` }, ...renderHtml(toSection(each)))),
+  );
 }

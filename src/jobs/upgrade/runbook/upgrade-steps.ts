@@ -1,15 +1,28 @@
 /** The instructions for a rolling upgrade, with ZooKeeper or in KRaft mode. */
 
+import type { Content } from '../../../base/document/blocks.ts';
+import { command } from '../../../base/document/blocks.ts';
 import { formatCommand } from '../../../base/format-command.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
 import { protocolKey } from '../model/stages.ts';
 import type { Finding } from '../model/upgrade-json.ts';
-import { type Block, check, type Instructions, place, shell, text } from './blocks.ts';
-import { configsTool, connect, requireValue } from './commands.ts';
-import { listFindings } from './outline.ts';
-import { restartNodes } from './restart.ts';
-import type { StepContext, StepWriter } from './step-context.ts';
-import { getInstallation } from './variables.ts';
+import type { StepContext, StepWriter } from './blocks.ts';
+import { type Check, check, type Instructions, place, shell, text } from './blocks.ts';
+import {
+  areReplicasInSync,
+  configsTool,
+  connect,
+  hasNoPlaceholders,
+  isBrokerRunning,
+  isControllerCaughtUp,
+  isInstalled,
+  isRunningVersion,
+  requireValue,
+  startKafka,
+  stopKafka,
+} from './commands.ts';
+import { listFindings, type OutlinedStep } from './outline.ts';
+import { getInstallation } from './variables-file.ts';
 
 export const upgradeSteps = {
   preparation: (context) => reconfigureBrokers(context, context.step.stage.from),
@@ -37,7 +50,7 @@ function upgradeControllers({ request, step }: StepContext): Instructions {
     request.mode === 'kraft' && listFindings(request).some((each) => each.step === 'new-version');
   const reminder =
     "If a controller's file has a line that the next step removes from the brokers' file, make the same change there before the restart.";
-  return { blocks: [...(hasEdits ? [text(reminder)] : []), ...blocks], wayBack };
+  return { blocks: [hasEdits && reminder, blocks], wayBack };
 }
 
 function changeTopics({ request }: StepContext): Instructions {
@@ -46,14 +59,12 @@ function changeTopics({ request }: StepContext): Instructions {
   return {
     blocks: [
       place('one broker'),
-      text('Save the present overrides:'),
+      'Save the present overrides:',
       // A second attempt must not overwrite the file.
       shell(`[ -s overrides-before.txt ] || ${describe} > overrides-before.txt`),
-      text(
-        'Change the topics. Leave out a topic if that file shows that it only inherits the setting from the brokers.',
-      ),
+      'Change the topics. Leave out a topic if that file shows that it only inherits the setting from the brokers.',
       shell(...findings.flatMap(alterTopics)),
-      ...check(
+      check(
         ...[...new Set(findings.flatMap(listRemovedKeys))].map((key) => ({
           meaning: `No topic overrides ${key}.`,
           command: `${describe} | grep -c '^ *${key}='`,
@@ -93,7 +104,7 @@ function upgradeFeatures({ request, step, raised }: StepContext): Instructions {
   );
   if (levels.length === 0)
     return {
-      blocks: [text('The rehearsal did not complete this step, so the feature levels are not known.')],
+      blocks: ['The rehearsal did not complete this step, so the feature levels are not known.'],
       wayBack,
     };
   const tool = connect(`"${getInstallation(to)}/bin/kafka-features.sh"`);
@@ -102,13 +113,13 @@ function upgradeFeatures({ request, step, raised }: StepContext): Instructions {
   return {
     blocks: [
       place('one broker'),
-      ...(canLowerMinIsr ? keepMinIsr() : []),
-      text('Raise the features to the levels of the rehearsal:'),
+      canLowerMinIsr && keepMinIsr(),
+      'Raise the features to the levels of the rehearsal:',
       shell(
         `${tool} upgrade \\`,
         ...levels.map((each, i) => `  ${each}${i < levels.length - 1 ? ' \\' : ''}`),
       ),
-      ...check({
+      check({
         meaning: 'The cluster has the new metadata version.',
         command: `${tool} describe | grep -c 'FinalizedVersionLevel: ${getRelease(to)}-'`,
         output: '1',
@@ -118,7 +129,7 @@ function upgradeFeatures({ request, step, raised }: StepContext): Instructions {
   };
 }
 
-const keepMinIsr = (): Block[] => [
+const keepMinIsr = (): Content => [
   text(
     "Make `min.insync.replicas` a cluster-wide default first. Otherwise, the feature upgrade replaces the brokers' value with that of the controllers:",
   ),
@@ -126,3 +137,54 @@ const keepMinIsr = (): Block[] => [
     `${configsTool} --alter --entity-type brokers --entity-default --add-config min.insync.replicas=${requireValue('MIN_ISR')}`,
   ),
 ];
+
+/** A node is both a broker and a controller. */
+export type NodeKind = 'broker' | 'controller' | 'node';
+
+interface Restart {
+  kind: NodeKind;
+  /** The versions before and after the restart. */
+  from: string;
+  to: string;
+  /** Of the node's file. */
+  diff: string[];
+}
+
+const checks: Record<NodeKind, Check[]> = {
+  broker: [isBrokerRunning, areReplicasInSync],
+  controller: [isControllerCaughtUp],
+  node: [isControllerCaughtUp, isBrokerRunning, areReplicasInSync],
+};
+
+export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }: Restart): Instructions {
+  const copy = `"$CONFIG.before-step-${number}"`;
+  const restoreFile = `cp -p "$CONFIG" "$CONFIG.undone-step-${number}" && mv ${copy} "$CONFIG"`;
+  const restart = (version: string): string =>
+    `${stopKafka(kind === 'controller' ? kind : 'broker')} && ${startKafka(version)}`;
+  const edit: Content = [
+    'Keep a copy of its file:',
+    // A second attempt must not overwrite the copy.
+    shell(`cp -pn "$CONFIG" ${copy}`),
+    'Change the file:',
+    command(diff, 'diff'),
+    check(...hasNoPlaceholders(diff)),
+  ];
+  return {
+    blocks: [
+      place(`each ${kind}, one at a time`),
+      from !== to && [
+        `Install Kafka ${to}, with your plug-ins and your logging configuration.`,
+        check(isInstalled(to)),
+      ],
+      diff.length > 0 && edit,
+      text(`Restart the ${kind}:`),
+      shell(restart(to)),
+      check(isRunningVersion(to), ...checks[kind]),
+    ],
+    wayBack: [
+      place(`each ${kind} that you have changed, one at a time`),
+      shell(...(diff.length === 0 ? [] : [restoreFile]), restart(from)),
+      check(isRunningVersion(from), ...checks[kind]),
+    ],
+  };
+}

@@ -3,7 +3,7 @@ import { traceExecution } from '../../../../src/jobs/upgrade/checks/execution.ts
 import { findMigrationState } from '../../../../src/jobs/upgrade/checks/final-state.ts';
 import { describeRehearsal, type Rehearsal } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
 import type { UpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
-import { writeVerdict } from '../../../../src/jobs/upgrade/pages/sections/verdict.ts';
+import { writeVerdict } from '../../../../src/jobs/upgrade/pages/verdict.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import type { Result } from '../../../../src/judge/formats/suite-json.ts';
 import type { Timeline } from '../../../../src/judge/numbers/timeline.ts';

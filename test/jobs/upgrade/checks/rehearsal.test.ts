@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeRehearsal, refuseUpgrade } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
-import { renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
+import { renderUpgradeMarkdown } from '../../../../src/jobs/upgrade/pages/document.ts';
 import type { Result } from '../../../../src/judge/formats/suite-json.ts';
 import { getSuiteOutcome } from '../../../../src/judge/verdicts/outcomes.ts';
 import { junitXml } from '../../../../src/reports/suite/ci.ts';
@@ -31,7 +31,7 @@ test.each([
 
 test('the document shows an attempt that has a run, and mentions the other one', () => {
   const rehearsal = describeRehearsal(request, numberAttempts([doubt, withoutRun]));
-  expect(renderMarkdown(rehearsal)).toContain('broker-2 did not start');
+  expect(renderUpgradeMarkdown(rehearsal)).toContain('broker-2 did not start');
 });
 
 test('the document shows the limits by which the run was judged', () => {
@@ -49,7 +49,7 @@ test.each([
 
 test('reads get no tick beside a wait above the limit if only a consumer group was measured', () => {
   const run = literalUpgrade({ consume: null, groups: { kafkajs: outage } });
-  const withoutLimit = renderMarkdown(evaluateRehearsal(request, run));
+  const withoutLimit = renderUpgradeMarkdown(evaluateRehearsal(request, run));
   expect(withoutLimit).not.toMatch(/✓ .*reads/i);
   expect(withoutLimit).not.toMatch(/(reads|group).*limit 10.0 s/i);
   const { report } = evaluateRehearsal({ ...request, maxReadOutageMs: 5_000 }, run);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nameStep } from '../../../../src/jobs/upgrade/checks/step-names.ts';
-import { renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
+import { renderUpgradeMarkdown } from '../../../../src/jobs/upgrade/pages/document.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { evaluateRehearsal, outlineDecision, writeHeadline } from './evaluate-rehearsal.ts';
 import { addUpgrade, fullMigration, literalMigration, request, timed } from './literal-migration.ts';
@@ -26,7 +26,7 @@ test('each of the three stages has its own rollback (wording)', () => {
   expect(writeHeadline(rehearsal)).toMatch(
     'Go, Kafka 3.6.2 to 3.9.2, then ZooKeeper to KRaft, then to 4.4.0:',
   );
-  const document = renderMarkdown(rehearsal);
+  const document = renderUpgradeMarkdown(rehearsal);
   expect(document).toMatch(/broker-3 with Kafka 3\.9\.2 .* to 3\.6\.2 \|/);
   expect(document).toMatch(/protocol upgrade .* impossible \|/);
   expect(document).toMatch(/broker-3 in KRaft mode .* to ZooKeeper \|/);

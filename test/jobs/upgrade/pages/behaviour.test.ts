@@ -6,8 +6,7 @@ import {
 } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
 import type { UpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
 import { describeOwnBehaviour } from '../../../../src/jobs/upgrade/own-behaviour.ts';
-import { renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
-import { formatVerdict } from '../../../../src/jobs/upgrade/pages/terminal.ts';
+import { formatVerdict, renderUpgradeMarkdown } from '../../../../src/jobs/upgrade/pages/document.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import { literalMigration, migrateUntil, request as migration, timed } from '../checks/literal-migration.ts';
@@ -30,7 +29,7 @@ const migrate = (written: Record<string, string>, changes: Partial<Run>): Rehear
   evaluateRehearsal(addFile(migration, written), literalMigration(changes));
 
 const readSection = (rehearsal: Rehearsal): string =>
-  /## What behaves differently afterwards\n\n(.*?)(\n\n## |\n$)/s.exec(renderMarkdown(rehearsal))![1]!;
+  /## What behaves differently afterwards\n\n(.*?)(\n\n## |\n$)/s.exec(renderUpgradeMarkdown(rehearsal))![1]!;
 const readTerminal = (rehearsal: Rehearsal): string => formatVerdict(rehearsal).replaceAll(/\s+/g, ' ');
 
 describe('a migration', () => {
@@ -125,7 +124,7 @@ describe('a rolling upgrade', () => {
     expect(readSection(rehearsal)).toBe(
       'No setting that matters for failures or for clients has a different value afterwards.',
     );
-    expect(renderMarkdown(rehearsal)).toContain('| group.coordinator.threads | 1 | 4 |');
+    expect(renderUpgradeMarkdown(rehearsal)).toContain('| group.coordinator.threads | 1 | 4 |');
   });
 
   it('says that eligible leader replicas change an election', () => {

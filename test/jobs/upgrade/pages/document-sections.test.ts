@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { toBlocks } from '../../../../src/base/document/blocks.ts';
 import type { Step } from '../../../../src/jobs/upgrade/checks/steps.ts';
-import { writeDocument } from '../../../../src/jobs/upgrade/pages/document.ts';
-import { writeFailureComparison, writeFaults } from '../../../../src/jobs/upgrade/pages/sections/failures.ts';
-import { writeApplications } from '../../../../src/jobs/upgrade/pages/sections/impact.ts';
+import { writeFailureComparison } from '../../../../src/jobs/upgrade/pages/before-after.ts';
+import { renderUpgradeMarkdown } from '../../../../src/jobs/upgrade/pages/document.ts';
+import { writeApplications } from '../../../../src/jobs/upgrade/pages/impact.ts';
+import { writeFaults } from '../../../../src/jobs/upgrade/pages/steps.ts';
+import { listParagraphs, listTables } from '../../../base/document/read-blocks.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import { literalUpgrade, request } from '../checks/literal-upgrade.ts';
 
@@ -22,8 +25,8 @@ const fault = {
 
 describe('injected faults', () => {
   test('have a target, a duration and the steps that they overlap', () => {
-    const [section] = writeFaults([fault], steps);
-    expect(section!.rows).toEqual([
+    const section = writeFaults([fault], steps);
+    expect(listTables(section)[0]!.rows).toEqual([
       [
         'kill',
         'controller-1',
@@ -36,15 +39,17 @@ describe('injected faults', () => {
 
   test('can hit links, and can stay unhealed', () => {
     const links = ['a->b', 'b->a'];
-    const [section] = writeFaults(
+    const section = writeFaults(
       [{ ...fault, kind: 'cut', nodes: [], links, injectedAtMs: 3_000, healedAtMs: null }],
       steps,
     );
-    expect(section!.rows).toEqual([['cut', '2 links', '3.0 s', 'never', 'test of the dual write']]);
+    expect(listTables(section)[0]!.rows).toEqual([
+      ['cut', '2 links', '3.0 s', 'never', 'test of the dual write'],
+    ]);
   });
 
   test('are left out if there were none', () => {
-    expect(writeFaults([], steps)).toEqual([]);
+    expect(toBlocks(writeFaults([], steps))).toEqual([]);
   });
 });
 
@@ -71,10 +76,10 @@ describe('applications', () => {
       acks: 'all' as const,
       measured,
     }));
-    const [section] = writeApplications(applications, request);
+    const section = writeApplications(applications, request);
     const rest = ['8.9 s', '8.7 s', '1,718', '2', '1', '3', '1', 'CLIENT_TIMEOUT 2, UNANSWERED 1'];
-    expect(section!.notes!.join()).toContain('every 100 ms');
-    expect(section!.rows).toEqual([
+    expect(listParagraphs(section).join()).toContain('every 100 ms');
+    expect(listTables(section)[0]!.rows).toEqual([
       ['Java client of Kafka 3.9.2', ...rest],
       ['Java client of Kafka 4.4.0', ...rest],
     ]);
@@ -93,7 +98,7 @@ describe('applications', () => {
       const applications = [
         { client: 'kafkajs', intervalMs: 100, acks: 'all' as const, measured: one as Measured },
       ];
-      return writeApplications(applications, request)[0]!.rows[0]!.slice(1);
+      return listTables(writeApplications(applications, request))[0]!.rows[0]!.slice(1);
     };
     const rest = ['1,718', '2', '1', 'unknown', 'unknown', 'none'];
     expect(rowWith(0)).toEqual(['none over 500 ms', 'unknown', ...rest]);
@@ -104,7 +109,7 @@ describe('applications', () => {
 
   test('are left out if there were none', () => {
     const titles = (run: ReturnType<typeof literalUpgrade>) =>
-      writeDocument(evaluateRehearsal(request, run)).details.map(({ title }) => title);
+      renderUpgradeMarkdown(evaluateRehearsal(request, run));
     const run = literalUpgrade();
     expect(titles(run)).not.toContain('Test clients');
     const applications = [{ client: 'java4', intervalMs: 100, acks: 'all' as const }];
@@ -124,20 +129,20 @@ describe('failures before and after', () => {
 
   test('have a row for each significant difference', () => {
     const row = ['kill-leader kraft', 'no writes', '9.2 s', '12.1 s', '+2.9 s', 'worse'];
-    const [section] = writeFailureComparison({ beforeAfter: { ...compared, news: [row] } });
-    expect(section!.rows).toEqual([row]);
-    expect(section!.notes).toContain('1 worse, 0 better.');
+    const section = writeFailureComparison({ ...compared, news: [row] });
+    expect(listTables(section)[0]!.rows).toEqual([row]);
+    expect(listParagraphs(section)).toContain('1 worse, 0 better.');
   });
 
   test('say that there is no significant difference', () => {
-    const [section] = writeFailureComparison({ beforeAfter: { ...compared, news: [] } });
-    expect(section!.rows).toEqual([]);
-    expect(section!.notes!.join(' ')).toMatch(/No significant difference/);
+    const section = writeFailureComparison({ ...compared, news: [] });
+    expect(listTables(section)).toEqual([]);
+    expect(listParagraphs(section).join(' ')).toMatch(/No significant difference/);
   });
 
   test('begin with broken guarantees', () => {
-    const [section] = writeFailureComparison({ beforeAfter: { ...compared, news: [] } });
-    expect(section!.notes!.slice(1, 3)).toEqual([
+    const section = writeFailureComparison({ ...compared, news: [] });
+    expect(listParagraphs(section).slice(1, 3)).toEqual([
       ...compared.alarms,
       'No significant difference: 1 worse, 0 better.',
     ]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { describeRehearsal, refuseUpgrade } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
 import type { ConfigurationSummary } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
-import { renderHtml, renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
+import { renderUpgradeHtml, renderUpgradeMarkdown } from '../../../../src/jobs/upgrade/pages/document.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import {
   actionsOf,
@@ -43,7 +43,7 @@ const whole = evaluateRehearsal(
 
 describe('upgrade.md', () => {
   it('has all sections', () => {
-    expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
+    expect(renderUpgradeMarkdown(whole)).toMatchInlineSnapshot(`
       "# Go, Kafka 3.9.2 to 4.3.1 in KRaft
 
       **The rehearsal succeeded, so the upgrade can go ahead.**
@@ -153,14 +153,14 @@ describe('upgrade.md', () => {
   });
 
   it('has only the verdict without a run', () => {
-    expect(renderMarkdown(evaluateRehearsal(request, undefined, undefined, 'there is no <image>'))).toMatch(
-      /^# Inconclusive, [^#]+\n- There is no \\<image\\>\.\n[^#]+$/,
-    );
+    expect(
+      renderUpgradeMarkdown(evaluateRehearsal(request, undefined, undefined, 'there is no <image>')),
+    ).toMatch(/^# Inconclusive, [^#]+\n- There is no \\<image\\>\.\n[^#]+$/);
   });
 
   it('lists missing steps, and shows that an outage is ongoing', () => {
     const ongoing = { ...window(45_000, 30_000), toMs: null, ongoing: true };
-    const md = renderMarkdown(
+    const md = renderUpgradeMarkdown(
       evaluateRehearsal(
         request,
         literalUpgrade({
@@ -182,10 +182,10 @@ describe('upgrade.md', () => {
 describe('upgrade.html', () => {
   it('has the same lists and tables as the Markdown', () => {
     // The page keeps numbers and units on one line.
-    const html = renderHtml(whole).replaceAll('\u00a0', ' ').replaceAll('<wbr>', '');
+    const html = renderUpgradeHtml(whole).replaceAll('\u00a0', ' ').replaceAll('<wbr>', '');
     const items = [...html.matchAll(/<li>(.*)<\/li>/g)].map(([, text]) => text);
-    expect(items).toEqual(renderMarkdown(whole).match(/(?<=^- ).*/gm));
-    const cells = renderMarkdown(whole)
+    expect(items).toEqual(renderUpgradeMarkdown(whole).match(/(?<=^- ).*/gm));
+    const cells = renderUpgradeMarkdown(whole)
       .split('\n')
       .filter((line) => line.startsWith('| '))
       .flatMap((line) => line.slice(2, -2).split(' | '))
@@ -195,7 +195,7 @@ describe('upgrade.html', () => {
   });
 
   it('runs no scripts and needs no network', () => {
-    const html = renderHtml(whole);
+    const html = renderUpgradeHtml(whole);
     expect(html).toContain(
       `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
     );
@@ -205,7 +205,7 @@ describe('upgrade.html', () => {
   it('escapes texts of brokers and files', () => {
     const nasty = `roll: broker-2 </h1><script>alert("1")</script> & more`;
     const { harness } = literalUpgrade();
-    const html = renderHtml(
+    const html = renderUpgradeHtml(
       evaluateRehearsal(
         request,
         literalUpgrade({
@@ -222,7 +222,7 @@ describe('upgrade.html', () => {
 
   it('draws steps and outages on a time axis', () => {
     const produce = availability([window(40_500, 6_100)], []);
-    const html = renderHtml(evaluateRehearsal(request, literalUpgrade({ produce })));
+    const html = renderUpgradeHtml(evaluateRehearsal(request, literalUpgrade({ produce })));
     // From 10 s to 71 s.
     expect(html).toContain(
       '<i class="band roll" style="left:49.18%;width:16.39%" title="restart of broker-1 with Kafka 4.3.1">4</i>',
@@ -232,7 +232,7 @@ describe('upgrade.html', () => {
   });
 
   it('has no sections without a run', () => {
-    const html = renderHtml(evaluateRehearsal(request, undefined, undefined, 'there is no <image>'));
+    const html = renderUpgradeHtml(evaluateRehearsal(request, undefined, undefined, 'there is no <image>'));
     expect(html).toContain('<li>There is no &lt;image&gt;.</li>');
     expect(html).not.toContain('<section>');
   });
@@ -250,7 +250,7 @@ describe('the configuration', () => {
     ],
   };
   const md = (changes: Partial<ConfigurationSummary> = {}) =>
-    renderMarkdown(
+    renderUpgradeMarkdown(
       evaluateRehearsal({ ...request, configuration: { ...configuration, ...changes } }, literalUpgrade()),
     );
 
@@ -282,9 +282,9 @@ These settings were ignored: ssl.keystore.location. A setting is ignored if it n
 
   it('can be a no-go without a rehearsal', () => {
     const refused = ['segment.bytes=524288 is less than 1048576 (orders)'];
-    expect(renderMarkdown(describeRehearsal(request, [refuseUpgrade('upgrade', request, refused)]))).toMatch(
-      /^# No-go.*- segment\.bytes=524288 is less than 1048576 \(orders\)/s,
-    );
+    expect(
+      renderUpgradeMarkdown(describeRehearsal(request, [refuseUpgrade('upgrade', request, refused)])),
+    ).toMatch(/^# No-go.*- segment\.bytes=524288 is less than 1048576 \(orders\)/s);
   });
 
   it('says that the brokers had the default configuration', () => {
@@ -292,7 +292,7 @@ These settings were ignored: ssl.keystore.location. A setting is ignored if it n
     expect(md({ file: null, newDefaults: [] })).toContain(
       'Kafka 4.3.1 does not change any default that the brokers use.',
     );
-    expect(renderMarkdown(evaluateRehearsal(request, literalUpgrade()))).not.toContain(
+    expect(renderUpgradeMarkdown(evaluateRehearsal(request, literalUpgrade()))).not.toContain(
       'Broker configuration',
     );
   });

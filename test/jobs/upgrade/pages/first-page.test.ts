@@ -2,10 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { renameSteps } from '../../../../src/base/compatibility/step-names.ts';
 import { describeRehearsal, type Rehearsal } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
 import { readUpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-file.ts';
-import { readRehearsal } from '../../../../src/jobs/upgrade/pages/files.ts';
-import { renderHtml, renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
-import { writeVerdict } from '../../../../src/jobs/upgrade/pages/sections/verdict.ts';
-import { formatVerdict } from '../../../../src/jobs/upgrade/pages/terminal.ts';
+import {
+  formatVerdict,
+  readRehearsal,
+  renderUpgradeHtml,
+  renderUpgradeMarkdown,
+} from '../../../../src/jobs/upgrade/pages/document.ts';
+import { writeVerdict } from '../../../../src/jobs/upgrade/pages/verdict.ts';
 import { outlineRunbook } from '../../../../src/jobs/upgrade/runbook/outline.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { readResults } from '../../../../src/judge/storage/read-results.ts';
@@ -24,7 +27,8 @@ import { refuseMigration, rehearseMigration } from './team-migration.ts';
 const readStored = (folder: string): Rehearsal =>
   readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results);
 
-const readFirstPage = (rehearsal: Rehearsal): string => renderMarkdown(rehearsal).split('\n# Details')[0]!;
+const readFirstPage = (rehearsal: Rehearsal): string =>
+  renderUpgradeMarkdown(rehearsal).split('\n# Details')[0]!;
 
 const readSection = (rehearsal: Rehearsal, title: string): string =>
   readFirstPage(rehearsal).split(`## ${title}\n`)[1]!.split('\n## ')[0]!;
@@ -44,14 +48,14 @@ describe('"What must change first"', () => {
   ])('is the same list everywhere, and the verdict counts it: %s', (_, rehearsal, count) => {
     const ofMarkdown = readSection(rehearsal, 'What must change first').match(/(?<=^\d\. ).*/gm)!;
     expect(ofMarkdown).toHaveLength(count);
-    const html = renderHtml(rehearsal)
+    const html = renderUpgradeHtml(rehearsal)
       .replaceAll('<wbr>', '')
       .replaceAll('&apos;', "'")
       .replaceAll('&quot;', '"');
     expect(/<ol>.*<\/ol>/s.exec(html)![0].match(/(?<=<li>).*(?=<\/li>)/g)).toEqual(ofMarkdown);
     const terminal = formatVerdict(rehearsal).replaceAll(/\n {5}/g, ' ');
     expect(terminal.match(/(?<=^ {2}\d\. ).*/gm)).toEqual(ofMarkdown);
-    for (const text of [renderMarkdown(rehearsal), html, terminal.replaceAll('\n', ' ')]) {
+    for (const text of [renderUpgradeMarkdown(rehearsal), html, terminal.replaceAll('\n', ' ')]) {
       expect(text.match(/\d+(?= (required )?changes?\b)/g)).toEqual([`${count}`]);
       expect(text).not.toMatch(/first set|Before the upgrade, set/i);
     }
@@ -77,7 +81,7 @@ describe('"What must change first"', () => {
   it('leaves optional changes and the diff to the details', () => {
     const rehearsal = rehearseMigration();
     expect(readFirstPage(rehearsal) + formatVerdict(rehearsal)).not.toContain('log.message.format.version');
-    expect(renderMarkdown(rehearsal)).toMatch(
+    expect(renderUpgradeMarkdown(rehearsal)).toMatch(
       /## Optional changes[^#]*format\.version.*Not every change is an edit/s,
     );
   });
@@ -85,7 +89,7 @@ describe('"What must change first"', () => {
   it('is not contradicted by a further change under "Check in production"', () => {
     const { request, report } = readStored('results/reference/teams/logistics/whole-way');
     const asksForDefault = (configuration: typeof request.configuration): boolean =>
-      renderMarkdown(evaluateRehearsal({ ...request, configuration }, report!.run)).includes(
+      renderUpgradeMarkdown(evaluateRehearsal({ ...request, configuration }, report!.run)).includes(
         '--entity-default',
       );
     expect(asksForDefault(request.configuration)).toBe(false);
@@ -140,7 +144,7 @@ describe('the verdict has whole sentences', () => {
   });
 
   it('as bullets below the conclusion', () => {
-    expect(renderHtml(rehearseMigration(longOutage))).toMatch(
+    expect(renderUpgradeHtml(rehearseMigration(longOutage))).toMatch(
       /<\/h1>\n<p>Do not start the migration\..*<\/p>\n<ul>\n<li>Writes were unavailable .* while broker-3 restarted in migration mode/,
     );
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { renderHtml, renderMarkdown } from '../../../../src/jobs/upgrade/pages/render.ts';
+import { renderUpgradeHtml, renderUpgradeMarkdown } from '../../../../src/jobs/upgrade/pages/document.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import {
   fullMigration,
@@ -26,7 +26,7 @@ const whole = evaluateRehearsal(
 
 describe('the document of a migration', () => {
   it('has all sections', () => {
-    expect(renderMarkdown(whole)).toMatchInlineSnapshot(`
+    expect(renderUpgradeMarkdown(whole)).toMatchInlineSnapshot(`
       "# Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write
 
       **The rehearsal succeeded, so the migration can go ahead.**
@@ -153,7 +153,7 @@ describe('the document of a migration', () => {
   });
 
   it('exists as HTML', () => {
-    const html = renderHtml(whole);
+    const html = renderUpgradeHtml(whole);
     expect(html).toContain(
       '<title>Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write</title>',
     );
@@ -163,14 +163,14 @@ describe('the document of a migration', () => {
 
   it('does not compare defaults if the version stays the same', () => {
     const configuration = { file: 'server.properties', kept: 2, replaced: [], leftOut: [], newDefaults: [] };
-    const md = renderMarkdown(evaluateRehearsal({ ...request, configuration }, literalMigration()));
+    const md = renderUpgradeMarkdown(evaluateRehearsal({ ...request, configuration }, literalMigration()));
     expect(md).toContain('## Broker configuration\n\nThe brokers used 2 settings from server.properties.\n');
     expect(md).not.toContain('default in Kafka');
   });
 
   it('names phases that did not start by their last steps', () => {
     const harness = withTrouble('broker-3 is not registered', 60_000, { task: 'migrate', phase: 'copied' });
-    const md = renderMarkdown(
+    const md = renderUpgradeMarkdown(
       evaluateRehearsal(
         request,
         literalMigration({ actions: timed(migrateUntil('migration-mode')), harness }),

@@ -5,8 +5,7 @@ import { parse } from 'dot-properties';
 import { describe, expect, test } from 'vitest';
 import type { Properties } from '../../../../src/jobs/upgrade/model/edit.ts';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
-import { renderRunbookHtml } from '../../../../src/jobs/upgrade/runbook/render.ts';
-import { writeRunbook } from '../../../../src/jobs/upgrade/runbook/runbook.ts';
+import { renderRunbookHtml, writeRunbook } from '../../../../src/jobs/upgrade/runbook/runbook.ts';
 import { listReplacedBySet } from '../../../../src/jobs/upgrade/runbook-input.ts';
 import { parseBrokerFile } from '../../../../src/kafka/setup/broker-file.ts';
 import {

@@ -4,8 +4,7 @@ import type { Rehearsal } from '../../../../src/jobs/upgrade/checks/rehearsal.ts
 import type { Properties } from '../../../../src/jobs/upgrade/model/edit.ts';
 import type { UpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-json.ts';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
-import { renderRunbookMarkdown } from '../../../../src/jobs/upgrade/runbook/render.ts';
-import { writeRunbook } from '../../../../src/jobs/upgrade/runbook/runbook.ts';
+import { renderRunbookMarkdown, writeRunbook } from '../../../../src/jobs/upgrade/runbook/runbook.ts';
 import { describeForRunbook, maskFinding } from '../../../../src/jobs/upgrade/runbook-input.ts';
 import { listControllerSettings } from '../../../../src/kafka/setup/broker-config.ts';
 import { addHiddenSettings } from '../../../../src/kafka/setup/real-state.ts';

@@ -1,37 +1,38 @@
 /** What the upgrade does to producers, consumers and data. */
 
-import type { Table } from '../../../../base/text/table.ts';
+import type { Block, Content } from '../../../base/document/blocks.ts';
+import { tableSection } from '../../../base/document/blocks.ts';
 import {
   formatCount,
   formatCounts,
   formatDuration,
   formatKnown,
   pluralize,
-} from '../../../../base/text/words.ts';
-import { stateService } from '../../../../features/service/statements.ts';
-import type { listApplications } from '../../../../judge/numbers/activities.ts';
+} from '../../../base/text/words.ts';
+import { stateService } from '../../../features/service/statements.ts';
+import type { listApplications } from '../../../judge/numbers/activities.ts';
 import {
   getOutageMs,
   isMeasuredTopicFragile,
   listAcceptedTopics,
   listFragileTopics,
   type Topic,
-} from '../../../../judge/numbers/fragile-topics.ts';
-import { getJudgedReads } from '../../../../judge/verdicts/checks/availability.ts';
-import { findLongestOutage, formatWindow } from '../../../../judge/verdicts/checks/unavailability.ts';
-import { listLimits } from '../../../../judge/verdicts/objectives/limits.ts';
-import { newestKafkaVersion } from '../../../../model/cluster/mode.ts';
-import { formatOutage as formatLongestOutage } from '../../../../model/history/measures/outages.ts';
-import type { Window } from '../../../../model/history/measures/windows.ts';
-import { describeNoOutage, listGroupWaits } from '../../checks/judgement.ts';
-import type { UpgradeReport } from '../../checks/rehearsal.ts';
-import { describeTime } from '../../checks/step-names.ts';
-import { findStep } from '../../checks/steps.ts';
-import type { UpgradeRequest } from '../../model/upgrade-json.ts';
-import { endSentence } from '../sentences.ts';
+} from '../../../judge/numbers/fragile-topics.ts';
+import { getJudgedReads } from '../../../judge/verdicts/checks/availability.ts';
+import { findLongestOutage, formatWindow } from '../../../judge/verdicts/checks/unavailability.ts';
+import { listLimits } from '../../../judge/verdicts/objectives/limits.ts';
+import { newestKafkaVersion } from '../../../model/cluster/mode.ts';
+import { formatOutage as formatLongestOutage } from '../../../model/history/measures/outages.ts';
+import type { Window } from '../../../model/history/measures/windows.ts';
+import { describeNoOutage, listGroupWaits } from '../checks/judgement.ts';
+import type { UpgradeReport } from '../checks/rehearsal.ts';
+import { describeTime } from '../checks/step-names.ts';
+import { findStep } from '../checks/steps.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
+import { endSentence } from './verdict.ts';
 
 /** What the owners of clients have to expect. */
-export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Table {
+export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Block {
   const { maxOutageMs, beforeAfter } = request;
   const limits = listLimits({ ...run, consume: getJudgedReads(run) });
   const { produce, safety } = run;
@@ -80,7 +81,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
     ['Test records', ofData],
     ...(beforeAfter?.alarms ?? []).map((alarm) => ['Faults after the upgrade', alarm]),
   ];
-  return { title: 'What users will notice', heads: ['', ''], rows };
+  return tableSection({ title: 'What users will notice', heads: ['', ''], rows });
 }
 
 const aboutNewTopics =
@@ -95,8 +96,7 @@ function describeTopic({ topic, replicationFactor, minIsr, offlineMs, refusedMs 
 export function writeApplications(
   applications: ReturnType<typeof listApplications>,
   { from }: Pick<UpgradeRequest, 'from'>,
-): Table[] {
-  if (applications.length === 0) return [];
+): Content {
   const clientNames: Record<string, string> = {
     platformatic: '@platformatic/kafka',
     java: `Java client of Kafka ${from}`,
@@ -117,5 +117,5 @@ export function writeApplications(
   ];
   const intervals = [...new Set(applications.map(({ intervalMs }) => intervalMs))].join(' or ');
   const about = `Each test client writes to every partition every ${intervals} ms, with the retries and timeouts of --client-config, or else the defaults of its client library.`;
-  return [{ title: 'Test clients', heads, rows, notes: [about] }];
+  return rows.length > 0 && tableSection({ title: 'Test clients', heads, rows }, about);
 }

@@ -1,16 +1,17 @@
 /** What behaves differently after the upgrade: failovers, and settings that matter for clients. */
 
-import type { Table } from '../../../../base/text/table.ts';
-import { formatDuration, formatLongDuration, joinWithAnd, shortenList } from '../../../../base/text/words.ts';
-import { type Session, sessionKeys } from '../../../../model/cluster/session.ts';
+import type { Content } from '../../../base/document/blocks.ts';
+import { tableSection } from '../../../base/document/blocks.ts';
+import { formatDuration, formatLongDuration, joinWithAnd, shortenList } from '../../../base/text/words.ts';
+import { type Session, sessionKeys } from '../../../model/cluster/session.ts';
 import {
   type Behaviour,
   type ChangedSetting,
   compareBehaviour,
   findEquivalentSession,
-} from '../../checks/behaviour.ts';
-import type { Rehearsal } from '../../checks/rehearsal.ts';
-import type { UpgradeRequest } from '../../model/upgrade-json.ts';
+} from '../checks/behaviour.ts';
+import type { Rehearsal } from '../checks/rehearsal.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 
 type Row = [subject: string, before: string, after: string];
 
@@ -32,9 +33,9 @@ const subjects: Readonly<Record<string, string>> = {
   'offsets.retention.minutes': 'Minutes for which an empty group keeps its offsets',
 };
 
-export function writeBehaviour(rehearsal: Rehearsal): Table[] {
+export function writeBehaviour(rehearsal: Rehearsal): Content {
   const { request } = rehearsal;
-  if (request.configuration === undefined) return [];
+  if (request.configuration === undefined) return undefined;
   const behaviour = compareBehaviour(rehearsal);
   const sessions = findChangedSessions(behaviour);
   const rows = [
@@ -42,12 +43,12 @@ export function writeBehaviour(rehearsal: Rehearsal): Table[] {
     ...listOtherRows(behaviour, request),
     ...listFeatureRows(rehearsal),
   ];
-  const notes = [
-    ...(sessions ? [adviseOnSession(sessions).join(' '), ...explainGrantedTimeout(sessions, request)] : []),
-    ...describeRetired(request),
+  return tableSection(
+    { title: 'What behaves differently afterwards', heads: ['', 'before', 'afterwards'], rows },
+    sessions && [adviseOnSession(sessions).join(' '), explainGrantedTimeout(sessions, request)],
+    describeRetired(request),
     describeBasis(behaviour, request, rows.length > 0),
-  ].filter((note) => note !== '');
-  return [{ title: 'What behaves differently afterwards', heads: ['', 'before', 'afterwards'], rows, notes }];
+  );
 }
 
 /** For the terminal: the most important difference, as a paragraph; none if nothing that matters changes. */

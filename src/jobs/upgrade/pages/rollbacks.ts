@@ -1,14 +1,15 @@
 /** The point of no return of each stage, and what the way back costs before it. */
 
-import { formatDuration } from '../../../../base/text/words.ts';
-import { formatUnavailability } from '../../../../judge/verdicts/checks/unavailability.ts';
-import type { ReversiblePhase } from '../../../../model/cluster/migration.ts';
-import type { UpgradeReport } from '../../checks/rehearsal.ts';
-import { formatRollback, type RollbackOption } from '../../checks/rollback-cost.ts';
-import { findStage, protocolKey } from '../../model/stages.ts';
-import type { UpgradeRequest } from '../../model/upgrade-json.ts';
-import { findManager, outlineRunbook } from '../../runbook/outline.ts';
-import type { Section } from '../section.ts';
+import type { Content } from '../../../base/document/blocks.ts';
+import { list, section, table } from '../../../base/document/blocks.ts';
+import { formatDuration } from '../../../base/text/words.ts';
+import { formatUnavailability } from '../../../judge/verdicts/checks/unavailability.ts';
+import type { ReversiblePhase } from '../../../model/cluster/migration.ts';
+import type { UpgradeReport } from '../checks/rehearsal.ts';
+import { formatRollback, type RollbackOption } from '../checks/rollback-cost.ts';
+import { findStage, protocolKey } from '../model/stages.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
+import { findManager, outlineRunbook } from '../runbook/outline.ts';
 
 type Row = [state: string, wayBack: string];
 
@@ -31,8 +32,8 @@ const ofMigration: Record<ReversiblePhase, Row> = {
 const isPointOfNoReturn = ({ after }: RollbackOption): boolean =>
   after === 'finalized' || after === 'finalize' || after === 'raise-protocol';
 
-export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Section[] {
-  if (rollbacks.length === 0) return [];
+export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Content {
+  if (rollbacks.length === 0) return undefined;
   const points = [
     ...describePreparation(request),
     ...rollbacks.filter(isPointOfNoReturn).map((point) => describePoint(point, request)),
@@ -47,27 +48,24 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
     ...describeWayBack(same[0]!, request),
     same.some(isRehearsed) ? 'yes' : 'no',
   ]);
-  return [
-    {
-      title: points.length > 1 ? 'Points of no return' : 'Point of no return',
-      items:
-        points.length > 0
-          ? points
-          : ['There is none, because this upgrade raises no protocol version and no feature.'],
-      heads: ['state', 'way back', 'rehearsed'],
-      rows: manager === undefined ? rows : [],
-      notes: [...(manager === undefined ? [] : [describeManager(manager)]), ...ways.flatMap(describeCost)],
-    },
-  ];
+  const title = points.length > 1 ? 'Points of no return' : 'Point of no return';
+  const none = 'There is none, because this upgrade raises no protocol version and no feature.';
+  return section(
+    title,
+    list(points.length > 0 ? points : [none]),
+    manager === undefined
+      ? table({ title, heads: ['state', 'way back', 'rehearsed'], rows })
+      : describeManager(manager),
+    ways.map(describeCost),
+  );
 }
 
-export function writeLastResort({ rollbacks }: UpgradeReport): Section[] {
-  const notes = [
+export const writeLastResort = ({ rollbacks }: UpgradeReport): Content =>
+  rollbacks.some(({ after }) => after === 'finalize') &&
+  section(
+    'If you must go back after the feature upgrade',
     'Kafka generally cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray.',
-  ];
-  const title = 'If you must go back after the feature upgrade';
-  return rollbacks.some(({ after }) => after === 'finalize') ? [{ title, heads: [], rows: [], notes }] : [];
-}
+  );
 
 const describePreparation = (request: UpgradeRequest): string[] =>
   outlineRunbook(request)
