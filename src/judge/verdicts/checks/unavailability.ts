@@ -90,15 +90,15 @@ export function measureUnavailability(
     longest: findLongest(outages.map(({ window }) => window)),
     totalMs: {
       // The proven times of two partitions may overlap, so only those of one partition add up.
-      atLeast: sum(
+      atLeast: sumMs(
         groups.map((group) => {
           const byPartition = Map.groupBy(group.outages, ({ partition }) => partition);
           return Math.max(
-            ...[...byPartition.values()].map((own) => sum(own.map(({ window }) => window.atLeastMs))),
+            ...[...byPartition.values()].map((own) => sumMs(own.map(({ window }) => window.atLeastMs))),
           );
         }),
       ),
-      atMost: sum(groups.map(({ fromMs, toMs }) => toMs - fromMs)),
+      atMost: sumMs(groups.map(({ fromMs, toMs }) => toMs - fromMs)),
     },
     spans: groups.map(({ fromMs, toMs }) => ({ fromMs, toMs })),
   };
@@ -113,3 +113,4 @@ export function findLongest(windows: readonly Window[]): Window | null {
 }
 
 /** Rounded to microseconds, which removes errors of binary fractions. */
+const sumMs = (times: readonly number[]): number => Math.round(sum(times) * 1_000) / 1_000;
