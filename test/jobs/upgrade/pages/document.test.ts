@@ -190,7 +190,9 @@ describe('upgrade.html', () => {
       .filter((line) => line.startsWith('| '))
       .flatMap((line) => line.slice(2, -2).split(' | '))
       .filter((cell) => cell !== '---' && cell !== '' && !cell.includes('\\'));
-    const shown = [...html.matchAll(/<t[hd](?: [^>]*)?>(.*?)<\/t[hd]>/g)].map(([, text]) => text);
+    const shown = [...html.matchAll(/<t[hd](?: [^>]*)?>(.*?)<\/t[hd]>/g)].map(([, text]) =>
+      text!.replaceAll(/<.*?>/g, ''),
+    );
     expect(shown).toEqual(expect.arrayContaining(cells));
   });
 

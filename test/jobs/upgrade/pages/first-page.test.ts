@@ -145,7 +145,7 @@ describe('the verdict has whole sentences', () => {
 
   it('as bullets below the conclusion', () => {
     expect(renderUpgradeHtml(rehearseMigration(longOutage))).toMatch(
-      /<\/h1>\n<p>Do not start the migration\..*<\/p>\n<ul>\n<li>Writes were unavailable .* while broker-3 restarted in migration mode/,
+      /<\/h1>\n<p>Do not start the migration\..*<\/p>\n<ul><li>Writes were unavailable .* while broker-3 restarted in migration mode/,
     );
   });
 });

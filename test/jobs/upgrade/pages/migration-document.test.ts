@@ -157,7 +157,9 @@ describe('the document of a migration', () => {
     expect(html).toContain(
       '<title>Go, ZooKeeper to KRaft on Kafka 3.9.2, with a rollback after dual-write</title>',
     );
-    expect(html).toContain('<td>finalized</td><td>ZooKeeper shut down</td><td>ZkMigrationState is 3;');
+    expect(html).toContain(
+      '<th scope="row">finalized</th><td>ZooKeeper shut down</td><td>ZkMigrationState is 3;',
+    );
     expect(html).toContain('title="rollback of broker-1 to ZooKeeper"');
   });
 
