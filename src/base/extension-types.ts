@@ -8,6 +8,8 @@
 export interface AddedEvents {}
 /** The fields of run.json. */
 export interface AddedResults {}
+/** The fields that the header of a history has, and from there run.json. Each is missing in other runs. */
+export interface AddedFacts {}
 /** The fields of timeline.json. */
 export interface AddedTimelines {}
 /** The schemas of the fields of an experiment's `workload`. */

@@ -11,6 +11,7 @@ import { init } from '../jobs/init/index.ts';
 import { recommend } from '../jobs/recommend/index.ts';
 import { sweep } from '../jobs/sweep/index.ts';
 import { trend } from '../jobs/trend/index.ts';
+import { upgrade } from '../jobs/upgrade/index.ts';
 import { watch } from '../jobs/watch/index.ts';
 import type { AddedCommand, Extension } from '../session/extension.ts';
 import { installedExtensions } from '../session/extension.ts';
@@ -31,6 +32,7 @@ export const extensions: readonly Extension[] = [
   explore,
   bisect,
   watch,
+  upgrade,
   recommend,
   trend,
   claims,

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
-import { judgeUpgrade } from '../../src/jobs/upgrade/checks/judgement.ts';
 import type { UpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-json.ts';
 import { compareBeforeAfter } from '../../src/jobs/upgrade/pages/before-after.ts';
 import { compareFolders } from '../../src/judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../src/judge/analysis/gate/gate.ts';
 import type { Results } from '../../src/judge/formats/suite-json.ts';
+import { makeDecision } from '../../src/judge/verdicts/decide-run.ts';
 import { literalUpgrade } from '../jobs/upgrade/checks/literal-upgrade.ts';
 import { folder, fourSeconds, nineSeconds, repeats } from '../judge/analysis/compare/literal-runs.ts';
 import { writeResults } from '../judge/analysis/tradeoff/literal-sweep.ts';
@@ -90,6 +90,6 @@ test.each([
 ])('the verdict on %j before and %j after is that of the gate', (was, is, verdict) => {
   const [before, after] = [folder(repeats(was)), folder(repeats(is))];
   const beforeAfter = compareBeforeAfter(written(before), written(after), upgrade);
-  expect(judgeUpgrade({ ...upgrade, beforeAfter }, literalUpgrade()).verdict).toBe(verdict);
+  expect(makeDecision({ ...literalUpgrade(), upgrade: { ...upgrade, beforeAfter } }).verdict).toBe(verdict);
   expect(getGateOutcome(compareFolders(before, after))).toBe(verdict === 'go' ? 'passed' : 'failed');
 });

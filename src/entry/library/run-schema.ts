@@ -7,6 +7,7 @@ import { load } from '../../features/load/results.ts';
 import { mirror } from '../../features/mirror/results.ts';
 import { serviceHealth as healthFeature } from '../../features/service/health/index.ts';
 import { service as serviceFeature } from '../../features/service/results.ts';
+import { results as upgrade } from '../../jobs/upgrade/results.ts';
 import { change } from '../../jobs/watch/results.ts';
 import { createRunSchema } from '../../judge/formats/run-json.ts';
 import { clients, groups } from '../../judge/numbers/clients.ts';
@@ -24,6 +25,7 @@ const present = createRunSchema({
   mirror: mirror.schema,
   alerts: alerts.schema,
   change: change.schema,
+  ...upgrade.facts,
 });
 
 /** The Zod schema of run.json. */

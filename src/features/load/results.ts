@@ -1,8 +1,11 @@
 /** The background load (`--load`): producers and consumers that keep the cluster busy. */
 
 import { formatRate } from '../../base/text/bytes.ts';
+import type { Check } from '../../judge/extensions/check.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
+import type { Measure } from '../../judge/numbers/measures.ts';
+import { listLimits } from '../../judge/verdicts/objectives/limits.ts';
 import { drawLoad } from './draw.ts';
 import { events } from './events.ts';
 import { type Load, measureLoad, load as schema } from './measure/index.ts';
@@ -35,7 +38,6 @@ export const load: Feature<Load | null, LoadOverTime> = {
     return { load: nameLoad({ load }), 'replication throttle': throttle ? formatRate(throttle) : undefined };
   },
   setting: (load) => nameLoad({ load })!,
-  statements: (load, run, hasLimit) => ({ performance: listLoadStatements(load, run, hasLimit) }),
   strain: getStrain,
   hasOwnRecords: true,
   summary: summarizeLoad,
@@ -44,7 +46,16 @@ export const load: Feature<Load | null, LoadOverTime> = {
   draw: drawLoad,
 };
 
-export const results = { features: { load } } satisfies ResultsExtension;
+const check: Check = {
+  id: 'load-carried',
+  title: 'The cluster caught up with the load',
+  judge: (run) =>
+    run.load
+      ? listLoadStatements(run.load, run, (field) => listLimits(run).has(`load.${field}` as Measure))
+      : [],
+};
+
+export const results = { features: { load }, checks: { performance: [check] } } satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {
   interface AddedResults {

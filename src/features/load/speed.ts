@@ -4,7 +4,7 @@
  * the same CPU time, the latency differed by a factor of up to 2.2. The CPU time differed by up to 1.6.
  */
 import { formatDuration } from '../../base/text/words.ts';
-import type { Statement } from '../../judge/extensions/statement.ts';
+import type { CheckResult } from '../../judge/extensions/check.ts';
 import type { LoadPhase } from './measure/phase.ts';
 
 type Phase = NonNullable<LoadPhase>;
@@ -28,10 +28,10 @@ const compared = [
   { measure: 'cpuMsPerMb', name: 'CPU time for each MB' },
 ] as const;
 
-export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): Statement {
+export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): CheckResult {
   const id = 'load-speed';
   const title = `Median latency and CPU time at ${rate} have not grown by half`;
-  const notChecked = (reason: string, figures = ''): Statement => ({
+  const notChecked = (reason: string, figures = ''): CheckResult => ({
     id,
     title,
     state: 'inconclusive',
@@ -72,7 +72,7 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): S
   return {
     id,
     title,
-    state: 'proved',
+    state: 'held',
     finding,
     claims: [`the cluster was not clearly slower at ${rate}: ${finding}`],
   };

@@ -2,9 +2,9 @@
 
 import { formatRate } from '../../base/text/bytes.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
+import type { CheckResult } from '../../judge/extensions/check.ts';
+import { weighEvidence } from '../../judge/extensions/check.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
-import type { Statement } from '../../judge/extensions/statement.ts';
-import { weighEvidence } from '../../judge/extensions/statement.ts';
 import type { Load } from './measure/index.ts';
 import { whyUnchecked } from './measure/loss.ts';
 import { findLongerLoadOutage } from './outage.ts';
@@ -15,7 +15,7 @@ export function listLoadStatements(
   load: Load,
   run: RunContext,
   hasLimit: (field: string) => boolean = () => false,
-): Statement[] {
+): CheckResult[] {
   const rate = formatRate(load.requested.bytesPerSecond);
   // A load that has been stopped, for example because the disk is nearly full, cannot catch up.
   const wasStopped = run.harness.troubles.some(({ task }) => task === 'environment');
@@ -31,10 +31,10 @@ export function listLoadStatements(
   const doubts = [getStrain(load).machineLimit ?? [], unknown].flat();
   const isProved = load.isLossChecked && !load.lost && load.stillBehind === 0;
   const outageMs = findLongerLoadOutage(load, run);
-  const carried: Statement = {
+  const carried: CheckResult = {
     id: 'load-carried',
     title: `The cluster caught up with a load of ${rate}, and lost none of it`,
-    ...weighEvidence(failures, doubts, isProved ? 'proved' : 'noted'),
+    ...weighEvidence(failures, doubts, isProved ? 'held' : 'not-checked'),
     finding:
       [...failures, ...unknown].join('; ') ||
       `producers were up to ${formatDuration(load.producers.behindMs)} behind`,

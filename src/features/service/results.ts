@@ -8,8 +8,11 @@
  */
 
 import { pluralize } from '../../base/text/words.ts';
+import type { Check } from '../../judge/extensions/check.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
+import type { Measure } from '../../judge/numbers/measures.ts';
+import { listLimits } from '../../judge/verdicts/objectives/limits.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
 import { answerService } from './answer.ts';
 import { drawService } from './draw.ts';
@@ -89,7 +92,6 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
     ...(anyOrder ? [] : [violation('reordered', 'inputs reordered by the service')]),
   ],
   identity: (_, { service }) => ({ service: service?.known ?? service?.command ?? service?.composeService }),
-  statements: (service, run, hasLimit) => ({ safety: listServiceStatements(service, run, hasLimit) }),
   gaps: listServiceGaps,
   explainUnmet(service, { name, field }) {
     if (field === 'requests.timedOut' && service.requests?.timedOut)
@@ -124,7 +126,19 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   draw: drawService,
 };
 
-export const results = { features: { service, serviceHealth } } satisfies ResultsExtension;
+const check: Check = {
+  id: 'service-guarantee',
+  title: 'The service kept its guarantee',
+  judge: (run) =>
+    run.service
+      ? listServiceStatements(run.service, run, (field) => listLimits(run).has(`service.${field}` as Measure))
+      : [],
+};
+
+export const results = {
+  features: { service, serviceHealth },
+  checks: { safety: [check] },
+} satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {
   interface AddedResults {

@@ -1,8 +1,8 @@
 /** The answer about a service, in the same words for runs, tests, upgrades and changes. */
 
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
+import type { CheckResult } from '../../judge/extensions/check.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
-import type { Statement } from '../../judge/extensions/statement.ts';
 import type { OutputDefect } from './events.ts';
 import { listGuarantees, listOtherFindings } from './guarantees/index.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
@@ -152,7 +152,7 @@ export function listServiceStatements(
   service: MeasuredService,
   { change }: RunContext,
   hasLimit: (field: string) => boolean = () => false,
-): Statement[] {
+): CheckResult[] {
   const { expect, results, violations, lostByKafka } = service;
   const finding = `${describeService(service)} (${describeWaiting(service)})`;
   const check = {
@@ -164,7 +164,7 @@ export function listServiceStatements(
   if ((violations && !hasLimit('violations')) || (lostByKafka > 0 && !hasLimit('lostByKafka')))
     return [{ ...check, state: 'broken', reasons }];
   if (violations === null) return [{ ...check, state: 'inconclusive', reasons }];
-  const state = violations + lostByKafka > 0 || service.deadLettered ? 'noted' : 'proved';
+  const state = violations + lostByKafka > 0 || service.deadLettered ? 'not-checked' : 'held';
   // The summary of a watch has the same facts in a row of their own.
   return [{ ...check, state, claims: change === null ? reasons : [] }];
 }

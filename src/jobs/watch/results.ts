@@ -1,5 +1,6 @@
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
+import { job } from './checks/index.ts';
 import { events } from './events.ts';
 import { type MeasuredChange, measureChange, change as schema } from './measure.ts';
 
@@ -9,7 +10,7 @@ export const change: Feature<MeasuredChange | null> = {
   measure: measureChange,
 };
 
-export const results = { features: { change } } satisfies ResultsExtension;
+export const results = { features: { change }, job } satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {
   interface AddedResults {

@@ -8,7 +8,6 @@ import type { Fold } from '../../model/history/measures/fold.ts';
 import type { NumberPath } from '../../model/history/measures/traits.ts';
 import type { EventFields } from '../../model/history/validate.ts';
 import type { JudgedContext, MeasureContext, RunContext, Workload } from './context.ts';
-import type { Statement } from './statement.ts';
 import type { Answer, Drawing, FigureTable, SummaryParts } from './view.ts';
 
 /** `Stored` is its field of run.json, and `OverTime` its field of timeline.json. */
@@ -26,11 +25,6 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
   /** A value without spaces that `trend` shows and stores among the settings of the run. */
   setting?(result: Result): string;
 
-  /**
-   * What it adds to the verdict of `upgrade` and `watch`, besides the limits of its metrics.
-   * @param hasLimit whether a limit of the user replaces the guarantee of a field
-   */
-  statements?(result: Result, run: RunContext, hasLimit: (field: string) => boolean): Statements;
   /** What it cannot see, although a reader would take it as checked. It is shown beside every verdict. */
   gaps?(result: Result, run: RunContext): Gap[];
   /** Says why an expectation about one of its fields was not met, if the number alone does not. */
@@ -81,13 +75,6 @@ export interface MetricMeaning {
   owner?: string;
   /** An outage can be this much longer by chance, because a client's timeout expires only in some runs. */
   chanceMs?: number;
-}
-
-export interface Statements {
-  /** About its records. */
-  safety?: Statement[];
-  /** About the speed of the cluster. They replace the statement about the latency of the probe. */
-  performance?: Statement[];
 }
 
 export interface Strain {

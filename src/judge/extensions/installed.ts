@@ -1,7 +1,7 @@
 /** What features and jobs have added to the results. */
 
 import type { z } from 'zod';
-import type { AddedResults, AddedTimelines } from '../../base/extension-types.ts';
+import type { AddedFacts, AddedResults, AddedTimelines } from '../../base/extension-types.ts';
 import { once } from '../../base/memoize.ts';
 import { combineFolds, type Fold, mapResult } from '../../model/history/measures/fold.ts';
 import type { EventFields } from '../../model/history/validate.ts';
@@ -13,7 +13,10 @@ import type { Feature } from './feature.ts';
 export interface ResultsExtension {
   /** Each is a `Feature`, by the name of its field in run.json. */
   features?: { [Name in keyof AddedResults]?: { schema: z.ZodType<AddedResults[Name]> } };
+  facts?: Partial<FactSchemas>;
 }
+
+export type FactSchemas = { [Name in keyof AddedFacts]: z.ZodOptional<z.ZodType<AddedFacts[Name]>> };
 
 /** Shared code hands each feature its own result, and never looks into it. */
 type AnyFeature = Feature<unknown, unknown, unknown>;
@@ -41,6 +44,9 @@ export const listFeatures = once(
 
 export const listFeatureSchemas = (): Record<string, z.ZodType> =>
   Object.fromEntries(listFeatures().map(([name, { schema }]) => [name, schema]));
+
+export const listFactSchemas = (): FactSchemas =>
+  Object.assign({}, ...listResultsExtensions().map(({ facts }) => facts));
 
 export const listFeatureEvents = once(
   (): EventFields => Object.assign({}, ...listFeatures().map(([, { events }]) => events)),

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import { once } from '../../base/memoize.ts';
 import type { JournalHeader } from '../../model/history/journal.ts';
+import { listFactSchemas } from '../extensions/installed.ts';
 import type { Measure } from '../numbers/measures.ts';
 import { getRunSchema } from './run-json.ts';
 
@@ -30,7 +31,7 @@ const getFactsSchema = once(() => {
     cluster: run.cluster,
     workload: run.workload,
     predicted: run.predicted,
-    upgrade: run.upgrade,
+    ...listFactSchemas(),
     setup: run.setup,
     objectives: run.objectives,
     serviceSoftware: run.serviceSoftware,

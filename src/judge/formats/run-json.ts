@@ -9,7 +9,6 @@ import { z } from 'zod';
 import type { AddedResults } from '../../base/extension-types.ts';
 import { gapSchema } from '../../base/gap.ts';
 import { once } from '../../base/memoize.ts';
-import { upgradeRequest } from '../../jobs/upgrade/model/upgrade-json.ts';
 import { storedModes } from '../../model/cluster/mode.ts';
 import { outcome, verdict } from '../../model/history/checkers/checker.ts';
 import { client } from '../../model/history/measures/client.ts';
@@ -24,7 +23,7 @@ import { healed, remarks } from '../../model/history/measures/run-events.ts';
 import { count, findings, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { processorLoad, stallList } from '../../model/history/measures/stalls.ts';
 import { availability, window } from '../../model/history/measures/windows.ts';
-import { listFeatureSchemas } from '../extensions/installed.ts';
+import { type FactSchemas, listFactSchemas, listFeatureSchemas } from '../extensions/installed.ts';
 import { objectives, setup } from './objectives.ts';
 
 const acks = z.enum(['all', '1', '0']);
@@ -271,9 +270,6 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
         .array(z.string())
         .optional()
         .describe("The software names that the clients of the user's service told the brokers"),
-      upgrade: upgradeRequest
-        .optional()
-        .describe('What "upgrade" rehearsed, and its limits; missing for all other runs'),
       decision: z
         .object({
           verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
@@ -324,13 +320,22 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
     })
     .describe('The result of one run of kafka-chaos');
 
-type AddedSchemas = { [Name in keyof AddedResults]-?: z.ZodType<AddedResults[Name]> };
+type AddedSchemas = { [Name in keyof AddedResults]-?: z.ZodType<AddedResults[Name]> } & FactSchemas;
 
-export const getRunSchema = once(() => createRunSchema(listFeatureSchemas() as AddedSchemas));
+export const getRunSchema = once(() =>
+  createRunSchema({ ...listFeatureSchemas(), ...listFactSchemas() } as AddedSchemas),
+);
 
 /** The content of run.json. docs/reference/metrics.md lists its metrics. */
 export type Run = z.infer<ReturnType<typeof getRunSchema>>;
 export type JudgedExpectation = Run['expectations'][number];
+export type Decision = NonNullable<Run['decision']>;
+
+/** A run before its expectations are judged. */
+export type MeasuredRun = Omit<Run, 'outcome' | 'expectations'>;
+
+/** A run whose expectations are judged, but that has no outcome yet. */
+export type UndecidedRun = Omit<Run, 'outcome'>;
 
 /** @throws ZodError if the run does not match the schema, which is a bug */
 export function serializeRun(run: Run): string {

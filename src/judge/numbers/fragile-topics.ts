@@ -7,8 +7,9 @@ import { sum } from 'd3-array';
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { pluralize, shortenList } from '../../base/text/words.ts';
 import { needsAllReplicas } from '../../model/cluster/min-isr.ts';
+import { getCircumstances } from '../extensions/job.ts';
 import { matchAcceptedTopics } from '../formats/objectives.ts';
-import type { Run } from '../formats/run-json.ts';
+import type { MeasuredRun, Run } from '../formats/run-json.ts';
 
 export type Topic = NonNullable<Run['otherTopics']>['affected'][number];
 
@@ -16,22 +17,21 @@ export type Topic = NonNullable<Run['otherTopics']>['affected'][number];
 export const getOutageMs = ({ outageMs, offlineMs, refusedMs }: Topic): number =>
   outageMs ?? Math.max(offlineMs, refusedMs);
 
-export type RunWithTopics = Pick<Run, 'otherTopics' | 'objectives' | 'change'>;
-
 /** The user's topics that had an outage which `accept` or `--allow` covers. */
-export function listAcceptedTopics({ otherTopics, objectives, change }: RunWithTopics): Topic[] {
-  const [isAccepted, isAllowed] = [matchAcceptedTopics(objectives), matchPatterns(change?.allowed ?? [])];
+export function listAcceptedTopics(run: MeasuredRun): Topic[] {
+  const { otherTopics, objectives } = run;
+  const [isAccepted, isAllowed] = [
+    matchAcceptedTopics(objectives),
+    matchPatterns(getCircumstances(run).allowedTopics ?? []),
+  ];
   return (otherTopics?.affected ?? []).filter(({ topic }) => isAccepted(topic) || isAllowed(topic));
 }
 
 /** The user's other topics that had an outage. */
-function listAffected(run: RunWithTopics): Topic[] {
-  const { otherTopics, change } = run;
+function listAffected(run: MeasuredRun): Topic[] {
+  const { otherTopics } = run;
   const accepted = new Set(listAcceptedTopics(run));
-  // Earlier versions recorded no resolution, and did not tell the broken partitions of a topic from its other
-  // ones.
-  const brokenBefore = change?.resolutionMs === null ? change.unwritableBefore : [];
-  const known = [...brokenBefore, ...(run.objectives?.risks?.topics ?? [])];
+  const known = [...(getCircumstances(run).brokenTopics ?? []), ...(run.objectives?.risks?.topics ?? [])];
   return (otherTopics?.affected ?? []).filter((each) => !accepted.has(each) && !known.includes(each.topic));
 }
 
@@ -40,23 +40,23 @@ const isInMetadata = ({ offlineMs, refusedMs }: Topic): boolean => offlineMs + r
 const isFragile = (topic: Topic): boolean => needsAllReplicas(topic) && isInMetadata(topic);
 
 /** The affected topics that need all of their replicas, or have only one. */
-export const listFragileTopics = (run: RunWithTopics): Topic[] => listAffected(run).filter(isFragile);
+export const listFragileTopics = (run: MeasuredRun): Topic[] => listAffected(run).filter(isFragile);
 
 /** The affected topics that can spare a replica. */
-export const listReplicatedTopics = (run: RunWithTopics): Topic[] =>
+export const listReplicatedTopics = (run: MeasuredRun): Topic[] =>
   listAffected(run).filter((topic) => !isFragile(topic));
 
 /** With polls this close together, the length of an outage is as exact as that of the probe. */
 export const exactResolutionMs = 1_000;
 
 /** The time between two polls of the topics, if a large cluster made it long; otherwise 0. */
-export function getPollingErrorMs({ change }: RunWithTopics): number {
-  const resolutionMs = change?.resolutionMs ?? 0;
+export function getPollingErrorMs(run: MeasuredRun): number {
+  const resolutionMs = getCircumstances(run).topicResolutionMs ?? 0;
   return resolutionMs > exactResolutionMs ? resolutionMs : 0;
 }
 
 /** The bounds of the longest outage of a replicated topic. An inferred outage is as exact as the probe. */
-export function boundTopicOutage(run: RunWithTopics & Pick<Run, 'produce'>): {
+export function boundTopicOutage(run: MeasuredRun): {
   leastMs: number;
   mostMs: number;
 } {

@@ -13,7 +13,7 @@ import { isOngoing } from '../../model/history/measures/outages.ts';
 import { merge, nsPerMs, type Span, toSpan } from '../../model/history/measures/time.ts';
 import { type NumberPath, type Traits, traits } from '../../model/history/measures/traits.ts';
 import { type Availability, sumOutages, type Window } from '../../model/history/measures/windows.ts';
-import { getRunSchema, type Run } from '../formats/run-json.ts';
+import { getRunSchema, type MeasuredRun, type Run } from '../formats/run-json.ts';
 import { explainUnknownError, includesMeasure, parseErrorMeasure } from './error-measures.ts';
 import {
   boundTopicOutage,
@@ -36,12 +36,6 @@ const settings = [
   'objectives',
   'harness',
 ] as const;
-
-/** A run before its expectations are judged. */
-export type MeasuredRun = Omit<Run, 'outcome' | 'expectations'>;
-
-/** A run whose expectations are judged, but that has no outcome yet. */
-export type UndecidedRun = Omit<Run, 'outcome'>;
 
 /** These are computed from other fields. */
 const computed = {

@@ -2,9 +2,10 @@
 
 import type { MetricMeaning } from '../extensions/feature.ts';
 import { askFeatures, splitMeasure } from '../extensions/installed.ts';
+import type { MeasuredRun } from '../formats/run-json.ts';
 import { isIdempotent } from './clients.ts';
 import { guarantees } from './guarantees.ts';
-import type { Measure, MeasuredRun } from './measures.ts';
+import type { Measure } from './measures.ts';
 import { isDuration } from './measures.ts';
 
 export interface Metric extends MetricMeaning {

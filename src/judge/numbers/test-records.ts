@@ -1,10 +1,13 @@
 /** Beside the records of the user or of a feature, reports must say when they mean the test topic. */
+
 import { askFeatures, splitMeasure } from '../extensions/installed.ts';
-import type { MeasuredRun } from './measures.ts';
+import { getCircumstances } from '../extensions/job.ts';
+import type { MeasuredRun } from '../formats/run-json.ts';
 import { getTraits } from './measures.ts';
 
 export const hasOtherRecords = (run: MeasuredRun): boolean =>
-  run.change !== null || askFeatures(run, ({ hasOwnRecords }) => hasOwnRecords).includes(true);
+  getCircumstances(run).isUsersCluster ||
+  askFeatures(run, ({ hasOwnRecords }) => hasOwnRecords).includes(true);
 
 export const nameRecords = (runs: readonly MeasuredRun[]): string =>
   runs.some(hasOtherRecords) ? 'Test records' : 'Records';

@@ -1,6 +1,5 @@
 import type { Availability } from '../../model/history/measures/windows.ts';
-import type { Run } from '../formats/run-json.ts';
-import type { RunWithTopics } from './fragile-topics.ts';
+import type { MeasuredRun, Run } from '../formats/run-json.ts';
 import { isMeasuredTopicFragile, listReplicatedTopics } from './fragile-topics.ts';
 
 export interface Unavailable {
@@ -16,7 +15,7 @@ const lastingMs = 10_000;
  * failure.
  */
 export function listUnavailableUntilHealed(
-  run: Pick<Run, 'phases' | 'produce' | 'consume' | 'admin'> & RunWithTopics,
+  run: MeasuredRun,
 ): Unavailable[] {
   const healingMs = run.phases.find(({ name }) => name === 'healing')?.atMs;
   if (healingMs === undefined) return [];

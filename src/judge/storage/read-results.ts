@@ -158,7 +158,7 @@ export function decideEarlierUpgrade(folder: string, run: Run): Run {
     limited.filter((each) => getValue(run, each) !== null).map((each) => [each, upgrade.maxOutageMs]),
   );
   const objectives = { limits, clients: [], forcesOutage: false, accepted: [] };
-  return decideRun({ ...run, upgrade, objectives }, addTimeline(folder, stored).timeline);
+  return decideRun({ ...run, upgrade, objectives, timeline: addTimeline(folder, stored).timeline });
 }
 
 /**

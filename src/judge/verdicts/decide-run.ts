@@ -1,24 +1,86 @@
 /** The one decision about a run. The exit status and all reports only show it. */
 
-import { judgeUpgrade } from '../../jobs/upgrade/checks/judgement.ts';
-import { judgeChange } from '../../jobs/watch/checks/index.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
-import type { Run } from '../formats/run-json.ts';
-import type { Timeline } from '../formats/timeline-json.ts';
-import type { UndecidedRun } from '../numbers/measures.ts';
-import { type Decision, decide } from './checks/decision.ts';
-import { listExperimentStatements } from './checks/experiment.ts';
+import {
+  type CheckedRun,
+  type CheckResult,
+  isObjection,
+  runChecks,
+  type State,
+} from '../extensions/check.ts';
+import { findJob } from '../extensions/job.ts';
+import type { Decision, Run } from '../formats/run-json.ts';
+import { experimentChecks } from './checks/experiment.ts';
+import { commonChecks } from './checks/index.ts';
+import { listUsedAcceptances } from './objectives/acceptances.ts';
+import { listUncheckedObjectives } from './objectives/limits.ts';
 
-/** @param timeline confirms that the replicas were in sync after each step of an upgrade */
-export function decideRun(run: UndecidedRun, timeline?: Timeline): Run {
-  const addDecision = (decision: Decision): Run => ({ ...run, outcome: getOutcome(decision), decision });
-  if (run.change !== null) return addDecision(judgeChange(run, run.change));
-  if (run.upgrade !== undefined) return addDecision(judgeUpgrade(run.upgrade, run, timeline));
-  // An experiment has no checklist of its own: run.json lists its expectations.
-  return { ...run, outcome: getOutcome(decide(listExperimentStatements(run))) };
+export function decideRun(checked: CheckedRun): Run {
+  const { timeline, seen, ...run } = checked;
+  const decision = makeDecision(checked);
+  return { ...run, outcome: getOutcome(decision), ...(findJob(run) && { decision }) };
 }
 
+export function makeDecision(run: CheckedRun): Decision {
+  const job = findJob(run);
+  const ofExperiment = runChecks(experimentChecks, run);
+  if (job === undefined) return decide([...ofExperiment, ...runChecks(commonChecks, run)]);
+
+  const results = runChecks([...job.checks, ...commonChecks], run);
+  // The expectations mostly repeat the checks of a job in other words, so they appear only if they stop a go.
+  const unmet = results.some(isObjection) ? [] : ofExperiment.filter(isObjection);
+  const decision = decide([...results, ...unmet]);
+  decision.notes.push(
+    ...listUsedAcceptances(run).map(({ why }) => `your project file accepts an exception: ${why}`),
+  );
+  decision.notChecked.unshift(...listUncheckedObjectives(run));
+  return job.conclude?.(decision, run) ?? decision;
+}
+
+/** What run.json stores for each state: as the verdict of a run, and in a row of its checklist. */
+const stored = {
+  held: { verdict: 'go', passed: true },
+  broken: { verdict: 'no-go', passed: false },
+  inconclusive: { verdict: 'inconclusive', passed: null },
+  'not-checked': { verdict: 'go', passed: null },
+} as const satisfies Record<State, unknown>;
+
+/** A verdict of a job's own, such as "no change", passes unless it has reasons. */
 function getOutcome({ verdict, reasons }: Decision): Outcome {
-  if (verdict === 'no-go') return 'failed';
+  if (verdict === stored.broken.verdict) return 'failed';
   return reasons.length === 0 ? 'passed' : 'inconclusive';
+}
+
+/** It claims only what was proved. */
+function decide(results: readonly CheckResult[]): Decision {
+  const collect = (pick: (result: CheckResult) => readonly string[] | string | undefined) => [
+    ...new Set(results.flatMap((result) => pick(result) ?? [])),
+  ];
+  const objections = results.filter(isObjection);
+  const worst = objections.find(({ state }) => state === 'broken') ?? objections[0];
+  const reasons = worst === undefined ? [] : collectReasons(results, worst.state);
+  const gaps = results.flatMap(({ gaps = [] }) => gaps);
+  return {
+    verdict: stored[worst?.state ?? 'held'].verdict,
+    reasons: reasons.length > 0 ? reasons : objections.map(({ title, finding }) => `${title}: ${finding}`),
+    proved: collect((each) => (isObjection(each) ? [] : each.claims)),
+    notChecked: [...new Map(gaps.map((gap) => [gap.subject, gap])).values()],
+    notes: collect(({ notices }) => notices),
+    advice: collect((each) => (each.state === 'broken' && each.reasons?.length !== 0 ? each.advice : [])),
+    checklist: results
+      .filter(({ isUnlisted }) => !isUnlisted)
+      .map(({ id, title, state, finding }) => ({ id, title, passed: stored[state].passed, finding })),
+  };
+}
+
+/** Each reason once. Those with the same cause become one: "A, and B, but the machine was busy". */
+export function collectReasons(results: readonly CheckResult[], state: State): string[] {
+  const all = results
+    .filter((each) => each.state === state)
+    .flatMap(({ finding, reasons = [finding], cause }) => reasons.map((text) => ({ text, cause })));
+  const groups = Map.groupBy(all, ({ text, cause }) => JSON.stringify(cause ? { cause } : { text }));
+  return Array.from(groups.values(), (same) => {
+    const texts = [...new Set(same.map(({ text }) => text))].join(', and ');
+    return same[0]!.cause ? `${texts}, but ${same[0]!.cause}` : texts;
+  });
 }

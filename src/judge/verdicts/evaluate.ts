@@ -2,12 +2,16 @@
  * Computes run.json from a history, after a run and for `check`.
  */
 
+import type { Check } from '../extensions/check.ts';
+import { listResultsExtensions } from '../extensions/installed.ts';
+import { findJob, getCircumstances } from '../extensions/job.ts';
 import { readHeader, readHistory } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
+import type { MeasuredRun } from '../formats/run-json.ts';
 import { type Run, runSchemaVersion } from '../formats/run-json.ts';
 import { measureHistory } from '../numbers/measure-history.ts';
-import type { MeasuredRun } from '../numbers/measures.ts';
 import { buildTimeline } from '../numbers/timeline.ts';
+import { commonChecks } from './checks/index.ts';
 import { isDisturbed } from './checks/objectives.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
@@ -18,19 +22,23 @@ export async function evaluate(historyPath: string): Promise<Run> {
   const header = await readHeader(historyPath);
   const { expectations, harness, ...facts } = parseRunFacts(historyPath, header);
   const { workload } = facts;
-  const { isComplete, ...measured } = await measureHistory(readHistory(historyPath), {
-    intervalMs: workload.intervalMs,
-    partitions: Array.from({ length: workload.partitions }, (_, partition) => partition),
-    readableEveryMs: getReadableEveryMs(workload),
-    consumer: workload.consumer ?? true,
-    applications: workload.applications,
-    timeouts: workload.timeouts,
-    zones: workload.zones,
-    administerEveryMs: workload.administer?.intervalMs,
-    newClientsEveryMs: workload.newClients?.intervalMs,
-    serviceHealthEveryMs: workload.serviceHealth?.intervalMs,
-    nodes: facts.cluster.nodes,
-  });
+  const { isComplete, seen, ...measured } = await measureHistory(
+    readHistory(historyPath),
+    {
+      intervalMs: workload.intervalMs,
+      partitions: Array.from({ length: workload.partitions }, (_, partition) => partition),
+      readableEveryMs: getReadableEveryMs(workload),
+      consumer: workload.consumer ?? true,
+      applications: workload.applications,
+      timeouts: workload.timeouts,
+      zones: workload.zones,
+      administerEveryMs: workload.administer?.intervalMs,
+      newClientsEveryMs: workload.newClients?.intervalMs,
+      serviceHealthEveryMs: workload.serviceHealth?.intervalMs,
+      nodes: facts.cluster.nodes,
+    },
+    listAllChecks(),
+  );
   const run: MeasuredRun = {
     schema: runSchemaVersion,
     experiment: header.experiment,
@@ -39,13 +47,25 @@ export async function evaluate(historyPath: string): Promise<Run> {
     ...measured,
     harness: { ...measured.harness, ...harness },
   };
-  // The limits of a watch are in its statements, and not in the experiment that carries it.
-  const judged = judgeExpectations(run.change === null ? addObjectives(expectations, run) : [], run, {
-    isDisturbed: isDisturbed(run) || !isComplete,
-  });
-  const timeline = run.upgrade && (await buildTimeline(historyPath));
-  return decideRun({ ...run, expectations: judged }, timeline);
+  // The limits of a watch are in its checks, and not in the experiment that carries it.
+  const judged = judgeExpectations(
+    getCircumstances(run).isUsersCluster ? [] : addObjectives(expectations, run),
+    run,
+    {
+      isDisturbed: isDisturbed(run) || !isComplete,
+    },
+  );
+  const timeline = findJob(run)?.needsTimeline ? await buildTimeline(historyPath) : undefined;
+  return decideRun({ ...run, expectations: judged, timeline, seen });
 }
+
+/** The job of a run is known only when it is measured, so the checks of all jobs read the history. */
+const listAllChecks = (): Check[] => [
+  ...commonChecks,
+  ...listResultsExtensions().flatMap(({ job, checks = {} }) =>
+    [job?.checks ?? [], ...Object.values(checks)].flat(),
+  ),
+];
 
 /** Records after an open transaction become readable when it ends. */
 function getReadableEveryMs({ intervalMs, isolation, transactions }: Run['workload']): number {

@@ -6,12 +6,14 @@
  * outage that was not over at the end, or for a stall of the test machine that may have hidden or prolonged
  * an outage. If a recovery step or a new controller never came, its time counts as infinite.
  */
+
 import type { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import { boundOf, hasMinimum } from '../../base/text/quantity.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
+import { getCircumstances } from '../extensions/job.ts';
 import type { storedExpectation } from '../formats/run-facts.ts';
-import type { JudgedExpectation, Run } from '../formats/run-json.ts';
+import type { JudgedExpectation, MeasuredRun, Run, UndecidedRun } from '../formats/run-json.ts';
 import { listFragileTopics } from '../numbers/fragile-topics.ts';
 import {
   explainUnknownMeasure,
@@ -25,9 +27,7 @@ import {
   hasOnlyBriefDelays,
   isDuration,
   isNeverWhenNull,
-  type MeasuredRun,
   subtractOverBudget,
-  type UndecidedRun,
 } from '../numbers/measures.ts';
 import { includesLimitedCatchUp } from '../numbers/strain.ts';
 import { isOverloaded } from './outcomes.ts';
@@ -110,7 +110,8 @@ function isCausedByBusyCpus(
   least: number,
   maximum: number,
 ): boolean {
-  if (run.change !== null || !isDuration(measure) || !isOverloaded(run) || least <= maximum) return false;
+  if (getCircumstances(run).isUsersCluster || !isDuration(measure) || !isOverloaded(run) || least <= maximum)
+    return false;
   // Clients also wait for a write outage that the CPUs may have caused.
   const writesMs = run.produce.longestMs ?? 0;
   const isKafkaSlowed = isOutageLimit && writesMs > maximum && writesMs <= 2 * maximum;

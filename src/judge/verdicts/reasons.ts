@@ -1,21 +1,24 @@
 /** Why a run has its outcome, for all reports. */
+
+import type { Gap } from '../../base/gap.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
-import type { Run } from '../formats/run-json.ts';
+import { runChecks } from '../extensions/check.ts';
+import type { Decision, Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';
-import { collectReasons, joinByCause } from './checks/decision.ts';
-import { listExperimentStatements } from './checks/experiment.ts';
+import { experimentChecks } from './checks/experiment.ts';
+import { collectReasons } from './decide-run.ts';
 
 /** Why a run did not pass, the reasons for its outcome first; empty if it passed. */
 export function listReasons(run: Run): { outcome: Outcome; reason: string }[] {
   const { outcome, decision } = run;
   if (outcome === 'passed') return [];
   if (decision !== undefined) return decision.reasons.map((reason) => ({ outcome, reason }));
-  const statements = listExperimentStatements(run);
+  const statements = runChecks(experimentChecks, run);
   const failures = collectReasons(statements, 'broken');
   const doubts = collectReasons(statements, 'inconclusive');
   return [
     ...failures.map((reason) => ({ outcome: 'failed' as const, reason })),
-    ...joinByCause(doubts).map((reason) => ({ outcome: 'inconclusive' as const, reason })),
+    ...doubts.map((reason) => ({ outcome: 'inconclusive' as const, reason })),
   ];
 }
 
@@ -25,3 +28,11 @@ export function explainOutcome({ reason, run }: Pick<Result, 'reason' | 'run'>):
   const reasons = listReasons(run).filter(({ outcome }) => outcome === run.outcome);
   return reasons.map((each) => each.reason).join('; ');
 }
+
+/** "not checked: your topics, ACLs"; nothing if all was checked. */
+export const describeGaps = (gaps: readonly Gap[]): string[] =>
+  gaps.length === 0 ? [] : [`not checked: ${gaps.map(({ subject }) => subject).join(', ')}`];
+
+/** The phrases of a headline: the reasons against a go, or else what a go rests on and what it leaves open. */
+export const listGrounds = ({ verdict, reasons, proved, notes, notChecked }: Decision): string[] =>
+  verdict === 'go' ? [...proved, ...notes, ...describeGaps(notChecked)] : reasons;

@@ -3,7 +3,7 @@ import { measureLoad } from '../../../src/features/load/measure/index.ts';
 import { getSpareCapacity, predictCatchUpMs } from '../../../src/features/load/measure/spare-capacity.ts';
 import { checkSpeed } from '../../../src/features/load/speed.ts';
 import { listLoadStatements } from '../../../src/features/load/statements.ts';
-import { collectReasons } from '../../../src/judge/verdicts/checks/decision.ts';
+import { collectReasons } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 import { shape, writeHistory } from './load-history.ts';
@@ -167,7 +167,7 @@ describe('the speed after an upgrade', () => {
   };
 
   test('passes with a small difference', () => {
-    expect(compare(() => took(13)).state).toBe('proved');
+    expect(compare(() => took(13)).state).toBe('held');
   });
 
   test('is unknown if noise before the upgrade hides a slower cluster', () => {

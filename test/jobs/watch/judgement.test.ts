@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { statements } from '../../../src/jobs/watch/checks/findings.ts';
-import { judgeChange } from '../../../src/jobs/watch/checks/index.ts';
 import type { Finding } from '../../../src/jobs/watch/evidence/finding.ts';
 import { statementNames } from '../../../src/jobs/watch/evidence/finding.ts';
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
 import { explainLongestOutage } from '../../../src/jobs/watch/pages/text.ts';
-import type { Run } from '../../../src/judge/formats/run-json.ts';
+import type { Run, UndecidedRun } from '../../../src/judge/formats/run-json.ts';
 import { findInexactness } from '../../../src/judge/verdicts/checks/inexactness.ts';
-import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
+import { decideRun, makeDecision } from '../../../src/judge/verdicts/decide-run.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 
@@ -31,6 +30,9 @@ const outage = (atMostMs: number): Run['produce'] => {
 };
 const healthy = { healed: { atMs: 70_000, evidence: {} }, produce: outage(0), consume: outage(0) };
 /** The verdict, and the ids of the failed checks. */
+const judgeChange = (run: UndecidedRun, change: MeasuredChange) =>
+  makeDecision({ ...run, change, expectations: [] });
+
 const judge = (run: Partial<Run>, changed: Partial<MeasuredChange> = {}) => {
   const { verdict, checklist } = judgeChange({ ...base, ...healthy, ...run }, { ...change, ...changed });
   return [verdict, ...checklist.flatMap(({ id, passed }) => (passed === false ? id : []))].join(': ');

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import type { Measure, MeasuredRun } from '../../../src/judge/numbers/measures.ts';
+import type { MeasuredRun } from '../../../src/judge/formats/run-json.ts';
+import type { Measure } from '../../../src/judge/numbers/measures.ts';
 import {
   checkExpectation,
   type Expectation,

@@ -1,5 +1,5 @@
+import type { MeasuredRun } from '../../../judge/formats/run-json.ts';
 import type { Timeline } from '../../../judge/formats/timeline-json.ts';
-import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { matchSteps, planSteps, type StepGroup } from './match-steps.ts';
 import { measureSteps, type Step } from './steps.ts';

@@ -1,6 +1,6 @@
 /** In which state the rehearsal left the cluster, and the step that failed. */
 
-import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
+import type { MeasuredRun } from '../../../judge/formats/run-json.ts';
 import type { PlannedStep } from '../model/plan.ts';
 import { findStage, getStageKind } from '../model/stages.ts';
 import type { Execution } from './execution.ts';

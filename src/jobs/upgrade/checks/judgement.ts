@@ -1,45 +1,40 @@
 /** Judges a rehearsal: all checks, and the verdict that follows from them. */
 
 import { formatDuration } from '../../../base/text/words.ts';
-import type { Statement } from '../../../judge/extensions/statement.ts';
-import { weighEvidence } from '../../../judge/extensions/statement.ts';
-import type { Timeline } from '../../../judge/formats/timeline-json.ts';
-import { isKafkajsWanted } from '../../../judge/numbers/activities.ts';
-import { isMeasuredTopicFragile } from '../../../judge/numbers/fragile-topics.ts';
-import type { MeasuredRun, UndecidedRun } from '../../../judge/numbers/measures.ts';
-import { hasOtherRecords } from '../../../judge/numbers/test-records.ts';
 import {
-  checkNewClients,
-  checkServing,
-  getJudgedReads,
-} from '../../../judge/verdicts/checks/availability.ts';
-import {
-  checkCrashes,
-  checkHealthAfter,
-  checkHealthBefore,
-  checkInventory,
-  checkLatency,
-} from '../../../judge/verdicts/checks/cluster.ts';
-import {
+  amend,
+  type CheckedRun,
+  type CheckResult,
   claiming,
-  type Decision,
-  decide,
   doubtFailure,
   isObjection,
   leaveUnchecked,
-} from '../../../judge/verdicts/checks/decision.ts';
-import { listExperimentStatements } from '../../../judge/verdicts/checks/experiment.ts';
-import { checkFeatureResults } from '../../../judge/verdicts/checks/features.ts';
-import type { Judged } from '../../../judge/verdicts/checks/objectives.ts';
-import { checkObjectives, isDisturbed, qualifyDecision } from '../../../judge/verdicts/checks/objectives.ts';
-import { checkTopics } from '../../../judge/verdicts/checks/topics.ts';
-import { findLongestOutage, formatWindow } from '../../../judge/verdicts/checks/unavailability.ts';
-import { checkTestRecords, checkUserClients } from '../../../judge/verdicts/checks/user-clients.ts';
+  runChecks,
+  weighEvidence,
+} from '../../../judge/extensions/check.ts';
+import type { Job } from '../../../judge/extensions/job.ts';
+import type { MeasuredRun } from '../../../judge/formats/run-json.ts';
+import { isKafkajsWanted } from '../../../judge/numbers/activities.ts';
+import { isMeasuredTopicFragile } from '../../../judge/numbers/fragile-topics.ts';
+import { hasOtherRecords } from '../../../judge/numbers/test-records.ts';
+import { newClientsConnect, servingAtEnd } from '../../../judge/verdicts/checks/availability.ts';
+import {
+  healthyAfter,
+  healthyBefore,
+  noCrash,
+  probeLatency,
+  sameInventory,
+} from '../../../judge/verdicts/checks/cluster.ts';
+import { checkPerformance, safetyOfFeatures } from '../../../judge/verdicts/checks/features.ts';
+import { isDisturbed, withinLimits } from '../../../judge/verdicts/checks/objectives.ts';
+import { writableTopics } from '../../../judge/verdicts/checks/topics.ts';
+import { findLongestOutage, formatWindow, getReads } from '../../../judge/verdicts/checks/unavailability.ts';
+import { testRecords, workingClients } from '../../../judge/verdicts/checks/user-clients.ts';
 import { expectLimits } from '../../../judge/verdicts/objectives/expectations.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { findStage } from '../model/stages.ts';
-import type { FailureComparison, UpgradeRequest } from '../model/upgrade-json.ts';
-import { type Execution, traceExecution } from './execution.ts';
+import type { FailureComparison } from '../model/upgrade-json.ts';
+import { traceExecution } from './execution.ts';
 import { findOwnTroubles, findTroubles } from './final-state.ts';
 import { checkPreflight } from './preflight.ts';
 import { listRollbacks } from './rollback-cost.ts';
@@ -54,23 +49,50 @@ import {
 import { describeTime } from './step-names.ts';
 import { findStep } from './steps.ts';
 
-export function judgeUpgrade(request: UpgradeRequest, measured: UndecidedRun, timeline?: Timeline): Decision {
-  const run = { ...measured, upgrade: request };
-  const statements = listStatements(traceExecution(request, run, timeline));
-  // The expectations mostly repeat these statements in other words, so they appear only if they stop a go.
-  const unmet = statements.some(isObjection) ? [] : listExperimentStatements(run).filter(isObjection);
-  return qualifyDecision(decide([...statements, ...unmet]), run);
+export const job: Job = {
+  name: 'upgrade',
+  isOwn: ({ upgrade }) => upgrade !== undefined,
+  checks: [{ id: 'rehearsal', title: 'The rehearsal', judge: listStatements }],
+  needsTimeline: true,
+  locate: (outage, run) =>
+    describeTime(findStep(outage, traceExecution(run.upgrade!, run, run.timeline).steps, run), run.upgrade!),
+  words: () => ({ passed: 'Go', failed: 'No-go' }),
+  describe: (run) => ({
+    maxOutageMs: run.upgrade!.maxOutageMs,
+    limits: readOptionLimits(run),
+    expectedOutages: run.actions.some(({ what }) => what === 'revert') ? [outageOfRollback] : [],
+  }),
+};
+
+/** Kafka's procedure leaves the cluster without a controller, for as long as the operator takes. */
+const outageOfRollback = {
+  measure: 'admin.longestMs',
+  subject: 'outages of admin requests',
+  reason: 'the cluster has no controller during a rollback to ZooKeeper',
+};
+
+/** `--max-read-outage` and `--max-group-wait`. */
+function readOptionLimits({ upgrade, groups, workload }: MeasuredRun): Record<string, number> {
+  // The group of the run has no measures if kafkajs stopped, and its limit is then named as unchecked.
+  const names = [...Object.keys(groups), ...(workload.consumer === false ? [] : ['kafkajs'])];
+  const all = [
+    ['consume.longestMs', upgrade?.maxReadOutageMs],
+    ...names.map((client) => [`groups.${client}.longestMs`, upgrade?.maxGroupWaitMs]),
+  ];
+  return Object.fromEntries(all.filter(([, limitMs]) => limitMs !== undefined));
 }
+
+/** Early runs have only the waiting of their consumer group, which counts only with a limit for reads. */
+export const getJudgedReads = (run: MeasuredRun): MeasuredRun['consume'] =>
+  run.upgrade?.maxReadOutageMs === undefined ? run.consume : getReads(run);
 
 const endedEarly = 'the rehearsal ended early';
 
 /** In the order in which their reasons are given: the worst first. */
-function listStatements(execution: Execution): Statement[] {
-  const { request, run, steps, groups } = execution;
-  const judged: Judged = {
-    run: { ...run, consume: getJudgedReads(run) },
-    locate: (outage) => describeTime(findStep(outage, steps, run), request),
-  };
+function listStatements(run: CheckedRun): CheckResult[] {
+  const request = run.upgrade!;
+  const execution = traceExecution(request, run, run.timeline);
+  const { groups } = execution;
   const ownTroubles = findOwnTroubles(run);
   // Without its engine or its proxy, every cluster looks broken.
   const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
@@ -79,14 +101,14 @@ function listStatements(execution: Execution): Statement[] {
   const isEndedByUs =
     isIncomplete && ownTroubles.length > 0 && (isBrokenOff || findTroubles(run).length === 0);
 
-  const ifComplete = (each: Statement): Statement =>
+  const ifComplete = (each: CheckResult): CheckResult =>
     isIncomplete && !isObjection(each) ? leaveUnchecked(each, endedEarly) : each;
-  const ifUndisturbed = (each: Statement): Statement =>
+  const ifUndisturbed = (each: CheckResult): CheckResult =>
     isBrokenOff ? leaveUnchecked(each, endedEarly) : each;
-  const ofProgress = (each: Statement): Statement => (isEndedByUs ? leaveUnchecked(each, endedEarly) : each);
-  const ofEffects = (each: Statement): Statement => ifUndisturbed(ifComplete(each));
+  const ofProgress = (each: CheckResult): CheckResult =>
+    isEndedByUs ? leaveUnchecked(each, endedEarly) : each;
+  const ofEffects = (each: CheckResult): CheckResult => ifUndisturbed(ifComplete(each));
 
-  const { safety, performance } = checkFeatureResults(run);
   const isMigration = request.mode === 'zk-to-kraft';
   const hasNewVersion = request.from !== request.to;
   const preflight = request.configuration?.preflight;
@@ -94,9 +116,9 @@ function listStatements(execution: Execution): Statement[] {
     // A go begins with its condition.
     ...(preflight === undefined ? [] : [checkPreflight(preflight)]),
     ...ownTroubles.map(stateOwnTrouble),
-    checkHealthBefore(run),
-    ifComplete(claiming(describeNoLoss(run), checkTestRecords(run))),
-    ...[...safety, checkCrashes(run), checkNewClients(run), ...checkUserClients(judged)].map(ofEffects),
+    ...runChecks([healthyBefore], run),
+    ...runChecks([testRecords], run).map((each) => ifComplete(claiming(describeNoLoss(run), each))),
+    ...runChecks([safetyOfFeatures, noCrash, newClientsConnect, workingClients], run).map(ofEffects),
     ...[
       checkSteps(execution),
       ...(isMigration ? [checkMigration(execution)] : []),
@@ -104,16 +126,18 @@ function listStatements(execution: Execution): Statement[] {
       ...(hasNewVersion && findStage(request, 'upgrade') ? [checkFeatures(execution)] : []),
     ].map(ofProgress),
     ofEffects(checkReplicas(execution)),
-    ...(isMigration || run.inventory !== null ? [ifComplete(checkInventory(run))] : []),
-    ifUndisturbed(checkHealthAfter(run)),
-    ...[checkTopics(run), ...checkOutages(judged)].map(ofEffects),
+    ...(isMigration || run.inventory !== null ? runChecks([sameInventory], run).map(ifComplete) : []),
+    ...runChecks([healthyAfter], run).map(ifUndisturbed),
+    ...[...runChecks([writableTopics], run), ...checkOutages({ ...run, consume: getJudgedReads(run) })].map(
+      ofEffects,
+    ),
     ofProgress(checkRollback(execution, listRollbacks(execution))),
-    ...(performance.length === 0 ? [checkLatency(run)] : performance).map(ofEffects),
+    ...runChecks([checkPerformance(probeLatency)], run).map(ofEffects),
     ...(request.beforeAfter === undefined ? [] : [checkFaultExperiments(request.beforeAfter)]),
   ];
 }
 
-const stateOwnTrouble = ({ what }: { what: string }): Statement => ({
+const stateOwnTrouble = ({ what }: { what: string }): CheckResult => ({
   id: 'rehearsal',
   title: 'kafka-chaos could carry out the rehearsal',
   state: 'inconclusive',
@@ -121,15 +145,18 @@ const stateOwnTrouble = ({ what }: { what: string }): Statement => ({
   reasons: [`the test itself failed, which says nothing about the upgrade: ${what}`],
 });
 
-function checkOutages(judged: Judged): Statement[] {
-  const { run } = judged;
-  const serving = { ...checkServing(run), claims: [describeWrites(run), ...describeSlowestGroup(run)] };
-  const all = [...checkObjectives(judged), isDisturbed(run) ? doubtFailure(serving) : serving];
+function checkOutages(run: CheckedRun): CheckResult[] {
+  const claims = [describeWrites(run), ...describeSlowestGroup(run)];
+  const serving = amend(servingAtEnd, (each) => ({
+    ...(isDisturbed(run) ? doubtFailure(each) : each),
+    claims,
+  }));
+  const all = runChecks([withinLimits, serving], run);
   // A topic that needs all of its replicas explains the outages already.
   return isMeasuredTopicFragile(run) ? all.map((each) => ({ ...each, reasons: [] })) : all;
 }
 
-function checkFaultExperiments({ alarms, missing = [], undecided = [] }: FailureComparison): Statement {
+function checkFaultExperiments({ alarms, missing = [], undecided = [] }: FailureComparison): CheckResult {
   const failures = alarms.map(
     (alarm) => `a fault experiment was worse after the upgrade: ${alarm.replace(/\.$/, '')}`,
   );
@@ -139,7 +166,7 @@ function checkFaultExperiments({ alarms, missing = [], undecided = [] }: Failure
     ...weighEvidence(
       failures,
       missing.map((each) => `--before and --after cannot be compared: ${each}`),
-      undecided.length > 0 ? 'not-checked' : 'proved',
+      undecided.length > 0 ? 'not-checked' : 'held',
     ),
     finding: alarms.join(' ') || [...missing, ...undecided].join('; ') || 'none',
     gaps:

@@ -1,7 +1,7 @@
 /** What the check of the user's files contributes to the verdict. */
 
 import { pluralize } from '../../../base/text/words.ts';
-import type { Statement } from '../../../judge/extensions/statement.ts';
+import type { CheckResult } from '../../../judge/extensions/check.ts';
 import type { Preflight } from '../model/upgrade-json.ts';
 
 export const changesTitle = 'What must change first';
@@ -11,15 +11,15 @@ export const preflightTitle = 'Checks of your files before the rehearsal';
 export const listBlockers = (preflight: Preflight | undefined): string[] =>
   (preflight?.findings ?? []).filter(({ severity }) => severity === 'blocking').map(({ problem }) => problem);
 
-export function checkPreflight({ findings, notChecked: gaps }: Preflight): Statement {
+export function checkPreflight({ findings, notChecked: gaps }: Preflight): CheckResult {
   const id = 'preflight';
   const title = preflightTitle;
   const required = findings.filter(({ severity }) => severity === 'required');
   if (required.length === 0) {
     const finding = findings.length === 0 ? 'no findings' : pluralize(findings.length, 'optional change');
-    return { id, title, state: 'proved', finding, gaps };
+    return { id, title, state: 'held', finding, gaps };
   }
   const finding = `${pluralize(required.length, 'required change')} under "${changesTitle}" in upgrade.html`;
   const claims = [`this verdict is valid only with the ${finding}, and not for your files as they are`];
-  return { id, title, state: 'noted', finding, claims, gaps };
+  return { id, title, state: 'not-checked', finding, claims, gaps };
 }

@@ -2,11 +2,11 @@
 
 import { isEarlierCondition, rewordGround } from '../../../base/compatibility/sentences.ts';
 import { renameSteps } from '../../../base/compatibility/step-names.ts';
-import type { Run } from '../../../judge/formats/run-json.ts';
+import type { Decision, Run } from '../../../judge/formats/run-json.ts';
 import type { Result } from '../../../judge/formats/suite-json.ts';
-import { type Decision, describeGaps } from '../../../judge/verdicts/checks/decision.ts';
 import type { Outages } from '../../../judge/verdicts/checks/unavailability.ts';
 import { getFinalResults } from '../../../judge/verdicts/outcomes.ts';
+import { describeGaps } from '../../../judge/verdicts/reasons.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { traceExecution } from './execution.ts';
 import { checkPreflight } from './preflight.ts';

@@ -1,7 +1,7 @@
 /** Whether the upgrade did what was planned, in the right order, and where it ended. */
 
 import { joinWithAnd, pluralize } from '../../../base/text/words.ts';
-import type { Statement } from '../../../judge/extensions/statement.ts';
+import type { CheckResult } from '../../../judge/extensions/check.ts';
 import type { PlannedStep } from '../model/plan.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import type { Execution } from './execution.ts';
@@ -23,7 +23,7 @@ import { isMigrationStep, nameMissingSteps, nameStep } from './step-names.ts';
 
 const stepAdvice = 'Read the logs of the nodes in the report, fix the cause, and rehearse again.';
 
-export function checkSteps(execution: Execution): Statement {
+export function checkSteps(execution: Execution): CheckResult {
   const { steps, groups, run } = execution;
   const failed = findFailedStep(execution);
   const troubles = failed === undefined ? findTroubles(run) : findTroubles(run).slice(1);
@@ -38,7 +38,7 @@ export function checkSteps(execution: Execution): Statement {
   const id = 'steps';
   const title = 'All steps completed, in the planned order';
   return failures.length === 0
-    ? { id, title, state: 'proved', finding: `${steps.length} steps` }
+    ? { id, title, state: 'held', finding: `${steps.length} steps` }
     : { id, title, state: 'broken', finding: failures.join('; '), reasons: failures, advice: stepAdvice };
 }
 
@@ -82,7 +82,7 @@ function findOrderViolation({ groups }: Execution): string[] {
   return [`the ${first.step.name} began before the end of ${late}`];
 }
 
-export function checkMigration(execution: Execution): Statement {
+export function checkMigration(execution: Execution): CheckResult {
   const id = 'migration';
   const title = 'At the end, all brokers use KRaft and ZooKeeper is stopped';
   const state = migrationStateWords[findMigrationState(execution)];
@@ -90,27 +90,27 @@ export function checkMigration(execution: Execution): Statement {
   const isIncomplete = execution.groups.some(({ missing }) => missing.some(isMigrationStep));
   return isIncomplete
     ? { id, title, state: 'broken', finding: 'not all steps completed', reasons: [] }
-    : { id, title, state: 'proved', finding: 'all phases completed' };
+    : { id, title, state: 'held', finding: 'all phases completed' };
 }
 
-export function checkVersions(execution: Execution): Statement {
+export function checkVersions(execution: Execution): CheckResult {
   const unknown = findUnknownVersions(execution);
   const failures = findWrongVersions(execution);
   const problems = [...failures, ...(unknown.length === 0 ? [] : [`unknown version: ${unknown.join(', ')}`])];
   return {
     id: 'versions',
     title: `Every node on Kafka ${getFinalVersion(execution)} at the end`,
-    ...(problems.length === 0 ? { state: 'proved' } : { state: 'broken', reasons: failures }),
+    ...(problems.length === 0 ? { state: 'held' } : { state: 'broken', reasons: failures }),
     finding: problems.join('; ') || 'all nodes restarted',
   };
 }
 
-export function checkFeatures(execution: Execution): Statement {
+export function checkFeatures(execution: Execution): CheckResult {
   const { steps, endsOnOldVersion } = execution;
   const id = 'features';
   const title = 'Features upgraded to the new version';
   const step = steps.find(({ what }) => what === 'finalize');
-  if (step !== undefined) return { id, title, state: 'proved', finding: step.detail };
+  if (step !== undefined) return { id, title, state: 'held', finding: step.detail };
   if (endsOnOldVersion)
     return {
       id,
@@ -131,7 +131,7 @@ export function checkFeatures(execution: Execution): Statement {
 }
 
 /** In a migration, an unplanned rollback counts too. */
-export function checkRollback(execution: Execution, rollbacks: readonly RollbackOption[]): Statement {
+export function checkRollback(execution: Execution, rollbacks: readonly RollbackOption[]): CheckResult {
   const { mode, from, rollbackAfter } = execution.request;
   const isMigration = mode === 'zk-to-kraft';
   const id = 'rollback';
@@ -141,19 +141,19 @@ export function checkRollback(execution: Execution, rollbacks: readonly Rollback
     return {
       id,
       title,
-      state: 'proved',
+      state: 'held',
       finding: `after ${rehearsed.after}: ${formatRollback(rehearsed.cost)}`,
     };
   }
   if (isMigration && findMigrationState(execution) === 'ZooKeeper') {
-    return { id, title, state: 'proved', finding: 'after a failed phase' };
+    return { id, title, state: 'held', finding: 'after a failed phase' };
   }
   return rollbackAfter === undefined
     ? { id, title, state: 'not-checked', finding: 'not rehearsed' }
     : { id, title, state: 'broken', finding: 'not completed', reasons: [] };
 }
 
-export function checkReplicas({ steps }: Execution): Statement {
+export function checkReplicas({ steps }: Execution): CheckResult {
   const id = 'replicas-in-sync';
   const title = 'All replicas in sync after each step';
   const failed = steps.filter(({ inSync }) => inSync === false).map(({ name }) => `the ${name}`);
@@ -176,7 +176,7 @@ export function checkReplicas({ steps }: Execution): Statement {
   return {
     id,
     title,
-    state: verified > 0 && verified === steps.length ? 'proved' : 'not-checked',
+    state: verified > 0 && verified === steps.length ? 'held' : 'not-checked',
     finding:
       verified === 0
         ? 'the run waited for the replicas to catch up after each step, but its results contain no timeline to confirm that they were in sync'

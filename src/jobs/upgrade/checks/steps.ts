@@ -4,8 +4,8 @@
  */
 
 import { sum } from 'd3-array';
+import type { MeasuredRun } from '../../../judge/formats/run-json.ts';
 import type { Timeline } from '../../../judge/formats/timeline-json.ts';
-import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
 import {
   type Bounds,
   getStart,

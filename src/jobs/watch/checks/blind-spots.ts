@@ -1,6 +1,6 @@
 /** If only kafka-chaos may have been locked out, its outage proves nothing about the user's clients. */
 import { formatDuration } from '../../../base/text/words.ts';
-import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
+import type { MeasuredRun } from '../../../judge/formats/run-json.ts';
 import { findLongest } from '../../../judge/verdicts/checks/unavailability.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import type { MeasuredChange } from '../measure.ts';

@@ -1,6 +1,6 @@
 /** Outages of the test topic that say nothing about the user's topics. */
 import { shortenList } from '../../../base/text/words.ts';
-import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
+import type { MeasuredRun } from '../../../judge/formats/run-json.ts';
 import { findLongestOutage } from '../../../judge/verdicts/checks/unavailability.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Availability, Window } from '../../../model/history/measures/windows.ts';

@@ -3,8 +3,8 @@
  * one, nothing is proved.
  */
 
-import type { Statement } from '../../../judge/extensions/statement.ts';
-import { weighEvidence } from '../../../judge/extensions/statement.ts';
+import type { CheckResult } from '../../../judge/extensions/check.ts';
+import { weighEvidence } from '../../../judge/extensions/check.ts';
 import type { Finding, StatementName } from '../evidence/finding.ts';
 
 interface Wording {
@@ -73,7 +73,7 @@ export const statements = {
 /** More failures or notes of one statement than this are only counted. The checklist has all of them. */
 const mostPhrases = 3;
 
-export function checkStatement(name: StatementName, findings: readonly Finding[]): Statement {
+export function checkStatement(name: StatementName, findings: readonly Finding[]): CheckResult {
   const { title, subject, advice }: Wording = statements[name];
   const own = findings.filter(({ statement }) => statement === name);
   const list = (wanted: Finding['state']) => own.filter(({ state, text }) => state === wanted && text !== '');
@@ -97,11 +97,11 @@ export function checkStatement(name: StatementName, findings: readonly Finding[]
   return {
     id: name,
     title,
-    ...weighEvidence(failures, doubts, isProved ? 'proved' : gaps.length > 0 ? 'not-checked' : 'noted'),
+    ...weighEvidence(failures, doubts, isProved ? 'held' : 'not-checked'),
     finding: found.join('; ') || (phrase('proved')[0] ?? 'yes'),
     claims: phrase('proved'),
     gaps,
-    notes: phrase('noted'),
+    notices: phrase('noted'),
     ...(advice !== undefined && { advice }),
   };
 }

@@ -1,42 +1,39 @@
 /** Judges a change that somebody else made. */
 
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { Statement } from '../../../judge/extensions/statement.ts';
-import { weighEvidence } from '../../../judge/extensions/statement.ts';
-import { getOutageMs, listAcceptedTopics, listFragileTopics } from '../../../judge/numbers/fragile-topics.ts';
-import type { MeasuredRun } from '../../../judge/numbers/measures.ts';
-import { getValue } from '../../../judge/numbers/measures.ts';
-import { checkServing } from '../../../judge/verdicts/checks/availability.ts';
 import {
-  checkHealthAfter,
-  checkHealthBefore,
-  checkInventory,
-} from '../../../judge/verdicts/checks/cluster.ts';
-import {
+  amend,
+  type Check,
+  type CheckedRun,
+  type CheckResult,
   claiming,
-  collectReasons,
-  type Decision,
-  decide,
   doubtFailure,
+  inconclusive,
   isObjection,
   leaveUnchecked,
-} from '../../../judge/verdicts/checks/decision.ts';
-import { checkFeatureResults } from '../../../judge/verdicts/checks/features.ts';
-import type { Judged } from '../../../judge/verdicts/checks/objectives.ts';
-import { checkObjectives, qualifyDecision } from '../../../judge/verdicts/checks/objectives.ts';
-import { checkWatchedTopics } from '../../../judge/verdicts/checks/topics.ts';
-import { checkTestRecords, checkUserClients } from '../../../judge/verdicts/checks/user-clients.ts';
+  runChecks,
+  weighEvidence,
+} from '../../../judge/extensions/check.ts';
+import type { Job } from '../../../judge/extensions/job.ts';
+import type { Decision, MeasuredRun } from '../../../judge/formats/run-json.ts';
+import { getOutageMs, listAcceptedTopics, listFragileTopics } from '../../../judge/numbers/fragile-topics.ts';
+import { getValue } from '../../../judge/numbers/measures.ts';
+import { servingAtEnd } from '../../../judge/verdicts/checks/availability.ts';
+import { healthyAfter, healthyBefore, sameInventory } from '../../../judge/verdicts/checks/cluster.ts';
+import { checkPerformance, safetyOfFeatures } from '../../../judge/verdicts/checks/features.ts';
+import { withinLimits } from '../../../judge/verdicts/checks/objectives.ts';
+import { replicatedTopics } from '../../../judge/verdicts/checks/topics.ts';
+import { testRecords, workingClients } from '../../../judge/verdicts/checks/user-clients.ts';
+import { collectReasons } from '../../../judge/verdicts/decide-run.ts';
 import { listJudgedOutages } from '../../../judge/verdicts/objectives/limits.ts';
 import type { StatementName } from '../evidence/finding.ts';
 import type { MeasuredChange } from '../measure.ts';
 import { excuseBlindSpots } from './blind-spots.ts';
 import { excuseDrainedBrokers } from './excuse-outages.ts';
-import { checkStatement } from './findings.ts';
+import { checkStatement, statements } from './findings.ts';
 
-export function judgeChange(measured: MeasuredRun, change: MeasuredChange): Decision {
-  const run = { ...measured, change };
-  const troubles = run.harness.troubles.filter(({ task }) => task !== 'recovery').map(({ what }) => what);
-  const decision = qualifyDecision(decide(listChecks(run, change), troubles), run);
+function conclude(decision: Decision, run: CheckedRun): Decision {
+  const change = run.change!;
   if (decision.verdict === 'no-go') {
     // Other doubts can wait for the next attempt, but lost records have to be sent again.
     const unknown = change.findings.filter(({ state }) => state === 'unknown');
@@ -67,47 +64,6 @@ function hasEffect({ produce, serviceHealth, controllers }: MeasuredRun, change:
   );
 }
 
-/** In the order in which their reasons are given. */
-function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
-  const check = (name: StatementName) => checkStatement(name, change.findings);
-  const checkIfObserved = (name: StatementName): Statement[] =>
-    change.findings.some(({ statement }) => statement === name) ? [check(name)] : [];
-  const { safety, performance } = checkFeatureResults(run);
-  const topicRecords = check('topic-records');
-  const testRecords = checkTestRecords(run);
-  const hasWaited = run.healed !== null || run.harness.troubles.some(({ task }) => task === 'recovery');
-  // The cluster may have been about to recover.
-  const ifWaited = (each: Statement) => (hasWaited ? each : doubtFailure(each));
-  const health = claiming('cluster healthy at the end', checkHealthAfter(run));
-  const isBrokenOff = run.harness.troubles.some(({ task }) => task === 'environment');
-  return [
-    checkHealthBefore(run),
-    topicRecords,
-    topicRecords.claims?.length && !isObjection(topicRecords)
-      ? testRecords
-      : claiming('no test records lost', testRecords),
-    check('unread-records'),
-    ...safety,
-    ...(change.command === null ? [] : [checkCommand(change)]),
-    check('new-clients'),
-    checkContent(run, change),
-    check('permissions-kept'),
-    isBrokenOff && !hasWaited
-      ? { ...leaveUnchecked(health, unseenHealth.reason), gaps: [unseenHealth] }
-      : ifWaited(health),
-    check('safe-restarts'),
-    ...checkProvenOutages(run, change).map(ifWaited),
-    ...(change.maxOutageMs === null ? [] : [checkWatchedTopics(run)]),
-    // Earlier releases did not look at producers.
-    ...checkIfObserved('writes-resume'),
-    check('groups-resume'),
-    ...(performance.length === 0 ? [check('latency')] : performance),
-    check('leader-spread'),
-    check('brokers-measured'),
-    ...checkIfObserved('operator'),
-  ];
-}
-
 /**
  * A watch that was broken off has not looked at the cluster's health, and must not call the cluster
  * unhealthy.
@@ -115,7 +71,8 @@ function listChecks(run: MeasuredRun, change: MeasuredChange): Statement[] {
 const unseenHealth = { subject: 'the health of the cluster', reason: 'the watch ended before this check' };
 
 /** A blind spot within the limits needs no doubt: even a real outage of that length would pass. */
-function checkProvenOutages(run: MeasuredRun, change: MeasuredChange): Statement[] {
+function checkProvenOutages(run: CheckedRun): CheckResult[] {
+  const change = run.change!;
   const statements = checkOutages(run, change);
   const blind = excuseBlindSpots(run, change);
   if (blind === undefined || !statements.some(isObjection)) return statements;
@@ -126,23 +83,20 @@ function checkProvenOutages(run: MeasuredRun, change: MeasuredChange): Statement
       finding: blind.doubt,
       ...weighEvidence([], [blind.doubt]),
     },
-    ...checkOutages(blind.run, change).filter(isObjection),
+    ...checkOutages({ ...run, ...blind.run }, change).filter(isObjection),
   ];
 }
 
 /** The limit is one claim, for which all outages must be within it. */
-function checkOutages(measured: MeasuredRun, change: MeasuredChange): Statement[] {
-  const { run, notes } = excuseDrainedBrokers(measured, change);
-  const judged: Judged = {
-    run,
-    locate: ({ fromMs }) =>
-      `at ${Math.round(Math.max(0, fromMs - change.beganAtMs) / 1_000)} s into the change`,
-  };
-  const limits = checkObjectives(judged);
+function checkOutages(measured: CheckedRun, change: MeasuredChange): CheckResult[] {
+  const excused = excuseDrainedBrokers(measured, change);
+  const run = { ...measured, ...excused.run };
+  const limits = runChecks([withinLimits], run);
   const isClaimed =
     change.maxOutageMs !== null && !limits.some(isObjection) && listFragileTopics(run).length === 0;
   const claims = isClaimed ? [claimLimit(run, change.maxOutageMs!)] : [];
-  return [...limits, { ...checkServing(run), notes, claims }, ...checkUserClients(judged)];
+  const serving = amend(servingAtEnd, (result) => ({ ...result, notices: excused.notes, claims }));
+  return [...limits, ...runChecks([serving, workingClients], run)];
 }
 
 /** Names the longer outages that the user has allowed. */
@@ -161,7 +115,8 @@ function claimLimit(run: MeasuredRun, limitMs: number): string {
   return `no outage over ${formatDuration(limitMs)}${except}`;
 }
 
-function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: MeasuredChange): Statement {
+function qualifyContent(check: CheckResult, run: MeasuredRun): CheckResult {
+  const { notCompared, unsupported = [] } = run.change!;
   const gaps =
     run.inventory === null
       ? [{ subject: 'topics, settings and ACLs', reason: 'they could not be read after the change' }]
@@ -169,16 +124,16 @@ function checkContent(run: MeasuredRun, { notCompared, unsupported = [] }: Measu
           ...notCompared.map((subject) => ({ subject, reason: 'the Kafka user has no Describe permission' })),
           ...unsupported,
         ];
-  const check = checkInventory(run, 'No topic, setting, permission or offset lost');
   return {
-    ...(check.state === 'proved' && gaps.length > 0 ? { ...check, state: 'not-checked' } : check),
+    ...(check.state === 'held' && gaps.length > 0 ? { ...check, state: 'not-checked' } : check),
+    title: 'No topic, setting, permission or offset lost',
     gaps,
     advice:
       "Restore the items that are listed. If a difference is intended, pass it to --allow, such as --allow retention.ms or --allow 'ci-*'.",
   };
 }
 
-function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredChange): Statement {
+function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredChange): CheckResult {
   const id = 'command';
   const title = 'Command succeeded';
   if (endedBy === 'itself') {
@@ -193,3 +148,94 @@ function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredCha
       : 'the command was interrupted';
   return { id, title, ...weighEvidence([], endedBy === null ? [] : [doubt], 'not-checked'), finding: doubt };
 }
+
+const fromFindings = (id: StatementName): Check => ({
+  id,
+  title: statements[id].title,
+  judge: ({ change }) => checkStatement(id, change!.findings),
+});
+
+const onlyIf = (isWanted: (change: MeasuredChange) => boolean, check: Check): Check => ({
+  ...check,
+  judge: (run) => (isWanted(run.change!) ? runChecks([check], run) : []),
+});
+
+const ifObserved = (name: StatementName): Check =>
+  onlyIf(({ findings }) => findings.some(({ statement }) => statement === name), fromFindings(name));
+
+const hasWaited = ({ healed, harness }: MeasuredRun): boolean =>
+  healed !== null || harness.troubles.some(({ task }) => task === 'recovery');
+
+/** The cluster may have been about to recover. */
+const ifWaited = (result: CheckResult, run: MeasuredRun): CheckResult =>
+  hasWaited(run) ? result : doubtFailure(result);
+
+const checks: Check[] = [
+  {
+    id: 'measured',
+    title: 'kafka-chaos could measure',
+    judge: ({ harness }) =>
+      harness.troubles
+        .filter(({ task }) => task !== 'recovery')
+        .map(({ what }) => ({ ...inconclusive(what), isUnlisted: true })),
+  },
+  healthyBefore,
+  fromFindings('topic-records'),
+  amend(testRecords, (result, { change }) => {
+    const topicRecords = checkStatement('topic-records', change!.findings);
+    const isClaimed = topicRecords.claims?.length && !isObjection(topicRecords);
+    return isClaimed ? result : claiming('no test records lost', result);
+  }),
+  fromFindings('unread-records'),
+  safetyOfFeatures,
+  {
+    id: 'command',
+    title: 'Command succeeded',
+    judge: ({ change }) => (change!.command === null ? [] : checkCommand(change!)),
+  },
+  fromFindings('new-clients'),
+  amend(sameInventory, qualifyContent),
+  fromFindings('permissions-kept'),
+  amend(healthyAfter, (result, run) =>
+    run.harness.troubles.some(({ task }) => task === 'environment') && !hasWaited(run)
+      ? { ...leaveUnchecked(result, unseenHealth.reason), gaps: [unseenHealth] }
+      : ifWaited(claiming('cluster healthy at the end', result), run),
+  ),
+  fromFindings('safe-restarts'),
+  amend({ ...withinLimits, judge: checkProvenOutages }, ifWaited),
+  onlyIf(({ maxOutageMs }) => maxOutageMs !== null, replicatedTopics),
+  // Earlier releases did not look at producers.
+  ifObserved('writes-resume'),
+  fromFindings('groups-resume'),
+  checkPerformance(fromFindings('latency')),
+  fromFindings('leader-spread'),
+  fromFindings('brokers-measured'),
+  ifObserved('operator'),
+];
+
+export const job: Job = {
+  name: 'watch',
+  isOwn: ({ change }) => change !== null,
+  checks,
+  locate: ({ fromMs }, { change }) =>
+    `at ${Math.round(Math.max(0, fromMs - change!.beganAtMs) / 1_000)} s into the change`,
+  conclude,
+  // Without a limit, nobody has asked whether to continue.
+  words: ({ change }) =>
+    change!.maxOutageMs === null ? { passed: 'Passed', failed: 'Failed' } : { passed: 'Go', failed: 'No-go' },
+  describe(run) {
+    const { maxOutageMs, allowed, resolutionMs, unwritableBefore } = run.change!;
+    return {
+      maxOutageMs: maxOutageMs ?? undefined,
+      isUsersCluster: true,
+      allowedTopics: allowed,
+      // Earlier versions recorded no resolution, and did not tell the broken partitions of a topic from its
+      // other ones.
+      brokenTopics: resolutionMs === null ? unwritableBefore : [],
+      topicResolutionMs: resolutionMs ?? undefined,
+      // The brokers of a rehearsal keep their addresses.
+      adviceOnOutage:
+        'Brokers that return at new addresses, as pods do, need a short DNS cache (-Dsun.net.inetaddr.ttl=1).',
+    };
+  },
+};

@@ -1,32 +1,34 @@
 /** Whether the cluster was healthy, and kept its data. */
 
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
-import type { Statement } from '../../extensions/statement.ts';
-import { weighEvidence } from '../../extensions/statement.ts';
+import type { Check, CheckResult } from '../../extensions/check.ts';
+import { weighEvidence } from '../../extensions/check.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 import { describeLoss, guarantees } from '../../numbers/guarantees.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
 import { addTestTopic } from '../../numbers/test-records.ts';
 import { listLimits } from '../objectives/limits.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
 
-export function checkHealthBefore({ phases, harness }: MeasuredRun): Statement {
-  const id = 'healthy-before';
-  const title = 'Cluster healthy before the first step';
-  const noise = findLongest(harness.noiseBeforeFault);
-  if (noise !== null) {
-    const outage = formatWindow(noise);
-    const doubt = `there was an outage of ${outage} before the first step, because the test machine was too busy`;
-    return { id, title, state: 'inconclusive', finding: `outage of ${outage}`, reasons: [doubt] };
-  }
-  const steady = phases.findIndex(({ name }) => name === 'steady');
-  const next = phases[steady + 1];
-  if (steady < 0 || next === undefined) return { id, title, state: 'not-checked', finding: 'not checked' };
-  const watchedMs = next.atMs - phases[steady]!.atMs;
-  return { id, title, state: 'proved', finding: `no outage in ${formatDuration(watchedMs)}` };
-}
+export const healthyBefore: Check = {
+  id: 'healthy-before',
+  title: 'Cluster healthy before the first step',
+  judge({ phases, harness }) {
+    const noise = findLongest(harness.noiseBeforeFault);
+    if (noise !== null) {
+      const outage = formatWindow(noise);
+      const doubt = `there was an outage of ${outage} before the first step, because the test machine was too busy`;
+      return { state: 'inconclusive', finding: `outage of ${outage}`, reasons: [doubt] };
+    }
+    const steady = phases.findIndex(({ name }) => name === 'steady');
+    const next = phases[steady + 1];
+    if (steady < 0 || next === undefined) return { state: 'not-checked', finding: 'not checked' };
+    const watchedMs = next.atMs - phases[steady]!.atMs;
+    return { state: 'held', finding: `no outage in ${formatDuration(watchedMs)}` };
+  },
+};
 
 /** A lost record, and every other broken guarantee: no busy machine explains them. */
-export function checkRecords(run: MeasuredRun): Statement {
+export function checkRecords(run: MeasuredRun): CheckResult {
   const { safety, verdicts } = run;
   const { acknowledged, lost } = safety;
   const id = 'test-records';
@@ -46,11 +48,11 @@ export function checkRecords(run: MeasuredRun): Statement {
     return { id, title, state: 'inconclusive', finding: 'unknown', reasons: doubts };
   }
   if (violated.length > 0)
-    return { id, title, state: 'noted', finding: violated.map(describeFinding).join('; ') };
+    return { id, title, state: 'not-checked', finding: violated.map(describeFinding).join('; ') };
   return {
     id,
     title,
-    state: 'proved',
+    state: 'held',
     finding: `${formatCount(lost)} of ${pluralize(acknowledged, 'record')} lost`,
   };
 }
@@ -65,37 +67,41 @@ function describeFinding({ name, count, witnesses }: MeasuredRun['verdicts'][num
   return `${pluralize(found, noun)} ${predicate}`;
 }
 
-export function checkCrashes({ processes }: MeasuredRun): Statement {
-  const failures = processes.exits.map(({ node, exitCode }) => `${node} crashed with exit code ${exitCode}`);
-  return {
-    id: 'no-crash',
-    title: 'No node crashed',
-    ...weighEvidence(failures),
-    finding: failures.join('; ') || 'none',
-    advice: 'Read the log of the crashed node in the report.',
-  };
-}
+export const noCrash: Check = {
+  id: 'no-crash',
+  title: 'No node crashed',
+  judge({ processes }) {
+    const failures = processes.exits.map(
+      ({ node, exitCode }) => `${node} crashed with exit code ${exitCode}`,
+    );
+    return {
+      ...weighEvidence(failures),
+      finding: failures.join('; ') || 'none',
+      advice: 'Read the log of the crashed node in the report.',
+    };
+  },
+};
 
-export function checkInventory(
-  { inventory, harness }: MeasuredRun,
-  title = 'Topics, configurations, offsets and ACLs unchanged',
-): Statement {
-  const id = 'inventory';
-  if (inventory === null) return { id, title, state: 'not-checked', finding: 'not compared' };
-  const { comparisons, compared, differences } = inventory;
-  const byFeatures = harness.notes.flatMap(({ inventoryChanges }) =>
-    inventoryChanges === undefined ? [] : `; changed by the feature upgrade: ${inventoryChanges.join('; ')}`,
-  );
-  const failures =
-    differences === 0 ? [] : [`the metadata of the cluster changed: ${listDifferences(inventory)}`];
-  return {
-    id,
-    title,
-    // The reader has to judge what the new features change.
-    ...weighEvidence(failures, [], byFeatures.length > 0 ? 'noted' : 'proved'),
-    finding: `compared ${pluralize(comparisons, 'time')}: ${failures[0] ?? compared}${byFeatures.join('')}`,
-  };
-}
+export const sameInventory: Check = {
+  id: 'inventory',
+  title: 'Topics, configurations, offsets and ACLs unchanged',
+  judge({ inventory, harness }) {
+    if (inventory === null) return { state: 'not-checked', finding: 'not compared' };
+    const { comparisons, compared, differences } = inventory;
+    const byFeatures = harness.notes.flatMap(({ inventoryChanges }) =>
+      inventoryChanges === undefined
+        ? []
+        : `; changed by the feature upgrade: ${inventoryChanges.join('; ')}`,
+    );
+    const failures =
+      differences === 0 ? [] : [`the metadata of the cluster changed: ${listDifferences(inventory)}`];
+    return {
+      // The reader has to judge what the new features change.
+      ...weighEvidence(failures, [], byFeatures.length > 0 ? 'not-checked' : 'held'),
+      finding: `compared ${pluralize(comparisons, 'time')}: ${failures[0] ?? compared}${byFeatures.join('')}`,
+    };
+  },
+};
 
 /** The first three differences, and the number of the others. */
 function listDifferences({ found, differences }: NonNullable<MeasuredRun['inventory']>): string {
@@ -108,23 +114,25 @@ function listDifferences({ found, differences }: NonNullable<MeasuredRun['invent
 const noticeablySlower = { factor: 2, ms: 10 };
 
 /** Never fails: the reader has to judge the numbers. */
-export function checkLatency({ latencyMs }: MeasuredRun): Statement {
-  const { before, after } = latencyMs;
-  const format = ({ p50, p99 }: typeof before) =>
-    p50 === null || p99 === null ? 'unknown' : `${formatDuration(p50)} (p99 ${formatDuration(p99)})`;
-  const finding = `median ${format(before)} before, ${format(after)} after`;
-  const { factor, ms } = noticeablySlower;
-  const isKnown = before.p50 !== null && after.p50 !== null;
-  const isSlower = isKnown && after.p50! > Math.max(factor * before.p50!, before.p50! + ms);
-  return {
-    id: 'probe-latency',
-    title: 'Write latency before and after',
-    state: isKnown && !isSlower ? 'proved' : 'noted',
-    finding: isSlower
-      ? `${finding}, measured shortly after the restarts; rehearse again, and look for the cause if writes are still slower`
-      : finding,
-  };
-}
+export const probeLatency: Check = {
+  id: 'probe-latency',
+  title: 'Write latency before and after',
+  judge({ latencyMs }) {
+    const { before, after } = latencyMs;
+    const format = ({ p50, p99 }: typeof before) =>
+      p50 === null || p99 === null ? 'unknown' : `${formatDuration(p50)} (p99 ${formatDuration(p99)})`;
+    const finding = `median ${format(before)} before, ${format(after)} after`;
+    const { factor, ms } = noticeablySlower;
+    const isKnown = before.p50 !== null && after.p50 !== null;
+    const isSlower = isKnown && after.p50! > Math.max(factor * before.p50!, before.p50! + ms);
+    return {
+      state: isKnown && !isSlower ? 'held' : 'not-checked',
+      finding: isSlower
+        ? `${finding}, measured shortly after the restarts; rehearse again, and look for the cause if writes are still slower`
+        : finding,
+    };
+  },
+};
 
 /** The keys of the evidence are in stored files, so they cannot be reworded. */
 const healthWords: Readonly<Record<string, string>> = {
@@ -133,20 +141,22 @@ const healthWords: Readonly<Record<string, string>> = {
   'all brokers answer': 'all brokers responding',
 };
 
-export function checkHealthAfter({ healed, harness }: MeasuredRun): Statement {
-  const id = 'healthy-after';
-  const title = 'Cluster healthy at the end';
-  if (healed === null) {
-    const cause = harness.troubles.find(({ task }) => task === 'recovery')?.error;
-    const failures = [`the cluster was not healthy at the end${cause === undefined ? '' : `: ${cause}`}`];
-    const advice =
-      'Read the logs of the nodes that are missing or out of sync, and change nothing else until they are back.';
-    return { id, title, state: 'broken', finding: 'not healthy', reasons: failures, advice };
-  }
-  // The links are those of the test cluster.
-  const { 'clean links': _, ...evidence } = healed.evidence;
-  const facts = Object.entries(evidence).map(
-    ([name, value]) => `${value === true ? '' : `${value} `}${healthWords[name] ?? name}`,
-  );
-  return { id, title, state: 'proved', finding: facts.join(', ') || 'healthy' };
-}
+export const healthyAfter: Check = {
+  id: 'healthy-after',
+  title: 'Cluster healthy at the end',
+  judge({ healed, harness }) {
+    if (healed === null) {
+      const cause = harness.troubles.find(({ task }) => task === 'recovery')?.error;
+      const failures = [`the cluster was not healthy at the end${cause === undefined ? '' : `: ${cause}`}`];
+      const advice =
+        'Read the logs of the nodes that are missing or out of sync, and change nothing else until they are back.';
+      return { state: 'broken', finding: 'not healthy', reasons: failures, advice };
+    }
+    // The links are those of the test cluster.
+    const { 'clean links': _, ...evidence } = healed.evidence;
+    const facts = Object.entries(evidence).map(
+      ([name, value]) => `${value === true ? '' : `${value} `}${healthWords[name] ?? name}`,
+    );
+    return { state: 'held', finding: facts.join(', ') || 'healthy' };
+  },
+};

@@ -1,15 +1,15 @@
-/** The statements about the run of an experiment: nothing disturbed it, and it met each expectation. */
+/** The checks of an experiment: nothing disturbed it, and it met each expectation. */
 
 import { pluralize } from '../../../base/text/words.ts';
 import { merge, toSpan } from '../../../model/history/measures/time.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
+import type { Check, CheckResult, Judgement } from '../../extensions/check.ts';
+import { weighEvidence } from '../../extensions/check.ts';
 import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
-import type { Statement } from '../../extensions/statement.ts';
-import { weighEvidence } from '../../extensions/statement.ts';
-import type { JudgedExpectation, Run } from '../../formats/run-json.ts';
+import type { JudgedExpectation, Run, UndecidedRun } from '../../formats/run-json.ts';
 import { formatBound, formatMeasure } from '../../numbers/format-measure.ts';
 import { describeLoss, isLoss, repeatsLossOfClients } from '../../numbers/guarantees.ts';
-import type { Measure, UndecidedRun } from '../../numbers/measures.ts';
+import type { Measure } from '../../numbers/measures.ts';
 import { isDuration } from '../../numbers/measures.ts';
 import { listMetrics } from '../../numbers/metrics.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
@@ -18,25 +18,29 @@ import { identifyExpectation } from '../expectations.ts';
 import { explainInexactness } from './inexactness.ts';
 import { weaknesses } from './weaknesses.ts';
 
-export function listExperimentStatements(run: UndecidedRun): Statement[] {
-  return [checkUndisturbed(run), ...run.expectations.map((each) => stateExpectation(each, run))];
-}
+export const experimentChecks: readonly Check[] = [
+  { id: 'undisturbed', title: 'Nothing disturbed the run', judge: checkUndisturbed },
+  {
+    id: 'expectations',
+    title: 'All expectations met',
+    judge: (run) => run.expectations.map((each) => checkExpected(each, run)),
+  },
+];
 
-function checkUndisturbed(run: UndecidedRun): Statement {
+function checkUndisturbed(run: UndecidedRun): Judgement {
   const { troubles, noiseBeforeFault } = run.harness;
   const doubts = [
     ...explainMachineLimit(run),
     ...troubles.map(({ what }) => what),
     ...(noiseBeforeFault.length === 0 ? [] : [describeNoise(noiseBeforeFault)]),
   ];
-  const finding = doubts.join('; ') || 'yes';
-  return { id: 'undisturbed', title: 'Nothing disturbed the run', ...weighEvidence([], doubts), finding };
+  return { ...weighEvidence([], doubts), finding: doubts.join('; ') || 'yes' };
 }
 
-function stateExpectation(expectation: JudgedExpectation, run: UndecidedRun): Statement {
+function checkExpected(expectation: JudgedExpectation, run: UndecidedRun): CheckResult {
   const { name: title, outcome, measured } = expectation;
   const id = identifyExpectation(expectation, run) ?? title;
-  if (outcome === 'passed') return { id, title, state: 'proved', finding: 'yes' };
+  if (outcome === 'passed') return { id, title, state: 'held', finding: 'yes' };
   const finding = explainUnmet(expectation, run);
   if (outcome === 'failed') {
     const isRepeated =
@@ -50,8 +54,8 @@ function stateExpectation(expectation: JudgedExpectation, run: UndecidedRun): St
   const isBrokenOff =
     troubles.some(({ task }) => task === 'environment') || explainMachineLimit(run).length > 0;
   const isInexact = measured !== null && troubles.length + noiseBeforeFault.length === 0;
-  const doubt = isInexact ? `${finding}, but ${explainInexactness(run, expectation)}` : finding;
-  return { id, title, state: 'inconclusive', finding, reasons: isBrokenOff ? [] : [doubt] };
+  const cause = isInexact ? explainInexactness(run, expectation) : undefined;
+  return { id, title, state: 'inconclusive', finding, reasons: isBrokenOff ? [] : [finding], cause };
 }
 
 /** In the words of the feature that measured it, or else with its number. */

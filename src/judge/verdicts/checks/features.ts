@@ -1,16 +1,18 @@
-import type { Statements } from '../../extensions/feature.ts';
-import { askFeatures } from '../../extensions/installed.ts';
-import type { Measure, MeasuredRun } from '../../numbers/measures.ts';
-import { listLimits } from '../objectives/limits.ts';
+import { type Check, runChecks } from '../../extensions/check.ts';
+import { listFeatureChecks } from '../../extensions/job.ts';
 
-/** What the features of a run add to the verdict of `upgrade` and `watch`. */
-export function checkFeatureResults(run: MeasuredRun): Required<Statements> {
-  const limits = listLimits(run);
-  const all = askFeatures(run, ({ statements }, result, name) =>
-    statements?.(result, run, (field) => limits.has(`${name}.${field}` as Measure)),
-  );
-  return {
-    safety: all.flatMap(({ safety = [] }) => safety),
-    performance: all.flatMap(({ performance = [] }) => performance),
-  };
-}
+/** A job lists these where it wants the checks of the features. */
+export const safetyOfFeatures: Check = {
+  id: 'features-safe',
+  title: 'The features kept their guarantees',
+  judge: (run) => runChecks(listFeatureChecks('safety'), run),
+};
+
+/** @param otherwise for a run in which no feature measures the speed of the cluster */
+export const checkPerformance = (otherwise: Check): Check => ({
+  ...otherwise,
+  judge(run) {
+    const ofFeatures = runChecks(listFeatureChecks('performance'), run);
+    return ofFeatures.length > 0 ? ofFeatures : runChecks([otherwise], run);
+  },
+});

@@ -2,9 +2,10 @@
 
 import { formatDuration } from '../../../base/text/words.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
-import type { JudgedExpectation } from '../../formats/run-json.ts';
+import { getCircumstances } from '../../extensions/job.ts';
+import type { JudgedExpectation, MeasuredRun } from '../../formats/run-json.ts';
 import { getPollingErrorMs } from '../../numbers/fragile-topics.ts';
-import type { Measure, MeasuredRun } from '../../numbers/measures.ts';
+import type { Measure } from '../../numbers/measures.ts';
 import { findAvailability } from '../../numbers/measures.ts';
 import { isCatchUpLimited } from '../../numbers/strain.ts';
 import { isOverloaded } from '../outcomes.ts';
@@ -31,7 +32,8 @@ type Judged = Pick<JudgedExpectation, 'measure'>;
 export function findInexactness(run: MeasuredRun, { measure = '' }: Judged): Inexactness {
   if (run.harness.notes.some(({ disturbs }) => disturbs)) return { kind: 'disturbed' };
   if (run.harness.noiseBeforeFault.length > 0) return { kind: 'noise' };
-  if ((run.change === null && isOverloaded(run)) || isCatchUpLimited(run)) return { kind: 'saturated' };
+  if ((!getCircumstances(run).isUsersCluster && isOverloaded(run)) || isCatchUpLimited(run))
+    return { kind: 'saturated' };
   if (measure === 'topics.longestOutageMs' && getPollingErrorMs(run) > 0)
     return { kind: 'slow-polls', hiddenMs: getPollingErrorMs(run) };
   const availability = findAvailability(run, measure as Measure);
@@ -54,7 +56,7 @@ export function explainInexactness(run: MeasuredRun, expectation: Judged): strin
     saturated: 'the CPUs of the test machine were saturated',
     'slow-polls': `this cluster is so large that its topics are polled every ${time}`,
     ongoing: 'an outage was ongoing when the measurement ended',
-    throttled: `a quota throttled kafka-chaos for ${time}, which may hide an outage; raise the quota${run.change ? ', or lower --rate' : ''}`,
+    throttled: `a quota throttled kafka-chaos for ${time}, which may hide an outage; raise the quota${getCircumstances(run).isUsersCluster ? ', or lower --rate' : ''}`,
     stalled: `this machine stalled for ${time}, which may hide an outage`,
     'slow-probe': `the probe could only detect outages over ${time}`,
     'over-budget': 'the probe could not measure more precisely within its connection budget',

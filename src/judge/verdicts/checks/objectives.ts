@@ -4,32 +4,30 @@
  */
 
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { Window } from '../../../model/history/measures/windows.ts';
+import {
+  type Check,
+  type CheckedRun,
+  type CheckResult,
+  isObjection,
+  type Judgement,
+} from '../../extensions/check.ts';
 import type { Party } from '../../extensions/feature.ts';
-import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
-import type { Standing, Statement } from '../../extensions/statement.ts';
+import { listResultsExtensions, splitMeasure } from '../../extensions/installed.ts';
+import { findJob, getCircumstances } from '../../extensions/job.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 import { formatMeasure } from '../../numbers/format-measure.ts';
 import { getOutageMs, listReplicatedTopics } from '../../numbers/fragile-topics.ts';
-import type { Measure, MeasuredRun } from '../../numbers/measures.ts';
+import type { Measure } from '../../numbers/measures.ts';
 import { findAvailability, getThresholdMs, getValue, isOutageOngoing } from '../../numbers/measures.ts';
 import { listMetrics } from '../../numbers/metrics.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
 import type { Expectation } from '../expectations.ts';
 import { judgeExpectations } from '../expectations.ts';
-import { listUsedAcceptances } from '../objectives/acceptances.ts';
 import { expectGuarantees, expectLimits } from '../objectives/expectations.ts';
-import { listJudgedOutages, listUncheckedObjectives } from '../objectives/limits.ts';
-import type { Decision } from './decision.ts';
-import { isObjection } from './decision.ts';
+import { listJudgedOutages } from '../objectives/limits.ts';
 import { explainInexactness } from './inexactness.ts';
 import { followsFromStop } from './stopped-clients.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
-
-export interface Judged {
-  run: MeasuredRun;
-  /** When an outage began, such as "while broker-1 restarted with Kafka 4.3.1". */
-  locate(outage: Window): string;
-}
 
 const advice: Record<Party, string> = {
   kafka:
@@ -38,70 +36,62 @@ const advice: Record<Party, string> = {
   service: 'Read the log of your service at the time of its outage, and check its timeouts.',
 };
 
-/** The brokers of a rehearsal keep their addresses. */
-const adviceOnAddresses =
-  'Brokers that return at new addresses, as pods do, need a short DNS cache (-Dsun.net.inetaddr.ttl=1).';
-
 /** The statements about the limits, and about each broken guarantee that has no statement of its own. */
-export function checkObjectives(judged: Judged): Statement[] {
-  const { run } = judged;
-  const limits = expectLimits(run);
-  // The test topic and some features state their guarantees in their own words.
-  const stated = ['safety', ...askFeatures(run, ({ statements }, _, name) => statements && name)];
-  const others = expectGuarantees(limits, run).filter(
-    ({ measure }) => !stated.includes(splitMeasure(measure).part),
-  );
-  const checked = limits.map((limit) => ({
-    limit,
-    statement: limit.isOutageLimit ? checkOutage(limit, judged) : checkCount(limit, run),
-  }));
-  const { met = [], open = [] } = Object.groupBy(checked, ({ statement }) =>
-    statement.state === 'proved' ? 'met' : 'open',
-  );
-  // A team has a dozen limits, and the checklist has to fit on one page.
-  const seen = met.flatMap(({ limit: { name, measure }, statement }) =>
-    getValue(run, measure) ? `${name}: ${statement.finding}` : [],
-  );
-  const title = open.length === 0 ? 'Within all limits' : 'Within the other limits';
-  return [
-    ...others.map((each) => checkCount(each, run)).filter(isObjection),
-    ...open.map(({ statement }) => statement),
-    ...(met.length === 0
-      ? []
-      : [{ id: 'limits', title, state: 'proved', finding: seen.join('; ') || 'no outage seen' } as const]),
-  ];
-}
-
-/** Adds what the team has accepted, and what its objectives leave unchecked. */
-export function qualifyDecision(decision: Decision, run: MeasuredRun): Decision {
-  return {
-    ...decision,
-    notes: [
-      ...decision.notes,
-      ...listUsedAcceptances(run).map(({ why }) => `your project file accepts an exception: ${why}`),
-    ],
-    notChecked: [...listUncheckedObjectives(run), ...decision.notChecked],
-  };
-}
+export const withinLimits: Check = {
+  id: 'limits',
+  title: 'Within all limits',
+  judge(run) {
+    const limits = expectLimits(run);
+    // The test topic and some features state their guarantees in their own words.
+    const stated = [
+      'safety',
+      ...listResultsExtensions().flatMap(({ checks, features = {} }) =>
+        checks ? Object.keys(features) : [],
+      ),
+    ];
+    const others = expectGuarantees(limits, run).filter(
+      ({ measure }) => !stated.includes(splitMeasure(measure).part),
+    );
+    const checked = limits.map((limit) => ({
+      limit,
+      statement: limit.isOutageLimit ? checkOutage(limit, run) : checkCount(limit, run),
+    }));
+    const { met = [], open = [] } = Object.groupBy(checked, ({ statement }) =>
+      statement.state === 'held' ? 'met' : 'open',
+    );
+    // A team has a dozen limits, and the checklist has to fit on one page.
+    const seen = met.flatMap(({ limit: { name, measure }, statement }) =>
+      getValue(run, measure) ? `${name}: ${statement.finding}` : [],
+    );
+    const title = open.length === 0 ? 'Within all limits' : 'Within the other limits';
+    return [
+      ...others.map((each) => checkCount(each, run)).filter(isObjection),
+      ...open.map(({ statement }) => statement),
+      ...(met.length === 0
+        ? []
+        : [{ id: 'limits', title, state: 'held', finding: seen.join('; ') || 'no outage seen' } as const]),
+    ];
+  },
+};
 
 export const isDisturbed = (run: MeasuredRun): boolean =>
   run.harness.noiseBeforeFault.length > 0 ||
   explainMachineLimit(run).length > 0 ||
   run.harness.notes.some(({ disturbs }) => disturbs);
 
-function judge(expectation: Expectation, run: MeasuredRun, reason: string): Standing {
+function judge(expectation: Expectation, run: MeasuredRun, reason: string): Omit<Judgement, 'finding'> {
   const { outcome, measured } = judgeExpectations([expectation], run, { isDisturbed: isDisturbed(run) })[0]!;
   const isNoticeable = getThresholdMs(run, expectation.measure) <= (expectation.atMost ?? Infinity);
-  if (outcome === 'passed') return { state: isNoticeable ? 'proved' : 'not-checked' };
+  if (outcome === 'passed') return { state: isNoticeable ? 'held' : 'not-checked' };
   if (outcome === 'failed')
     return { state: 'broken', reasons: followsFromStop(expectation.measure, run) ? [] : [reason] };
   if (measured === null) return { state: 'inconclusive', reasons: [reason] };
   // Without a number, a cause that affects several measures is named once.
   const cause = explainInexactness(run, expectation);
-  return { state: 'inconclusive', reasons: [measured === 0 ? cause : `${reason}, but ${cause}`] };
+  return { state: 'inconclusive', ...(measured === 0 ? { reasons: [cause] } : { reasons: [reason], cause }) };
 }
 
-function checkCount(expectation: Expectation, run: MeasuredRun): Statement {
+function checkCount(expectation: Expectation, run: MeasuredRun): CheckResult {
   const { name, measure, atMost = 0 } = expectation;
   const value = getValue(run, measure);
   const finding = `${value === null ? 'unknown' : formatMeasure(measure, value)} (limit ${formatMeasure(measure, atMost)})`;
@@ -115,19 +105,18 @@ function checkCount(expectation: Expectation, run: MeasuredRun): Statement {
   };
 }
 
-function checkOutage(expectation: Expectation & { atMost: number }, judged: Judged): Statement {
+function checkOutage(expectation: Expectation & { atMost: number }, run: CheckedRun): CheckResult {
   const { name, measure, atMost } = expectation;
-  const { run } = judged;
   const ms = getValue(run, measure);
   const { party = 'clients', clause = name } =
     listJudgedOutages(run).find((each) => each.measure === measure) ?? {};
   const limit = `(limit ${formatDuration(atMost)})`;
-  const finding = `${describeOutage(measure, judged)} ${limit}`;
+  const finding = `${describeOutage(measure, run)} ${limit}`;
   const lead =
     ms && measure === 'topics.longestOutageMs' ? blameTopics(run, Math.min(ms, atMost)) : `${clause} for`;
   const reason = ms ? `${lead} ${finding}` : `kafka-chaos could not measure how long ${clause} ${limit}`;
-  const ofWatch = party === 'kafka' && run.change !== null ? [adviceOnAddresses] : [];
-  const steps = [advice[party], ...ofWatch, explainAcceptance(run, party)];
+  const ofJob = (party === 'kafka' && getCircumstances(run).adviceOnOutage) || [];
+  const steps = [advice[party], ofJob, explainAcceptance(run, party)].flat();
   return {
     id: `limit:${measure}`,
     title: `Within the limit: ${name}`,
@@ -142,16 +131,16 @@ function checkOutage(expectation: Expectation & { atMost: number }, judged: Judg
 function explainAcceptance(run: MeasuredRun, party: Party): string {
   const measures = listJudgedOutages(run).flatMap((each) => (each.party === party ? each.measure : []));
   const what = party === 'service' ? `limits for ${measures.join(' and ')}` : 'it';
-  return `To accept the outage, raise --max-outage, or add ${what} under accept.${run.change ? 'watch' : 'upgrade'} in the project file.`;
+  return `To accept the outage, raise --max-outage, or add ${what} under accept.${findJob(run)?.name} in the project file.`;
 }
 
 /** "9.6 to 10.0 s while broker-1 restarted with Kafka 4.3.1". */
-function describeOutage(measure: Measure, { run, locate }: Judged): string {
+function describeOutage(measure: Measure, run: CheckedRun): string {
   const ms = getValue(run, measure);
   if (!ms) return ms === null ? 'not measured' : 'no outage seen';
   const availability = findAvailability(run, measure);
   const longest = availability && findLongestOutage(availability);
-  return longest ? `${formatWindow(longest)} ${locate(longest)}` : formatDuration(ms);
+  return longest ? `${formatWindow(longest)} ${findJob(run)?.locate(longest, run)}` : formatDuration(ms);
 }
 
 /** "writes to orders, payments were unavailable for up to". */

@@ -1,5 +1,6 @@
 import type { Availability, Window } from '../../../model/history/measures/windows.ts';
-import type { Measure, MeasuredRun } from '../../numbers/measures.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
+import type { Measure } from '../../numbers/measures.ts';
 
 /** A shorter outage at the very end of a run can be a pause. */
 const stoppedForMs = 5_000;

@@ -1,7 +1,7 @@
 /** Whether a quota throttled the probe. That is no outage, but the probe does not measure while it waits. */
 
 import { formatDuration } from '../../../base/text/words.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 
 /** Kafka does not say which quota a client has exceeded. */
 const probes = [

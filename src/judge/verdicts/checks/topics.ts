@@ -2,8 +2,9 @@
 
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { Statement } from '../../extensions/statement.ts';
-import { weighEvidence } from '../../extensions/statement.ts';
+import type { Check } from '../../extensions/check.ts';
+import { weighEvidence } from '../../extensions/check.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 import {
   getOutageMs,
   isMeasuredTopicFragile,
@@ -12,37 +13,36 @@ import {
   nameTopics,
   type Topic,
 } from '../../numbers/fragile-topics.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
 export const adviceOnReplicas =
   'Give each topic more replicas than its min.insync.replicas, and rehearse again.';
 
-export function checkTopics(run: MeasuredRun): Statement {
-  const id = 'topics-writable';
-  const title = 'Topics writable while one broker restarts';
-  const { replicationFactor, minIsr } = run.workload;
-  const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];
-  if (failures.length > 0)
-    return {
-      id,
-      title,
-      state: 'broken',
-      finding: failures.join('; '),
-      reasons: failures,
-      advice: adviceOnReplicas,
-    };
-  if (replicationFactor === undefined) return { id, title, state: 'not-checked', finding: 'unknown' };
-  const accepted = listAcceptedTopics(run);
-  const except = accepted.length === 0 ? '' : `, except for ${nameTopics(accepted, run)}, which you accept`;
-  const yours =
-    run.otherTopics === null
-      ? 'your own topics were not rehearsed (see --topics)'
-      : `all of your topics were also writable${except}`;
-  const finding = `the test topic (${replicationFactor} replicas, min.insync.replicas=${minIsr}); ${yours}`;
-  const gap: Gap = { subject: 'your topics', reason: '--topics was not given', needs: 'cluster-copy' };
-  return { id, title, state: 'proved', finding, gaps: run.otherTopics === null ? [gap] : [] };
-}
+export const writableTopics: Check = {
+  id: 'topics-writable',
+  title: 'Topics writable while one broker restarts',
+  judge(run) {
+    const { replicationFactor, minIsr } = run.workload;
+    const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];
+    if (failures.length > 0)
+      return {
+        state: 'broken',
+        finding: failures.join('; '),
+        reasons: failures,
+        advice: adviceOnReplicas,
+      };
+    if (replicationFactor === undefined) return { state: 'not-checked', finding: 'unknown' };
+    const accepted = listAcceptedTopics(run);
+    const except = accepted.length === 0 ? '' : `, except for ${nameTopics(accepted, run)}, which you accept`;
+    const yours =
+      run.otherTopics === null
+        ? 'your own topics were not rehearsed (see --topics)'
+        : `all of your topics were also writable${except}`;
+    const finding = `the test topic (${replicationFactor} replicas, min.insync.replicas=${minIsr}); ${yours}`;
+    const gap: Gap = { subject: 'your topics', reason: '--topics was not given', needs: 'cluster-copy' };
+    return { state: 'held', finding, gaps: run.otherTopics === null ? [gap] : [] };
+  },
+};
 
 function findMeasuredTopic(run: MeasuredRun): string[] {
   if (!isMeasuredTopicFragile(run)) return [];
@@ -80,23 +80,25 @@ function explainFragility(topics: readonly Topic[]): string {
 }
 
 /** The same for a watched cluster, in which a change need not restart any broker. */
-export function checkWatchedTopics(run: MeasuredRun): Statement {
-  const { replicationFactor, minIsr } = run.workload;
-  const isDefaultFragile = isMeasuredTopicFragile(run) && run.errors.NOT_ENOUGH_REPLICAS !== undefined;
-  const ofDefaults = `min.insync.replicas=${minIsr} requires all ${replicationFactor} replicas, so every broker restart blocks writes`;
-  const failures = [
-    ...(isDefaultFragile ? [ofDefaults] : []),
-    ...describeFragileTopics(listFragileTopics(run)),
-  ];
-  const accepted = listAcceptedTopics(run);
-  return {
-    id: 'topics-replicated',
-    title: 'No topic unavailable because it requires all of its replicas',
-    ...weighEvidence(failures),
-    finding:
-      failures.join('; ') ||
-      (accepted.length === 0 ? 'none' : `only ${nameTopics(accepted, run)}, as allowed`),
-    advice:
-      'Give each topic more replicas than its min.insync.replicas. If an outage of a topic is acceptable, pass its name to --allow.',
-  };
-}
+export const replicatedTopics: Check = {
+  id: 'topics-replicated',
+  title: 'No topic unavailable because it requires all of its replicas',
+  judge(run) {
+    const { replicationFactor, minIsr } = run.workload;
+    const isDefaultFragile = isMeasuredTopicFragile(run) && run.errors.NOT_ENOUGH_REPLICAS !== undefined;
+    const ofDefaults = `min.insync.replicas=${minIsr} requires all ${replicationFactor} replicas, so every broker restart blocks writes`;
+    const failures = [
+      ...(isDefaultFragile ? [ofDefaults] : []),
+      ...describeFragileTopics(listFragileTopics(run)),
+    ];
+    const accepted = listAcceptedTopics(run);
+    return {
+      ...weighEvidence(failures),
+      finding:
+        failures.join('; ') ||
+        (accepted.length === 0 ? 'none' : `only ${nameTopics(accepted, run)}, as allowed`),
+      advice:
+        'Give each topic more replicas than its min.insync.replicas. If an outage of a topic is acceptable, pass its name to --allow.',
+    };
+  },
+};

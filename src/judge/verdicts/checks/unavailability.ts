@@ -3,7 +3,7 @@
 import { sum } from 'd3-array';
 import { formatDuration, formatRange } from '../../../base/text/words.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 
 /** The true value lies between the two. */
 export interface Bounds {

@@ -3,31 +3,32 @@
 import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
 import type { Availability } from '../../../model/history/measures/windows.ts';
-import type { Statement } from '../../extensions/statement.ts';
+import type { Check } from '../../extensions/check.ts';
+import { findJob } from '../../extensions/job.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 import { isKafkajsWanted } from '../../numbers/activities.ts';
 import { isIdempotent } from '../../numbers/clients.ts';
-import type { MeasuredRun } from '../../numbers/measures.ts';
 import { checkRecords } from './cluster.ts';
-import type { Judged } from './objectives.ts';
 import { findFinalOutage } from './stopped-clients.ts';
 
-export function checkUserClients({ run, locate }: Judged): Statement[] {
-  const clients = listClients(run);
-  if (clients.length === 0) return [];
-  const id = 'clients-work';
-  const title = 'Your clients still work';
-  const stopped = clients.flatMap(([name, availability]) => {
-    const outage = findFinalOutage(availability);
-    return outage === undefined ? [] : `${name} stopped working ${locate(outage)}`;
-  });
-  if (stopped.length > 0) return [{ id, title, state: 'broken', ...explainStop(stopped, run) }];
-  const doubts = clients.flatMap(([name, { ok, longestMs }]) =>
-    ok === 0 || longestMs === null ? `${name} could not be measured` : [],
-  );
-  if (doubts.length > 0)
-    return [{ id, title, state: 'inconclusive', finding: doubts.join('; '), reasons: doubts }];
-  return [{ id, title, state: 'proved', finding: clients.map(([name]) => name).join(', ') }];
-}
+export const workingClients: Check = {
+  id: 'clients-work',
+  title: 'Your clients still work',
+  judge(run) {
+    const clients = listClients(run);
+    if (clients.length === 0) return [];
+    const stopped = clients.flatMap(([name, availability]) => {
+      const outage = findFinalOutage(availability);
+      return outage === undefined ? [] : `${name} stopped working ${findJob(run)?.locate(outage, run)}`;
+    });
+    if (stopped.length > 0) return [{ state: 'broken', ...explainStop(stopped, run) }];
+    const doubts = clients.flatMap(([name, { ok, longestMs }]) =>
+      ok === 0 || longestMs === null ? `${name} could not be measured` : [],
+    );
+    if (doubts.length > 0) return [{ state: 'inconclusive', finding: doubts.join('; '), reasons: doubts }];
+    return [{ state: 'held', finding: clients.map(([name]) => name).join(', ') }];
+  },
+};
 
 function listClients({ clients, groups, serviceHealth, workload }: MeasuredRun): [string, Availability][] {
   const all = new Map<string, Availability | null | undefined>([['your service', serviceHealth]]);
@@ -58,18 +59,25 @@ function explainStop(
 const ofKafkajsGroup = ['no-undelivered', 'no-skips'];
 
 /** A producer that retries without idempotence writes duplicates at any restart, whatever the change is. */
-export function checkTestRecords(run: MeasuredRun): Statement {
-  const retried = sum(
-    run.workload.applications.filter((each) => !isIdempotent(each)),
-    ({ client }) => run.clients[client]?.safety.duplicates ?? 0,
-  );
-  const areRetries = retried > 0 && retried === run.safety.duplicates;
-  const ignored = [...(areRetries ? ['no-duplicates'] : []), ...(isKafkajsWanted(run) ? [] : ofKafkajsGroup)];
-  const check = checkRecords({
-    ...run,
-    verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)),
-  });
-  if (!areRetries) return check;
-  const note = `producers that are not known to be idempotent wrote ${pluralize(retried, 'duplicate')}`;
-  return { ...check, finding: `${check.finding}; not counted: ${note}`, notes: [note] };
-}
+export const testRecords: Check = {
+  id: 'test-records',
+  title: 'No acknowledged record lost, duplicated or out of order',
+  judge(run) {
+    const retried = sum(
+      run.workload.applications.filter((each) => !isIdempotent(each)),
+      ({ client }) => run.clients[client]?.safety.duplicates ?? 0,
+    );
+    const areRetries = retried > 0 && retried === run.safety.duplicates;
+    const ignored = [
+      ...(areRetries ? ['no-duplicates'] : []),
+      ...(isKafkajsWanted(run) ? [] : ofKafkajsGroup),
+    ];
+    const check = checkRecords({
+      ...run,
+      verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)),
+    });
+    if (!areRetries) return check;
+    const note = `producers that are not known to be idempotent wrote ${pluralize(retried, 'duplicate')}`;
+    return { ...check, finding: `${check.finding}; not counted: ${note}`, notices: [note] };
+  },
+};

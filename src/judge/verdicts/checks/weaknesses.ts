@@ -1,8 +1,9 @@
 /** Names the weakness of a cluster that is behind a count. */
 import { shortenList } from '../../../base/text/words.ts';
 import { describeReplication } from '../../../model/cluster/min-isr.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 import { listFragileTopics, nameTopics } from '../../numbers/fragile-topics.ts';
-import type { Measure, MeasuredRun } from '../../numbers/measures.ts';
+import type { Measure } from '../../numbers/measures.ts';
 import {
   findShortage,
   listUnavailableUntilHealed,

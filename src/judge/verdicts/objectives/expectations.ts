@@ -4,8 +4,9 @@
  */
 
 import type { Objectives } from '../../formats/objectives.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 import { listFragileTopics } from '../../numbers/fragile-topics.ts';
-import { getTraits, getValue, type Measure, type MeasuredRun } from '../../numbers/measures.ts';
+import { getTraits, getValue, type Measure } from '../../numbers/measures.ts';
 import { listMetrics, type Metric } from '../../numbers/metrics.ts';
 import type { Expectation } from '../expectations.ts';
 import { findObjectives, listJudgedOutages, listLimits } from './limits.ts';

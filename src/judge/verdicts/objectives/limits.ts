@@ -3,9 +3,11 @@
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
+import { findJob, getCircumstances } from '../../extensions/job.ts';
 import type { Objectives } from '../../formats/objectives.ts';
+import type { MeasuredRun } from '../../formats/run-json.ts';
 import { getPollingErrorMs } from '../../numbers/fragile-topics.ts';
-import type { Measure, MeasuredRun } from '../../numbers/measures.ts';
+import type { Measure } from '../../numbers/measures.ts';
 import {
   findAvailability,
   getThresholdMs,
@@ -19,33 +21,16 @@ import { listMetrics } from '../../numbers/metrics.ts';
 import { findLimit } from './find-limit.ts';
 
 /** Earlier versions of `upgrade` and `watch` stored only their limit. */
-export function findObjectives({
-  objectives,
-  upgrade,
-  change,
-  workload,
-}: MeasuredRun): Objectives | undefined {
-  const planned = upgrade ?? change;
-  if (objectives !== undefined || planned === null) return objectives;
-  const clients = workload.applications.map(({ client }) => client);
+export function findObjectives(run: MeasuredRun): Objectives | undefined {
+  if (run.objectives !== undefined || findJob(run) === undefined) return run.objectives;
+  const clients = run.workload.applications.map(({ client }) => client);
   return {
-    maxOutageMs: planned.maxOutageMs ?? undefined,
+    maxOutageMs: getCircumstances(run).maxOutageMs,
     limits: {},
     clients,
     forcesOutage: false,
     accepted: [],
   };
-}
-
-/** `--max-read-outage` and `--max-group-wait`. */
-function readOptionLimits({ upgrade, groups, workload }: MeasuredRun): Record<string, number> {
-  // The group of the run has no measures if kafkajs stopped, and its limit is then named as unchecked.
-  const names = [...Object.keys(groups), ...(workload.consumer === false ? [] : ['kafkajs'])];
-  const all = [
-    ['consume.longestMs', upgrade?.maxReadOutageMs],
-    ...names.map((client) => [`groups.${client}.longestMs`, upgrade?.maxGroupWaitMs]),
-  ];
-  return Object.fromEntries(all.filter(([, limitMs]) => limitMs !== undefined));
 }
 
 export const findSibling = (measure: Measure, field: string): Measure =>
@@ -55,16 +40,13 @@ export const findSibling = (measure: Measure, field: string): Measure =>
 export const findWholeOutage = ({ measure, wholeOutage }: Metric): Measure =>
   wholeOutage === undefined ? measure : findSibling(measure, wholeOutage);
 
-/** Kafka's procedure leaves the cluster without a controller, for as long as the operator takes. */
-const rollsBackToZooKeeper = ({ actions }: MeasuredRun): boolean =>
-  actions.some(({ what }) => what === 'revert');
-
 /** The outages of Kafka, of the team's client libraries, and of its service. */
 export function listJudgedOutages(run: MeasuredRun, objectives = findObjectives(run)): Metric[] {
+  const { expectedOutages = [] } = getCircumstances(run);
   return listMetrics(run)
     .filter(({ party, owner = '' }) => (party === 'clients' ? objectives?.clients.includes(owner) : party))
     .filter(({ measure }) => findAvailability(run, measure) !== null)
-    .filter(({ measure }) => measure !== 'admin.longestMs' || !rollsBackToZooKeeper(run))
+    .filter(({ measure }) => !expectedOutages.some((each) => each.measure === measure))
     .map(({ wholeOutage, ...metric }) =>
       wholeOutage === undefined ? metric : { ...metric, measure: findSibling(metric.measure, wholeOutage) },
     );
@@ -75,7 +57,7 @@ export function listLimits(run: MeasuredRun, objectives = findObjectives(run)): 
   const limits = new Map<Measure, number>();
   if (objectives === undefined) return limits;
   const parties = new Map(listJudgedOutages(run, objectives).map(({ measure, party }) => [measure, party]));
-  const accepted = [...objectives.accepted, { limits: readOptionLimits(run) }];
+  const accepted = [...objectives.accepted, { limits: getCircumstances(run).limits ?? {} }];
   const named = [objectives, ...accepted].flatMap((each) => Object.keys(each.limits) as Measure[]);
   for (const measure of [...parties.keys(), ...named.filter((each) => isMeasured(run, each))]) {
     const limit = findLimit({ ...objectives, accepted }, run.experiment, parties.get(measure), measure);
@@ -99,7 +81,7 @@ function raiseWholeOutages(run: MeasuredRun, limits: Map<Measure, number>): void
 
 function isMeasured(run: MeasuredRun, measure: Measure): boolean {
   // The time since a fault would include all later steps of a planned change.
-  if ((run.upgrade ?? run.change) !== null && getTraits(measure).needsFault) return false;
+  if (findJob(run) && getTraits(measure).needsFault) return false;
   if (getTraits(measure).isNeededByLimit && run[splitMeasure(measure).part as keyof MeasuredRun]) return true;
   return getValue(run, measure) !== null || listNeverReached(run).includes(measure);
 }
@@ -128,7 +110,7 @@ export function getLongestAllowedMs(objectives: Objectives): number {
 /** What the objectives ask for, and the run could not check. */
 export function listUncheckedObjectives(run: MeasuredRun): Gap[] {
   const limits = listLimits(run);
-  const unmeasured = Object.keys({ ...run.objectives?.limits, ...readOptionLimits(run) })
+  const unmeasured = Object.keys({ ...run.objectives?.limits, ...getCircumstances(run).limits })
     .filter((measure) => !limits.has(measure as Measure))
     .map((measure) => ({ subject: `your limit for ${measure}`, reason: 'this run does not measure it' }));
   return [...listBlindSpots(run), ...unmeasured];
@@ -146,17 +128,9 @@ export function listBlindSpots(run: MeasuredRun): Gap[] {
       reason: 'the requests of kafka-chaos were too far apart to notice them',
     };
   });
-  const ofRollback = {
-    subject: 'outages of admin requests',
-    reason: 'the cluster has no controller during a rollback to ZooKeeper',
-  };
-  const isAdminUnjudged =
-    run.objectives?.maxOutageMs !== undefined && rollsBackToZooKeeper(run) && !limits.has('admin.longestMs');
+  const unjudged = (getCircumstances(run).expectedOutages ?? [])
+    .filter(({ measure }) => run.objectives?.maxOutageMs !== undefined && !limits.has(measure as Measure))
+    .map(({ measure, ...gap }) => gap);
   const ofFeatures = askFeatures(run, (feature, result) => feature.gaps?.(result, run));
-  return [
-    ...ofFeatures,
-    ...(run.objectives?.notChecked ?? []),
-    ...tooShort,
-    ...(isAdminUnjudged ? [ofRollback] : []),
-  ];
+  return [...ofFeatures, ...(run.objectives?.notChecked ?? []), ...tooShort, ...unjudged];
 }
