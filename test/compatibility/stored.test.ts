@@ -34,7 +34,7 @@ import type { Result } from '../../src/judge/formats/suite-json.ts';
 import { listValues } from '../../src/judge/numbers/measures.ts';
 import { listMetrics } from '../../src/judge/numbers/metrics.ts';
 import { addTimeline, readResults, readRunFile } from '../../src/judge/storage/read-results.ts';
-import { decide } from '../../src/judge/verdicts/checks/decision.ts';
+import { decide } from '../../src/judge/verdicts/decide-run.ts';
 import { evaluate } from '../../src/judge/verdicts/evaluate.ts';
 import { healthOutage } from '../../src/runner/experiment/expectation.ts';
 import { readProjectFile } from '../../src/session/project/read-file.ts';

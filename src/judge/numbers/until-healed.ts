@@ -14,9 +14,7 @@ const lastingMs = 10_000;
  * What Kafka did not restore by itself. In production, such an outage lasts until somebody repairs the
  * failure.
  */
-export function listUnavailableUntilHealed(
-  run: MeasuredRun,
-): Unavailable[] {
+export function listUnavailableUntilHealed(run: MeasuredRun): Unavailable[] {
   const healingMs = run.phases.find(({ name }) => name === 'healing')?.atMs;
   if (healingMs === undefined) return [];
   const wasDown = (activity: Availability | null): boolean =>

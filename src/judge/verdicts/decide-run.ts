@@ -52,7 +52,7 @@ function getOutcome({ verdict, reasons }: Decision): Outcome {
 }
 
 /** It claims only what was proved. */
-function decide(results: readonly CheckResult[]): Decision {
+export function decide(results: readonly CheckResult[]): Decision {
   const collect = (pick: (result: CheckResult) => readonly string[] | string | undefined) => [
     ...new Set(results.flatMap((result) => pick(result) ?? [])),
   ];

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkService } from '../../../src/features/service/measure/index.ts';
 import { describeService, listServiceStatements } from '../../../src/features/service/statements.ts';
-import { decide } from '../../../src/judge/verdicts/checks/decision.ts';
 import { explainUnmet } from '../../../src/judge/verdicts/checks/experiment.ts';
+import { decide } from '../../../src/judge/verdicts/decide-run.ts';
 import type { EventBody } from '../../../src/model/history/entry.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 

@@ -33,7 +33,7 @@ async function pressCtrlC(result: Result): Promise<{ status: number; hasRunbook:
 }
 
 test('Ctrl-C after the rehearsal keeps its verdict and its runbook', async () => {
-  const run = decideRun({ ...literalUpgrade(), upgrade: request }, undefined);
+  const run = decideRun({ ...literalUpgrade(), upgrade: request });
   expect(await pressCtrlC(literalResult({ run }))).toEqual({ status: 0, hasRunbook: true });
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { decide } from '../../../src/judge/verdicts/checks/decision.ts';
 import { describeExpectation } from '../../../src/judge/verdicts/checks/experiment.ts';
+import { decide } from '../../../src/judge/verdicts/decide-run.ts';
 import { explainOutcome } from '../../../src/judge/verdicts/reasons.ts';
 import { literalResult, literalRun } from '../literal-results.ts';
 
@@ -33,9 +33,13 @@ test('two doubts with the same cause name it once', () => {
 });
 
 test('an inconclusive upgrade or watch names each cause once', () => {
-  const doubts = ['no writes, but it was busy', 'no topics, but it stalled', 'no reads, but it was busy'];
+  const doubts = Object.entries({
+    'no writes': 'it was busy',
+    'no topics': 'it stalled',
+    'no reads': 'it was busy',
+  });
   const { reasons } = decide(
-    doubts.map((id) => ({ id, title: id, finding: id, state: 'inconclusive', reasons: [id] })),
+    doubts.map(([id, cause]) => ({ id, title: id, finding: id, state: 'inconclusive', cause })),
   );
   expect(reasons).toEqual(['no writes, and no reads, but it was busy', 'no topics, but it stalled']);
 });

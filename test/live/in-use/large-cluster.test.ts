@@ -9,9 +9,10 @@ import { formatRows } from '../../../src/base/document/terminal.ts';
 import { measureChange } from '../../../src/jobs/watch/measure.ts';
 import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
-import { decide } from '../../../src/judge/verdicts/checks/decision.ts';
-import { checkObjectives } from '../../../src/judge/verdicts/checks/objectives.ts';
-import { checkWatchedTopics } from '../../../src/judge/verdicts/checks/topics.ts';
+import { runChecks } from '../../../src/judge/extensions/check.ts';
+import { withinLimits } from '../../../src/judge/verdicts/checks/objectives.ts';
+import { replicatedTopics } from '../../../src/judge/verdicts/checks/topics.ts';
+import { decide } from '../../../src/judge/verdicts/decide-run.ts';
 import { createEmit, startClock } from '../../../src/model/history/clock.ts';
 import { combineFolds } from '../../../src/model/history/measures/fold.ts';
 import { measureOtherTopics } from '../../../src/model/history/measures/other-topics.ts';
@@ -45,10 +46,7 @@ test('A12: one topic of 500 has no leaders for 15 s, and no broker leaves', asyn
 
   const { change, otherTopics } = measures.result();
   const run = literalRun({ otherTopics, change: { ...change!, maxOutageMs: 10_000 } }, 0);
-  const { verdict, reasons } = decide([
-    ...checkObjectives({ run, locate: () => '' }),
-    checkWatchedTopics(run),
-  ]);
+  const { verdict, reasons } = decide(runChecks([withinLimits, replicatedTopics], run));
   const rows = formatRows(describeOtherTopics({ change, otherTopics }));
   console.log(`${verdict}: ${reasons}\n${rows}`);
   const [affected, ...others] = otherTopics!.affected;

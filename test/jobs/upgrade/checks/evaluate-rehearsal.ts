@@ -17,7 +17,7 @@ export function decideAttempt(
   timeline?: Timeline,
   reason?: string,
 ): Result {
-  const run = measured && decideRun({ ...measured, upgrade }, timeline);
+  const run = measured && decideRun({ ...measured, upgrade, timeline });
   return { ...literalResult(), outcome: run?.outcome ?? 'not run', run, timeline, reason };
 }
 
