@@ -1,6 +1,7 @@
 /** Outcomes of the runs of a suite, for all reports. */
 
-import type { Run } from '../formats/run-json.ts';
+import type { Gap } from '../../base/gap.ts';
+import type { Decision, Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';
 
 /** Worst first. */
@@ -96,3 +97,11 @@ export const isTooSlowForBaseline = (run: Pick<Run, 'harness' | 'workload'>): bo
 
 export const isSingleExperiment = ({ results }: { results: readonly { experiment: string }[] }): boolean =>
   new Set(results.map(({ experiment }) => experiment)).size === 1;
+
+/** "not checked: your topics, ACLs"; nothing if all was checked. */
+export const describeGaps = (gaps: readonly Gap[]): string[] =>
+  gaps.length === 0 ? [] : [`not checked: ${gaps.map(({ subject }) => subject).join(', ')}`];
+
+/** The phrases of a headline: the reasons against a go, or else what a go rests on and what it leaves open. */
+export const listGrounds = ({ verdict, reasons, proved, notes, notChecked }: Decision): string[] =>
+  verdict === 'go' ? [...proved, ...notes, ...describeGaps(notChecked)] : reasons;

@@ -1,9 +1,8 @@
 /** Why a run has its outcome, for all reports. */
 
-import type { Gap } from '../../base/gap.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import { runChecks } from '../extensions/check.ts';
-import type { Decision, Run } from '../formats/run-json.ts';
+import type { Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';
 import { experimentChecks } from './checks/experiment.ts';
 import { collectReasons } from './decide-run.ts';
@@ -28,11 +27,3 @@ export function explainOutcome({ reason, run }: Pick<Result, 'reason' | 'run'>):
   const reasons = listReasons(run).filter(({ outcome }) => outcome === run.outcome);
   return reasons.map((each) => each.reason).join('; ');
 }
-
-/** "not checked: your topics, ACLs"; nothing if all was checked. */
-export const describeGaps = (gaps: readonly Gap[]): string[] =>
-  gaps.length === 0 ? [] : [`not checked: ${gaps.map(({ subject }) => subject).join(', ')}`];
-
-/** The phrases of a headline: the reasons against a go, or else what a go rests on and what it leaves open. */
-export const listGrounds = ({ verdict, reasons, proved, notes, notChecked }: Decision): string[] =>
-  verdict === 'go' ? [...proved, ...notes, ...describeGaps(notChecked)] : reasons;

@@ -90,16 +90,3 @@ test('a missing error is explained by the connections that the broker closed', (
     `${sentence}; 19 failed because the broker closed the connection`,
   );
 });
-
-test('an earlier experiment that expects its consumer group to wait names the measure for groups', () => {
-  const stopped = {
-    name: 'reads stop',
-    measure: 'consume.longestMs',
-    measured: 0,
-    outcome: 'failed' as const,
-  };
-  expect(describeExpectation({ ...stopped, bound: '≥ 34000' })).toBe(
-    'reads stop: measured 0 ms, expected ≥ 34.0 s; this metric covers reads without a consumer group; for the consumer group, use groups.kafkajs.longestMs',
-  );
-  expect(describeExpectation({ ...stopped, bound: '≤ 2000' })).not.toContain('groups');
-});

@@ -1,22 +1,33 @@
 /** What the upgrade does to producers, consumers and data. */
 
 import { type Block, type Content, tableSection } from '../../../base/document/blocks.ts';
-import { type Topic, getOutageMs, isMeasuredTopicFragile, listAcceptedTopics, listFragileTopics } from '../../../judge/numbers/fragile-topics.ts';
-import { type UpgradeReport } from '../checks/rehearsal.ts';
-import { type UpgradeRequest } from '../model/upgrade-json.ts';
-import { type Window } from '../../../model/history/measures/windows.ts';
-import { describeNoOutage, listGroupWaits } from '../checks/judgement.ts';
-import { describeTime } from '../checks/step-names.ts';
-import { endSentence } from './verdict.ts';
+import {
+  formatCount,
+  formatCounts,
+  formatDuration,
+  formatKnown,
+  pluralize,
+} from '../../../base/text/words.ts';
+import { stateService } from '../../../features/service/statements.ts';
+import type { listApplications } from '../../../judge/numbers/activities.ts';
+import {
+  getOutageMs,
+  isMeasuredTopicFragile,
+  listAcceptedTopics,
+  listFragileTopics,
+  type Topic,
+} from '../../../judge/numbers/fragile-topics.ts';
 import { findLongestOutage, formatWindow } from '../../../judge/verdicts/checks/unavailability.ts';
-import { findStep } from '../checks/steps.ts';
-import { formatCount, formatCounts, formatDuration, formatKnown, pluralize } from '../../../base/text/words.ts';
-import { formatOutage as formatLongestOutage } from '../../../model/history/measures/outages.ts';
-import { getJudgedReads } from '../../checks/judgement.ts';
-import { type listApplications } from '../../../judge/numbers/activities.ts';
 import { listLimits } from '../../../judge/verdicts/objectives/limits.ts';
 import { newestKafkaVersion } from '../../../model/cluster/mode.ts';
-import { stateService } from '../../../features/service/statements.ts';
+import { formatOutage as formatLongestOutage } from '../../../model/history/measures/outages.ts';
+import type { Window } from '../../../model/history/measures/windows.ts';
+import { describeNoOutage, getJudgedReads, listGroupWaits } from '../checks/judgement.ts';
+import type { UpgradeReport } from '../checks/rehearsal.ts';
+import { describeTime } from '../checks/step-names.ts';
+import { findStep } from '../checks/steps.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
+import { endSentence } from './verdict.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Block {

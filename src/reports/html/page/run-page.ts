@@ -6,8 +6,7 @@
 import type { Row } from '../../../base/document/blocks.ts';
 import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
 import { changeSections, checkTable } from '../../../jobs/watch/pages/html.ts';
-import { nameVariant } from '../../../judge/verdicts/outcomes.ts';
-import { listGrounds } from '../../../judge/verdicts/reasons.ts';
+import { listGrounds, nameVariant } from '../../../judge/verdicts/outcomes.ts';
 import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';
 import { nameCluster } from '../../run/names.ts';
