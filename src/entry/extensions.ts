@@ -1,5 +1,6 @@
 /** The one list of features and jobs. */
 
+import { extname, join } from 'node:path';
 import { alerts } from '../features/alerts/index.ts';
 import { load } from '../features/load/index.ts';
 import { mirror } from '../features/mirror/index.ts';
@@ -49,12 +50,13 @@ export async function loadResults(): Promise<void> {
 
 /** Everything, to plan and execute runs. */
 export async function loadExtensions(): Promise<void> {
-  const [{ installSession }, , ...loaded] = await Promise.all([
+  const [{ installSession, installedPrograms }, , ...loaded] = await Promise.all([
     import('../session/installed.ts'),
     loadResults(),
     ...extensions.flatMap((each) => each.loadRun?.() ?? []),
   ]);
   for (const { run } of loaded) installSession(run);
+  installedPrograms.worker = join(import.meta.dirname, `worker-program${extname(import.meta.filename)}`);
 }
 
 export const addedCommands: Readonly<Record<string, AddedCommand>> = Object.assign(

@@ -46,7 +46,7 @@ export interface SessionExtension extends RunExtension {
   /** Its lines of `doctor`. */
   diagnose?(): Promise<Diagnosis[]>;
   /** Warns about options that change none of the experiments of `run`, or throws a UsageError. */
-  checkSelection?(selection: CheckedSelection, terminal: Terminal): void;
+  checkSelection?(selection: CheckedSelection, terminal: Pick<Terminal, 'say' | 'project' | 'typed'>): void;
   /** Whether an earlier run had its part of this experiment, so that a suite can be resumed. */
   isAsPlanned?(run: Run, experiment: Experiment): boolean;
   risks?: AddedRisks;
@@ -112,3 +112,6 @@ export const isBusy = (flags: AddedFlags): boolean => sessionExtensions.some((ea
 
 export const findService = (flags: AddedFlags): TeamService | undefined =>
   sessionExtensions.map((each) => each.findService?.(flags)).find(Boolean);
+
+/** The paths of the entry's programs, which install the same extensions in another process. */
+export const installedPrograms: { worker?: string } = {};

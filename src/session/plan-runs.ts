@@ -1,27 +1,48 @@
-/** Plans the runs of `run`. A suite skips the experiments that do not fit, so that the others can run. */
+/** Makes the plan of a request, for the command line and for the library. */
 
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
+import { findFaultDurationMs, formatDurationSetting } from '../judge/formats/fault-duration.ts';
 import type { Results } from '../judge/formats/suite-json.ts';
+import { modeNames } from '../model/cluster/mode.ts';
+import { parseSettings } from '../model/cluster/settings.ts';
+import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { changePauses } from '../runner/experiment/fault-duration.ts';
 import { explainUnfit } from '../runner/experiment/fits.ts';
 import { loadExperiment } from '../runner/experiment/load.ts';
 import { suites } from '../runner/experiment/suites.ts';
+import { listVersions } from '../runner/method.ts';
+import { listDeclarations } from '../runner/participants/index.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../runner/suite/plan.ts';
+import type { Execution } from './execute.ts';
+import { readGate } from './gate-options.ts';
 import { sessionExtensions } from './installed.ts';
 import { wrapForTerminal } from './layout.ts';
 import type { Terminal } from './options/command.ts';
-import type { RunRequest } from './options/run-command.ts';
-import { assignRisks } from './risks/assign-risks.ts';
-import { type ChosenCluster, selectFit } from './running-cluster.ts';
-import { explainUnsuitable, type Selection } from './select-experiments.ts';
-import type { TeamSetup } from './team-setup.ts';
-import { listNamingSettings } from './test-cluster.ts';
+import { type RunRequest, runCommand } from './options/run-command.ts';
+import type { CommandUse } from './options/setup-use.ts';
+import { chooseSeed } from './options/values.ts';
+import { checkAcceptedNames } from './project/known-experiments.ts';
+import { addUntested, assignRisks } from './risks/assign-risks.ts';
+import { addOutageRisks, findPlannedOutageRisks } from './risks/outage-risks.ts';
+import { type ChosenCluster, readRunningCluster, selectFit } from './running-cluster.ts';
+import { explainUnsuitable, selectExperiments } from './select-experiments.ts';
+import { resolveSetup, type TeamSetup } from './team-setup.ts';
+import { chooseTestCluster, listNamingSettings } from './test-cluster.ts';
 import { planForEngine } from './try-engine.ts';
 
+/** Without `--mode`. An experiment that fits neither runs in its own modes. */
+export const defaultModes = ['zk', 'kraft'] as const;
+
 export interface PlanVariation {
+  /** What the command takes from the team's setup; by default the same as `run`. */
+  use?: CommandUse;
+  /** Instead of the experiments that the request names. */
+  experiments?: Experiment[];
+  /** Instead of the modes that follow from the experiments. */
+  chooseCluster?(setup: TeamSetup): Promise<WantedCluster>;
   /** Selects runs of the plan. Experiments that fit no mode are then left out instead of refused. */
   only?: ((planned: Planned) => boolean) | undefined;
   /** The same for whole experiments. The others are not planned, and not reported as skipped. */
@@ -31,16 +52,69 @@ export interface PlanVariation {
 
 type Skipped = NonNullable<Results['skipped']>;
 
+export interface RunsPlan extends Execution {
+  wholePlan: readonly Planned[];
+}
+
+type Context = Pick<Terminal, 'say' | 'project' | 'typed'> & { signal: AbortSignal };
+
 /** @throws UsageError if options contradict each other, or leave no run */
 export async function planRuns(
+  flags: RunRequest,
+  context: Context,
+  variation: PlanVariation = {},
+): Promise<RunsPlan> {
+  const { say, project } = context;
+  const request = addFaultDuration(flags);
+  const { out, yes, parallel, retry = true, keep = false } = request;
+  const attached =
+    request.cluster === undefined ? undefined : await readRunningCluster(request.cluster, request);
+  const setup = await resolveSetup(variation.use ?? runCommand.setup, request, context);
+  const experiments = variation.experiments ?? (await selectExperiments(request, project, setup.service));
+  const what =
+    request.suite === undefined ? experiments.map(({ name }) => name).join(', ') : `suite ${request.suite}`;
+  await checkAcceptedNames(project, experiments);
+  const cluster =
+    attached ??
+    (await (variation.chooseCluster?.(setup) ?? chooseCluster(request, setup, experiments, context)));
+  const runs = await listRuns(request, { what, experiments, cluster, setup }, context, variation);
+  const { wholePlan } = runs;
+  const ofFiles = setup.assessment && addUntested(setup.assessment, wholePlan, cluster);
+  const assessment = addOutageRisks(ofFiles, findPlannedOutageRisks(wholePlan, request, setup.files));
+  const addOns = sessionExtensions.map(({ addOn }) => addOn?.read(request));
+  return {
+    ...runs,
+    ...{ what, out, cluster, yes, parallel, keep, assessment, addOns },
+    gate: readGate(request, wholePlan, say),
+    seed: chooseSeed(request.seed),
+    retry: retry && !keep,
+    isShared: request.clusters !== 'fresh' && !addOns.some(Boolean),
+    risksOfFiles: ofFiles,
+    patchSetup: {
+      ...setup,
+      paths: request,
+      overrides: parseSettings(request.set ?? []),
+      risks: ofFiles?.risks ?? [],
+    },
+  };
+}
+
+interface Chosen {
+  what: string;
+  experiments: readonly Experiment[];
+  cluster: ChosenCluster;
+  setup: TeamSetup;
+}
+
+/** A suite skips the experiments that do not fit, so that the others can run. */
+async function listRuns(
   request: RunRequest,
-  { what, experiments: selected }: Selection,
-  { cluster, setup, signal }: { cluster: ChosenCluster; setup: TeamSetup; signal: AbortSignal },
-  terminal: Terminal,
+  { what, experiments: selected, cluster, setup }: Chosen,
+  context: Context,
   { only, names, change = (experiment) => experiment }: PlanVariation,
-): Promise<{ runs: Planned[]; whole: Planned[]; shard: Results['shard']; skipped: Skipped }> {
+): Promise<Pick<RunsPlan, 'planned' | 'wholePlan' | 'shard' | 'skipped'>> {
   const { suite, repeat, longestPause, dryRun } = request;
-  const { say, project } = terminal;
+  const { say, project, signal } = context;
   const { running, modes } = cluster;
   const attacks = names?.map(splitAttackName) ?? (await listTypedAttacks(request.experiment));
   const listServices = ({ name }: Experiment): string[] =>
@@ -61,7 +135,7 @@ export async function planRuns(
     wanted: changed,
     setup: setup.assessment?.setup,
   };
-  for (const each of sessionExtensions) each.checkSelection?.(checked, terminal);
+  for (const each of sessionExtensions) each.checkSelection?.(checked, context);
   const isAttached = running !== undefined && changed.length > 0;
   const hasFixedModes =
     (request.mode ?? (suite && request.brokerConfig)) !== undefined || suite === 'essentials';
@@ -101,7 +175,12 @@ export async function planRuns(
       `there are ${runs.length} runs, and --keep keeps only the cluster of the last run; use --mode to select a single run`,
     );
   }
-  return { runs: suite === undefined ? runs : runs.toSorted(byPriority), whole, shard, skipped };
+  return {
+    planned: suite === undefined ? runs : runs.toSorted(byPriority),
+    wholePlan: whole,
+    shard,
+    skipped,
+  };
 }
 
 /** The experiments that the user has typed with a service, by their names instead of their paths. */
@@ -127,3 +206,42 @@ function reportSkipped(skipped: Skipped, say: Say): void {
   for (const [reason, same] of Map.groupBy(skipped, (each) => each.reason))
     say(wrapForTerminal(`skipped ${same.map(({ experiment }) => experiment).join(', ')}, because ${reason}`));
 }
+
+/** `--fault-for` is the short form of a setting, which the results record. */
+function addFaultDuration(request: RunRequest): RunRequest {
+  const { faultFor, set = [] } = request;
+  if (faultFor === undefined) return request;
+  if (findFaultDurationMs(request) !== undefined)
+    throw new UsageError('--fault-for and --set fault:forMs both set the fault duration; remove one of them');
+  return { ...request, set: [...set, formatDurationSetting(faultFor)] };
+}
+
+async function chooseCluster(
+  request: RunRequest,
+  setup: TeamSetup,
+  experiments: readonly Experiment[],
+  { say, signal }: Context,
+): Promise<ChosenCluster> {
+  const hasBothModes =
+    request.suite !== 'essentials' && experiments.some((each) => needsZooKeeper(each) || isUpgrade(each));
+  const cluster = await chooseTestCluster(request, setup, hasBothModes ? defaultModes : ['kraft'], {
+    say,
+    signal,
+    reportsDifferences: setup.assessment !== undefined,
+  });
+  if (hasBothModes && setup.cluster.modes === undefined && !cluster.modes.includes('zk'))
+    say(
+      `Kafka ${cluster.kafkaVersion} has no ZooKeeper mode, so the experiments run only in ${modeNames.kraft} mode`,
+    );
+  return cluster;
+}
+
+/** Whether the experiment has a run with ZooKeeper if no mode is requested. */
+function needsZooKeeper(experiment: Experiment): boolean {
+  const { modes } = experiment;
+  if (modes.includes('zk-to-kraft') && !modes.includes('kraft')) return true;
+  return modes.includes('zk') && !listDeclarations(experiment).some(({ ignoresMode }) => ignoresMode);
+}
+
+/** An upgrade cannot begin with the newest version. */
+const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;

@@ -4,16 +4,16 @@ import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import { prepareEnvironment } from '../drivers/docker/environment.ts';
 import type { Driver } from '../model/cluster/driver.ts';
-import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { type Sharing, shareClusters } from '../runner/suite/share-clusters.ts';
 import { sessionExtensions } from './installed.ts';
+import type { ChosenCluster } from './running-cluster.ts';
 
 export interface DriverRequest {
-  cluster: WantedCluster;
+  cluster: ChosenCluster;
   /** How many runs will use the driver. */
   runCount?: number;
   /** What `addOn.read` of each extension has returned. */
-  addOns?: readonly unknown[];
+  addOns?: readonly unknown[] | undefined;
   /** Without it, each run gets a new cluster. */
   sharing?: Sharing | undefined;
 }
@@ -25,6 +25,8 @@ export async function prepareDriver(
   say: Say,
   signal: AbortSignal,
 ): Promise<Driver> {
+  if (cluster.file !== undefined)
+    return (await import('../drivers/attached/driver.ts')).attachedDriver(cluster.file, say);
   const driver = await prepareEnvironment({ ...cluster, runCount }, say, signal);
   for (const [index, { addOn }] of sessionExtensions.entries())
     if (addOn && addOns[index])

@@ -1,5 +1,4 @@
 /** Executes the runs of a session, and writes their reports. */
-
 import { availableParallelism } from 'node:os';
 import { sum } from 'd3-array';
 import { exitStatus } from '../base/errors.ts';
@@ -8,8 +7,8 @@ import type { Say } from '../base/say.ts';
 import { shortenPath } from '../base/shorten-path.ts';
 import { type ComparedFolders, compareFolders } from '../judge/analysis/compare/compare.ts';
 import { storeBaseline } from '../judge/analysis/gate/baseline-file.ts';
-import { getNightOutcome } from '../judge/analysis/gate/gate.ts';
-import { addProvedChecks } from '../judge/diagnosis/certainty.ts';
+import { getNightOutcome, needsRepetition } from '../judge/analysis/gate/gate.ts';
+import { addProvedChecks, needsFreshService } from '../judge/diagnosis/certainty.ts';
 import { diagnose } from '../judge/diagnosis/diagnose.ts';
 import { patchName } from '../judge/formats/patch.ts';
 import type { Result, Results } from '../judge/formats/suite-json.ts';
@@ -25,16 +24,14 @@ import type { Planned } from '../runner/suite/plan.ts';
 import { runSuite, type Suite, type SuiteReporter, storeResults } from '../runner/suite/run-suite.ts';
 import { display } from './display.ts';
 import type { Gate } from './gate-options.ts';
-import type { PatchSetup } from './patch/write-patch.ts';
-import { writePatch } from './patch/write-patch.ts';
-import { trackRepetitions } from './repetitions.ts';
+import { type PatchSetup, writePatch } from './patch/write-patch.ts';
 import { writeInto } from './results-folder.ts';
 
 interface SuiteRequest extends Suite {
   gate?: Gate | undefined;
   /** The runs of all shards. Without them, no run is added to the plan. */
-  wholePlan?: readonly Planned[];
-  patchSetup?: PatchSetup;
+  wholePlan?: readonly Planned[] | undefined;
+  patchSetup?: PatchSetup | undefined;
 }
 
 export interface EndedSuite {
@@ -208,3 +205,36 @@ export function tryToWrite(write: () => void, say: Say): boolean {
     return false;
   }
 }
+
+/** @param wholePlan the runs of all shards */
+export function trackRepetitions(
+  { planned, about, retry }: Pick<Suite, 'planned' | 'about' | 'retry'>,
+  gate: Gate | undefined,
+  wholePlan: readonly Planned[],
+): NonNullable<Suite['findRepetition']> {
+  const repeated = new Set<number>();
+  const looksWorse = (newest: Result, results: Result[]): boolean =>
+    gate !== undefined &&
+    needsRepetition(gate.baseline, { ...about, results: addProvedChecks({ ...about, results }) }, newest);
+  // It need not be the newest run, because a late duplicate can fail an earlier one.
+  const findDoubtful = (results: Result[]): Planned | undefined => {
+    const doubtful = results.find(
+      (each) => retry && !repeated.has(each.index) && needsFreshService(each, { ...about, results }),
+    );
+    return planned.find(({ index }) => index === doubtful?.index);
+  };
+  return (last, newest, [...results]) => {
+    const original = looksWorse(newest, results) ? last : findDoubtful(results);
+    if (original === undefined) return undefined;
+    repeated.add(original.index);
+    return planRepetition(original, wholePlan);
+  };
+}
+
+/** Its position and its number follow the whole plan, so that they are unique across shards. */
+const planRepetition = (planned: Planned, wholePlan: readonly Planned[]): Planned => ({
+  ...planned,
+  index: planned.index + Math.max(...wholePlan.map(({ index }) => index)) + 1,
+  n: planned.n + Math.max(...wholePlan.map(({ n }) => n)),
+  isRepetition: true,
+});

@@ -20,21 +20,15 @@ import { loadKnownExperiments } from './project/known-experiments.ts';
 import type { Project } from './project/project.ts';
 import type { TeamSetup } from './team-setup.ts';
 
-export interface Selection {
-  experiments: Experiment[];
-  /** A title for them. */
-  what: string;
-}
-
 export async function selectExperiments(
   request: RunRequest,
   project: Project | undefined,
   service: TeamService | undefined,
-): Promise<Selection> {
+): Promise<Experiment[]> {
   const { experiment: names, suite } = request;
   if (suite !== undefined) {
     if (names.length > 0) throw new UsageError('specify either experiments or --suite, not both');
-    return { experiments: await loadSuite(suite, service, project), what: `suite ${suite}` };
+    return await loadSuite(suite, service, project);
   }
   if (names.length === 0) {
     throw new UsageError(
@@ -43,8 +37,7 @@ export async function selectExperiments(
   }
   const named = [...suites, ...Object.keys(project?.suites ?? {})].find((each) => names.includes(each));
   if (named !== undefined) throw new UsageError(`${named} is a suite; use --suite ${named}`);
-  const experiments = await loadExperiments(names.map((name) => splitAttackName(name).experiment));
-  return { experiments, what: experiments.map(({ name }) => name).join(', ') };
+  return await loadExperiments(names.map((name) => splitAttackName(name).experiment));
 }
 
 async function loadSuite(

@@ -8,7 +8,6 @@ import type { Say } from '../base/say.ts';
 import { maskText } from '../base/secrets/mask-text.ts';
 import { shortenPath } from '../base/shorten-path.ts';
 import { wrapParagraph, wrapText } from '../base/text/words.ts';
-import type { ClusterFile } from '../drivers/attached/cluster-file.ts';
 import type { DockerDriver } from '../drivers/docker/driver.ts';
 import { prepareEnvironment } from '../drivers/docker/environment.ts';
 import { assessmentSchema } from '../judge/formats/risks.ts';
@@ -18,7 +17,6 @@ import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { dryRun } from '../runner/suite/dry-run.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import type { Suite, SuiteReporter } from '../runner/suite/run-suite.ts';
-import { type Sharing, shareClusters } from '../runner/suite/share-clusters.ts';
 import { checkRuns } from './check-runs.ts';
 import type { Gate } from './gate-options.ts';
 import { prepareWorkers } from './parallel/workers.ts';
@@ -52,7 +50,7 @@ interface RequestedRuns {
 /**
  * By default, a suite has the name, the folder and the start of the session, and its runs are not parallel.
  */
-type SuiteOptions = {
+export type SuiteOptions = {
   [Name in
     | 'what'
     | 'selection'
@@ -64,10 +62,10 @@ type SuiteOptions = {
     | 'skipped'
     | 'assessment']?: Results[Name] | undefined;
 } & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
-    patchSetup?: PatchSetup;
+    patchSetup?: PatchSetup | undefined;
     folder?: string;
     gate?: Gate | undefined;
-    wholePlan?: readonly Planned[];
+    wholePlan?: readonly Planned[] | undefined;
     retry?: boolean | undefined;
     /** Shows each run; by default in the terminal. */
     begin?: SuiteReporter['begin'];
@@ -99,26 +97,17 @@ export async function openSession(
     howToResume: `after an interruption, run the same command with --out ${shortenPath(path)}`,
     /** A driver that boots a cluster for each run. */
     boot: (cluster: WantedCluster): Promise<DockerDriver> => prepareEnvironment(cluster, say, signal),
-    /** Lets runs that leave no traces use the same clusters. */
-    share: (driver: Driver, sharing: Sharing): Driver => cleanUp.use(shareClusters(driver, say, sharing)),
-    /** A driver for a cluster that runs already. */
-    attach: async (file: ClusterFile): Promise<Driver> =>
-      (await import('../drivers/attached/driver.ts')).attachedDriver(file, say),
+    /** A driver that lasts as long as the session. */
+    openDriver: (wanted: DriverRequest): Promise<Driver> => prepareDriver(wanted, cleanUp, say, signal),
     /** @param source a driver, or the request for one. Other processes can only use a request. */
     async run(
       planned: readonly Planned[],
       source: Driver | DriverRequest,
       options: SuiteOptions = {},
     ): Promise<EndedSuite> {
-      const {
-        what = request.what,
-        startedAt = now.toISOString(),
-        parallel = 1,
-        selection,
-        repetition,
-        ...others
-      } = options;
-      const { shard, sweep, skipped = [], assessment, folder = path, retry = true, begin, ...rest } = others;
+      const { what = request.what, startedAt = now.toISOString(), folder = path } = options;
+      const { parallel = 1, retry = true, skipped = [], selection, repetition, shard, sweep } = options;
+      const { assessment, gate, begin } = options;
       const about = {
         ...{ what, startedAt, seed, parallel },
         ...(selection && { selection }),
@@ -128,14 +117,14 @@ export async function openSession(
         // The schema leaves out the partitions.
         ...(assessment && { assessment: assessmentSchema.parse(assessment) }),
         ...(skipped.length > 0 && { skipped }),
-        ...(rest.gate && { isGated: true, accepted: rest.gate.accepted }),
+        ...(gate && { isGated: true, accepted: gate.accepted }),
       };
       const isRequest = 'cluster' in source;
       const driver = isRequest
         ? await prepareDriver({ ...source, runCount: planned.length }, cleanUp, say, signal)
         : source;
       const openExecutor = isRequest && parallel > 1 ? prepareWorkers(source, say) : undefined;
-      const suite = { ...rest, planned, driver, about, folder, retry, openExecutor };
+      const suite = { ...options, planned, driver, about, folder, retry, openExecutor };
       // A dry run imports this file too, and needs neither the runner nor the reports.
       const { runAndReport } = await import('./run-and-report.ts');
       return await runAndReport(suite, say, signal, begin);

@@ -16,7 +16,7 @@ import { runExperiment } from '../../src/runner/run.ts';
 import type { Planned } from '../../src/runner/suite/plan.ts';
 import { readGate } from '../../src/session/gate-options.ts';
 import { findLastFailed } from '../../src/session/last-failed.ts';
-import { trackRepetitions } from '../../src/session/repetitions.ts';
+import { trackRepetitions } from '../../src/session/run-and-report.ts';
 import { openSession } from '../../src/session/session.ts';
 import { loss, shopRun, stall } from '../judge/diagnosis/shop-runs.ts';
 

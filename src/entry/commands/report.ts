@@ -28,7 +28,7 @@ import { formatSuiteSections } from '../../reports/sections.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
 import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
-import { printTotals } from '../../session/print-totals.ts';
+import { printTotals } from '../../session/print-results.ts';
 import { createResultsFolder, lockResultsFolder, writeInto } from '../../session/results-folder.ts';
 import { riskFileNames } from '../../session/risks/risk-files.ts';
 import type { Command } from './definitions/index.ts';

@@ -15,19 +15,15 @@ import { describeEvent } from '../../reports/terminal.ts';
 import { type ExperimentInput, parseExperiment } from '../../runner/experiment/experiment.ts';
 import { loadExperiment, removeDuplicates } from '../../runner/experiment/load.ts';
 import type { RunReporter } from '../../runner/run.ts';
-import { plan } from '../../runner/suite/plan.ts';
+import { type Execution, execute } from '../../session/execute.ts';
 import { listOptions } from '../../session/options/option.ts';
-import { runCommand } from '../../session/options/run-command.ts';
+import { type RunRequest, runCommand } from '../../session/options/run-command.ts';
 import * as shared from '../../session/options/shared-options.ts';
-import { checkAcceptedNames } from '../../session/project/known-experiments.ts';
+import { planRuns } from '../../session/plan-runs.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';
-import { addUntested, assignRisks } from '../../session/risks/assign-risks.ts';
-import { addOutageRisks, findPlannedOutageRisks } from '../../session/risks/outage-risks.ts';
-import { writeRiskFiles } from '../../session/risks/risk-files.ts';
-import { openSession } from '../../session/session.ts';
-import { resolveSetup } from '../../session/team-setup.ts';
-import { chooseTestCluster, listNamingSettings } from '../../session/test-cluster.ts';
-import { extensions, getUse } from '../extensions.ts';
+import type { TeamSetup } from '../../session/team-setup.ts';
+import { chooseTestCluster } from '../../session/test-cluster.ts';
+import { extensions } from '../extensions.ts';
 import type { Run } from './run-schema.ts';
 
 const values = z.record(z.string(), z.string()).optional();
@@ -108,40 +104,27 @@ export async function runExperiments(
   const load = (each: string | ExperimentInput) =>
     typeof each === 'string' ? loadExperiment(each) : parseExperiment(each, `experiment "${each.name}"`);
   const chosen = removeDuplicates(await Promise.all(experiments.map(load)));
-  await checkAcceptedNames(project, chosen);
-  const setup = await resolveSetup(getUse('run'), flags, { project, say });
-  const { equipForEachService, assessment: computed } = setup;
   // Migrations, and experiments of one mode, run in their own mode. The newest Kafka may not have it.
-  const useOwnModes = flags.mode === undefined;
-  const otherModes = useOwnModes ? chosen.flatMap(({ modes }) => (modes.includes(mode) ? [] : modes)) : [];
-  const cluster = await chooseTestCluster(flags, setup, [mode], {
-    say,
-    signal,
-    otherModes,
-    reportsDifferences: true,
-  });
-  const equipped = chosen.flatMap((each) => equipForEachService(each, []));
-  const planned = plan(equipped, cluster, {
-    repeat,
-    useOwnModes,
-    set: listNamingSettings(cluster, project),
-    say,
-  });
-  const what = chosen.map(({ name }) => name).join(', ');
-  await using session = await openSession({ what, out, seed, planned, cluster }, onProgress, signal);
-  const begin = (run: string) => tellProgress(run, onProgress);
-  const ofFiles = computed && addUntested(computed, planned, cluster);
-  const assessment = addOutageRisks(ofFiles, findPlannedOutageRisks(planned, flags, setup.files));
-  if (assessment !== undefined)
-    say(formatRisks(assessment, ofFiles && writeRiskFiles(session.folder, ofFiles)).trim());
-  const runs = assignRisks(planned, ofFiles);
-  const { suite } = await session.run(runs, await session.boot(cluster), { retry, begin, assessment });
+  const otherModes = flags.mode ? [] : chosen.flatMap(({ modes }) => (modes.includes(mode) ? [] : modes));
+  const chooseCluster = (setup: TeamSetup) =>
+    chooseTestCluster(flags, setup, [mode], { say, signal, otherModes, reportsDifferences: true });
+  const request: RunRequest = { ...flags, experiment: [], repeat, retry, seed, out, clusters: 'fresh' };
+  const plan = await planRuns(request, { project, say, signal }, { experiments: chosen, chooseCluster });
+  const execution: Execution = {
+    ...plan,
+    // A program gets exactly the runs that it has asked for, and no patch.
+    wholePlan: undefined,
+    patchSetup: undefined,
+    begin: (run) => tellProgress(run, say),
+    onOpen: (_, riskFiles) => plan.assessment && say(formatRisks(plan.assessment, riskFiles).trim()),
+  };
+  const { suite, folder } = await execute(execution, say, signal);
   return getFinalResults(suite.results).map((result) => ({
     experiment: result.experiment,
     outcome: result.outcome,
     reason: explainOutcome(result),
     run: result.run,
-    folder: join(session.folder, result.folder),
+    folder: join(folder, result.folder),
   }));
 }
 

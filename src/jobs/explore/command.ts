@@ -41,7 +41,7 @@ export const explore: CommandOf<typeof exploreCommand> = async (given, { say, ha
   const hasService = setup.service?.hasRecords ?? false;
   const cluster: ChosenCluster =
     attached ?? (await chooseTestCluster(flags, setup, ['kraft'], { say, signal }));
-  const { running, file, kafkaVersion, settings } = cluster;
+  const { running, kafkaVersion, settings } = cluster;
   const mode = requireOneMode(cluster, 'explore works with one mode at a time');
   if (setup.service === undefined) rejectUnusedDefaults(topicSchema.parse({}), settings);
   const testOf = (use: CheckedUse) =>
@@ -84,10 +84,7 @@ export const explore: CommandOf<typeof exploreCommand> = async (given, { say, ha
       : `to resume ${session.howToResume}`,
   );
 
-  const driver =
-    file === undefined
-      ? session.share(await session.boot(cluster), { forMs: clusterForMs })
-      : await session.attach(file);
+  const driver = await session.openDriver({ cluster, sharing: { forMs: clusterForMs } });
   const saved = () =>
     writeWholeFile(join(folder, 'summary.md'), `${summarizeSearch(search, choices, service)}\n`);
   const seeker = createSeeker({ driver, cluster, session, equip, saved, hasService });

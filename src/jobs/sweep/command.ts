@@ -19,13 +19,14 @@ import { formatTradeoff } from '../../reports/tradeoff/text.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { removeDuplicates } from '../../runner/experiment/load.ts';
 import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
+import { execute } from '../../session/execute.ts';
 import { loadExperiments } from '../../session/options/arguments.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
 import type { CommandOf, RequestOf, Terminal } from '../../session/options/command.ts';
 import { chooseSeed } from '../../session/options/values.ts';
-import { printTotals } from '../../session/print-totals.ts';
+import { printTotals } from '../../session/print-results.ts';
 import { findCompletedRuns, readEarlierResults } from '../../session/resume.ts';
-import { describeSession, openSession } from '../../session/session.ts';
+import { describeSession, type Session } from '../../session/session.ts';
 import { chooseModes, isOfOtherMode } from '../../session/team-cluster.ts';
 import { resolveSetup, type TeamSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
@@ -73,24 +74,19 @@ export const sweep: CommandOf<typeof sweepCommand> = async (flags, terminal) => 
     return exitStatus.passed;
   }
 
-  await using session = await openSession(wanted, say, signal);
-  say(extent);
-  say(
-    completed === undefined
-      ? `to resume ${session.howToResume}`
-      : `resuming: ${completed.length} of ${planned.length} runs are complete`,
-  );
-  if (completed?.some(({ set }) => set?.join().includes(placeholder)))
-    say(`the values shown as ${placeholder} were not stored; pass the same ones, in the same order`);
-  const driver = { cluster };
-  const ended = await session.run(planned, driver, {
-    parallel,
-    sweep: maskData(describeSweep(requested, points)),
-    startedAt: before?.startedAt,
-    retry,
-    completed,
-    findSkipReason,
-  });
+  const onOpen = ({ howToResume }: Session): void => {
+    say(extent);
+    say(
+      completed === undefined
+        ? `to resume ${howToResume}`
+        : `resuming: ${completed.length} of ${planned.length} runs are complete`,
+    );
+    if (completed?.some(({ set }) => set?.join().includes(placeholder)))
+      say(`the values shown as ${placeholder} were not stored; pass the same ones, in the same order`);
+  };
+  const about = { sweep: maskData(describeSweep(requested, points)), startedAt: before?.startedAt };
+  const execution = { ...wanted, ...about, parallel, retry, completed, findSkipReason, onOpen };
+  const ended = await execute(execution, say, signal);
   process.stdout.write(formatSweep(ended.suite));
   printTotals(ended);
   return ended.status;

@@ -23,7 +23,7 @@ import { plan } from '../../runner/suite/plan.ts';
 import { isBusy } from '../../session/installed.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
 import { chooseSeed } from '../../session/options/values.ts';
-import { printTotals } from '../../session/print-totals.ts';
+import { printTotals } from '../../session/print-results.ts';
 import { formatRepeatCommand } from '../../session/repeat-command.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { tryToWrite } from '../../session/run-and-report.ts';

@@ -12,7 +12,7 @@ import { checkServices } from '../../session/check-runs.ts';
 import { showPartitions } from '../../session/display.ts';
 import { wrapForTerminal } from '../../session/layout.ts';
 import type { CommandOf } from '../../session/options/command.ts';
-import { printTotals } from '../../session/print-totals.ts';
+import { printTotals } from '../../session/print-results.ts';
 import { formatRepeatCommand } from '../../session/repeat-command.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
 import { watchCommands } from './definitions.ts';

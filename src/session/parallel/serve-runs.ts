@@ -9,7 +9,7 @@ import { maskLines } from '../../base/secrets/mask-text.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { RunReporter } from '../../runner/run.ts';
 import type { Assignment, FromWorker, ToWorker } from './messages.ts';
-import { packErrors } from './pack-error.ts';
+import { packErrors } from './messages.ts';
 
 /** For lines that belong to no run. It also works when the command has ended. */
 export const sayDirectly: Say = maskLines((line) => void process.stderr.write(`${line}\n`));

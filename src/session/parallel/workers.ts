@@ -2,9 +2,9 @@
  * Executes parallel runs in separate processes, because a probe stalls while its process evaluates another
  * run. A worker stays for further runs, so that they can reuse its cluster.
  */
+
 import { randomUUID } from 'node:crypto';
 import { addAbortListener } from 'node:events';
-import { extname, join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
 import { describeEnding, launchModule } from '../../base/launch.ts';
 import type { Say } from '../../base/say.ts';
@@ -14,11 +14,11 @@ import { removeLeftovers } from '../../drivers/docker/environment.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { RunReporter } from '../../runner/run.ts';
 import type { Executor } from '../../runner/suite/run-suite.ts';
+import { installedPrograms } from '../installed.ts';
 import type { DriverRequest } from '../prepare-driver.ts';
 import type { Assignment, FromWorker, ToWorker } from './messages.ts';
-import { unpackErrors } from './pack-error.ts';
+import { unpackErrors } from './messages.ts';
 
-const workerProgram = join(import.meta.dirname, `../../entry/worker-program${extname(import.meta.filename)}`);
 /** Connecting to the engine overwrites the variable, and a worker has to find the engine in the same way. */
 const { DOCKER_HOST } = process.env;
 
@@ -29,7 +29,11 @@ interface Worker {
 }
 
 /** @returns a function that opens an executor. Each executor starts its worker with its first run. */
-export function prepareWorkers(driver: DriverRequest, say: Say, program = workerProgram): () => Executor {
+export function prepareWorkers(
+  driver: DriverRequest,
+  say: Say,
+  program = installedPrograms.worker!,
+): () => Executor {
   const suiteId = randomUUID();
   return () => {
     let worker: Worker | undefined;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import * as errors from '../../../src/base/errors.ts';
 import { loadAllExperiments } from '../../../src/runner/experiment/load.ts';
-import { packErrors, unpackErrors } from '../../../src/session/parallel/pack-error.ts';
+import { packErrors, unpackErrors } from '../../../src/session/parallel/messages.ts';
 import '../../with-extensions.ts';
 
 const transfer = (error: unknown): Error => unpackErrors(structuredClone(packErrors(error)));
