@@ -63,8 +63,8 @@ export function findStepKind(step: Step): StepKind {
 }
 
 function nestedSteps(step: Step): readonly Step[] {
-  if ('steps' in step) return step.steps;
-  return ('meanwhile' in step && step.meanwhile) || [];
+  const { steps, meanwhile } = step as Partial<Nested['steps'] & Nested['meanwhile']>;
+  return steps ?? meanwhile ?? [];
 }
 
 /** Every step, with the steps inside of steps. */
@@ -106,9 +106,7 @@ export function listVersions(method: readonly Step[]): string[] {
 
 /** The names of the user's topics that the method creates. */
 export function listSeededTopics(method: readonly Step[]): string[] {
-  return allSteps(method).flatMap((step) =>
-    step.do === 'seed' ? (step.topics ?? []).map(({ name }) => name) : [],
-  );
+  return allSteps(method).flatMap((step) => findStepKind(step).topics?.(step) ?? []);
 }
 
 export function replacesProcesses(method: readonly Step[]): boolean {
@@ -126,7 +124,7 @@ export function expandMethod(method: readonly Step[], seed: number): Step[] {
     const kind = findStepKind(step);
     const expandNested = () => nestedSteps(step).flatMap(expand);
     if (kind.expand !== undefined) return kind.expand(step, random, expandNested) as Step[];
-    return ['meanwhile' in step ? { ...step, meanwhile: expandNested() } : step];
+    return ['meanwhile' in step ? ({ ...step, meanwhile: expandNested() } as Step) : step];
   };
   return method.flatMap(expand);
 }

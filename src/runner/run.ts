@@ -9,7 +9,6 @@ import { causes } from '../base/errors.ts';
 import { allSettledOrThrow, unlessAborted } from '../base/promises.ts';
 import { maskData, rememberSecrets } from '../base/secrets/mask-data.ts';
 import { writeWholeFile } from '../base/write-files.ts';
-import { recordSettings } from '../jobs/upgrade/run/record-settings.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import { openAdmin } from '../kafka/requests/admin.ts';
 import { fetchMinIsr } from '../kafka/requests/topic-limits.ts';
@@ -24,6 +23,7 @@ import { changeFaults } from './experiment/fault-parameters.ts';
 import { refuseRun } from './experiment/refuse-run.ts';
 import { describeTopic } from './experiment/topic.ts';
 import { countProbedPartitions, transactionalId } from './experiment/workload.ts';
+import { inspectCluster } from './install-run.ts';
 import { requestCluster } from './loop/cluster-request.ts';
 import { drain, isReadableAnyway } from './loop/drain.ts';
 import { readEffectiveConfig, runFacts } from './loop/facts.ts';
@@ -111,7 +111,7 @@ export async function runExperiment(
   };
   cleanUp.use(lease.followTokens(note));
   setWarmingUp(cluster, true);
-  if (plan.upgrade !== undefined) await recordSettings(scene, 'before');
+  await inspectCluster(scene, plan, 'before');
   cleanUp.use(observeCluster(scene, plan));
   witness = cleanUp.use(await change?.observe({ clock, emit: emitQuietly, signal }));
 
@@ -172,7 +172,7 @@ export async function runExperiment(
     clearInterval(display);
     await participants.stopWriting();
     if (isReadable) await drain(scene, participants, change);
-    if (isHealthy && plan.upgrade !== undefined) await recordSettings(scene, 'after');
+    if (isHealthy) await inspectCluster(scene, plan, 'after');
     if (isHealthy) lease.markHealthy();
   } catch (error) {
     // A disturbed run keeps what it has measured, and is inconclusive. A change cannot be repeated, so its

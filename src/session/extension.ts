@@ -3,6 +3,7 @@
 import type { Row } from '../base/document/blocks.ts';
 import type { Say } from '../base/say.ts';
 import type { ResultsExtension } from '../judge/extensions/installed.ts';
+import type { Result } from '../judge/formats/suite-json.ts';
 import type { SessionExtension } from './installed.ts';
 import type { CommandDefinition, Terminal } from './options/command.ts';
 import type { OptionGroups } from './options/option.ts';
@@ -26,6 +27,12 @@ export interface Extension {
   listKeptValues?(upper: Values, top: Values): string[];
   /** What `list` shows besides experiments, faults and steps, by the name of the list. */
   lists?: Readonly<Record<string, () => Promise<List>>>;
+  /** For a job that writes documents of its own beside the reports of its suite. `report` writes them again. */
+  documents?: {
+    /** The file that marks a folder as its results. The job writes it before its first run. */
+    marker: string;
+    load(): Promise<{ readDocuments(folder: string, results: readonly Result[]): Documents }>;
+  };
   /** Removes what a killed process has left behind. It runs before most commands, so it must be quick. */
   cleanUp?(say: Say): Promise<void>;
   /** What needs no cluster: numbers, checks, causes and pages. */
@@ -38,6 +45,13 @@ export interface AddedCommand {
   definition: CommandDefinition;
   /** Its file exports a function with the name of the command, which returns the exit status. */
   load(): Promise<Record<string, (request: never, terminal: Terminal) => Promise<number>>>;
+}
+
+export interface Documents {
+  write(folder: string): void;
+  /** For the terminal, before and after the findings of the suite. */
+  formatVerdict(): string;
+  formatPaths(folder: string): string;
 }
 
 export interface List {

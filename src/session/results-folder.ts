@@ -1,4 +1,5 @@
 /** The folder of a suite's results. */
+
 import { createHash } from 'node:crypto';
 import {
   accessSync,
@@ -16,9 +17,9 @@ import { resultsFolder } from '../base/installation.ts';
 import { tryLock } from '../base/lock.ts';
 import { shortenPath } from '../base/shorten-path.ts';
 import { createFolder, describeCause, removeFiles } from '../base/write-files.ts';
-import { upgradeFileName } from '../jobs/upgrade/model/upgrade-file.ts';
 import { baselineFileName } from '../judge/analysis/gate/baseline-file.ts';
 import { shortenName } from '../judge/formats/run-folder.ts';
+import { installedExtensions } from './extension.ts';
 import { riskFileNames } from './risks/risk-files.ts';
 
 /** A locked folder: no other kafka-chaos writes to it until it is disposed, or this process ends. */
@@ -48,12 +49,11 @@ export function refuseUsedFolder(path: string): void {
   if (isFolder && readdirSync(path).length > 0) throw describeUsedFolder(resolve(path));
 }
 
-/** What a command writes before its first run. */
-const preparedFiles = ['suite.json', baselineFileName, upgradeFileName, ...riskFileNames];
-
 /** Empties the folder of a command that has stopped before its first run, so that it can be used again. */
 export function removePreparations(path: string): void {
   const names = existsSync(path) ? readdirSync(path) : [];
+  const markers = installedExtensions.flatMap(({ documents }) => documents?.marker ?? []);
+  const preparedFiles = ['suite.json', baselineFileName, ...markers, ...riskFileNames];
   const isPrepared = (name: string): boolean => preparedFiles.includes(name) || isEmptyTree(join(path, name));
   if (names.every(isPrepared)) removeFiles(names.map((name) => join(path, name)));
 }

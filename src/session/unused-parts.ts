@@ -14,19 +14,10 @@ export function listUnusedParts(
   const lacksClients = isUnused('client-config') || (isUnused('client') && options.client === undefined);
   return [
     lacksClients && { subject: 'your client settings', reason: explainUnusedKey(use) },
-    ...(use.upgrades ? listUnrehearsed(options, findService(options)?.isOwn ?? false) : []),
+    ...(use.listGaps?.(options, findService(options)?.isOwn ?? false) ?? []),
     ...sessionExtensions.flatMap((each) => each.listGaps?.(use, options, { project, files }) ?? []),
   ].filter((gap) => gap !== false);
 }
-
-const listUnrehearsed = ({ client, clientConfig }: Flags, hasService: boolean): (Gap | false)[] => [
-  (client ?? clientConfig) === undefined &&
-    !hasService && {
-      subject: 'your clients',
-      reason: 'the rehearsal had neither --client nor your service',
-      needs: 'client',
-    },
-];
 
 /** Why a key of the project file has no effect on a command. */
 export const explainUnusedKey = ({ name, system }: CommandUse): string =>

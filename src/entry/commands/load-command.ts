@@ -6,7 +6,6 @@ import type { Command, CommandName } from './definitions/index.ts';
 const own: { [Name in CommandName]: () => Promise<Record<Name, Command<Name>>> } = {
   run: () => import('./run.ts'),
   clients: () => import('./clients.ts'),
-  upgrade: () => import('../../jobs/upgrade/command.ts'),
   report: () => import('./report.ts'),
   compare: () => import('./compare.ts'),
   check: () => import('./check.ts'),

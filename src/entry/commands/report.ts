@@ -1,37 +1,37 @@
 /** `report`: writes the reports of existing results again, or combines the shards of a suite. */
 
-import { cpSync, existsSync, mkdirSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
-import { exitStatus, UsageError } from '../../base/errors.ts';
-import type { Say } from '../../base/say.ts';
-import { shortenPath } from '../../base/shorten-path.ts';
-import { writeWholeFile } from '../../base/write-files.ts';
-import { readUpgradeRequest } from '../../jobs/upgrade/model/upgrade-file.ts';
-import { formatVerdict, readRehearsal, writeUpgradeDocuments } from '../../jobs/upgrade/pages/document.ts';
+import { type Command } from './definitions/index.ts';
 import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
-import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
-import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
-import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
-import { patchName } from '../../judge/formats/patch.ts';
-import { maskFolder } from '../../judge/formats/run-folder.ts';
-import { serializeRun } from '../../judge/formats/run-json.ts';
+import { type Documents, installedExtensions } from '../../session/extension.ts';
 import { type Result, type Results, serializeSuite } from '../../judge/formats/suite-json.ts';
-import { copyMasked } from '../../judge/storage/copy-masked.ts';
-import { findSuiteFile, findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
-import { getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
-import { formatWorsened } from '../../reports/compare/worsened.ts';
-import { formatImpact } from '../../reports/impact/table.ts';
+import { type Say } from '../../base/say.ts';
+import { UsageError, exitStatus } from '../../base/errors.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';
+import { basename, join, resolve } from 'node:path';
+import { copyMasked } from '../../judge/storage/copy-masked.ts';
+import { cpSync, existsSync, mkdirSync } from 'node:fs';
+import { createResultsFolder, lockResultsFolder, writeInto } from '../../session/results-folder.ts';
+import { findSuiteFile, findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
 import { formatAnswer } from '../../reports/objectives/text.ts';
+import { formatImpact } from '../../reports/impact/table.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatSuiteSections } from '../../reports/sections.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
-import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
+import { formatVerdict } from '../../jobs/upgrade/pages/document.ts';
+import { formatWorsened } from '../../reports/compare/worsened.ts';
+import { getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
+import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
+import { maskFolder } from '../../judge/formats/run-folder.ts';
+import { patchName } from '../../judge/formats/patch.ts';
 import { printTotals } from '../../session/print-results.ts';
-import { createResultsFolder, lockResultsFolder, writeInto } from '../../session/results-folder.ts';
+import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
+import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
+import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
 import { riskFileNames } from '../../session/risks/risk-files.ts';
-import type { Command } from './definitions/index.ts';
+import { serializeRun } from '../../judge/formats/run-json.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
+import { writeWholeFile } from '../../base/write-files.ts';
 
 /**
  * Prints the answer about the objectives, or else the table of all runs, and why some did not pass.
@@ -60,25 +60,28 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
       : await createResultsFolder(out, 'report', new Date());
   const folder = target.path;
   const experiments = await loadAbout([], results.results);
-  const request = folders.length === 1 ? readUpgradeRequest(folders[0]!) : undefined;
-  const rehearsal = request && readRehearsal(folders[0]!, request, merged.results);
+  const documents = folders.length === 1 ? await findDocuments(folders[0]!, merged.results) : undefined;
   writeInto(folder, () => {
     if (out !== undefined && stored !== undefined) storeBaseline(folder, stored);
     if (out !== undefined) copyRuns(sources, folder, results, say);
-    if (rehearsal !== undefined) writeUpgradeDocuments(folder, rehearsal);
+    documents?.write(folder);
     writeReports(folder, results, { previous, experiments });
   });
-  if (rehearsal !== undefined) process.stdout.write(formatVerdict(rehearsal));
+  if (documents) process.stdout.write(documents.formatVerdict());
 
   process.stdout.write(formatFindings(results, compared, shortenPath(folder)));
   process.stdout.write(formatSuiteSections(results));
   printTotals({ suite: results, folder, hasReports: true, compared });
-  if (rehearsal !== undefined) {
-    const [page, runbook] = ['upgrade.html', 'runbook.html'].map((name) => join(shortenPath(folder), name));
-    process.stdout.write(`  Verdict ${page}\n  Runbook ${runbook}\n`);
-  }
+  if (documents) process.stdout.write(documents.formatPaths(shortenPath(folder)));
   return exitStatus[getNightOutcome(results, compared)];
 };
+
+async function findDocuments(folder: string, results: readonly Result[]): Promise<Documents | undefined> {
+  const own = installedExtensions.find(
+    ({ documents }) => documents && existsSync(join(folder, documents.marker)),
+  );
+  return (await own?.documents?.load())?.readDocuments(folder, results);
+}
 
 function formatFindings(suite: Results, compared: ComparedFolders | undefined, folder: string): string {
   const answer = answerNight(suite, compared);

@@ -24,7 +24,7 @@ import { ownNumbers } from './guarantees/index.ts';
 import { serviceHealth } from './health/index.ts';
 import { checkService, type MeasuredService, service as schema } from './measure/index.ts';
 import { hidesDuplicates } from './result-kinds.ts';
-import { listServiceStatements } from './statements.ts';
+import { listServiceStatements, stateService } from './statements.ts';
 import { summarizeService } from './summary.ts';
 import { type ServiceOverTime, trackService } from './timeline.ts';
 
@@ -102,6 +102,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   },
   hasOwnRecords: true,
   summary: (service, run) => ({ own: summarizeService(service, run) }),
+  conclusion: (service) => ['Service output', stateService(service)],
   answer: (service) => ({ subject: 'Service output', ...answerService(service) }),
   table: {
     figures: [

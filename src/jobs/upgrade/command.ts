@@ -9,8 +9,6 @@ import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { version } from '../../base/version.ts';
-import type { Command } from '../../entry/commands/definitions/index.ts';
-import { getUse } from '../../entry/extensions.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
@@ -22,6 +20,7 @@ import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import { isBusy } from '../../session/installed.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
+import type { CommandOf } from '../../session/options/command.ts';
 import { chooseSeed } from '../../session/options/values.ts';
 import { printTotals } from '../../session/print-results.ts';
 import { formatRepeatCommand } from '../../session/repeat-command.ts';
@@ -32,6 +31,7 @@ import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.t
 import { addSecurity } from '../../session/test-cluster.ts';
 import { listBlockers } from './checks/preflight.ts';
 import { refuseUpgrade } from './checks/rehearsal.ts';
+import { upgradeCommand } from './definition.ts';
 import { describeInputFiles } from './input-files.ts';
 import { writeUpgradeRequest } from './model/upgrade-file.ts';
 import type { UpgradeRequest } from './model/upgrade-json.ts';
@@ -54,10 +54,13 @@ import {
 } from './upgrade-configuration.ts';
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
-export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, typed, project }) => {
+export const upgrade: CommandOf<typeof upgradeCommand> = async (
+  flags,
+  { say, handleSignals, typed, project },
+) => {
   const signal = handleSignals();
   const { maxOutage = defaultPlannedOutageMs } = flags;
-  const setup = await resolveSetup(getUse('upgrade'), { ...flags, maxOutage }, { project, say });
+  const setup = await resolveSetup(upgradeCommand.setup, { ...flags, maxOutage }, { project, say });
   const inputs = describeInputFiles({
     '--broker-config': flags.brokerConfig,
     '--topics': flags.topics,
@@ -128,7 +131,7 @@ export const upgrade: Command<'upgrade'> = async (flags, { say, handleSignals, t
   // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
   const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
     ...run,
-    upgrade: checkedRequest,
+    facts: { upgrade: checkedRequest },
     // The service needs its topics before the rehearsal seeds the cluster.
     topics: files.topics && checked.topics.map((topic) => ({ ...topic, others: 0 })),
     command: invocation.command,

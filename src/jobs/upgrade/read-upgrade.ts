@@ -2,7 +2,6 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
-import type { Request } from '../../entry/commands/definitions/index.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { isReversible, migrationPhases } from '../../model/cluster/migration.ts';
 import { defaultKafkaVersion, type Mode } from '../../model/cluster/mode.ts';
@@ -14,6 +13,7 @@ import { readClusterFlags, requireOneMode } from '../../session/options/cluster.
 import { duration } from '../../session/options/values.ts';
 import { chooseModes } from '../../session/team-cluster.ts';
 import { defaultPlannedOutageMs, type TeamSetup } from '../../session/team-setup.ts';
+import type { UpgradeFlags } from './definition.ts';
 import { rollbackPoints } from './model/plan.ts';
 import type { UpgradeRequest } from './model/upgrade-json.ts';
 import { compareBeforeAfter } from './pages/before-after.ts';
@@ -38,7 +38,7 @@ interface Rehearsal {
 
 /** @throws UsageError for a wrong flag, or an upgrade that Kafka does not support */
 export function readUpgrade(
-  flags: Request<'upgrade'>,
+  flags: UpgradeFlags,
   { files, cluster }: Pick<TeamSetup, 'files' | 'cluster'>,
 ): Rehearsal {
   const service = files.origin?.cluster.otherService;
@@ -132,7 +132,7 @@ interface CommonOptions extends SetupFiles {
 function readRollingUpgrade(
   from: string,
   to: string,
-  flags: Request<'upgrade'>,
+  flags: UpgradeFlags,
   { maxOutageMs, topics, modes }: CommonOptions,
 ): Rehearsal {
   const option = (['kafka', 'then', 'skipBroker'] as const).find((each) => flags[each] !== undefined);
@@ -165,13 +165,13 @@ function readRollingUpgrade(
 }
 
 /** Whether an option refers to separate controllers. */
-const needsControllers = ({ controllers, rollbackAfter, faultIn = [] }: Request<'upgrade'>): boolean =>
+const needsControllers = ({ controllers, rollbackAfter, faultIn = [] }: UpgradeFlags): boolean =>
   controllers !== undefined || [rollbackAfter, ...faultIn].some((text) => text?.startsWith('controllers'));
 
 function readMigration(
   from: string,
   to: string,
-  flags: Request<'upgrade'>,
+  flags: UpgradeFlags,
   { maxOutageMs, topics, kafkaVersion }: CommonOptions,
 ): Rehearsal {
   if (to !== 'kraft' && !needsKRaft(to)) {

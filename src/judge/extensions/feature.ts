@@ -41,6 +41,8 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
   hasLeftCluster?(result: Result): boolean;
   summary?(result: Result, run: JudgedContext): SummaryParts;
   answer?(result: Result, run: JudgedContext): Answer;
+  /** The same in one clause, for readers who do not know kafka-chaos. */
+  conclusion?(result: Result): [subject: string, clause: string];
   table?: FigureTable<Result>;
   /** Its field of timeline.json, if that has another name than its field of run.json. */
   trackedAs?: string;

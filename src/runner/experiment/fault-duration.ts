@@ -9,7 +9,7 @@ import { findFault } from '../../faults/index.ts';
 import { getTraits } from '../../judge/numbers/measures.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
-import { listFaults, type Step } from '../method.ts';
+import { findStepKind, listFaults, type Step } from '../method.ts';
 import { healthOutage, isExpected, isGeneral, type WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
 
@@ -56,7 +56,7 @@ function findPeriod(method: readonly Step[]): Period | string {
   const afterwards = method.findIndex((each, i) => i > last && !waitingSteps.includes(each.do));
   const end = afterwards === -1 ? method.length : afterwards;
   const [waits, next] = [method.slice(last + 1, end), method[end]];
-  if (next?.do === 'replace') return 'its failed node is replaced, and never comes back';
+  if (next && findStepKind(next).abandonsNode) return 'its failed node is replaced, and never comes back';
   if (next !== undefined && next.do !== 'heal') return `its fault lasts until the step "${next.do}" is done`;
   if (next?.only !== undefined && first !== last) return 'it heals its faults at different times';
   if (waits.length === 0) return 'it heals its fault immediately after injecting it';

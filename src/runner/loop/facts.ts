@@ -77,10 +77,10 @@ export function runFacts(
   cluster: Cluster,
   effectiveConfig: Record<string, EffectiveConfig>,
   intervalMs: number,
-  plan: Pick<RunPlan, 'experiment' | 'settings' | 'seed' | 'upgrade' | 'topics' | 'objectives'>,
+  plan: Pick<RunPlan, 'experiment' | 'settings' | 'seed' | 'facts' | 'topics' | 'objectives'>,
   { replicationFactor, minIsr }: Pick<RunFacts['workload'], 'replicationFactor' | 'minIsr'>,
 ): RunFacts {
-  const { experiment, seed, upgrade, settings, topics, objectives } = plan;
+  const { experiment, seed, settings, topics, objectives } = plan;
   const { topology, kafkaVersion, images, bootMs, before } = cluster;
   const { mode } = topology;
   const predicted = predict(cluster, effectiveConfig, intervalMs, plan);
@@ -112,7 +112,7 @@ export function runFacts(
       minIsr,
     },
     predicted: predicted ?? null,
-    ...(upgrade !== undefined && { upgrade }),
+    ...plan.facts,
     ...((topics ?? objectives) !== undefined && { setup: { settings, topics: [...(topics ?? [])] } }),
     ...(objectives !== undefined && { objectives }),
     expectations: listExpectations(experiment)

@@ -1,6 +1,6 @@
 /** What the loop gets from its caller. */
 
-import type { UpgradeRequest } from '../../jobs/upgrade/model/upgrade-json.ts';
+import type { AddedFacts } from '../../base/extension-types.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Representative } from '../../kafka/setup/representative-topics.ts';
@@ -27,8 +27,8 @@ export interface RunPlan {
   folder: string;
   /** Whether the cluster stays when the run has ended. */
   keep?: boolean | undefined;
-  /** The upgrade that the run rehearses, with the limits by which it is judged. */
-  upgrade?: UpgradeRequest | undefined;
+  /** What its job stores in the history and in run.json, such as the limits by which it is judged. */
+  facts?: Partial<AddedFacts> | undefined;
   /** What happens instead of the experiment's method. */
   change?: Change | undefined;
 }

@@ -1,13 +1,5 @@
 /** All kinds of steps. A new one is a file beside this one, and a line here. */
 
-export { compareInventory } from '../../jobs/upgrade/run/compare-inventory.ts';
-export { finalize } from '../../jobs/upgrade/run/finalize.ts';
-export { migrate } from '../../jobs/upgrade/run/migrate.ts';
-export { raiseProtocol } from '../../jobs/upgrade/run/raise-protocol.ts';
-export { replace } from '../../jobs/upgrade/run/replace.ts';
-export { revert } from '../../jobs/upgrade/run/revert.ts';
-export { roll } from '../../jobs/upgrade/run/roll.ts';
-export { seed } from '../../jobs/upgrade/run/seed.ts';
 export { awaitClients } from './await-clients.ts';
 export { awaitInSync } from './await-in-sync.ts';
 export { awaitWritable } from './await-writable.ts';

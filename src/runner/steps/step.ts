@@ -5,10 +5,8 @@
 import type { z } from 'zod';
 import { EnvironmentError, HarnessError, isDiskFull, UsageError } from '../../base/errors.ts';
 import type { FaultContext } from '../../faults/fault.ts';
-import type { RestartFailure } from '../../jobs/upgrade/run/rolling-restart.ts';
 import type { Probe } from '../../kafka/workloads/probe.ts';
 import type { AbilityName } from '../../model/cluster/abilities/index.ts';
-import type { Inventory, Properties } from '../../model/cluster/description.ts';
 import type { MigrationPhase } from '../../model/cluster/migration.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
@@ -39,10 +37,6 @@ export interface StepContext<Needs extends AbilityName = never> extends FaultCon
   hasService?: boolean;
   /** The topics of the team's setup, which were created before any client started. */
   teamTopics?: readonly string[];
-  /** The content of the cluster after the step `seed`. */
-  seeded?: Inventory;
-  /** The defaults that a new topic got at that time. Only a migration has them. */
-  topicDefaults?: Properties;
   clock: RunClock;
   enter(phase: PhaseName): void;
   emit(event: EventBody): void;
@@ -86,6 +80,10 @@ export interface StepKind<
   faults?(step: z.output<Schema>): readonly CheckedUse[];
   /** The version of Kafka that the step upgrades nodes to. */
   kafkaVersion?(step: z.output<Schema>): string | undefined;
+  /** The names of the user's topics that the step creates. */
+  topics?(step: z.output<Schema>): readonly string[];
+  /** Whether the node of the active fault never comes back. */
+  abandonsNode?: true;
   /** Whether nodes get new processes on their old disks, which must outlive the containers then. */
   replacesProcesses?: true;
   /** Whether the healed cluster differs from a new one, so that no other run should use it. */
@@ -130,6 +128,11 @@ export function defineStep<
   return step;
 }
 
+/** An error of a step that names its node. It keeps its class, which tells whether Kafka or kafka-chaos failed. */
+export interface StepFailure extends Error {
+  failedNode?: string;
+}
+
 /** What failed: a kind of step, or a part of one, with the phase of a migration. */
 interface Task {
   task: string;
@@ -161,7 +164,7 @@ export async function attempt(
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof UsageError) throw error;
-    const { message, failedNode } = error as RestartFailure;
+    const { message, failedNode } = error as StepFailure;
     const trouble = createTrouble(task, message, failedNode);
     if (isOwnFailure(error as Error)) emit({ ...trouble, task: 'environment' });
     else emit(isFailureExpected ? { kind: 'note', what: trouble.what } : trouble);

@@ -1,10 +1,10 @@
 /** The plan of a suite: its runs in order, and how they are split into shards. */
 
 import { UsageError } from '../../base/errors.ts';
+import type { AddedFacts } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData, rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
-import type { UpgradeRequest } from '../../jobs/upgrade/model/upgrade-json.ts';
 import { explainUnmet, isAbility } from '../../model/cluster/abilities/index.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
 import { explainUnsupported, type Mode, type Sizes } from '../../model/cluster/mode.ts';
@@ -48,8 +48,8 @@ export interface Planned extends Pick<RunPlan, 'topics' | 'objectives' | 'disks'
   /** Those of the setup, of the experiment and of the request, each on top of the one before. */
   sizes: Sizes;
   settings: Settings;
-  /** The upgrade that the run rehearses, with the limits by which it is judged. */
-  upgrade?: UpgradeRequest | undefined;
+  /** What its job stores in the history and in run.json, such as the limits by which it is judged. */
+  facts?: Partial<AddedFacts> | undefined;
   /** The command that repeats this run, for the report. */
   command?: string | undefined;
   /** Why it cannot start, if the check before a session has found that. */

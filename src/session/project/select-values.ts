@@ -1,6 +1,5 @@
 /** What a command gets from the project file. Precedence: typed options, its section, the top level. */
 
-import { UsageError } from '../../base/errors.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { workloadRoles } from '../../model/cluster/settings.ts';
 import { installedExtensions } from '../extension.ts';
@@ -38,12 +37,12 @@ export async function selectValues(
     omit(giveWay(toValues(own), typed), use.listReplaced?.(typed) ?? []),
   ];
   const upper = { ...section, ...typed };
-  const implied = await findImplied(use, upper);
+  const implied = (await use.imply?.(upper)) ?? {};
   const remaining = omit(giveWay(top, { ...implied, ...upper }), [
     ...Object.keys(implied),
     ...(use.listReplaced?.(upper) ?? []),
   ]);
-  const fitted = use.upgrades ? fitToUpgrade(remaining, top, upper, file) : remaining;
+  const fitted = use.fitInherited?.(remaining, top, upper, file) ?? remaining;
   let values = omit({ ...fitted, ...section }, ['set']);
   const request = { ...implied, ...values, ...typed };
   if (request.cluster !== undefined) values = fitToExistingCluster(values);
@@ -158,34 +157,6 @@ export function describeSelection({ project: { path, unused }, used }: Selection
 
 const toValues = (entries: readonly Entry[]): Values =>
   Object.fromEntries(entries.map(({ name, value }) => [name, value]));
-
-const isMigration = ({ from, to }: Values): boolean => from === 'zk' || to === 'kraft';
-
-/** What a study or a migration decides for itself. */
-async function findImplied({ upgrades, imply }: CommandUse, upper: Values): Promise<Values> {
-  if (upgrades && isMigration(upper)) return { mode: ['zk-to-kraft'] };
-  return (await imply?.(upper)) ?? {};
-}
-
-/** The top level describes the cluster before the upgrade. */
-function fitToUpgrade(
-  inherited: Values,
-  { mode }: Values,
-  upper: Values,
-  { path, entries }: ProjectFile,
-): Values {
-  // Only the key `kafka` tells whether the image has the version at which the rehearsal starts.
-  const isAtStart = [undefined, 'zk', inherited.kafka].includes(upper.from);
-  const values = inherited.kafka !== undefined && isAtStart ? inherited : omit(inherited, ['image']);
-  const { kafka, ...others } = values;
-  if (!isMigration(upper)) return kafka === undefined ? others : { ...others, from: kafka };
-  if (!isAtStart) return others;
-  if (upper.from !== undefined || (mode?.includes('zk') ?? true)) return { ...values, from: 'zk' };
-  const { line } = entries.find(({ value }) => value === mode)!;
-  throw new UsageError(
-    `${path}: line ${line}: the cluster already uses KRaft; pass a version to --to, or add --from zk`,
-  );
-}
 
 /** The roles whose settings the command would refuse. */
 function listMissingRoles(

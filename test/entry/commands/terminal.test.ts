@@ -27,8 +27,8 @@ vi.mock('../../../src/session/run-and-report.ts', async (original) => ({
           experiment.name === result.experiment && mode === result.mode && n === result.n,
       ),
     );
-    const { upgrade } = planned[0]!;
-    if (upgrade !== undefined) results[0]!.run = decideRun({ ...results[0]!.run!, upgrade });
+    const { facts } = planned[0]!;
+    if (facts !== undefined) results[0]!.run = decideRun({ ...results[0]!.run!, ...facts });
     return {
       suite: { ...about, results },
       folder,

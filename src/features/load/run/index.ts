@@ -13,8 +13,8 @@ export const run: SessionExtension = {
   participants: [load],
   readFlags: readLoadFlags,
   isBusy: ({ load }) => load !== undefined,
-  listGaps: ({ upgrades }, { load }) =>
-    upgrades && load === undefined
+  listGaps: ({ name }, { load }) =>
+    name === 'upgrade' && load === undefined
       ? [{ subject: 'catch-up under load', reason: 'the rehearsal had no --load', needs: 'load' }]
       : [],
   isAsPlanned({ load, workload }, { workload: { load: planned } }) {

@@ -8,7 +8,7 @@ import {
   formatKnown,
   pluralize,
 } from '../../../base/text/words.ts';
-import { stateService } from '../../../features/service/statements.ts';
+import { askFeatures } from '../../../judge/extensions/installed.ts';
 import type { listApplications } from '../../../judge/numbers/activities.ts';
 import {
   getOutageMs,
@@ -27,7 +27,6 @@ import type { UpgradeReport } from '../checks/rehearsal.ts';
 import { describeTime } from '../checks/step-names.ts';
 import { findStep } from '../checks/steps.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
-import { endSentence } from './verdict.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Block {
@@ -60,7 +59,9 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
       : `Reads from the test topic were ${describe(reads, limits.get('consume.longestMs'))}.`;
   const ofData = `Kafka acknowledged ${pluralize(safety.acknowledged, 'record')}. Lost: ${formatKnown(safety.lost, formatCount)}. Duplicated: ${formatKnown(safety.duplicates, formatCount)}.`;
   const rows = [
-    ...(run.service === null ? [] : [['Service output', endSentence(stateService(run.service))]]),
+    ...askFeatures(run, ({ conclusion }, result) => conclusion && [conclusion(result)]).map(
+      ([subject, clause]) => [subject, endSentence(clause)],
+    ),
     ['Producers', ofProducers],
     ...(consume === null ? [] : [['Consumers', ofConsumers]]),
     ...(isMeasuredTopicFragile(run) ? [['New topics', aboutNewTopics]] : []),

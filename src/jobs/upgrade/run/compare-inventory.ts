@@ -144,3 +144,12 @@ export async function takeComparableInventory({
       acls.tried.size > 0 && { permissions: await tryPermissions(admin, acls.tried) }),
   };
 }
+
+declare module '../../../runner/steps/step.ts' {
+  interface StepContext<Needs> {
+    /** The content of the cluster after the step `seed`. */
+    seeded?: SeededInventory;
+    /** The defaults that a new topic got at that time. Only a migration has them. */
+    topicDefaults?: Properties;
+  }
+}

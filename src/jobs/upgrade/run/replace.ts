@@ -26,6 +26,7 @@ export const replace = defineStep({
       ? `replace: the cluster has no spare ${role}; add it to sizes.spares`
       : undefined,
   replacesProcesses: true,
+  abandonsNode: true,
   phase: 'fault',
   async execute({ role }, context) {
     const { cluster, faults } = context;

@@ -1,4 +1,5 @@
 /** Restarts nodes one by one, as an operator does. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
@@ -6,6 +7,7 @@ import type { NodeChange } from '../../../model/cluster/abilities/processes.ts';
 import { waitUntilServing } from '../../../model/cluster/node-start.ts';
 import { findDownNodes } from '../../../model/cluster/process-life.ts';
 import { findNodes, type Node } from '../../../model/cluster/topology.ts';
+import type { StepFailure } from '../../../runner/steps/step.ts';
 import type { UpgradeAction, UpgradeContext } from './upgrade-context.ts';
 
 const pollMs = 100;
@@ -18,11 +20,6 @@ const inSyncForMs = 1_000;
 const restartDelayMs = 1_000;
 /** Longer than a ZooKeeper session survives its broker. */
 const brokerIdTakenForMs = 60_000;
-
-/** An error of `restartOneByOne`. It keeps its class, which tells whether Kafka or kafka-chaos failed. */
-export interface RestartFailure extends Error {
-  failedNode?: string;
-}
 
 interface RestartOptions {
   /**
@@ -70,7 +67,7 @@ export async function restartOneByOne(
   };
   for (const node of order) {
     signal.throwIfAborted();
-    await restart(node).catch((error: RestartFailure) => {
+    await restart(node).catch((error: StepFailure) => {
       signal.throwIfAborted();
       error.failedNode = node.name;
       throw error;

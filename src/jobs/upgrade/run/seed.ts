@@ -21,6 +21,7 @@ export const seed = defineStep({
     topics
       .map((topic) => validateReplication(`seed: topic ${topic.name}`, topic, topology))
       .find((problem) => problem),
+  topics: ({ topics = [] }) => topics.map(({ name }) => name),
   phase: 'fault',
   async execute({ topics }, context) {
     const { admin, cluster } = context;

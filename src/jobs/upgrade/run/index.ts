@@ -1,0 +1,23 @@
+import type { SessionExtension } from '../../../session/installed.ts';
+import { compareInventory } from './compare-inventory.ts';
+import { finalize } from './finalize.ts';
+import { migrate } from './migrate.ts';
+import { raiseProtocol } from './raise-protocol.ts';
+import { recordSettings } from './record-settings.ts';
+import { replace } from './replace.ts';
+import { revert } from './revert.ts';
+import { roll } from './roll.ts';
+import { seed } from './seed.ts';
+
+const steps = [seed, roll, finalize, raiseProtocol, migrate, revert, compareInventory, replace];
+
+export const run: SessionExtension = {
+  steps,
+  inspectCluster: (scene, { upgrade }, when) => upgrade && recordSettings(scene, when),
+};
+
+declare module '../../../base/extension-types.ts' {
+  interface AddedSteps {
+    upgrade: (typeof steps)[number];
+  }
+}
