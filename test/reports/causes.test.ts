@@ -6,7 +6,7 @@ import { answerMarkdown, formatAnswer } from '../../src/reports/objectives/text.
 import { listFaultRows } from '../../src/reports/run/fault-rows.ts';
 import { formatRun } from '../../src/reports/terminal.ts';
 import { diagnoseRuns, dropRecords, judge, toNight } from '../judge/diagnosis/diagnose-runs.ts';
-import { loss, shopNight, shopRun, stall } from '../judge/diagnosis/shop-runs.ts';
+import { loss, shopNight, shopRun, stall } from '../features/service/shop-runs.ts';
 import { literalRun } from '../judge/literal-results.ts';
 
 const answer = (...runs: Run[]): ObjectivesAnswer => answerNight(toNight(...runs))!;

@@ -18,7 +18,7 @@ import { readGate } from '../../src/session/gate-options.ts';
 import { findLastFailed } from '../../src/session/last-failed.ts';
 import { trackRepetitions } from '../../src/session/run-and-report.ts';
 import { openSession } from '../../src/session/session.ts';
-import { loss, shopRun, stall } from '../judge/diagnosis/shop-runs.ts';
+import { loss, shopRun, stall } from '../features/service/shop-runs.ts';
 
 vi.mock('../../src/runner/run.ts', () => ({ runExperiment: vi.fn() }));
 vi.mock('../../src/runner/experiment/load.ts', () => ({ loadAbout: async () => new Map() }));

@@ -30,9 +30,9 @@ import { type DiagnosedCause, occursIn } from './cause.ts';
 import { listCausesOfUsedService, listDependentMisses, listEarlierFailures } from './certainty.ts';
 import { listDistinctChanges, type SettingChange } from './changes.ts';
 import { findCauses } from './find-causes.ts';
-import { findLeaks, type Leak } from './leaks.ts';
+import { findLeaks, type Leak } from '../../features/service/diagnosis/leaks.ts';
 import { findPartyOutage, type PartyOutage } from './party-outage.ts';
-import { findSlowdowns, type Slowdown } from './slowdowns.ts';
+import { findSlowdowns, type Slowdown } from '../../features/service/diagnosis/slowdowns.ts';
 
 export interface Diagnosis {
   /** Decides the exit status. A missed risk fails it, and the gate lets a known failure pass. */

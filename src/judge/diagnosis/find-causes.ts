@@ -14,7 +14,7 @@ import { explainUnjudged } from './causes/unjudged.ts';
 import { getChangeKey, listDistinctChanges } from './changes.ts';
 import { type Explained, type Explanation, listMisses, type Miss, type OutageMiss } from './misses.ts';
 import { findRemedy } from './remedy.ts';
-import { unifyStalls } from './same-stall.ts';
+import { unifyStalls } from '../../features/service/diagnosis/same-stall.ts';
 
 type RunCause = DiagnosedCause<RunCauseKind>;
 type DiagnosedRun = Pick<Result, 'experiment' | 'index' | 'outcome' | 'run'>;

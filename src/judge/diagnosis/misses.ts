@@ -1,6 +1,6 @@
 /** What a failed run missed, and how a rule explains it. */
 
-import { adviseRun, type RunAdvice } from '../analysis/timeouts/of-run.ts';
+import { adviseRun, type RunAdvice } from './advise-run.ts';
 import type { Remark } from '../analysis/timeouts/remarks.ts';
 import type { Party } from '../extensions/feature.ts';
 import { splitMeasure } from '../extensions/installed.ts';

@@ -15,7 +15,7 @@ import {
   isHang,
   slowFollower,
 } from '../analysis/timeouts/failures.ts';
-import { adviseRun } from '../analysis/timeouts/of-run.ts';
+import { adviseRun } from './advise-run.ts';
 import type { Remark } from '../analysis/timeouts/remarks.ts';
 import {
   findLongest,

@@ -30,7 +30,7 @@ import {
 } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
 import { type AnswerRow, forcedSign, listRows } from './rows.ts';
-import { describeLeaks, describeLoweredRate, describeSlowdown } from './service-life.ts';
+import { describeLeaks, describeLoweredRate, describeSlowdown } from '../../features/service/diagnosis/notes.ts';
 
 export interface ObjectivesAnswer {
   /** The sign before the headline. */

@@ -26,7 +26,7 @@ import {
   type Wording,
   wordCause,
 } from './cause-wording.ts';
-import { describeDependentMiss } from './service-life.ts';
+import { describeDependentMiss } from '../../features/service/diagnosis/notes.ts';
 import { findPatchedPath, listSettingLines } from './setting-lines.ts';
 
 export interface WordedCause {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { findServiceClients } from '../../../src/features/service/run/session/find-service-clients.ts';
 import { createFolder } from '../../jobs/init/folder.ts';
 import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
-import { shopRun, toNight } from '../../judge/diagnosis/shop-runs.ts';
+import { shopRun, toNight } from './shop-runs.ts';
 
 const own = {
   clientId: 'billing',

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { adviseRun } from '../../../src/judge/analysis/timeouts/of-run.ts';
+import { adviseRun } from '../../../src/judge/diagnosis/advise-run.ts';
 import type { SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import { listMisses } from '../../../src/judge/diagnosis/misses.ts';
 import { findRemedy } from '../../../src/judge/diagnosis/remedy.ts';

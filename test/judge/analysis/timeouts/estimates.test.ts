@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readTeam } from '../../../../src/jobs/recommend/read-team.ts';
 import { advise, type Outage } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import { adviseRun } from '../../../../src/judge/analysis/timeouts/of-run.ts';
+import { adviseRun } from '../../../../src/judge/diagnosis/advise-run.ts';
 import { getValue } from '../../../../src/judge/numbers/measures.ts';
 import { listJudgedOutages } from '../../../../src/judge/verdicts/objectives/limits.ts';
 import type { Mode } from '../../../../src/model/cluster/mode.ts';

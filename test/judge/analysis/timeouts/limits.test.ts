@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { advise, isMet } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import { brokerHang } from '../../../../src/judge/analysis/timeouts/failures.ts';
-import { adviseRun } from '../../../../src/judge/analysis/timeouts/of-run.ts';
+import { adviseRun } from '../../../../src/judge/diagnosis/advise-run.ts';
 import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
 import type { Objectives } from '../../../../src/judge/formats/objectives.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';

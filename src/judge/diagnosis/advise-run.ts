@@ -1,14 +1,14 @@
 /** Applies the model of timeouts to a stored run. */
 
-import { UsageError } from '../../../base/errors.ts';
-import { listClientsOnPath, listOwnClients } from '../../../features/service/measure/clients.ts';
-import { splitByRole } from '../../../model/cluster/client-timeouts.ts';
-import type { Objectives } from '../../formats/objectives.ts';
-import type { Run } from '../../formats/run-json.ts';
-import type { TeamTraits } from '../../formats/team-traits.ts';
-import type { Advice } from './advise.ts';
-import { advise } from './advise.ts';
-import type { Team } from './team.ts';
+import { UsageError } from '../../base/errors.ts';
+import { listClientsOnPath, listOwnClients } from '../../features/service/measure/clients.ts';
+import { splitByRole } from '../../model/cluster/client-timeouts.ts';
+import type { Objectives } from '../formats/objectives.ts';
+import type { Run } from '../formats/run-json.ts';
+import type { TeamTraits } from '../formats/team-traits.ts';
+import type { Advice } from '../analysis/timeouts/advise.ts';
+import { advise } from '../analysis/timeouts/advise.ts';
+import type { Team } from '../analysis/timeouts/team.ts';
 
 export interface RunAdvice {
   team: Team;

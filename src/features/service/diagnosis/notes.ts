@@ -1,12 +1,12 @@
 /** What the answer says about a service that lives through several failures. */
-import { programName } from '../../base/program-name.ts';
-import { formatDuration, joinWithAnd, shortenList } from '../../base/text/words.ts';
-import { describeRises, growthAdvice } from '../../features/service/growth.ts';
-import type { DependentMiss, Diagnosis } from '../../judge/diagnosis/diagnose.ts';
-import type { Slowdown } from '../../judge/diagnosis/slowdowns.ts';
-import type { Run } from '../../judge/formats/run-json.ts';
-import { formatInputRate } from '../compare/formats.ts';
-import type { ShownRun } from './cause-wording.ts';
+import { programName } from '../../../base/program-name.ts';
+import { formatDuration, joinWithAnd, shortenList } from '../../../base/text/words.ts';
+import { describeRises, growthAdvice } from '../growth.ts';
+import type { DependentMiss, Diagnosis } from '../../../judge/diagnosis/diagnose.ts';
+import type { Slowdown } from './slowdowns.ts';
+import type { Run } from '../../../judge/formats/run-json.ts';
+import { formatInputRate } from '../../../reports/compare/formats.ts';
+import type { ShownRun } from '../../../reports/objectives/cause-wording.ts';
 
 export const describeDependentMiss = (miss: DependentMiss, results: readonly ShownRun[]): string[] => [
   `This did not happen when ${miss.experiment} ran with a fresh service. It showed only after ${joinWithAnd(miss.earlierFailures)}, or it depends on chance.`,

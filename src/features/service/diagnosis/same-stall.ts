@@ -1,7 +1,7 @@
 /** The silence of a service, the delay of its inputs and its health check can all measure one stall. */
-import { findDamage, findWaits } from '../../features/service/failure.ts';
-import { isAboutOutputDelay } from './causes/service-wait.ts';
-import type { Explained, Miss } from './misses.ts';
+import { findDamage, findWaits } from '../failure.ts';
+import { isAboutOutputDelay } from '../../../judge/diagnosis/causes/service-wait.ts';
+import type { Explained, Miss } from '../../../judge/diagnosis/misses.ts';
 
 const isStall = ({ kind, miss }: Explained): boolean =>
   miss?.harm === 'outage' &&

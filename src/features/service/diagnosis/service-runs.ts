@@ -1,7 +1,7 @@
 /** Which runs the same service has lived through. */
-import type { MeasuredService } from '../../features/service/measure/index.ts';
-import type { Run } from '../formats/run-json.ts';
-import type { Result } from '../formats/suite-json.ts';
+import type { MeasuredService } from '../measure/index.ts';
+import type { Run } from '../../../judge/formats/run-json.ts';
+import type { Result } from '../../../judge/formats/suite-json.ts';
 
 export type ServiceRun = Run & { service: MeasuredService };
 

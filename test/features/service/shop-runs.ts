@@ -6,7 +6,7 @@ import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
 import { addObjectives } from '../../../src/judge/verdicts/objectives/expectations.ts';
 import { readReference } from '../../reports/team-nights.ts';
-import { literalResult, literalResults } from '../literal-results.ts';
+import { literalResult, literalResults } from '../../judge/literal-results.ts';
 
 export const shopNight = readReference('teams/shop/red');
 

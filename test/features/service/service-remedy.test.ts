@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import type { ServiceClient } from '../../../src/features/service/measure/clients.ts';
 import { advise } from '../../../src/judge/analysis/timeouts/advise.ts';
-import { adviseRun } from '../../../src/judge/analysis/timeouts/of-run.ts';
+import { adviseRun } from '../../../src/judge/diagnosis/advise-run.ts';
 import { isOfCluster } from '../../../src/judge/diagnosis/changes.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { serviceLibraries } from '../../../src/model/cluster/libraries/index.ts';
 import { listSettingLines } from '../../../src/reports/objectives/setting-lines.ts';
 import { readFolder } from '../../findings/stored-runs.ts';
-import { diagnoseRuns, dropRecords, judge } from './diagnose-runs.ts';
+import { diagnoseRuns, dropRecords, judge } from '../../judge/diagnosis/diagnose-runs.ts';
 
 const { service, workload } = readFolder('essentials').find(
   ({ experiment }) => experiment === 'broker-hangs',

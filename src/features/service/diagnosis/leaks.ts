@@ -8,8 +8,8 @@ import {
   type Resource,
   type Rise,
   resourceNames,
-} from '../../features/service/measure/resources.ts';
-import type { Result } from '../formats/suite-json.ts';
+} from '../measure/resources.ts';
+import type { Result } from '../../../judge/formats/suite-json.ts';
 import { groupByService, type ServiceRun } from './service-runs.ts';
 
 export interface Leak extends Rise {

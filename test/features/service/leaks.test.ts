@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { checkService } from '../../../src/features/service/measure/index.ts';
 import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
-import { findLeaks } from '../../../src/judge/diagnosis/leaks.ts';
+import { findLeaks } from '../../../src/features/service/diagnosis/leaks.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import type { EventBody } from '../../../src/model/history/entry.ts';
 import { answerNight } from '../../../src/reports/objectives/answer.ts';
