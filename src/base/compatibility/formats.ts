@@ -51,7 +51,7 @@ const renameTexts = (stored: Stored, renames: Renames): Stored =>
   );
 
 /** 0.4.0 renamed experiments and suites without a new format. Since then, users can have the old names. */
-const isBeforeNewNames = (version: Stored): boolean => /^0\.[0-3]\./.test(version ?? '0.0.');
+export const isBeforeNewNames = (version: Stored): boolean => /^0\.[0-3]\./.test(version ?? '0.0.');
 
 function translateEarlyRun4(run: Stored): Stored {
   if (!isBeforeNewNames(run.harness?.version)) return run;

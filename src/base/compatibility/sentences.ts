@@ -152,16 +152,3 @@ export function readSelection(what: Stored, runs: Stored): object {
   const isOfRun = /^suite /.test(what) || runs?.some?.((each: Stored) => /^run /.test(each?.command));
   return isOfRun ? { selection: suite === undefined ? {} : { suite } } : {};
 }
-
-/** Whether a ground of an earlier go only points to required changes, or names some of them. */
-export const isEarlierCondition = (ground: string): boolean => /^(valid only with|first) /.test(ground);
-
-/**
- * Earlier rehearsals stored phrases instead of whole clauses. This completes those that nearly every go has.
- * A phrase that begins with the name of a topic gets a word before it, so that the name is not capitalized.
- */
-export const rewordGround = (ground: string): string =>
-  ground
-    .replace(/^no acknowledged record lost/, 'no acknowledged record was lost')
-    .replace(/^writes (?=always available|(never )?unavailable for)/, 'writes were ')
-    .replace(/^(?=[^:]+: (only 1 replica|writes require|no writes for))/, 'for ');

@@ -8,14 +8,15 @@ import { findCauses } from '../../judge/diagnosis/find-causes.ts';
 import { rulesVersion } from '../../judge/formats/run-facts.ts';
 import { type Run, serializeRun } from '../../judge/formats/run-json.ts';
 import {
-  decideEarlierUpgrade,
   findFoldersWith,
   findSuites,
+  migrateRun,
   readResultList,
   readRunFile,
 } from '../../judge/storage/read-results.ts';
 import { writeAffectedInputs } from '../../judge/storage/write-results.ts';
 import { evaluate } from '../../judge/verdicts/evaluate.ts';
+import { isExperiment } from '../../judge/verdicts/outcomes.ts';
 import { listReasons } from '../../judge/verdicts/reasons.ts';
 import { worstOutcome } from '../../model/history/checkers/checker.ts';
 import { describeCauses } from '../../reports/objectives/causes.ts';
@@ -72,7 +73,7 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
 };
 
 function explainFailure(run: Run, folder: string): string[] {
-  if (run.outcome !== 'failed' || run.objectives === undefined || run.decision !== undefined) return [];
+  if (run.outcome !== 'failed' || run.objectives === undefined || !isExperiment(run)) return [];
   const results = [{ ...run, index: 0, folder, run }];
   return [formatCauses(describeCauses(findCauses(results), { results })), ''];
 }
@@ -80,7 +81,7 @@ function explainFailure(run: Run, folder: string): string[] {
 /** Of several histories, a damaged one is reported and the others are still checked. */
 async function evaluateHistory(path: string, isOnly: boolean): Promise<Run | undefined> {
   try {
-    return decideEarlierUpgrade(dirname(path), await evaluate(path));
+    return migrateRun(dirname(path), await evaluate(path));
   } catch (error) {
     if (isOnly || !(error instanceof UsageError)) throw error;
     process.stdout.write(`${error.message}\n\n`);
@@ -112,7 +113,11 @@ function findHistories(folder: string): { histories: string[]; withoutHistory: s
 /** A run keeps the verdict of the rules that judged it. */
 function keepEarlierVerdict(recomputed: Run, stored: Run | undefined): Run {
   if (stored === undefined || recomputed.harness.rules === rulesVersion) return recomputed;
-  const { outcome, expectations, decision = recomputed.decision } = stored;
+  const {
+    outcome,
+    expectations,
+    decision = isExperiment(recomputed) ? undefined : recomputed.decision,
+  } = stored;
   return { ...recomputed, outcome, expectations, decision };
 }
 

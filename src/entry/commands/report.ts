@@ -1,37 +1,36 @@
 /** `report`: writes the reports of existing results again, or combines the shards of a suite. */
 
-import { type Command } from './definitions/index.ts';
-import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
-import { type Documents, installedExtensions } from '../../session/extension.ts';
-import { type Result, type Results, serializeSuite } from '../../judge/formats/suite-json.ts';
-import { type Say } from '../../base/say.ts';
-import { UsageError, exitStatus } from '../../base/errors.ts';
-import { answerNight } from '../../reports/objectives/answer.ts';
-import { basename, join, resolve } from 'node:path';
-import { copyMasked } from '../../judge/storage/copy-masked.ts';
 import { cpSync, existsSync, mkdirSync } from 'node:fs';
-import { createResultsFolder, lockResultsFolder, writeInto } from '../../session/results-folder.ts';
+import { basename, join, resolve } from 'node:path';
+import { exitStatus, UsageError } from '../../base/errors.ts';
+import type { Say } from '../../base/say.ts';
+import { shortenPath } from '../../base/shorten-path.ts';
+import { writeWholeFile } from '../../base/write-files.ts';
+import { type ComparedFolders, compareFolders } from '../../judge/analysis/compare/compare.ts';
+import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
+import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
+import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
+import { patchName } from '../../judge/formats/patch.ts';
+import { maskFolder } from '../../judge/formats/run-folder.ts';
+import { serializeRun } from '../../judge/formats/run-json.ts';
+import { type Result, type Results, serializeSuite } from '../../judge/formats/suite-json.ts';
+import { copyMasked } from '../../judge/storage/copy-masked.ts';
 import { findSuiteFile, findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
-import { formatAnswer } from '../../reports/objectives/text.ts';
+import { getFinalResults, isExperiment, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
+import { formatWorsened } from '../../reports/compare/worsened.ts';
 import { formatImpact } from '../../reports/impact/table.ts';
+import { answerNight } from '../../reports/objectives/answer.ts';
+import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatSuiteSections } from '../../reports/sections.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
-import { formatVerdict } from '../../jobs/upgrade/pages/document.ts';
-import { formatWorsened } from '../../reports/compare/worsened.ts';
-import { getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
-import { getNightOutcome } from '../../judge/analysis/gate/gate.ts';
-import { loadAbout } from '../../runner/experiment/load.ts';
-import { maskFolder } from '../../judge/formats/run-folder.ts';
-import { patchName } from '../../judge/formats/patch.ts';
-import { printTotals } from '../../session/print-results.ts';
-import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
-import { readStoredBaseline, storeBaseline } from '../../judge/analysis/gate/baseline-file.ts';
 import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
+import { loadAbout } from '../../runner/experiment/load.ts';
+import { type Documents, installedExtensions } from '../../session/extension.ts';
+import { printTotals } from '../../session/print-results.ts';
+import { createResultsFolder, lockResultsFolder, writeInto } from '../../session/results-folder.ts';
 import { riskFileNames } from '../../session/risks/risk-files.ts';
-import { serializeRun } from '../../judge/formats/run-json.ts';
-import { shortenPath } from '../../base/shorten-path.ts';
-import { writeWholeFile } from '../../base/write-files.ts';
+import type { Command } from './definitions/index.ts';
 
 /**
  * Prints the answer about the objectives, or else the table of all runs, and why some did not pass.
@@ -90,7 +89,7 @@ function formatFindings(suite: Results, compared: ComparedFolders | undefined, f
   if (answer !== undefined)
     return formatSummaries(notPassed, answer) + formatAnswer(answer, folder, getFinalResults(suite.results));
   // An upgrade and a watch have their verdict instead.
-  const hasTable = suite.results.some(({ run }) => run !== undefined && run.decision === undefined);
+  const hasTable = suite.results.some(({ run }) => run !== undefined && isExperiment(run));
   const runs = (hasTable ? `\n${formatImpact(suite.results)}\n\n` : '') + formatSummaries(notPassed);
   const risks = suite.assessment ? formatRisks(suite.assessment) : '';
   return risks + (compared === undefined ? runs : formatWorsened(compared) + (runs || '\n'));

@@ -1,16 +1,17 @@
 /** A job that judges its runs by checks of its own, such as a planned change. Experiments have none. */
 
 import type { Window } from '../../model/history/measures/windows.ts';
-import type { Decision, MeasuredRun } from '../formats/run-json.ts';
+import type { Decision, MeasuredRun, Run } from '../formats/run-json.ts';
 import type { Check, CheckedRun } from './check.ts';
 import { listResultsExtensions } from './installed.ts';
 
 declare module './installed.ts' {
   interface ResultsExtension {
     job?: Job;
-    /** They say in their own words whether the guarantees of the extension's features held. */
     checks?: {
-      /** About its records, in the runs of jobs. */
+      /** For every run. Each says itself whether it applies. */
+      always?: readonly Check[];
+      /** Whether the guarantees of the extension's features held, in their own words, in the runs of jobs. */
       safety?: readonly Check[];
       /** About the speed of the cluster, in the runs of jobs. They replace the check of the probe's latency. */
       performance?: readonly Check[];
@@ -29,8 +30,11 @@ export interface Job {
   locate(outage: Window, run: CheckedRun): string;
   /** Has the last word on the decision. */
   conclude?(decision: Decision, run: CheckedRun): Decision;
-  /** The printed words for a run that passed or failed. */
-  words(run: MeasuredRun): { passed: string; failed: string };
+  /**
+   * Translates what earlier versions stored of its runs. It gets every run that is read.
+   * @param folder the folder of the run
+   */
+  migrate?(run: Run, folder: string): Run;
   describe(run: MeasuredRun): Circumstances;
 }
 
@@ -42,6 +46,8 @@ export interface Circumstances {
   limits?: Record<string, number>;
   /** The cluster is the user's: it has its own CPUs and other records, and no experiment is judged. */
   isUsersCluster?: boolean;
+  /** Every run has a kafkajs group, but in this one nobody has asked about it. */
+  ignoresOwnGroup?: boolean;
   /** Names or patterns of topics that may be unavailable. */
   allowedTopics?: readonly string[];
   /** Topics whose outages do not count, because they began before the run. */
@@ -59,5 +65,5 @@ export const findJob = (run: MeasuredRun): Job | undefined =>
 
 export const getCircumstances = (run: MeasuredRun): Circumstances => findJob(run)?.describe(run) ?? {};
 
-export const listFeatureChecks = (kind: 'safety' | 'performance'): Check[] =>
+export const listFeatureChecks = (kind: 'always' | 'safety' | 'performance'): Check[] =>
   listResultsExtensions().flatMap(({ checks }) => checks?.[kind] ?? []);

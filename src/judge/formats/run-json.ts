@@ -168,7 +168,7 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
       startedAt: z.iso.datetime().describe('When the run began, UTC'),
       durationMs: ms('Duration of the run'),
       outcome: outcome.describe(
-        'The worst outcome of all expectations; inconclusive if the run was disturbed. For "watch" and "upgrade", it follows from the decision',
+        'It follows from the decision. For an experiment, it is the worst outcome of all expectations and checks; inconclusive if the run was disturbed',
       ),
       cluster: z.object({
         bootMs: msOrNull('Time to start the cluster; 0 if it was already running'),
@@ -272,8 +272,18 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
         .describe("The software names that the clients of the user's service told the brokers"),
       decision: z
         .object({
+          job: z
+            .string()
+            .optional()
+            .describe(
+              'Whose checks decided: "run" for an experiment, "upgrade" or "watch". Missing in files of earlier versions, which have no decision for an experiment',
+            ),
           verdict: z.enum(['go', 'no-go', 'inconclusive', 'no change']),
           reasons: z.array(z.string()).describe('Why the verdict is no-go or inconclusive'),
+          doubts: z
+            .array(z.string())
+            .optional()
+            .describe('The reasons of the inconclusive checks, if a broken check decided the verdict'),
           proved: z.array(z.string()).default([]).describe('What the evidence shows'),
           notChecked: z
             .array(gapSchema)
@@ -298,7 +308,7 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
         })
         .optional()
         .describe(
-          'The verdict of "watch" or "upgrade". It determines the outcome of the run. Other commands do not write this field',
+          'The verdict that follows from all checks. It determines the outcome of the run. The checklist of an experiment does not repeat its expectations',
         ),
       healed,
       harness: z.object({

@@ -49,22 +49,6 @@ export function listActivities(
   );
 }
 
-/**
- * Every run has a kafkajs group. Unless the team has asked for kafkajs, that group does not matter in a
- * watch, or in a rehearsal with the team's own consumers.
- */
-export function isKafkajsWanted({
-  change,
-  upgrade,
-  workload,
-}: Pick<Run, 'change' | 'upgrade' | 'workload'>): boolean {
-  const { applications, service } = workload;
-  if (applications.some(({ client }) => client === 'kafkajs') || upgrade?.maxGroupWaitMs !== undefined)
-    return true;
-  const hasOwnConsumers = service !== undefined || applications.some(({ reads }) => reads);
-  return change === null && (upgrade === undefined || !hasOwnConsumers);
-}
-
 type Application = Run['workload']['applications'][number];
 
 /** Lists the applications that were measured, in the order of the workload. */

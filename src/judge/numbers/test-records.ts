@@ -26,3 +26,7 @@ export const nameExpectation = (
     : name;
 
 const testTopicParts = ['safety', 'clients', 'groups', 'zones'];
+
+export const isKafkajsWanted = (run: MeasuredRun): boolean =>
+  !getCircumstances(run).ignoresOwnGroup ||
+  run.workload.applications.some(({ client }) => client === 'kafkajs');

@@ -5,7 +5,7 @@ import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
-import { readUpgradeRequest } from '../../jobs/upgrade/model/upgrade-file.ts';
+import { listResultsExtensions } from '../extensions/installed.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import { runFolder } from '../formats/run-folder.ts';
 import { getRunSchema, type Run, runSchemaVersion } from '../formats/run-json.ts';
@@ -18,8 +18,7 @@ import {
   unknownFolder,
 } from '../formats/suite-json.ts';
 import { type Timeline, timelineVersion } from '../formats/timeline-json.ts';
-import { getValue } from '../numbers/measures.ts';
-import { decideRun } from '../verdicts/decide-run.ts';
+import { isExperiment } from '../verdicts/outcomes.ts';
 import { shareSettings } from './share-settings.ts';
 import { readStored } from './stored-file.ts';
 
@@ -138,28 +137,12 @@ function readSingleRuns(folder: string, paths: readonly string[]): Results {
 export function readRunFile(folder: string): Run {
   const run = readStored(join(folder, 'run.json'), getRunSchema(), runSchemaVersion);
   const effectiveConfig = shareSettings(run.cluster.effectiveConfig);
-  return decideEarlierUpgrade(folder, { ...run, cluster: { ...run.cluster, effectiveConfig } });
+  return migrateRun(folder, { ...run, cluster: { ...run.cluster, effectiveConfig } });
 }
 
-/**
- * Earlier versions stored the run of an upgrade without its decision, and its limits only beside the suite.
- * All other runs stay as they are.
- * @param folder the folder of the run
- */
-export function decideEarlierUpgrade(folder: string, run: Run): Run {
-  const suite = join(folder, '..', '..');
-  if (run.decision !== undefined || findSuiteFile(suite) === undefined) return run;
-  const upgrade = readUpgradeRequest(suite);
-  if (upgrade === undefined) return run;
-  const stored: Pick<Result, 'folder' | 'run' | 'timeline'> = { folder: '', run };
-  // These versions limited only the outages of the probe and of the load.
-  const limited = ['produce.longestMs', 'consume.longestMs', 'load.producers.outageMs'] as const;
-  const limits = Object.fromEntries(
-    limited.filter((each) => getValue(run, each) !== null).map((each) => [each, upgrade.maxOutageMs]),
-  );
-  const objectives = { limits, clients: [], forcesOutage: false, accepted: [] };
-  return decideRun({ ...run, upgrade, objectives, timeline: addTimeline(folder, stored).timeline });
-}
+/** @param folder the folder of the run */
+export const migrateRun = (folder: string, run: Run): Run =>
+  listResultsExtensions().reduce((migrated, { job }) => job?.migrate?.(migrated, folder) ?? migrated, run);
 
 /**
  * Adds the run to a result of `readResultList`.
@@ -168,8 +151,8 @@ export function decideEarlierUpgrade(folder: string, run: Run): Run {
 export function readRun(folder: string, result: Result): Result {
   if (result.outcome === 'not run') return result;
   const path = join(folder, result.folder);
-  const run = result.run === undefined ? readRunFile(path) : decideEarlierUpgrade(path, result.run);
-  return { ...result, run, ...(run.decision !== undefined && { outcome: run.outcome }) };
+  const run = result.run === undefined ? readRunFile(path) : migrateRun(path, result.run);
+  return { ...result, run, ...(!isExperiment(run) && { outcome: run.outcome }) };
 }
 
 /** A damaged run becomes `not run`. */

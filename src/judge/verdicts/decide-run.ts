@@ -8,7 +8,7 @@ import {
   runChecks,
   type State,
 } from '../extensions/check.ts';
-import { findJob } from '../extensions/job.ts';
+import { findJob, listFeatureChecks } from '../extensions/job.ts';
 import type { Decision, Run } from '../formats/run-json.ts';
 import { experimentChecks } from './checks/experiment.ts';
 import { commonChecks } from './checks/index.ts';
@@ -18,24 +18,27 @@ import { listUncheckedObjectives } from './objectives/limits.ts';
 export function decideRun(checked: CheckedRun): Run {
   const { timeline, seen, ...run } = checked;
   const decision = makeDecision(checked);
-  return { ...run, outcome: getOutcome(decision), ...(findJob(run) && { decision }) };
+  return { ...run, outcome: getOutcome(decision), decision };
 }
 
 export function makeDecision(run: CheckedRun): Decision {
   const job = findJob(run);
   const ofExperiment = runChecks(experimentChecks, run);
-  if (job === undefined) return decide([...ofExperiment, ...runChecks(commonChecks, run)]);
-
-  const results = runChecks([...job.checks, ...commonChecks], run);
+  const results = runChecks([...(job?.checks ?? []), ...commonChecks, ...listFeatureChecks('always')], run);
   // The expectations mostly repeat the checks of a job in other words, so they appear only if they stop a go.
-  const unmet = results.some(isObjection) ? [] : ofExperiment.filter(isObjection);
-  const decision = decide([...results, ...unmet]);
-  decision.notes.push(
-    ...listUsedAcceptances(run).map(({ why }) => `your project file accepts an exception: ${why}`),
+  const decision = decide(
+    job === undefined
+      ? [...ofExperiment.map((each) => ({ ...each, isUnlisted: true })), ...results]
+      : [...results, ...(results.some(isObjection) ? [] : ofExperiment.filter(isObjection))],
   );
+  // The summary of an experiment has a row for its acceptances.
+  if (job !== undefined) decision.notes.push(...describeAcceptances(run));
   decision.notChecked.unshift(...listUncheckedObjectives(run));
-  return job.conclude?.(decision, run) ?? decision;
+  return { job: job?.name ?? 'run', ...(job?.conclude?.(decision, run) ?? decision) };
 }
+
+const describeAcceptances = (run: CheckedRun): string[] =>
+  listUsedAcceptances(run).map(({ why }) => `your project file accepts an exception: ${why}`);
 
 /** What run.json stores for each state: as the verdict of a run, and in a row of its checklist. */
 const stored = {
@@ -59,10 +62,12 @@ export function decide(results: readonly CheckResult[]): Decision {
   const objections = results.filter(isObjection);
   const worst = objections.find(({ state }) => state === 'broken') ?? objections[0];
   const reasons = worst === undefined ? [] : collectReasons(results, worst.state);
+  const doubts = worst?.state === 'broken' ? collectReasons(results, 'inconclusive') : [];
   const gaps = results.flatMap(({ gaps = [] }) => gaps);
   return {
     verdict: stored[worst?.state ?? 'held'].verdict,
     reasons: reasons.length > 0 ? reasons : objections.map(({ title, finding }) => `${title}: ${finding}`),
+    ...(doubts.length > 0 && { doubts }),
     proved: collect((each) => (isObjection(each) ? [] : each.claims)),
     notChecked: [...new Map(gaps.map((gap) => [gap.subject, gap])).values()],
     notes: collect(({ notices }) => notices),

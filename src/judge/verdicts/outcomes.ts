@@ -105,3 +105,7 @@ export const describeGaps = (gaps: readonly Gap[]): string[] =>
 /** The phrases of a headline: the reasons against a go, or else what a go rests on and what it leaves open. */
 export const listGrounds = ({ verdict, reasons, proved, notes, notChecked }: Decision): string[] =>
   verdict === 'go' ? [...proved, ...notes, ...describeGaps(notChecked)] : reasons;
+
+/** Whether expectations judged the run, and not the checklist of a job. It also works in a browser. */
+export const isExperiment = ({ decision }: Pick<Run, 'decision'>): boolean =>
+  decision === undefined || decision.job === 'run';

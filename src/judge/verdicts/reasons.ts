@@ -5,19 +5,18 @@ import { runChecks } from '../extensions/check.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';
 import { experimentChecks } from './checks/experiment.ts';
-import { collectReasons } from './decide-run.ts';
+import { decide } from './decide-run.ts';
+import { isExperiment } from './outcomes.ts';
 
 /** Why a run did not pass, the reasons for its outcome first; empty if it passed. */
 export function listReasons(run: Run): { outcome: Outcome; reason: string }[] {
-  const { outcome, decision } = run;
-  if (outcome === 'passed') return [];
-  if (decision !== undefined) return decision.reasons.map((reason) => ({ outcome, reason }));
-  const statements = runChecks(experimentChecks, run);
-  const failures = collectReasons(statements, 'broken');
-  const doubts = collectReasons(statements, 'inconclusive');
+  if (run.outcome === 'passed') return [];
+  // Earlier versions stored no decision for an experiment.
+  const { verdict, reasons, doubts = [] } = run.decision ?? decide(runChecks(experimentChecks, run));
+  const outcome: Outcome = verdict === 'no-go' ? 'failed' : 'inconclusive';
   return [
-    ...failures.map((reason) => ({ outcome: 'failed' as const, reason })),
-    ...doubts.map((reason) => ({ outcome: 'inconclusive' as const, reason })),
+    ...reasons.map((reason) => ({ outcome, reason })),
+    ...(isExperiment(run) ? doubts : []).map((reason) => ({ outcome: 'inconclusive' as const, reason })),
   ];
 }
 

@@ -10,6 +10,7 @@ import { formatBound, formatMeasure } from '../../judge/numbers/format-measure.t
 import { hasCaughtUp } from '../../judge/numbers/strain.ts';
 import { nameExpectation } from '../../judge/numbers/test-records.ts';
 import type { Timeline } from '../../judge/numbers/timeline.ts';
+import { isExperiment } from '../../judge/verdicts/outcomes.ts';
 import type { WordedCause } from '../objectives/causes.ts';
 import { omitRepeatedRows } from '../objectives/omit-repeated.ts';
 import { findOutageBar, type OutageBar } from '../objectives/rows.ts';
@@ -47,7 +48,7 @@ export function viewRun(run: Run, causes: readonly WordedCause[] = []): RunView 
     true,
   );
   // A planned change leads with its decision.
-  const isJudged = run.objectives !== undefined && !run.objectives.isComparison && run.decision === undefined;
+  const isJudged = run.objectives !== undefined && !run.objectives.isComparison && isExperiment(run);
   return {
     outages: (isJudged ? allParties : [])
       .flatMap((party) => findOutageBar(run, party) ?? [])

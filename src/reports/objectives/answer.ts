@@ -2,6 +2,11 @@
 
 import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
+import {
+  describeLeaks,
+  describeLoweredRate,
+  describeSlowdown,
+} from '../../features/service/diagnosis/notes.ts';
 import { hidesDuplicates } from '../../features/service/result-kinds.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { type Diagnosis, diagnose } from '../../judge/diagnosis/diagnose.ts';
@@ -14,7 +19,12 @@ import type { Results } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { listMetrics } from '../../judge/numbers/metrics.ts';
 import { isOnlyForTopics, listUsedAcceptances } from '../../judge/verdicts/objectives/acceptances.ts';
-import { type AnyOutcome, getFinalResults, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
+import {
+  type AnyOutcome,
+  getFinalResults,
+  isExperiment,
+  isSingleExperiment,
+} from '../../judge/verdicts/outcomes.ts';
 import { listWorsened, listWorsenings } from '../compare/worsened.ts';
 import { type ListedGap, summarizeGaps } from '../gap-summary.ts';
 import { aboutRecovery, addUpErrors, formatErrors } from '../impact/figures.ts';
@@ -30,7 +40,6 @@ import {
 } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
 import { type AnswerRow, forcedSign, listRows } from './rows.ts';
-import { describeLeaks, describeLoweredRate, describeSlowdown } from '../../features/service/diagnosis/notes.ts';
 
 export interface ObjectivesAnswer {
   /** The sign before the headline. */
@@ -67,9 +76,7 @@ export function hasAnswer(suite: Results): boolean {
   if (runs.length === 0 || runs.some(({ objectives }) => !objectives || objectives.isComparison))
     return false;
   // An upgrade and a watch have a decision with its own advice.
-  return (
-    !isSingleExperiment(suite) || runs.some(({ outcome, decision }) => outcome === 'failed' && !decision)
-  );
+  return !isSingleExperiment(suite) || runs.some((run) => run.outcome === 'failed' && isExperiment(run));
 }
 
 export function answerNight(suite: Results, compared?: ComparedFolders): ObjectivesAnswer | undefined {

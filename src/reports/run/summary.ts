@@ -10,7 +10,6 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import {
   type Activity,
   getAvailability,
-  isKafkajsWanted,
   isPerPartition,
   listActivities,
 } from '../../judge/numbers/activities.ts';
@@ -21,10 +20,11 @@ import {
   listFaultStartsMs,
   splitAtHealing,
 } from '../../judge/numbers/several-faults.ts';
-import { addTestTopic, nameRecords } from '../../judge/numbers/test-records.ts';
+import { addTestTopic, isKafkajsWanted, nameRecords } from '../../judge/numbers/test-records.ts';
 import { describeThrottling } from '../../judge/verdicts/checks/throttling.ts';
 import { listUsedAcceptances } from '../../judge/verdicts/objectives/acceptances.ts';
 import { listUncheckedObjectives } from '../../judge/verdicts/objectives/limits.ts';
+import { isExperiment } from '../../judge/verdicts/outcomes.ts';
 import { listReasons } from '../../judge/verdicts/reasons.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import { getOwnMs } from '../../model/history/measures/delays/own-time.ts';
@@ -77,10 +77,10 @@ export function listSummaryRows(run: Run): SummaryRow[] {
   const opening = [
     // The reasons for one verdict share its label.
     ...explainReasons(run).map(([label, text], i) =>
-      row('reason', run.decision !== undefined && i > 0 ? '' : label, text),
+      row('reason', !isExperiment(run) && i > 0 ? '' : label, text),
     ),
     ...addId('change', change === null ? [] : introduceChange(run, change)),
-    ...(run.decision === undefined ? qualifyOutcome(run) : []),
+    ...(isExperiment(run) ? qualifyOutcome(run) : []),
     ...addId('fault', hasFaultRow ? listFaultRows(run) : []),
     row('notes', 'Note', notes),
     row('actions', 'Actions', actions),
@@ -134,8 +134,11 @@ const qualifyOutcome = (run: Run): SummaryRow[] =>
     row(
       'not-checked',
       'Not checked',
-      listUncheckedObjectives(run).map(({ subject, reason }) => `${subject}: ${reason}`),
+      (run.decision?.notChecked ?? listUncheckedObjectives(run)).map(
+        ({ subject, reason }) => `${subject}: ${reason}`,
+      ),
     ),
+    row('notices', 'Notice', run.decision?.notes),
   ].map((each) => ({ ...each, isEssential: true }));
 
 const addId = (id: string, rows: readonly Row[]): SummaryRow[] =>

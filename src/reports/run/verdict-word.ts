@@ -1,7 +1,7 @@
 /** The word for the result of a run, as the terminal prints it. */
 
 import type { Run } from '../../judge/formats/run-json.ts';
-import { type AnyOutcome, getFinalResults } from '../../judge/verdicts/outcomes.ts';
+import { type AnyOutcome, getFinalResults, isExperiment } from '../../judge/verdicts/outcomes.ts';
 
 export const verdictWords = {
   go: 'Go',
@@ -17,7 +17,7 @@ export interface Judged {
 
 /** "No-go"; undefined unless the run is a watch or an upgrade. */
 export function findVerdictWord({ run }: Judged): string | undefined {
-  const verdict = run?.decision?.verdict;
+  const verdict = run && !isExperiment(run) ? run.decision?.verdict : undefined;
   // Without a limit, nobody has asked whether to continue.
   const hasNoLimit = run?.change?.maxOutageMs === null;
   if (hasNoLimit && verdict === 'go') return 'Passed';

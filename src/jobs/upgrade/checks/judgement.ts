@@ -14,9 +14,8 @@ import {
 } from '../../../judge/extensions/check.ts';
 import type { Job } from '../../../judge/extensions/job.ts';
 import type { MeasuredRun } from '../../../judge/formats/run-json.ts';
-import { isKafkajsWanted } from '../../../judge/numbers/activities.ts';
 import { isMeasuredTopicFragile } from '../../../judge/numbers/fragile-topics.ts';
-import { hasOtherRecords } from '../../../judge/numbers/test-records.ts';
+import { hasOtherRecords, isKafkajsWanted } from '../../../judge/numbers/test-records.ts';
 import { newClientsConnect, servingAtEnd } from '../../../judge/verdicts/checks/availability.ts';
 import {
   healthyAfter,
@@ -34,6 +33,7 @@ import { expectLimits } from '../../../judge/verdicts/objectives/expectations.ts
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { findStage } from '../model/stages.ts';
 import type { FailureComparison } from '../model/upgrade-json.ts';
+import { migrateRehearsal } from './earlier-results.ts';
 import { traceExecution } from './execution.ts';
 import { findOwnTroubles, findTroubles } from './final-state.ts';
 import { checkPreflight } from './preflight.ts';
@@ -56,13 +56,17 @@ export const job: Job = {
   needsTimeline: true,
   locate: (outage, run) =>
     describeTime(findStep(outage, traceExecution(run.upgrade!, run, run.timeline).steps, run), run.upgrade!),
-  words: () => ({ passed: 'Go', failed: 'No-go' }),
+  migrate: migrateRehearsal,
   describe: (run) => ({
     maxOutageMs: run.upgrade!.maxOutageMs,
     limits: readOptionLimits(run),
+    ignoresOwnGroup: run.upgrade!.maxGroupWaitMs === undefined && hasOwnConsumers(run),
     expectedOutages: run.actions.some(({ what }) => what === 'revert') ? [outageOfRollback] : [],
   }),
 };
+
+const hasOwnConsumers = ({ workload: { service, applications } }: MeasuredRun): boolean =>
+  service !== undefined || applications.some(({ reads }) => reads);
 
 /** Kafka's procedure leaves the cluster without a controller, for as long as the operator takes. */
 const outageOfRollback = {

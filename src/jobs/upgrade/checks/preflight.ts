@@ -2,7 +2,7 @@
 
 import { pluralize } from '../../../base/text/words.ts';
 import type { CheckResult } from '../../../judge/extensions/check.ts';
-import type { Preflight } from '../model/upgrade-json.ts';
+import type { Preflight, UpgradeRequest } from '../model/upgrade-json.ts';
 
 export const changesTitle = 'What must change first';
 export const preflightTitle = 'Checks of your files before the rehearsal';
@@ -23,3 +23,7 @@ export function checkPreflight({ findings, notChecked: gaps }: Preflight): Check
   const claims = [`this verdict is valid only with the ${finding}, and not for your files as they are`];
   return { id, title, state: 'not-checked', finding, claims, gaps };
 }
+
+/** The first of the grounds that a decision has proved. */
+export const listConditions = ({ configuration }: UpgradeRequest): readonly string[] =>
+  (configuration?.preflight && checkPreflight(configuration.preflight).claims) ?? [];

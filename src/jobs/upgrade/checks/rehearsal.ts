@@ -1,14 +1,12 @@
 /** An upgrade or a migration with its decision, for the people who have to approve the real one. */
 
-import { isEarlierCondition, rewordGround } from '../../../base/compatibility/sentences.ts';
-import { renameSteps } from '../../../base/compatibility/step-names.ts';
 import type { Decision, Run } from '../../../judge/formats/run-json.ts';
 import type { Result } from '../../../judge/formats/suite-json.ts';
 import type { Outages } from '../../../judge/verdicts/checks/unavailability.ts';
 import { describeGaps, getFinalResults } from '../../../judge/verdicts/outcomes.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { traceExecution } from './execution.ts';
-import { checkPreflight } from './preflight.ts';
+import { listConditions } from './preflight.ts';
 import { listRollbacks, type RollbackOption } from './rollback-cost.ts';
 import { nameMissingSteps } from './step-names.ts';
 import { measureOutagesOutside, type Step } from './steps.ts';
@@ -58,7 +56,7 @@ export function describeRehearsal(requested: UpgradeRequest, attempts: readonly 
     missing: nameMissingSteps(groups, request),
     outside: measureOutagesOutside(steps, run),
     rollbacks: listRollbacks(execution),
-    checklist: run.decision.checklist.map((check) => ({ ...check, finding: renameSteps(check.finding) })),
+    checklist: run.decision.checklist,
   };
   return { ...summary, endsOnOldVersion, report };
 }
@@ -68,11 +66,8 @@ function getHeadline({ outcome, run, reason = 'there was no run' }: Result): Hea
     return { verdict: outcome === 'failed' ? 'no-go' : 'inconclusive', reasons: [reason], advice: [] };
   const { verdict, reasons, proved, notes, advice } = run.decision;
   // The reports of a rehearsal list the required changes, and state this condition themselves.
-  const preflight = run.upgrade?.configuration?.preflight;
-  const conditions = (preflight && checkPreflight(preflight).claims) ?? [];
-  const isCondition = (ground: string): boolean => conditions.includes(ground) || isEarlierCondition(ground);
-  const grounds = verdict === 'go' ? [...proved, ...notes].filter((each) => !isCondition(each)) : reasons;
-  return { verdict, reasons: grounds.map(rewordGround).map(renameSteps), advice };
+  const grounds = [...proved.slice(run.upgrade && listConditions(run.upgrade).length), ...notes];
+  return { verdict, reasons: verdict === 'go' ? grounds : reasons, advice };
 }
 
 /** The result of an upgrade that needs no run, because the user's files already show that it fails. */

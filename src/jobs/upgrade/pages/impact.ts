@@ -27,6 +27,7 @@ import type { UpgradeReport } from '../checks/rehearsal.ts';
 import { describeTime } from '../checks/step-names.ts';
 import { findStep } from '../checks/steps.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
+import { endSentence } from './verdict.ts';
 
 /** What the owners of clients have to expect. */
 export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeRequest): Block {

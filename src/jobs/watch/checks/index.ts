@@ -220,14 +220,12 @@ export const job: Job = {
   locate: ({ fromMs }, { change }) =>
     `at ${Math.round(Math.max(0, fromMs - change!.beganAtMs) / 1_000)} s into the change`,
   conclude,
-  // Without a limit, nobody has asked whether to continue.
-  words: ({ change }) =>
-    change!.maxOutageMs === null ? { passed: 'Passed', failed: 'Failed' } : { passed: 'Go', failed: 'No-go' },
   describe(run) {
     const { maxOutageMs, allowed, resolutionMs, unwritableBefore } = run.change!;
     return {
       maxOutageMs: maxOutageMs ?? undefined,
       isUsersCluster: true,
+      ignoresOwnGroup: true,
       allowedTopics: allowed,
       // Earlier versions recorded no resolution, and did not tell the broken partitions of a topic from its
       // other ones.

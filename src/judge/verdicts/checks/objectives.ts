@@ -46,7 +46,7 @@ export const withinLimits: Check = {
     const stated = [
       'safety',
       ...listResultsExtensions().flatMap(({ checks, features = {} }) =>
-        checks ? Object.keys(features) : [],
+        checks?.safety || checks?.performance ? Object.keys(features) : [],
       ),
     ];
     const others = expectGuarantees(limits, run).filter(

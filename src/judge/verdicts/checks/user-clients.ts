@@ -6,8 +6,8 @@ import type { Availability } from '../../../model/history/measures/windows.ts';
 import type { Check } from '../../extensions/check.ts';
 import { findJob } from '../../extensions/job.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
-import { isKafkajsWanted } from '../../numbers/activities.ts';
 import { isIdempotent } from '../../numbers/clients.ts';
+import { isKafkajsWanted } from '../../numbers/test-records.ts';
 import { checkRecords } from './cluster.ts';
 import { findFinalOutage } from './stopped-clients.ts';
 

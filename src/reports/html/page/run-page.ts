@@ -6,7 +6,7 @@
 import type { Row } from '../../../base/document/blocks.ts';
 import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
 import { changeSections, checkTable } from '../../../jobs/watch/pages/html.ts';
-import { listGrounds, nameVariant } from '../../../judge/verdicts/outcomes.ts';
+import { isExperiment, listGrounds, nameVariant } from '../../../judge/verdicts/outcomes.ts';
 import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';
 import { nameCluster } from '../../run/names.ts';
@@ -140,7 +140,7 @@ function findings(run: PageRun): Child[] {
           ...elections,
         ),
       run.faults.length > 1 && elections.length > 0 && section('Elections', ...elections),
-      run.decision === undefined && section('Expectations', ...expectationTable(run)),
+      isExperiment(run) && section('Expectations', ...expectationTable(run)),
     ),
     hasViolations(run) && section('Guarantees for the test records', ...guaranteeTable(run)),
     ...render(run.view.sections),
@@ -153,7 +153,8 @@ function evidence(data: PageData, run: PageRun, result: PageResult): HTMLElement
   const [logs, configs] = [nodeLogs(result), nodeConfigs(data, result)];
   return section(
     'Evidence',
-    run.decision !== undefined && collapsible('Checks behind the verdict', checkTable(run.decision)),
+    Boolean(run.decision?.checklist.length) &&
+      collapsible('Checks behind the verdict', checkTable(run.decision!)),
     run.change === null && collapsible('Faults and actions', ...faultDetails(run)),
     !hasViolations(run) && collapsible('Guarantees for the test records', ...guaranteeTable(run)),
     listClients(run).length === 1 && collapsible('Writes and latency of the probe', clientTable(run)),

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { renameSteps } from '../../../../src/base/compatibility/step-names.ts';
 import { describeRehearsal, type Rehearsal } from '../../../../src/jobs/upgrade/checks/rehearsal.ts';
 import { readUpgradeRequest } from '../../../../src/jobs/upgrade/model/upgrade-file.ts';
 import {
@@ -11,7 +10,7 @@ import {
 import { writeVerdict } from '../../../../src/jobs/upgrade/pages/verdict.ts';
 import { outlineRunbook } from '../../../../src/jobs/upgrade/runbook/outline.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
-import { readResults } from '../../../../src/judge/storage/read-results.ts';
+import { migrateRun, readResults } from '../../../../src/judge/storage/read-results.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import {
   fullMigration,
@@ -139,7 +138,8 @@ describe('the verdict has whole sentences', () => {
     const { run } = evaluateRehearsal(request, literalUpgrade()).report!;
     const decision = { ...run.decision!, proved: ['valid only with the 2 required changes', phrase] };
     const [stored] = readResults('results/reference/teams/logistics/whole-way').results;
-    const rehearsal = describeRehearsal(request, [{ ...stored!, run: { ...run, decision } }]);
+    const earlier = migrateRun('', { ...run, decision, harness: { ...run.harness, version: '0.3.0' } });
+    const rehearsal = describeRehearsal(request, [{ ...stored!, run: earlier }]);
     expect(writeVerdict(rehearsal).grounds).toEqual([sentence]);
   });
 
@@ -157,8 +157,10 @@ it.each([
   ['node-3 to 4.3.1 failed', 'the restart of node-3 with Kafka 4.3.1 failed'],
   ['during metadata copied', 'during the copy of the metadata'],
 ])('a stored verdict gets the present names of its steps: %s', (stored, present) => {
-  expect(renameSteps(stored)).toBe(present);
-  expect(renameSteps(present)).toBe(present);
+  const { run } = evaluateRehearsal(request, literalUpgrade()).report!;
+  const decision = { ...run.decision!, reasons: [stored, present] };
+  const migrated = migrateRun('', { ...run, decision, harness: { ...run.harness, version: '0.3.0' } });
+  expect(migrated.decision!.reasons).toEqual([present, present]);
 });
 
 describe('the way back', () => {
