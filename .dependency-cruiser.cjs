@@ -8,7 +8,12 @@ const layers = [...engine, 'features', 'jobs', 'entry'];
 const judgeLayers = ['formats', 'numbers', 'verdicts', 'storage', 'analysis', 'diagnosis'];
 
 /** The features and jobs that another one needs. All others can be deleted by themselves. */
-const needs = {};
+const needs = {
+  // It proposes a project from a Compose file.
+  'jobs/init': ['features/service'],
+  // It searches the faults of a service too.
+  'jobs/explore': ['features/service'],
+};
 
 /** Packages that only some folders may know. */
 const onlyIn = {

@@ -10,6 +10,12 @@ export interface AddedEvents {}
 export interface AddedResults {}
 /** The fields that the header of a history has, and from there run.json. Each is missing in other runs. */
 export interface AddedFacts {}
+/** The rules that name causes, by the kind of the cause. */
+export interface AddedCauses {}
+
+/** The fields of a diagnosis. */
+export interface AddedFindings {}
+
 /** The fields of timeline.json. */
 export interface AddedTimelines {}
 /** The schemas of the fields of an experiment's `workload`. */

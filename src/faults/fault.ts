@@ -6,7 +6,7 @@
 import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { AddedControls, AddedFaultTraits } from '../base/extension-types.ts';
-import type { MirrorControl } from '../features/mirror/run/control.ts';
+
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
 import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';

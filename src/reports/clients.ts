@@ -3,7 +3,8 @@
  * its records.
  */
 
-import { dividedTable, type Table } from '../base/text/table.ts';
+import type { Table } from '../base/document/blocks.ts';
+import { renderTable } from '../base/document/terminal.ts';
 import { formatCount, formatDuration, wrapParagraph } from '../base/text/words.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
@@ -37,7 +38,7 @@ const sum = (counts: readonly (number | null | undefined)[]) =>
 const countFailed = ({ errors: { UNANSWERED: _, ...errors } }: Run['clients'][string]) =>
   Object.values(errors).reduce((total, count) => total + count, 0);
 
-function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
+function tablesOf(cluster: string, runs: readonly Run[]): Table<string>[] {
   const failures = [...Map.groupBy(runs, ({ experiment }) => experiment)];
   const writers = listClients(runs, ({ clients }) => clients);
   const groups = listClients(runs, ({ groups }) => groups);
@@ -98,14 +99,14 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table[] {
 }
 
 /** Empty unless runs have several client libraries. */
-export function clientTables(results: readonly Result[]): Table[] {
+export function clientTables(results: readonly Result[]): Table<string>[] {
   const runs = filterConclusive(getFinalResults(results).flatMap(({ run }) => run ?? [])).filter(hasClients);
   return [...Map.groupBy(runs, nameCluster)].flatMap(([cluster, each]) => tablesOf(cluster, each));
 }
 
 export function formatClients(results: readonly Result[]): string {
   const tables = clientTables(results).map(({ title, notes = [], heads, rows }) =>
-    [title, ...notes.map(wrapParagraph), '', dividedTable({ heads, rows })].join('\n'),
+    [title, ...notes.map(wrapParagraph), '', renderTable({ fit: 'divide', heads, rows })].join('\n'),
   );
   const [run] = results.flatMap((each) => each.run ?? []);
   const reasons = results.length === 1 && run !== undefined ? describeDelays(run) : [];

@@ -1,12 +1,20 @@
 /** The computed risks of a team's cluster, for the terminal, summary.md and report.html. */
 
-import { stripVTControlCharacters, styleText } from 'node:util';
-import { markdownSigns } from '../base/document/markdown.ts';
-import { terminalSigns } from '../base/document/terminal.ts';
+import {
+  aside,
+  bold,
+  type Content,
+  code,
+  finding,
+  group,
+  headline,
+  type Output,
+  section,
+} from '../base/document/blocks.ts';
+import { formatBlocks } from '../base/document/terminal.ts';
 import { describeGap } from '../base/gap.ts';
 import { programName } from '../base/program-name.ts';
-import { escapeMarkdown } from '../base/text/markup.ts';
-import { formatCount, pluralize, wrapText } from '../base/text/words.ts';
+import { formatCount, pluralize } from '../base/text/words.ts';
 import type { Assessment, Risk } from '../judge/formats/risks.ts';
 import { isOpenRisk, listMissedRisks, stepsName } from '../judge/formats/risks.ts';
 import { summarizeGaps } from './gap-summary.ts';
@@ -129,14 +137,22 @@ function describeRisk(risk: Risk): RiskItem {
   };
 }
 
-const signs = {
-  none: terminalSigns.passed,
-  open: terminalSigns.failed,
-  listed: styleText('yellow', '!'),
-  accepted: styleText('yellow', '~'),
-};
+const statuses = { none: 'passed', open: 'failed', listed: 'warning', accepted: 'accepted' } as const;
 
-const wrap = (text: string): string => wrapText(stripVTControlCharacters(text), 76).join('\n    ');
+/** @param notes further ones */
+export function showRisks(answer: RiskAnswer, output: Output, notes: readonly string[] = []): Content {
+  const findings = answer.items.map(({ state, title, lines: [first, ...others], command }) =>
+    finding(
+      statuses[state],
+      [bold(`${title}:`), ` ${first}`],
+      [...others, ...(command ? [['To see the loss: ', code(command)]] : [])],
+    ),
+  );
+  const body = [group(findings), group([...answer.notes, ...notes].map(aside))];
+  return output === 'html'
+    ? section(answer.headline, body)
+    : [headline(statuses[answer.state], answer.headline), body];
+}
 
 /** @param files that have the details */
 export function formatRisks(
@@ -144,39 +160,9 @@ export function formatRisks(
   files: readonly string[] = [],
   options: RiskOptions = {},
 ): string {
-  const { state, headline, items, notes } = answerRisks(assessment, options);
-  const lines = items.flatMap(({ state, title, lines, command }) => [
-    `  ${signs[state]} ${wrap(`${title}: ${lines.join('\n')}`)}`,
-    ...(command === undefined ? [] : [`    To see the loss: ${command}`]),
-  ]);
   const lacksFile = files.length === 0 && assessment.reassignment !== undefined;
   const written = lacksFile
     ? [`"run" writes ${stepsName} to the folder of its results.`]
     : files.map((path) => `Wrote ${path}`);
-  const blocks = [
-    `${signs[state]} ${styleText('bold', headline)}`,
-    lines.join('\n'),
-    [...notes, ...written].map((note) => `  ${wrap(note)}`).join('\n'),
-  ];
-  return `${blocks.filter((block) => block !== '').join('\n\n')}\n\n`;
-}
-
-const signsInMarkdown = {
-  none: markdownSigns.passed,
-  open: markdownSigns.failed,
-  listed: '⚠️',
-  accepted: '⚠️',
-};
-
-export function risksMarkdown(assessment: Assessment): string[] {
-  const { state, headline, items, notes } = answerRisks(assessment);
-  const lines = items.map(({ state, title, lines, command }) => {
-    const text = [...lines, ...(command === undefined ? [] : [`To see the loss: ${command}`])].join(' ');
-    return `- ${signsInMarkdown[state]} **${escapeMarkdown(title)}:** ${escapeMarkdown(text)}`;
-  });
-  return [
-    `**${signsInMarkdown[state]} ${headline}.**`,
-    lines.join('\n'),
-    ...notes.map(escapeMarkdown),
-  ].filter(Boolean);
+  return formatBlocks(showRisks(answerRisks(assessment, options), 'terminal', written));
 }

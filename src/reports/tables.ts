@@ -1,6 +1,6 @@
 /** The cells of tables about runs, and the clients of one run side by side. */
 
-import { dividedTable } from '../base/text/table.ts';
+import { renderTable } from '../base/document/terminal.ts';
 import { formatCount, formatDuration, formatKnown } from '../base/text/words.ts';
 import { hasLeftCluster } from '../judge/extensions/installed.ts';
 import type { Run } from '../judge/formats/run-json.ts';
@@ -86,5 +86,5 @@ export function compareClients(run: Run): string {
     ['Duplicated', ({ safety }) => formatFound(safety?.duplicates)],
     ['Out of order', ({ safety }) => formatFound(safety?.reordered)],
   ];
-  return dividedTable(tabulateClients(clients, rows));
+  return renderTable({ ...tabulateClients(clients, rows), fit: 'divide' });
 }

@@ -3,11 +3,10 @@
  * terminal, or NO_COLOR is set.
  */
 
-import { stripVTControlCharacters, styleText } from 'node:util';
+import { styleText } from 'node:util';
 import { labelRows, type Row } from '../base/document/blocks.ts';
 import { formatRows, renderTerminal, terminalSigns } from '../base/document/terminal.ts';
 import { formatCount, formatDuration, formatLongDuration } from '../base/text/words.ts';
-import { describeHappening, formatHappenings } from '../jobs/watch/pages/text.ts';
 import { hasSilentLeader } from '../judge/diagnosis/failover.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
@@ -18,7 +17,7 @@ import { describeLatency } from './impact/figures.ts';
 import { formatImpact } from './impact/table.ts';
 import type { ObjectivesAnswer } from './objectives/answer.ts';
 import { omitRepeatedRows } from './objectives/omit-repeated.ts';
-import { describeAction, describeTrial, formatMegabytes } from './run/describe.ts';
+import { describeAction, describeBrokerEvent, describeTrial, formatMegabytes } from './run/describe.ts';
 import { detailRun } from './run/details.ts';
 import { describeFault } from './run/fault-rows.ts';
 import { listMeasures } from './run/measures.ts';
@@ -102,7 +101,7 @@ const listEssentialRows = ({ run }: Result): Row[] =>
 
 function formatBriefly(result: Result): string {
   const rows = listEssentialRows(result);
-  return [formatHeader(result), ...(rows.length === 0 ? [] : [formatTexts(rows)])].join('\n');
+  return [formatHeader(result), ...(rows.length === 0 ? [] : [formatRows(rows)])].join('\n');
 }
 
 function formatLatency(runs: readonly Run[]): string {
@@ -110,7 +109,7 @@ function formatLatency(runs: readonly Run[]): string {
     const latency = describeLatency(selectMeasured(repeats));
     return latency === undefined ? [] : `${nameCluster(repeats[0]!)}: ${latency}`;
   });
-  return texts.length === 0 ? '' : `\n${formatTexts(labelRows('Latency', texts))}\n`;
+  return texts.length === 0 ? '' : `\n${formatRows(labelRows('Latency', texts))}\n`;
 }
 
 /** For a table whose runs have no summaries. */
@@ -120,7 +119,7 @@ function formatSilentLeader(runs: readonly Run[]): string {
   const outages = groupRepeats(affected).flatMap((repeats) =>
     describeClientOutages(repeats).map((text) => `${nameCluster(repeats[0]!)}: ${text}`),
   );
-  return `\n${formatTexts([['Client timeout', warnOfSilentLeader(affected)], ...labelRows('Client libraries', outages)])}\n`;
+  return `\n${formatRows([['Client timeout', warnOfSilentLeader(affected)], ...labelRows('Client libraries', outages)])}\n`;
 }
 
 function formatTogether(runs: readonly Run[]): string {
@@ -129,13 +128,13 @@ function formatTogether(runs: readonly Run[]): string {
     return table === '' ? [] : `  Clients with ${nameCluster(run)}\n${table}`;
   });
   const header = `${terminalSigns.passed} ${styleText('bold', runs[0]!.experiment)}`;
-  return `\n${[header, compareRuns(runs), formatTexts(explainRuns(runs)), ...clients].join('\n\n')}\n`;
+  return `\n${[header, compareRuns(runs), formatRows(explainRuns(runs)), ...clients].join('\n\n')}\n`;
 }
 
 function formatResult(result: Result, format: ResultsFormat): string {
   const { run, reason } = result;
   if (run === undefined)
-    return `${formatHeader(result)}\n\n${formatTexts([['Not run', reason ?? 'unknown reason']])}`;
+    return `${formatHeader(result)}\n\n${formatRows([['Not run', reason ?? 'unknown reason']])}`;
   return formatRun(run, { ...format, header: formatHeader(result) });
 }
 
@@ -149,19 +148,15 @@ export function formatRun(
   }: ResultsFormat & { header?: string } = {},
 ): string {
   const clients = compareClients(run);
-  const happenings = run.change === null ? '' : formatHappenings(run, run.change);
   return [
     header,
-    formatTexts(layOutSummary(omitRepeatedRows(listSummaryRows(run), listReasonTexts(run), causes))),
-    ...(happenings === '' ? [] : [stripVTControlCharacters(happenings)]),
+    formatRows(layOutSummary(omitRepeatedRows(listSummaryRows(run), listReasonTexts(run), causes))),
+
     ...listRunSections(run, 'terminal').map((block) => renderTerminal(block)),
     ...(clients === '' ? [] : [clients]),
-    ...(verbose ? [formatTexts(detailRun(run)), `  All metrics\n${formatRows(listMeasures(run))}`] : []),
+    ...(verbose ? [formatRows(detailRun(run)), `  All metrics\n${formatRows(listMeasures(run))}`] : []),
   ].join('\n\n');
 }
-
-/** Some texts are those of other programs, whose colours and other commands must not reach the terminal. */
-const formatTexts = (rows: readonly Row[]) => stripVTControlCharacters(formatRows(rows));
 
 /** The columns up to the end of the time. */
 const headerWidth = 77;
@@ -219,9 +214,9 @@ export function describeEvent(event: Event): string {
     case 'change-began':
       return event.command === null ? 'measuring; press Ctrl-C to stop' : `running ${event.command}`;
     case 'mark':
-      return describeHappening({ what: 'mark', text: event.text });
+      return `mark: ${event.text}`;
     case 'brokers':
-      return describeHappening(event);
+      return describeBrokerEvent(event);
     case 'trial':
       return describeTrial(event);
     case 'heap':

@@ -62,7 +62,7 @@ export function findStepKind(step: Step): StepKind {
   return stepKinds.find(({ kind }) => kind === step.do)!;
 }
 
-function nestedSteps(step: Step): readonly Step[] {
+export function nestedSteps(step: Step): readonly Step[] {
   const { steps, meanwhile } = step as Partial<Nested['steps'] & Nested['meanwhile']>;
   return steps ?? meanwhile ?? [];
 }
@@ -124,7 +124,7 @@ export function expandMethod(method: readonly Step[], seed: number): Step[] {
     const kind = findStepKind(step);
     const expandNested = () => nestedSteps(step).flatMap(expand);
     if (kind.expand !== undefined) return kind.expand(step, random, expandNested) as Step[];
-    return ['meanwhile' in step ? ({ ...step, meanwhile: expandNested() } as Step) : step];
+    return ['meanwhile' in step ? ({ ...(step as Step), meanwhile: expandNested() } as Step) : step];
   };
   return method.flatMap(expand);
 }

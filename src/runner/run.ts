@@ -140,9 +140,8 @@ export async function runExperiment(
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
   facts.workload.plannedIntervalMs = planIntervals(scene).firstMs;
   if (consumer === undefined) facts.workload.consumer = false;
-  const { service } = facts.workload;
-  if (service) facts.workload.service = { ...service, rate: participants.getControls()!.service!.rate };
-  if (software.size > 0 && !service?.known) facts.serviceSoftware = [...software].sort();
+  participants.addFacts(facts);
+  if (software.size > 0 && !facts.workload.service?.known) facts.serviceSoftware = [...software].sort();
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
   reporter.progress(`probing each partition every ${intervalMs} ms`);
   witness?.noticeInterval(intervalMs);

@@ -1,7 +1,8 @@
 /** What a command prints when its runs have ended. */
 
 import { join } from 'node:path';
-import { formatRows } from '../base/document/terminal.ts';
+import { aside } from '../base/document/blocks.ts';
+import { formatBlocks, formatRows } from '../base/document/terminal.ts';
 import { exitStatus } from '../base/errors.ts';
 import { formatCommand } from '../base/format-command.ts';
 import { shortenPath } from '../base/shorten-path.ts';
@@ -68,7 +69,7 @@ function formatSuite(
     answer === undefined || verbose || isSingleExperiment(suite)
       ? (format ?? formatResults)(isShortened ? ended : suite.results, { verbose, causes: answer?.causes })
       : '';
-  const hint = isShortened ? `  ${explainHowToContinue(suite)}\n\n` : '';
+  const hint = formatBlocks(isShortened && aside(explainHowToContinue(suite)));
   return (
     summaries +
     (answer === undefined

@@ -5,7 +5,8 @@
 
 import { join } from 'node:path';
 import { variedByChance } from '../../src/base/compatibility/names.ts';
-import { markdownTable } from '../../src/base/text/table.ts';
+import { table } from '../../src/base/document/blocks.ts';
+import { renderMarkdown } from '../../src/base/document/markdown.ts';
 import type { ComparedCell } from '../../src/judge/analysis/compare/compare.ts';
 import { compareFolders, listWorse } from '../../src/judge/analysis/compare/compare.ts';
 import { listOutages } from '../../src/judge/analysis/compare/measures.ts';
@@ -174,5 +175,7 @@ function printCounts(title: string, cases: readonly Case[]): void {
       formatCostOfWantedShare(own),
     ],
   );
-  console.log(markdownTable({ heads: ['outage of', 'outages', 'found', 'false alarms at 90 %'], rows }));
+  console.log(
+    renderMarkdown(table({ heads: ['outage of', 'outages', 'found', 'false alarms at 90 %'], rows })),
+  );
 }

@@ -267,7 +267,7 @@ test('a known failure of the service is not new because an earlier version calle
     healthOutage.name,
     'the pipeline of our shop recovers',
     'service.restarts (your objective)',
-    listServiceStatements({ ...run.service!, expect: 'exactly-once' }, run)[0]!.title,
+    listServiceStatements({ ...run.service!, expect: 'exactly-once' }, {})[0]!.title,
     `Within the limit: ${labels.get('serviceHealth.longestMs')}`,
   ]);
 });

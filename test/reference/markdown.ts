@@ -5,7 +5,7 @@ export const formatNames = (names: readonly string[]): string =>
 export const formatPlainText = (text: string): string =>
   text.replaceAll(/[*<]|__/g, '\\$&').replaceAll(/(?<=^|[ (])--[a-z][a-z-]*/g, '`$&`');
 
-/** Unlike `markdownTable`, it keeps the code and the links in its cells. */
+/** Unlike `renderMarkdown`, it keeps the code and the links in its cells. */
 export function formatTable(heads: readonly string[], rows: readonly (readonly string[])[]): string {
   if (rows.length === 0) return '';
   const formatRow = (cells: readonly string[]): string =>

@@ -1,12 +1,14 @@
 /** What the answer says about each cause. */
+
 import { expect, test } from 'vitest';
+import { renderMarkdown } from '../../src/base/document/markdown.ts';
 import type { Run } from '../../src/judge/formats/run-json.ts';
 import { answerNight, type ObjectivesAnswer } from '../../src/reports/objectives/answer.ts';
-import { answerMarkdown, formatAnswer } from '../../src/reports/objectives/text.ts';
+import { formatAnswer, showAnswer } from '../../src/reports/objectives/text.ts';
 import { listFaultRows } from '../../src/reports/run/fault-rows.ts';
 import { formatRun } from '../../src/reports/terminal.ts';
-import { diagnoseRuns, dropRecords, judge, toNight } from '../judge/diagnosis/diagnose-runs.ts';
 import { loss, shopNight, shopRun, stall } from '../features/service/shop-runs.ts';
+import { diagnoseRuns, dropRecords, judge, toNight } from '../judge/diagnosis/diagnose-runs.ts';
 import { literalRun } from '../judge/literal-results.ts';
 
 const answer = (...runs: Run[]): ObjectivesAnswer => answerNight(toNight(...runs))!;
@@ -15,7 +17,7 @@ test('the action comes first, for risks and for timeouts', () => {
   const night = answerNight(shopNight)!;
   expect(night.causes[3]!.title).toMatch(/^(Lower|Shorten) .*session/);
   expect(formatAnswer(night)).toContain('1. Set acks=all\n');
-  expect(answerMarkdown(night)[1]).toMatch(/^1\. \*\*Set acks=all\*\*\n/);
+  expect(renderMarkdown(showAnswer(night))).toContain('\n1. **Set acks=all**\n');
 });
 
 test('an unknown cause gets no action', () => {

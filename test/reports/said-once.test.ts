@@ -1,6 +1,5 @@
 /** The verdict, the loss and the remedy of one failed run each appear once. */
 import { expect, test } from 'vitest';
-import { faultText } from '../../src/reports/html/page/run-text.ts';
 import { pageData } from '../../src/reports/html/page-data.ts';
 import { answerNight } from '../../src/reports/objectives/answer.ts';
 import { formatAnswer } from '../../src/reports/objectives/text.ts';
@@ -28,7 +27,7 @@ test('the answer of several runs keeps its headline and the loss', () => {
 
 test('the timeline names the kill', () => {
   const { run } = pageData(readReference('track-record/franz-go-57/1')).results[0]!;
-  expect(run!.faults.map(faultText)).toEqual([
+  expect(run!.faults.map(({ text }) => text)).toEqual([
     "dropped the service's Produce requests",
     'killed instance 1 of the service',
   ]);

@@ -1,8 +1,10 @@
 /** What a night prints, repeats and leaves for `--last-failed`. Only the runs themselves are made up. */
+
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { toPlainText } from '../../src/base/document/blocks.ts';
 import { UsageError } from '../../src/base/errors.ts';
 import { diagnose } from '../../src/judge/diagnosis/diagnose.ts';
 import { type Run, serializeRun } from '../../src/judge/formats/run-json.ts';
@@ -184,6 +186,6 @@ test('says once that the rate was lowered, and that the service got slower', asy
   const slow = [first, second].map((name) => shopRun(name, { capacity: 4.23 }, 2));
   const { status, answer } = await night(slow, { isGated: true });
   expect(status).toBe(0);
-  expect(answer!.notes.filter((note) => note.includes('--input-rate'))).toHaveLength(1);
+  expect(answer!.notes.filter((note) => toPlainText(note).includes('--input-rate'))).toHaveLength(1);
   expect(answer!.changes!.join()).toMatch(/from 20 to 2 .* 4\.2 .*slower/);
 });

@@ -24,6 +24,8 @@ export type RowStyle = 'red' | 'green' | 'bold' | 'dim' | 'plain';
 export interface Table<Cell = Text> {
   /** Only screen readers get it. */
   title?: string;
+  /** `tableSection` shows them below it. */
+  notes?: readonly string[];
   heads: readonly Cell[];
   /** Each has as many cells as `heads`. */
   rows: readonly (readonly Cell[])[];
@@ -35,8 +37,9 @@ export interface Table<Cell = Text> {
    * How a terminal makes room if the table is too wide. By default, it wraps the longest cells.
    * - `divide`: several tables with the same first column share the other columns.
    * - `labels`: a long first cell gets a line of its own.
+   * - `flush`: it has no margin.
    */
-  fit?: 'divide' | 'labels';
+  fit?: 'divide' | 'labels' | 'flush';
 }
 
 export type Block = {
@@ -46,6 +49,7 @@ export type Block = {
   | { kind: 'section'; title: Text; blocks: Block[]; isCollapsed?: boolean }
   | { kind: 'group'; blocks: Block[] }
   | { kind: 'paragraph'; text: Text }
+  | { kind: 'headline'; status: Status; text: string }
   | { kind: 'list'; items: readonly Text[]; isNumbered?: boolean }
   | { kind: 'finding'; status: Status; title: Text; lines: readonly Text[]; number?: number }
   | { kind: 'rows'; rows: readonly Row<Text>[] }
@@ -120,7 +124,7 @@ export const table = (content: Table): Block => ({ kind: 'table', ...content });
 
 /** A section with a table of the same title, and what follows the table. */
 export const tableSection = (content: Table & { title: string }, ...notes: Content[]): Block =>
-  section(content.title, table(content), notes);
+  section(content.title, table(content), content.notes, notes);
 
 /** Lines to copy, which are never wrapped. */
 export const command = (lines: readonly string[], language = ''): Block => ({
@@ -168,3 +172,6 @@ export const toPlainText = (text: Text): string =>
 export function includeSigns({ heads, rows, signs }: Table): Pick<Table, 'heads' | 'rows'> {
   return signs ? { heads: ['', ...heads], rows: rows.map((row, i) => [signs[i]!, ...row]) } : { heads, rows };
 }
+
+/** A verdict in one sentence. */
+export const headline = (status: Status, text: string): Block => ({ kind: 'headline', status, text });

@@ -9,6 +9,7 @@ import {
   type Content,
   type Inline,
   includeSigns,
+  mark,
   type Shape,
   type Status,
   shape,
@@ -47,6 +48,8 @@ function renderBlock(block: Block, level: number): Shape {
       return shape('div', {}, ...renderHtml(block.blocks, level));
     case 'paragraph':
       return textIn('p', block.text);
+    case 'headline':
+      return textIn(`h${level}`, mark(block.status, block.text));
     case 'list':
       return listOf(block.isNumbered ? 'ol' : 'ul', block.items);
     case 'finding':

@@ -4,6 +4,7 @@ import {
   type Content,
   type Inline,
   includeSigns,
+  mark,
   type Status,
   type Text,
   toBlocks,
@@ -34,6 +35,8 @@ function renderBlock(block: Block, level: number): string | string[] {
       return renderBlocks(block.blocks, level);
     case 'paragraph':
       return renderText(block.text);
+    case 'headline':
+      return `**${renderInline(mark(block.status, block.text))}**`;
     case 'list':
       return block.items
         .map((item, i) => `${block.isNumbered ? `${i + 1}.` : '-'} ${renderText(item)}`)

@@ -7,6 +7,7 @@ import { stripVTControlCharacters, styleText } from 'node:util';
 import { indent, wrapText } from '../text/words.ts';
 import {
   type Block,
+  bold,
   type Content,
   type Inline,
   type Row,
@@ -51,6 +52,8 @@ function renderBlock(block: Block, margin: string): string {
       return renderBlocks(block.blocks, margin, '\n');
     case 'paragraph':
       return block.style === 'aside' ? hang(margin || '  ', block.text, 2, 78) : hang(margin, block.text);
+    case 'headline':
+      return hang(`${terminalSigns[block.status]} `, bold(block.text));
     case 'list':
       return block.items
         .map((item, i) => hang(`${margin}${block.isNumbered ? `${i + 1}.` : '-'} `, item))
@@ -119,15 +122,19 @@ export function formatRows(rows: readonly Row<Text>[], end = width): string {
     .replaceAll(/ +$/gm, '');
 }
 
-function renderTable({ heads, rows, styles = [], signs = [], fit }: Table): string {
+export function renderTable({ heads, rows, styles = [], signs = [], fit }: Table): string {
   if (fit === 'divide') return divideTable([heads, ...rows]);
-  const [head, ...lines] = (fit === 'labels' ? layOutLabelledRows : layOutRows)([heads, ...rows], width - 2);
+  const margin = fit === 'flush' ? '' : '  ';
+  const layOut = fit === 'labels' ? layOutLabelledRows : layOutRows;
+  const [head, ...lines] = layOut([heads, ...rows], width - margin.length);
+  const format = (line: string, start = margin): string =>
+    (start + line.replaceAll('\n', `\n${margin}`)).trimEnd();
   const body = lines.map((line, i) => {
-    const style = styles[i] ?? 'plain';
-    const text = `${wrap(signs[i] ?? ' ', width)} ${line.replaceAll('\n', '\n  ')}`.trimEnd();
+    const [style = 'plain', sign] = [styles[i], signs[i]];
+    const text = format(line, sign && `${wrap(sign, width)} `);
     return style === 'plain' ? text : styleText(style, text);
   });
-  return [...(head === '' ? [] : [indent(head!)]), ...body].join('\n');
+  return [...(head === '' ? [] : [format(head!)]), ...body].join('\n');
 }
 
 type Cells = readonly (readonly Text[])[];

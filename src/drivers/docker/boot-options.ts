@@ -45,3 +45,6 @@ export interface RunningParts extends BootOptions {
   /** @param source of links, such as the clients of a zone */
   accessOf(user: 'admin' | 'application', source?: string): Access;
 }
+
+/** Those that only add abilities, and so cost nothing in a run that does not use them. */
+export const installedAddOns: Pick<ClusterAddOn, 'addAbilities'>[] = [];

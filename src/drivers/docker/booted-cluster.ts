@@ -3,7 +3,6 @@
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
 import type { AddedAbilities } from '../../base/extension-types.ts';
-import { startProject } from '../../features/service/run/project/start-project.ts';
 import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
 import { controlQuotas } from '../../kafka/requests/quotas.ts';
 import type { Abilities, MissingAbilities } from '../../model/cluster/abilities/index.ts';
@@ -15,7 +14,6 @@ import {
   composeProject,
   findNode,
   findServiceSource,
-  hasProject,
   hasStandby,
   isClients,
   isService,
@@ -24,6 +22,7 @@ import {
   type Node,
 } from '../../model/cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
+import { installedAddOns } from './boot-options.ts';
 import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
@@ -133,7 +132,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   };
   const added: Partial<AddedAbilities> = Object.assign(
     {},
-    ...addOns.map((each) => each.addAbilities({ ...parts, docker, accessOf })),
+    ...[...installedAddOns, ...addOns].map((each) => each.addAbilities({ ...parts, docker, accessOf })),
   );
   return {
     ...added,
@@ -167,14 +166,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
         ...(serviceSource !== composeProject && { access: accessOf('application', serviceSource) }),
       },
     }),
-    ...(hasProject(topology) && {
-      compose: {
-        start(request, observer) {
-          const serviceServers = accessOf('application', serviceSource).bootstrapServers;
-          return startProject(docker, { ...parts, serviceServers }, request, observer);
-        },
-      },
-    }),
+
     links: { ...damage.links, damaged },
     idleConnections: controlIdleConnections(proxies),
     capacity: controlCapacity(topology, proxies),

@@ -14,7 +14,7 @@ import {
   readResultList,
   readRunFile,
 } from '../../judge/storage/read-results.ts';
-import { writeAffectedInputs } from '../../judge/storage/write-results.ts';
+import { writeAddedFiles } from '../../judge/storage/write-results.ts';
 import { evaluate } from '../../judge/verdicts/evaluate.ts';
 import { isExperiment } from '../../judge/verdicts/outcomes.ts';
 import { listReasons } from '../../judge/verdicts/reasons.ts';
@@ -54,7 +54,7 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
           : ['run.json has the same numbers as the recomputed results'];
     if (run.outcome !== recomputed.outcome) beside.push(...describeNewVerdict(recomputed));
     // Results in a read-only folder can be checked too.
-    await writeAffectedInputs(path, run).catch((error: Error) =>
+    await writeAddedFiles(path, run).catch((error: Error) =>
       beside.push(`the list of the affected inputs could not be written: ${error.message}`),
     );
     const lines = [

@@ -1,8 +1,8 @@
 /** `compare`: the results of two folders side by side: which numbers got better, and which got worse. */
 
 import { resolve, sep } from 'node:path';
+import type { Table } from '../../base/document/blocks.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
-import type { Table } from '../../base/text/table.ts';
 import { compareFolders, defaultThreshold, isWorse } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
@@ -37,7 +37,7 @@ export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
     flags.gate || compared.excluded.length === 0
       ? []
       : [...listExclusions(compared), ...listImprovements(compared)];
-  const listSections = (isBrief: boolean): Table[] => [
+  const listSections = (isBrief: boolean): Table<string>[] => [
     ...reportSections(compared, all, isBrief),
     ...(notes.length === 0 ? [] : [{ notes, heads: [], rows: [] }]),
   ];

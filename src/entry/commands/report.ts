@@ -135,7 +135,7 @@ function copyRuns(sources: readonly Source[], to: string, { results, ...about }:
       const isPacked = !existsSync(source);
       if (!isPacked) copyMasked(source, target, say);
       // The run.json of an upgrade lacks the decision if an earlier version has stored it.
-      if (result.run !== undefined && (isPacked || result.run.upgrade !== undefined))
+      if (result.run !== undefined && (isPacked || !isExperiment(result.run)))
         writeWholeFile(join(target, 'run.json'), serializeRun(result.run));
     }
   }

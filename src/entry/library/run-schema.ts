@@ -5,12 +5,12 @@ import { translate } from '../../base/compatibility/formats.ts';
 import { alerts } from '../../features/alerts/results.ts';
 import { load } from '../../features/load/results.ts';
 import { mirror } from '../../features/mirror/results.ts';
-import { serviceHealth as healthFeature } from '../../features/service/health/index.ts';
 import { service as serviceFeature } from '../../features/service/results.ts';
 import { results as upgrade } from '../../jobs/upgrade/results.ts';
 import { change } from '../../jobs/watch/results.ts';
 import { createRunSchema } from '../../judge/formats/run-json.ts';
 import { clients, groups } from '../../judge/numbers/clients.ts';
+import { serviceHealth as healthFeature } from '../../judge/numbers/service-health.ts';
 
 /** The content of run.json. docs/reference/metrics.md lists its metrics. */
 export type Run = z.output<typeof runSchema>;

@@ -55,7 +55,15 @@ const check: Check = {
       : [],
 };
 
-export const results = { features: { load }, checks: { performance: [check] } } satisfies ResultsExtension;
+export const results = {
+  features: { load },
+  checks: { performance: [check] },
+  qualifyAnswer: (_, runs) => ({
+    gaps: runs.some(({ load }) => load)
+      ? []
+      : [{ subject: 'overload and catch-up times', step: 'add --load' }],
+  }),
+} satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {
   interface AddedResults {

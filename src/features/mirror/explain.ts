@@ -1,5 +1,7 @@
 /** Names the setting behind each finding, and the values that help. */
 
+import { ofExpectation } from '../../judge/diagnosis/misses.ts';
+import { splitMeasure } from '../../judge/extensions/installed.ts';
 import { compareVersions } from '../../model/cluster/mode.ts';
 import type { Mirror } from './measure/schema.ts';
 import { getSyncIntervals, groupNames, isExactlyOnce, type SettingName } from './model.ts';
@@ -150,3 +152,24 @@ export function spellChanges(mirror: Mirror, causes: readonly MirrorCause[]): st
   const changes: Changes = Object.assign({}, ...causes.map((each) => each.changes));
   return Object.entries(changes).map(([name, value]) => spellSetting(mirror, name as SettingName, value));
 }
+
+/** The standby cluster differs from the primary, or a group resumed at the wrong place. */
+export const mirrorDamage = ofExpectation<{ causes: string[] }>({
+  yieldsTo: ['lost-records'],
+  find({ run, expectation }) {
+    const { part, field } = splitMeasure(expectation.measure);
+    if (run.mirror === null || part !== 'mirror') return undefined;
+    const about = /skipped|reread/.exec(field)?.[0] ?? (/lost|Ms$/.test(field) ? undefined : 'copy');
+    const causes = listCauses(run.mirror).flatMap((cause) => (cause.about === about ? cause.id : []));
+    return { evidence: { causes }, key: [field, ...causes] };
+  },
+  word({ evidence: { causes } }, { run }) {
+    const found = listCauses(run!.mirror!).filter(({ id }) => causes.includes(id));
+    const settings = spellChanges(run!.mirror!, found).join(', ');
+    const advice = found.flatMap((each) => each.advice ?? []);
+    const evidence = found.map(({ text }) => text);
+    return settings === ''
+      ? { action: advice[0]?.slice(0, -1), evidence, advice: advice.slice(1) }
+      : { action: 'Change the settings of MirrorMaker', evidence, advice: [`Use ${settings}`, ...advice] };
+  },
+});

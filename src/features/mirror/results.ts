@@ -3,7 +3,9 @@
 import { pluralize } from '../../base/text/words.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
+import { describeUnlimited } from '../../reports/objectives/caveats.ts';
 import { events } from './events.ts';
+import { mirrorDamage } from './explain.ts';
 import { measureMirror } from './measure/index.ts';
 import { type Mirror, mirror as schema } from './measure/schema.ts';
 import { getSyncIntervals, isExactlyOnce, laggingByMs } from './model.ts';
@@ -55,6 +57,7 @@ export const mirror: Feature<Mirror | null, MirrorOverTime> = {
     if (field !== 'lost' || !mirror.lost) return undefined;
     return `${pluralize(mirror.lost, 'acknowledged record')} never arrived in the standby cluster`;
   },
+  countLost: ({ lost }) => ({ ofTestTopic: lost }),
   hasOwnRecords: true,
   hasLeftCluster: ({ failover }) => failover !== null,
   summary: (mirror) => ({ own: summarizeMirror(mirror) }),
@@ -73,11 +76,29 @@ export const mirror: Feature<Mirror | null, MirrorOverTime> = {
   draw: (_, overTime) => drawMirror(overTime),
 };
 
-export const results = { features: { mirror } } satisfies ResultsExtension;
+export const results = {
+  features: { mirror },
+  diagnosis: { causes: { 'mirror-damage': mirrorDamage } },
+  describeFault: ({ kind }) => (kind === 'kill-mirror' ? 'killed MirrorMaker' : undefined),
+  qualifyAnswer: (_, runs) => ({
+    tolerated: runs.flatMap((run) =>
+      describeUnlimited(
+        run,
+        'mirror.lost',
+        run.mirror?.lost,
+        'acknowledged record',
+        'never reached the standby cluster',
+      ),
+    ),
+  }),
+} satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {
   interface AddedResults {
     mirror: Mirror | null;
+  }
+  interface AddedCauses {
+    'mirror-damage': typeof mirrorDamage;
   }
   interface AddedTimelines {
     mirror?: MirrorOverTime;

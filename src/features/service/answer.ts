@@ -2,6 +2,7 @@ import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts
 import type { Answer } from '../../judge/extensions/view.ts';
 import { listOtherFindings } from './guarantees/index.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
+import type { AffectedInput } from './measure/affected-inputs.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { describeIntactResults } from './statements.ts';
 
@@ -45,3 +46,14 @@ export function answerService(service: MeasuredService): Omit<Answer, 'subject'>
     isHarmed: findings.length > 0,
   };
 }
+
+const labels = { lost: 'First lost', duplicated: 'First duplicated', stuck: 'First waiting' };
+
+/** The first input with each result. Numbers have no separators, so that they can be searched for. */
+export const nameFirstInputs = (inputs: readonly AffectedInput[] = []): [label: string, text: string][] =>
+  Object.entries(labels).flatMap(([result, label]) => {
+    const { id, source, offset } = inputs.find((each) => each.result === result) ?? {};
+    if (id === undefined && offset === undefined) return [];
+    const parts = [id && `id ${id}`, source, offset !== undefined && `offset ${offset}`];
+    return [[label, parts.filter(Boolean).join(', ')]];
+  });

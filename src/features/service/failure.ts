@@ -1,6 +1,6 @@
 import type { Gap } from '../../base/gap.ts';
 import { findRemoteControl } from '../../base/remote-control.ts';
-import { formatDuration } from '../../base/text/words.ts';
+import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
 import { errorBehindProxy, refusalGap, suspectProxy } from '../../judge/extensions/proxy-gap.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
@@ -10,7 +10,6 @@ import type { Remedy } from './guarantees/guarantee.ts';
 import { type GuaranteeId, getGuarantee, type JudgedGuarantee, listGuarantees } from './guarantees/index.ts';
 import { type Blame, findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
-import { quoteErrors } from './quote-errors.ts';
 
 /** What shows how the service broke its guarantee, and why. */
 export interface ServiceDamage
@@ -192,3 +191,11 @@ export function listProxyGaps({ restarts, errors = [], clients }: MeasuredServic
   const hasCrashed = closed.some(({ line }) => line.includes('[Consumer] Crash'));
   return hasCrashed && !hasRefusals ? suspectProxy(run, refusalGap) : [];
 }
+
+/** A clause for each error, the most telling first. */
+export const quoteErrors = ({ errors = [] }: Pick<MeasuredService, 'errors'>): string[] =>
+  errors.map(({ service, line, count, isBeforeExit }) =>
+    isBeforeExit
+      ? `before it exited, ${service} printed "${line}"`
+      : `the log of ${service} has this error${count ? ` ${formatCount(count)} times` : ''}: "${line}"`,
+  );

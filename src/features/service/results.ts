@@ -3,30 +3,34 @@
  * records its outputs and its consumer group in the history (events.ts). `measure/` matches each input with
  * its outputs: these are the metrics `service.*`. `progress/` models the offsets of each partition over time,
  * `guarantees/` decides the verdict, and `causes/` explains what went wrong.
- *
- * `health/` measures a service by its health check, with or without its records: `serviceHealth.*`.
+ * `diagnosis/` turns that into the causes and notes of a night.
  */
 
 import { pluralize } from '../../base/text/words.ts';
 import type { Check } from '../../judge/extensions/check.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
+import { getCircumstances } from '../../judge/extensions/job.ts';
 import type { Measure } from '../../judge/numbers/measures.ts';
+import { serviceHealth } from '../../judge/numbers/service-health.ts';
 import { listLimits } from '../../judge/verdicts/objectives/limits.ts';
-import type { Availability } from '../../model/history/measures/windows.ts';
 import { answerService } from './answer.ts';
+import { describeServiceFault } from './describe-fault.ts';
+import { listServiceFacts } from './diagnosis/facts.ts';
+import { diagnosis } from './diagnosis/index.ts';
+import { qualifyAnswer } from './diagnosis/notes.ts';
 import { drawService } from './draw.ts';
 import { answerWithinMs, hasInputCommand } from './endpoint.ts';
 import { events } from './events.ts';
 import { describeServiceFailure } from './failure.ts';
 import { listServiceGaps } from './gaps.ts';
 import { ownNumbers } from './guarantees/index.ts';
-import { serviceHealth } from './health/index.ts';
 import { checkService, type MeasuredService, service as schema } from './measure/index.ts';
 import { hidesDuplicates } from './result-kinds.ts';
 import { listServiceStatements, stateService } from './statements.ts';
 import { summarizeService } from './summary.ts';
 import { type ServiceOverTime, trackService } from './timeline.ts';
+import { writeAffectedInputs } from './write-affected.ts';
 
 const guarantee = <Field extends string>(field: Field, label: string) =>
   ({ field, label, role: 'guarantee', owner: 'service' }) as const;
@@ -100,8 +104,10 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
     if (service.violations === null) return `could not check whether ${name}`;
     return describeServiceFailure(service) ?? `expectation not met: ${name}`;
   },
+  describeService: listServiceFacts,
+  countLost: ({ lost, lostByKafka }) => ({ own: [lost, lostByKafka] }),
   hasOwnRecords: true,
-  summary: (service, run) => ({ own: summarizeService(service, run) }),
+  summary: (...given) => ({ own: summarizeService(...given) }),
   conclusion: (service) => ['Service output', stateService(service)],
   answer: (service) => ({ subject: 'Service output', ...answerService(service) }),
   table: {
@@ -132,19 +138,25 @@ const check: Check = {
   title: 'The service kept its guarantee',
   judge: (run) =>
     run.service
-      ? listServiceStatements(run.service, run, (field) => listLimits(run).has(`service.${field}` as Measure))
+      ? listServiceStatements(run.service, getCircumstances(run), (field) =>
+          listLimits(run).has(`service.${field}` as Measure),
+        )
       : [],
 };
 
 export const results = {
+  // Reports show the health check right after the records.
   features: { service, serviceHealth },
+  diagnosis,
+  qualifyAnswer,
+  describeFault: describeServiceFault,
+  writeFiles: writeAffectedInputs,
   checks: { safety: [check] },
 } satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {
   interface AddedResults {
     service: MeasuredService | null;
-    serviceHealth: Availability | null;
   }
   interface AddedTimelines {
     service?: ServiceOverTime;

@@ -2,7 +2,7 @@
 
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import type { CheckResult } from '../../judge/extensions/check.ts';
-import type { RunContext } from '../../judge/extensions/context.ts';
+import type { Circumstances } from '../../judge/extensions/context.ts';
 import type { OutputDefect } from './events.ts';
 import { listGuarantees, listOtherFindings } from './guarantees/index.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
@@ -150,7 +150,7 @@ function describePeriod(
 
 export function listServiceStatements(
   service: MeasuredService,
-  { change }: RunContext,
+  { isUsersCluster }: Circumstances,
   hasLimit: (field: string) => boolean = () => false,
 ): CheckResult[] {
   const { expect, results, violations, lostByKafka } = service;
@@ -166,7 +166,7 @@ export function listServiceStatements(
   if (violations === null) return [{ ...check, state: 'inconclusive', reasons }];
   const state = violations + lostByKafka > 0 || service.deadLettered ? 'not-checked' : 'held';
   // The summary of a watch has the same facts in a row of their own.
-  return [{ ...check, state, claims: change === null ? reasons : [] }];
+  return [{ ...check, state, claims: isUsersCluster ? [] : reasons }];
 }
 
 /** While the records for one broker wait, others can still come out, so the delay can exceed the silence. */

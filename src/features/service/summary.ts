@@ -1,31 +1,38 @@
 /** The rows of a run's summary about its service. */
 
 import { formatCount, formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
-import type { RunContext } from '../../judge/extensions/context.ts';
+import type { Circumstances, RunContext } from '../../judge/extensions/context.ts';
 import { row, type SummaryRow } from '../../judge/extensions/view.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
+import { nameFirstInputs } from './answer.ts';
 import { explainCause } from './causes/explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { describeChain } from './chain.ts';
+import { locateDamagedInputs, locateDelay } from './diagnosis/index.ts';
 import { hasInputCommand } from './endpoint.ts';
-import { explainDamage, findDamage, isStuckAtError, listGeneralRemedies, locateDamage } from './failure.ts';
+import {
+  explainDamage,
+  findDamage,
+  isStuckAtError,
+  listGeneralRemedies,
+  locateDamage,
+  quoteErrors,
+} from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
-import { locateDamagedInputs, locateDelay } from './locate-in-chain.ts';
 import { findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { listRises } from './measure/resources.ts';
-import { nameFirstInputs } from './name-inputs.ts';
 import type { Oddity } from './oddities.ts';
-import { quoteErrors } from './quote-errors.ts';
 import { describeService } from './statements.ts';
 
 export function summarizeService(
   service: MeasuredService,
-  { faults, actions, change, objectives }: RunContext,
+  { faults, actions, objectives }: RunContext,
+  { isUsersCluster = false }: Circumstances,
 ): SummaryRow[] {
   const { before, during, after, restarts, state } = service;
-  const isChange = change !== null || actions.length > 0;
+  const isChange = isUsersCluster || actions.length > 0;
   const hasSeveral = !isChange && faults.length > 1;
   const what = isChange ? 'the change' : hasSeveral ? 'the faults' : 'the fault';
   const times = [

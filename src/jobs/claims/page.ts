@@ -1,6 +1,9 @@
 /** The claims with their verdicts: in short for a terminal, and with their measurements as Markdown. */
+
 import { styleText } from 'node:util';
-import { layOutRows, markdownTable } from '../../base/text/table.ts';
+import { table } from '../../base/document/blocks.ts';
+import { renderMarkdown } from '../../base/document/markdown.ts';
+import { layOutRows } from '../../base/document/terminal.ts';
 import { formatInterval, pluralize } from '../../base/text/words.ts';
 import { minRuns } from '../../judge/analysis/run-counts.ts';
 import { formatMeasure } from '../../judge/numbers/format-measure.ts';
@@ -51,7 +54,7 @@ ${[...counts].map(([verdict, { length }]) => `${length} ${verdict}`).join(', ')}
 A verdict needs at least ${minRuns} runs in each mode. A claim is *confirmed* if all runs confirm it, *refuted* if none does, and *mixed* if runs or modes differ. A claim with several parts is confirmed only if every part is confirmed, and is refuted if any part is refuted. A claim that may still be true under other conditions, such as in a large cluster, is *inconclusive* instead of refuted.
 "Measured" is the median with its 95 % confidence interval; with fewer than six runs, the interval goes from the minimum to the maximum.
 
-${markdownTable({ heads: ['claim', 'statement', 'expected', 'measured', 'verdict'], rows })}
+${renderMarkdown(table({ heads: ['claim', 'statement', 'expected', 'measured', 'verdict'], rows })).trimEnd()}
 `;
 }
 

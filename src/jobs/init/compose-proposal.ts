@@ -2,6 +2,7 @@
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { shortenList } from '../../base/text/words.ts';
 import { findKafka, type ProjectKafka } from '../../features/service/compose/brokers.ts';
+import { type Client, listBuiltApplications, listClients } from '../../features/service/compose/clients.ts';
 import { nameFiles } from '../../features/service/compose/files.ts';
 import {
   type FoundProject,
@@ -11,7 +12,6 @@ import {
 import type { ComposeModel } from '../../features/service/compose/model.ts';
 import { selectServices } from '../../features/service/compose/plan.ts';
 import { type Connector, chooseChain } from './compose/chain.ts';
-import { type Client, listBuiltApplications, listClients } from './compose/clients.ts';
 import { findConnectors, hasRegistration, proposeRegistration } from './compose/connectors.ts';
 import { describeDevelopmentKafka } from './compose/development-kafka.ts';
 import { formatLines, type Line } from './compose/line.ts';

@@ -2,6 +2,8 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { section } from '../../base/document/blocks.ts';
+import { renderMarkdown } from '../../base/document/markdown.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { formatDuration, pluralize, wrapParagraph } from '../../base/text/words.ts';
@@ -17,7 +19,7 @@ import type { Results, Sweep } from '../../judge/formats/suite-json.ts';
 import { mergeResults, readResults } from '../../judge/storage/read-results.ts';
 import { tradeoffSvg } from '../../reports/tradeoff/chart.ts';
 import { explainIncomparable } from '../../reports/tradeoff/sentences.ts';
-import { formatTradeoff, tradeoffMarkdown } from '../../reports/tradeoff/text.ts';
+import { formatTradeoff, showTradeoff } from '../../reports/tradeoff/text.ts';
 import { wrapForTerminal } from '../../session/layout.ts';
 import { writeTextFile } from '../../session/options/arguments.ts';
 import type { CommandOf, RequestOf } from '../../session/options/command.ts';
@@ -105,7 +107,7 @@ function recommendFromSweep(folders: readonly string[], flags: RequestOf<typeof 
   );
   const { out: file, svg } = flags;
   if (file !== undefined)
-    writeTextFile(file, `${[`# ${results.what}`, ...origins, ...tradeoffMarkdown(tradeoff)].join('\n\n')}\n`);
+    writeTextFile(file, renderMarkdown(section(results.what, origins, showTradeoff(tradeoff))));
   const drawing = svg === undefined ? undefined : tradeoffSvg(tradeoff, results.what);
   if (svg !== undefined && drawing !== undefined) writeTextFile(svg, drawing);
   if (svg !== undefined && drawing === undefined) {

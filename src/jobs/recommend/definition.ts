@@ -1,4 +1,3 @@
-import { guarantees } from '../../features/service/events.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { commaSeparated, list, option, text } from '../../session/options/option.ts';
 import { isSettingName } from '../../session/options/setting-name.ts';
@@ -50,7 +49,7 @@ export const recommendCommand = {
     expect: option(
       '<guarantee>',
       'exactly-once if your producers use transactions, or else at-least-once',
-      oneOf(guarantees),
+      oneOf(['exactly-once', 'at-least-once'] as const),
     ),
     zones: commaSeparated(text('<n>', 'your availability zones, to include the loss of a zone')),
     since: text('<dir>', 'a folder besides results/ whose runs show the client library of your service'),

@@ -2,7 +2,6 @@
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { findServiceClients } from '../../features/service/run/session/find-service-clients.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
@@ -19,6 +18,7 @@ import type { Project } from '../../session/project/project.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
 import type { recommendCommand } from './definition.ts';
+import { findServiceClients } from './find-service-clients.ts';
 import { refuseMisspeltSettings } from './misspelt-settings.ts';
 import type { Syntax } from './pages/lines.ts';
 import { plainSyntax } from './pages/lines.ts';

@@ -3,6 +3,8 @@ import type { ResultsExtension } from '../../judge/extensions/installed.ts';
 import { job } from './checks/index.ts';
 import { events } from './events.ts';
 import { type MeasuredChange, measureChange, change as schema } from './measure.ts';
+import { drawChange, explainLongestOutage, showHappenings } from './pages/happenings.ts';
+import { summarizeChange } from './pages/summary.ts';
 
 export const change: Feature<MeasuredChange | null> = {
   events,
@@ -10,7 +12,16 @@ export const change: Feature<MeasuredChange | null> = {
   measure: measureChange,
 };
 
-export const results = { features: { change }, job } satisfies ResultsExtension;
+export const results = {
+  features: { change },
+  job: {
+    ...job,
+    summarize: summarizeChange,
+    explainWriteOutage: (run) => explainLongestOutage(run, run.change!),
+    drawChange,
+  },
+  runSections: showHappenings,
+} satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {
   interface AddedResults {

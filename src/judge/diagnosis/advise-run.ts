@@ -1,14 +1,14 @@
 /** Applies the model of timeouts to a stored run. */
 
 import { UsageError } from '../../base/errors.ts';
-import { listClientsOnPath, listOwnClients } from '../../features/service/measure/clients.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
-import type { Objectives } from '../formats/objectives.ts';
-import type { Run } from '../formats/run-json.ts';
-import type { TeamTraits } from '../formats/team-traits.ts';
 import type { Advice } from '../analysis/timeouts/advise.ts';
 import { advise } from '../analysis/timeouts/advise.ts';
 import type { Team } from '../analysis/timeouts/team.ts';
+import { findServiceFacts } from '../extensions/installed.ts';
+import type { Objectives } from '../formats/objectives.ts';
+import type { Run } from '../formats/run-json.ts';
+import type { TeamTraits } from '../formats/team-traits.ts';
 
 export interface RunAdvice {
   team: Team;
@@ -17,7 +17,7 @@ export interface RunAdvice {
 
 /** @returns undefined unless the run had the team's limit for failures, and timeouts that can be read */
 export function adviseRun(run: Run): RunAdvice | undefined {
-  const { objectives, mode, workload, setup, service, serviceSoftware } = run;
+  const { objectives, mode, workload, setup, serviceSoftware } = run;
   if (
     objectives?.maxOutageMs === undefined ||
     objectives.isPlanned ||
@@ -35,6 +35,7 @@ export function adviseRun(run: Run): RunAdvice | undefined {
   };
   const settings = { ...setup?.settings, ...splitByRole(ofFile, setup?.settings ?? {}) };
   const accepted = traits.accepted ?? inferAccepted(objectives);
+  const service = findServiceFacts(run);
   const team: Team = {
     ...traits,
     accepted,
@@ -43,8 +44,8 @@ export function adviseRun(run: Run): RunAdvice | undefined {
     settings,
     clients,
     serviceSoftware,
-    serviceClients: service?.chain ? listOwnClients(service, 'delayedBy') : listClientsOnPath(service ?? {}),
-    silentRequest: service?.causes.find(({ kind }: { kind: string }) => kind === 'silent-broker'),
+    serviceClients: service?.delayingClients,
+    silentRequest: service?.silentRequest,
   };
   try {
     return { team, advice: advise(team, maxOutageMs) };
@@ -63,9 +64,10 @@ const inferAccepted = ({ traits, accepted }: Objectives): TeamTraits['accepted']
   }));
 
 /** Earlier versions did not store the traits. */
-function inferTraits({ workload, service, cluster }: Run): TeamTraits {
+function inferTraits(run: Run): TeamTraits {
+  const { workload, cluster } = run;
   return {
-    transactions: service?.expect === 'at-least-once' ? 'none' : undefined,
+    transactions: findServiceFacts(run)?.isAtLeastOnce ? 'none' : undefined,
     hasService:
       (workload.serviceHealth ?? workload.service) !== undefined && workload.service?.known === undefined,
     hasClientFile: workload.clientSettings !== undefined,

@@ -2,7 +2,8 @@
  * What one run proves. Two doubts can justify another run: the miss may be due to chance, or it may depend on
  * the earlier failures that the same service had been through.
  */
-import { isTimeoutWait } from '../../features/service/causes/index.ts';
+
+import { findServiceFacts } from '../extensions/installed.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { Result, Results } from '../formats/suite-json.ts';
@@ -35,23 +36,9 @@ function isBeyondChance(explained: ExplainedMiss): boolean {
   return isTimeout(explained) && !run.variesByChance && !isDisturbed(run) && isFarOverLimit(explained.miss);
 }
 
-function isTimeout({ cause, miss: { run, party } }: ExplainedMiss): boolean {
-  if (party === 'service' && run.service && run.service.state !== 'caught-up') return false;
-  switch (cause.kind) {
-    case 'broker-session':
-      return true;
-    case 'client-delay':
-      return Boolean(cause.evidence.setting);
-    case 'service-wait':
-      return cause.evidence.causes.some(isTimeoutWait);
-    // These causes are only probable, so they do not count if the team's timeouts are known to be too short.
-    case 'silent-broker':
-    case 'slow-follower':
-      return cause.remarks.every(({ kind }) => kind !== 'other-cause');
-    default:
-      return false;
-  }
-}
+/** A probable timeout does not count if the team's timeouts are known to be too short. */
+const isTimeout = ({ isTimeout = false, cause }: ExplainedMiss): boolean =>
+  isTimeout === 'probably' ? cause.remarks.every(({ kind }) => kind !== 'other-cause') : isTimeout;
 
 const isDisturbed = (run: Run): boolean =>
   isTooSlowForBaseline(run) ||
@@ -65,23 +52,23 @@ function isFarOverLimit({ run, expectation, party, value }: Miss): boolean {
   // The times of the service have no bounds, so every stall of the machine and the slowest query may count.
   const unseenMs = run.harness.stalls.reduce(
     (sum, { fromMs, toMs }) => sum + toMs - fromMs,
-    run.service?.queries?.worstResolutionMs ?? 0,
+    findServiceFacts(run)?.worstResolutionMs ?? 0,
   );
   const leastMs = party === 'service' ? value - unseenMs : getLowerBound(run, measure, value);
   return value >= clearExcess.ratio * limitMs && leastMs >= limitMs + clearExcess.ms;
 }
 
-export const listEarlierFailures = ({ run }: Result): string[] => run?.service?.earlierFailures ?? [];
+export const listEarlierFailures = ({ run }: Result): string[] =>
+  (run && findServiceFacts(run)?.earlierFailures) ?? [];
 
 /** The misses of a used service, unless their own evidence shows that earlier failures played no part. */
 export function listDependentMisses(result: Result, { assessment }: Night): ExplainedMiss[] {
   if (listEarlierFailures(result).length === 0) return [];
-  if (result.run!.service!.causes.some(({ kind }) => kind === 'invalid-record')) return [];
+
   const risks = listMissedRisks(assessment);
-  return explainMisses(result)
-    .filter(({ cause: { party, kind } }) => party === 'service' && kind !== 'blocking-topic')
-    .filter(({ cause, miss }) => !risks.some((risk) => explainsMiss(risk, miss, cause.kind)))
-    .filter((each) => !isTimeout(each));
+  return explainMisses(result).filter(
+    (each) => each.mayDependOnPast && !isTimeout(each) && !risks.some((risk) => explainsMiss(risk, each)),
+  );
 }
 
 /** Whether only a further run can tell if a miss depends on earlier failures. */

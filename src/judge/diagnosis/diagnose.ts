@@ -9,6 +9,7 @@
  */
 
 import { sum } from 'd3-array';
+import type { AddedFindings } from '../../base/extension-types.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import {
   type ComparedFolders,
@@ -18,6 +19,7 @@ import {
 } from '../analysis/compare/compare.ts';
 import { getNightOutcome } from '../analysis/gate/gate.ts';
 import { allParties, type Party } from '../extensions/feature.ts';
+import { askFeatures, findServiceFacts } from '../extensions/installed.ts';
 import type { Objectives } from '../formats/objectives.ts';
 import { listMissedRisks } from '../formats/risks.ts';
 import type { Run } from '../formats/run-json.ts';
@@ -27,14 +29,13 @@ import { isOnlyForTopics, listUsedAcceptances } from '../verdicts/objectives/acc
 import { listJudgedOutages } from '../verdicts/objectives/limits.ts';
 import { type AnyOutcome, getFinalResults, getSuiteOutcome, sortWorstFirst } from '../verdicts/outcomes.ts';
 import { type DiagnosedCause, occursIn } from './cause.ts';
+import { listAddedDiagnoses } from './causes/index.ts';
 import { listCausesOfUsedService, listDependentMisses, listEarlierFailures } from './certainty.ts';
 import { listDistinctChanges, type SettingChange } from './changes.ts';
 import { findCauses } from './find-causes.ts';
-import { findLeaks, type Leak } from '../../features/service/diagnosis/leaks.ts';
 import { findPartyOutage, type PartyOutage } from './party-outage.ts';
-import { findSlowdowns, type Slowdown } from '../../features/service/diagnosis/slowdowns.ts';
 
-export interface Diagnosis {
+export interface Diagnosis extends AddedFindings {
   /** Decides the exit status. A missed risk fails it, and the gate lets a known failure pass. */
   outcome: Outcome;
   /**
@@ -52,10 +53,6 @@ export interface Diagnosis {
   /** The experiments that an interruption left without any result. They are not among `experiments`. */
   interrupted: string[];
   dependentMisses: DependentMiss[];
-  /** They do not change the outcome. */
-  slowdowns: Slowdown[];
-  /** Only a limit of the team for one of their measures changes the outcome. */
-  leaks: Leak[];
 }
 
 /** A miss that a fresh service did not repeat: it depends on the earlier failures, or on chance. */
@@ -116,8 +113,10 @@ export function diagnose(night: Results, compared?: ComparedFolders): Diagnosis 
     })),
     interrupted: interrupted.map(([first]) => first!.experiment),
     dependentMisses: final.flatMap((each) => findDependentMiss(each, night) ?? []),
-    slowdowns: findSlowdowns(night.results),
-    leaks: findLeaks(night.results),
+    ...Object.assign(
+      {},
+      ...listAddedDiagnoses().map(({ findAcrossRuns }) => findAcrossRuns?.(night.results)),
+    ),
   };
 }
 
@@ -152,17 +151,18 @@ function combineRepeats(repeats: readonly Result[]): Omit<DiagnosedExperiment, '
     accepted: run ? listUsedAcceptances(run).filter((each) => !isOnlyForTopics(each)) : [],
     outages: allParties.flatMap((party) => findPartyOutage(measured, party) ?? []),
     lost: run ? countLost(run) : null,
-    exits: run?.service?.restarts ?? 0,
+    exits: (run && findServiceFacts(run)?.exits) ?? 0,
   };
 }
 
-function countLost({ safety, service, mirror, clients, objectives }: Run): number | null {
+export function countLost(run: Run): number | null {
+  const { safety, clients, objectives } = run;
+  const added = askFeatures(run, ({ countLost }, result) => countLost?.(result));
   // Where an experiment forces an outage, clients may give up.
   const judged = objectives?.forcesOutage ? [] : (objectives?.clients ?? []);
   const counts = [
-    mirror?.lost || safety.lost,
-    service?.lost,
-    service?.lostByKafka,
+    added.find(({ ofTestTopic }) => ofTestTopic)?.ofTestTopic ?? safety.lost,
+    ...added.flatMap(({ own = [] }) => own),
     ...judged.map((name) => clients[name]?.safety.dropped),
   ];
   const total = sum(counts);

@@ -1,20 +1,17 @@
 /** Explains each miss, and lists each cause once, however many runs met it. */
+
 import { isDeepStrictEqual } from 'node:util';
-import { findBlamedHop } from '../../features/service/measure/clients.ts';
 import { listDistinctRemarks, type Remark } from '../analysis/timeouts/remarks.ts';
 import type { Risk } from '../formats/risks.ts';
 import type { Result } from '../formats/suite-json.ts';
 import { type DiagnosedCause, getSize, harms, type RunCauseKind } from './cause.ts';
-import { findHiddenWait } from './causes/blocking-topic.ts';
-import { unifyFragileTopics } from './causes/cluster-weaknesses.ts';
-import { outageRules, unmetRules } from './causes/index.ts';
+import { hiddenWait, unifyFragileTopics } from './causes/cluster-weaknesses.ts';
+import { explainMiss, listAddedDiagnoses } from './causes/index.ts';
 import { explainsMiss } from './causes/risk.ts';
-import { isAboutOutputDelay } from './causes/service-wait.ts';
-import { explainUnjudged } from './causes/unjudged.ts';
+import { unjudged } from './causes/unexplained.ts';
 import { getChangeKey, listDistinctChanges } from './changes.ts';
-import { type Explained, type Explanation, listMisses, type Miss, type OutageMiss } from './misses.ts';
+import { type Explained, listMisses, type Miss, type OutageMiss } from './misses.ts';
 import { findRemedy } from './remedy.ts';
-import { unifyStalls } from '../../features/service/diagnosis/same-stall.ts';
 
 type RunCause = DiagnosedCause<RunCauseKind>;
 type DiagnosedRun = Pick<Result, 'experiment' | 'index' | 'outcome' | 'run'>;
@@ -22,9 +19,7 @@ type DiagnosedRun = Pick<Result, 'experiment' | 'index' | 'outcome' | 'run'>;
 /** @returns the worst first */
 export function findCauses(results: readonly DiagnosedRun[], risks: readonly Risk[] = []): DiagnosedCause[] {
   const found = results.flatMap((result) => explainRun(result).map((each) => ({ ...each, result })));
-  const byRisk = Map.groupBy(found, ({ kind, miss }) =>
-    risks.find((risk) => miss && explainsMiss(risk, miss, kind)),
-  );
+  const byRisk = Map.groupBy(found, (each) => risks.find((risk) => explainsMiss(risk, each)));
   const listOf = (risk: Risk | undefined): RunCause[] =>
     mergeEqual(unifyFragileTopics(byRisk.get(risk) ?? []).map((each) => toCause(each, each.result)));
   const ofRisks = risks.map((risk) => toRiskCause(risk, risks, listOf(risk), results));
@@ -34,68 +29,44 @@ export function findCauses(results: readonly DiagnosedRun[], risks: readonly Ris
 const byHarm = (a: DiagnosedCause, b: DiagnosedCause): number =>
   harms.indexOf(a.harm) - harms.indexOf(b.harm);
 
-export interface ExplainedMiss {
-  miss: Miss;
-  cause: RunCause;
-}
+export type ExplainedMiss = Explained & { miss: Miss; cause: RunCause };
 
 /** Each measured miss of a run with its own cause, before any causes are merged. */
 export const explainMisses = (result: DiagnosedRun): ExplainedMiss[] =>
   explainRun(result).flatMap((each) =>
-    each.miss && each.kind !== 'hidden-wait' ? { miss: each.miss, cause: toCause(each, result) } : [],
+    each.miss && each.kind !== 'hidden-wait'
+      ? { ...each, miss: each.miss, cause: toCause(each, result) }
+      : [],
   );
 
 function explainRun({ outcome, run }: DiagnosedRun): Explained[] {
   if (outcome === 'passed') return [];
-  if (outcome !== 'failed') return [{ kind: 'unjudged', ...explainUnjudged(run) }];
+  if (outcome !== 'failed') return [{ kind: 'unjudged', ...unjudged.find(run)! }];
   if (run === undefined) return [];
   const { unmet, outages } = listMisses(run);
-  return unifyStalls([
-    ...unmet.map((miss) => applyRules(unmetRules, miss)),
-    ...outages.flatMap(explainOutage),
-  ]);
+  const all = [...unmet.map(explainMiss), ...outages.flatMap(explainOutage)];
+  return listAddedDiagnoses().reduce((before, { revise }) => revise?.(before) ?? before, all);
 }
 
 function explainOutage(miss: OutageMiss): Explained[] {
   const addRemedy = (each: Explained): Explained => (each.changes ? each : { ...each, ...findRemedy(miss) });
-  const explained = applyRules(outageRules, miss);
-  const hidden = findHiddenWait(miss);
+  const explained = explainMiss(miss);
+  const hidden = hiddenWait.find(miss);
   if (hidden === undefined) return [addRemedy(explained)];
   const estimated = { ...miss, value: hidden.evidence.estimatedMs };
   return [explained, { kind: 'hidden-wait', ...hidden, miss: estimated }].map(addRemedy);
 }
 
-function applyRules<T extends Miss>(
-  rules: Record<string, (miss: T) => Explanation<unknown> | undefined>,
-  miss: T,
-): Explained {
-  for (const [kind, explain] of Object.entries(rules)) {
-    const explanation = explain(miss);
-    if (explanation !== undefined) return { kind, miss, ...explanation };
-  }
-  throw new Error('the last rule must explain every miss');
-}
-
 function toCause(explained: Explained, { experiment, index }: DiagnosedRun): RunCause {
-  const { kind, evidence, key = [], isOfKafka, miss, changes = [], remarks = [] } = explained;
+  const { kind, evidence, key = [], isOfKafka, miss, service, changes = [], remarks = [] } = explained;
   const [party, client] = isOfKafka ? (['kafka'] as const) : [miss?.party, miss?.client];
-  const service = miss && party === 'service' ? findBlamedService(kind, miss) : undefined;
-  const { composeService, composeServices } = miss?.run.workload.service ?? {};
-  const place = service && (composeServices || service !== composeService) && `in:${service}`;
-  const id = [kind, client ?? party, ...key, place].filter(Boolean).join('/');
+  const id = [kind, client ?? party, ...key].filter(Boolean).join('/');
   const occurrences = [
     { experiment, index, ...(miss && { measure: miss.expectation.measure, value: miss.value }) },
   ];
   const harm = miss?.harm ?? 'unjudged';
   const blamed = { party, client, ...(service && { service }) };
   return { id, kind, harm, ...blamed, evidence, occurrences, changes, remarks, includes: [] } as RunCause;
-}
-
-function findBlamedService(kind: string, miss: Miss): string | undefined {
-  const { service } = miss.run;
-  if (service === null || kind === 'blocking-topic') return undefined;
-  if (isAboutOutputDelay(miss)) return findBlamedHop(service, 'delayedBy')?.service;
-  return kind === 'service-damage' ? findBlamedHop(service, 'damagedBy')?.service : undefined;
 }
 
 /** @param includes the misses that it explains, the largest first */

@@ -1,5 +1,7 @@
 /** The longest judged outage of Kafka, of the team's clients or of its service, with its limit. */
+
 import type { Party } from '../extensions/feature.ts';
+import { findServiceFacts } from '../extensions/installed.ts';
 import type { Run } from '../formats/run-json.ts';
 import { getThresholdMs, getValue, isOutageOngoing } from '../numbers/measures.ts';
 import { listJudgedOutages, listLimits } from '../verdicts/objectives/limits.ts';
@@ -21,8 +23,9 @@ export interface PartyOutage {
 const normalPauseMs = 1_000;
 
 /** With less than two inputs per second, a partition has longer pauses although nothing is waiting. */
-const getIdleMs = ({ service, workload }: Run, measure: string): number =>
-  measure === 'service.silenceMs' && 2 * service!.partitions.length > (workload.service?.rate ?? Infinity)
+const getIdleMs = (run: Run, measure: string): number =>
+  measure === 'service.silenceMs' &&
+  findServiceFacts(run)!.partitions * 2 > (run.workload.service?.rate ?? Infinity)
     ? 2 * normalPauseMs
     : 0;
 

@@ -1,6 +1,5 @@
 /** The timeouts that one party has to change after an outage. The values are those of `recommend`. */
 
-import type { CauseKind } from '../../features/service/causes/index.ts';
 import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { Advice, Kept, Outage } from '../analysis/timeouts/advise.ts';
@@ -15,7 +14,6 @@ import {
   isHang,
   slowFollower,
 } from '../analysis/timeouts/failures.ts';
-import { adviseRun } from './advise-run.ts';
 import type { Remark } from '../analysis/timeouts/remarks.ts';
 import {
   findLongest,
@@ -33,8 +31,10 @@ import { addSafeguards } from '../analysis/timeouts/safeguards.ts';
 import { selectChanges, selectServiceChanges } from '../analysis/timeouts/select-changes.ts';
 import { getTimeout } from '../analysis/timeouts/timeouts.ts';
 import { noteUnknownRetries, noteVersion } from '../analysis/timeouts/unchecked.ts';
+import { findServiceFacts } from '../extensions/installed.ts';
 import { splitAttackName } from '../formats/attack-name.ts';
 import type { Run } from '../formats/run-json.ts';
+import { adviseRun } from './advise-run.ts';
 import type { SettingChange } from './changes.ts';
 import { getKafkaOutageMs, hasSilentLeader, hasWaitedForFollower, reactionMs } from './failover.ts';
 import type { OutageMiss } from './misses.ts';
@@ -104,11 +104,8 @@ function hasServiceWaited({ party, run, limitMs, value }: OutageMiss): boolean {
   return party === 'service' && kafkaMs <= limitMs && value > kafkaMs + reactionMs;
 }
 
-const hasServiceCause = ({ service }: Run, ...kinds: CauseKind[]): boolean =>
-  service?.causes.some(({ kind }) => kinds.includes(kind)) ?? false;
-
 const hasNeededBroker = ({ run, party }: OutageMiss): boolean =>
-  party === 'service' && hasServiceCause(run, 'needs-broker', 'stale-broker');
+  party === 'service' && findServiceFacts(run)?.waitedFor.broker === true;
 
 /** With the new group protocols, the session of a consumer is a setting of the brokers. */
 const isTimeoutOfService = ({ library, key }: Change): boolean =>
@@ -157,7 +154,7 @@ function listSufferedFailures(miss: OutageMiss): Failure[] {
   const { run, party, advice } = miss;
   // A built-in service does not have the team's timeouts.
   if (party === 'service' && !advice?.team.hasService) return [];
-  const countsTransactions = knowsTransactions(miss) || hasServiceCause(run, 'open-transaction');
+  const countsTransactions = knowsTransactions(miss) || findServiceFacts(run)?.waitedFor.transaction;
   const listCausedBy = (name = ''): Failure[] =>
     failures.filter(({ experiments, essentials }) => [...experiments, ...essentials].includes(name));
   const named = listCausedBy(splitAttackName(run.experiment).experiment);
@@ -174,8 +171,8 @@ function recognizeFailure({ run, advice }: OutageMiss): Failure | undefined {
   if (hasSilentLeader(run) || advice?.team.silentRequest) return brokerHang;
   if (run.faults.some(({ kind }) => hasEffect(kind, 'crashes')) && run.replication.leaderChanges)
     return brokerCrash;
-  const hasWaited = hasServiceCause(run, 'long-session', 'no-leave', 'open-transaction', 'slow-rebalance');
-  return hasWaited ? consumerCrash : undefined;
+  const waitedFor = findServiceFacts(run)?.waitedFor;
+  return waitedFor?.group || waitedFor?.transaction ? consumerCrash : undefined;
 }
 
 /** Kafka has an estimate of its own only where its limit is lower than that of the clients. */

@@ -1,4 +1,5 @@
 /** What features know about the rest of a run. They cannot import `Run`, which consists of their results. */
+
 import type { Evidence } from '../../model/history/entry.ts';
 import type { NamedNode } from '../../model/history/measures/recovery.ts';
 import type { Availability, Window } from '../../model/history/measures/windows.ts';
@@ -46,8 +47,7 @@ export interface RunContext {
     healingEvidence?: Evidence | null;
   }[];
   actions: readonly object[];
-  /** null unless `watch` measured the run. */
-  change: { maxOutageMs: number | null } | null;
+
   /** The writes of the probe. */
   produce: Availability;
   harness: {
@@ -59,4 +59,26 @@ export interface RunContext {
 
 export interface JudgedContext extends RunContext {
   expectations: readonly { measure?: string | undefined; bound: string }[];
+}
+
+/** What the shared checks and pages need to know about the run of a job. */
+export interface Circumstances {
+  /** For results of earlier versions, which have no objectives. */
+  maxOutageMs?: number | undefined;
+  /** Limits from options of the job, by measure. They replace all others. */
+  limits?: Record<string, number>;
+  /** The cluster is the user's: it has its own CPUs and other records, and no experiment is judged. */
+  isUsersCluster?: boolean;
+  /** Every run has a kafkajs group, but in this one nobody has asked about it. */
+  ignoresOwnGroup?: boolean;
+  /** Names or patterns of topics that may be unavailable. */
+  allowedTopics?: readonly string[];
+  /** Topics whose outages do not count, because they began before the run. */
+  brokenTopics?: readonly string[];
+  /** The time between two polls of the user's topics. */
+  topicResolutionMs?: number | undefined;
+  /** Outages that the procedure causes by design. `--max-outage` does not limit them. */
+  expectedOutages?: readonly { measure: string; subject: string; reason: string }[];
+  /** What else to do about an outage of Kafka, as a sentence. */
+  adviceOnOutage?: string;
 }

@@ -2,12 +2,14 @@
  * What a feature declares about itself. Shared code measures, judges, compares and shows it only through this
  * declaration. Functions that get the result are called only for runs that had the feature.
  */
+
 import type { z } from 'zod';
 import type { Gap } from '../../base/gap.ts';
+import type { ServiceClient } from '../../model/cluster/libraries/service-client.ts';
 import type { Fold } from '../../model/history/measures/fold.ts';
 import type { NumberPath } from '../../model/history/measures/traits.ts';
 import type { EventFields } from '../../model/history/validate.ts';
-import type { JudgedContext, MeasureContext, RunContext, Workload } from './context.ts';
+import type { Circumstances, JudgedContext, MeasureContext, RunContext, Workload } from './context.ts';
 import type { Answer, Drawing, FigureTable, SummaryParts } from './view.ts';
 
 /** `Stored` is its field of run.json, and `OverTime` its field of timeline.json. */
@@ -32,6 +34,10 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
   /** For a feature that puts so much data on the brokers that it changes their recovery. */
   strain?(result: Result): Strain;
 
+  /** For the feature that follows the records of the user's service. */
+  describeService?(result: Result): ServiceFacts;
+  /** Acknowledged records that it knows to be lost: its own, and those that replace the test topic's. */
+  countLost?(result: Result): { own?: (number | null)[]; ofTestTopic?: number | null };
   /** Whether it has records besides those of the test topic, so that reports must say which they mean. */
   hasOwnRecords?: boolean;
   /**
@@ -39,8 +45,8 @@ export interface Feature<Stored, OverTime = never, Result = NonNullable<Stored>>
    * of the cluster that they left.
    */
   hasLeftCluster?(result: Result): boolean;
-  summary?(result: Result, run: JudgedContext): SummaryParts;
-  answer?(result: Result, run: JudgedContext): Answer;
+  summary?(result: Result, run: JudgedContext, circumstances: Circumstances): SummaryParts;
+  answer?(result: Result, run: JudgedContext, circumstances: Circumstances): Answer;
   /** The same in one clause, for readers who do not know kafka-chaos. */
   conclusion?(result: Result): [subject: string, clause: string];
   table?: FigureTable<Result>;
@@ -80,6 +86,8 @@ export interface MetricMeaning {
 }
 
 export interface Strain {
+  /** The rate that was requested. */
+  bytesPerSecond: number;
   /** When its replicas were in sync again, in ms since the first fault; null if they never were. */
   fullIsrMs: number | null;
   hasCaughtUp: boolean;
@@ -87,4 +95,32 @@ export interface Strain {
   isCatchUpLimited: boolean;
   /** Says so if the test machine could not keep up, which makes the run inconclusive. */
   machineLimit: string | undefined;
+}
+
+/** What advice and comparisons need to know of the user's service. */
+export interface ServiceFacts {
+  /** The clients that inputs pass through, and those of them in which inputs waited. */
+  clients: ServiceClient[] | undefined;
+  delayingClients: ServiceClient[] | undefined;
+  /** It cannot work without these topics. */
+  topics: string[];
+  /** How many partitions it reads. */
+  partitions: number;
+  isAtLeastOnce: boolean;
+  /** It has no output that would show a lost input. */
+  hidesLosses: boolean;
+  /** Its request that a broker left without a response. */
+  silentRequest: { api?: string | undefined; waitedMs?: number | undefined } | undefined;
+  waitedFor: { broker: boolean; group: boolean; transaction: boolean };
+  /** "no output for up to 2.0 s"; undefined if its output never paused. */
+  pause: string | undefined;
+  /** The experiments that the same process had been through. */
+  earlierFailures: string[];
+  /** How often it exited by itself. */
+  exits: number;
+  /** The inputs per second that it handled in the warm-up, if that lowered the input rate. */
+  capacity: number | undefined;
+  /** The usual and the longest time between two polls of its output; 0 if it is not polled. */
+  resolutionMs: number;
+  worstResolutionMs: number;
 }

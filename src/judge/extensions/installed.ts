@@ -6,8 +6,9 @@ import { once } from '../../base/memoize.ts';
 import { combineFolds, type Fold, mapResult } from '../../model/history/measures/fold.ts';
 import type { EventFields } from '../../model/history/validate.ts';
 import { clients, groups } from '../numbers/clients.ts';
+import { serviceHealth } from '../numbers/service-health.ts';
 import type { MeasureContext } from './context.ts';
-import type { Feature } from './feature.ts';
+import type { Feature, ServiceFacts } from './feature.ts';
 
 /** The part of a feature or a job that needs no cluster: its `results.ts`. reports/sections.ts adds its pages. */
 export interface ResultsExtension {
@@ -35,12 +36,11 @@ export function listResultsExtensions(): readonly ResultsExtension[] {
   return installed;
 }
 
-export const listFeatures = once(
-  () =>
-    [{ features: { clients, groups } }, ...listResultsExtensions()].flatMap(({ features = {} }) =>
-      Object.entries(features),
-    ) as [FeatureName, AnyFeature][],
-);
+export const listFeatures = once(() => {
+  const added = listResultsExtensions().map(({ features }) => features);
+  const all = Object.assign({ clients, groups }, ...added, { serviceHealth });
+  return Object.entries(all) as [FeatureName, AnyFeature][];
+});
 
 export const listFeatureSchemas = (): Record<string, z.ZodType> =>
   Object.fromEntries(listFeatures().map(([name, { schema }]) => [name, schema]));
@@ -85,3 +85,6 @@ export function splitMeasure(measure = ''): { part: string; field: string } {
   const [part, ...keys] = measure.split('.');
   return { part: part!, field: keys.join('.') };
 }
+
+export const findServiceFacts = (run: AddedResults): ServiceFacts | undefined =>
+  askFeatures(run, ({ describeService }, result) => describeService?.(result))[0];

@@ -3,6 +3,7 @@
 import type { Window } from '../../model/history/measures/windows.ts';
 import type { Decision, MeasuredRun, Run } from '../formats/run-json.ts';
 import type { Check, CheckedRun } from './check.ts';
+import type { Circumstances } from './context.ts';
 import { listResultsExtensions } from './installed.ts';
 
 declare module './installed.ts' {
@@ -36,28 +37,6 @@ export interface Job {
    */
   migrate?(run: Run, folder: string): Run;
   describe(run: MeasuredRun): Circumstances;
-}
-
-/** What the shared checks and pages need to know about the run of a job. */
-export interface Circumstances {
-  /** For results of earlier versions, which have no objectives. */
-  maxOutageMs?: number | undefined;
-  /** Limits from options of the job, by measure. They replace all others. */
-  limits?: Record<string, number>;
-  /** The cluster is the user's: it has its own CPUs and other records, and no experiment is judged. */
-  isUsersCluster?: boolean;
-  /** Every run has a kafkajs group, but in this one nobody has asked about it. */
-  ignoresOwnGroup?: boolean;
-  /** Names or patterns of topics that may be unavailable. */
-  allowedTopics?: readonly string[];
-  /** Topics whose outages do not count, because they began before the run. */
-  brokenTopics?: readonly string[];
-  /** The time between two polls of the user's topics. */
-  topicResolutionMs?: number | undefined;
-  /** Outages that the procedure causes by design. `--max-outage` does not limit them. */
-  expectedOutages?: readonly { measure: string; subject: string; reason: string }[];
-  /** What else to do about an outage of Kafka, as a sentence. */
-  adviceOnOutage?: string;
 }
 
 export const findJob = (run: MeasuredRun): Job | undefined =>

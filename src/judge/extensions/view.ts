@@ -1,4 +1,4 @@
-/** How a feature appears in reports, as plain data. The terminal, Markdown and the HTML page lay it out. */
+import type { Row } from '../../base/document/blocks.ts';
 import type { Unit } from '../../base/text/quantity.ts';
 
 /** A row in the summary of a run. It is left out if it has no texts. */
@@ -168,3 +168,6 @@ export interface Signals {
   label: string;
   rows: { name: string; active: (Period & { firingMs: number | null })[] }[];
 }
+
+export const addId = (id: string, rows: readonly Row[]): SummaryRow[] =>
+  rows.map(([label, text]) => row(id, label, text));

@@ -2,10 +2,22 @@
  * The report of a comparison for the terminal and as Markdown. Broken guarantees and failed expectations come
  * first, then the cells with changes, the worst first.
  */
-import { styleText } from 'node:util';
-import { escapeMarkdown } from '../../base/text/markup.ts';
-import { markdownTable, type RowStyle, type Table, terminalTable } from '../../base/text/table.ts';
-import { formatTimestamp, indent, pluralize, shortenList, wrapParagraph } from '../../base/text/words.ts';
+
+import {
+  bold,
+  group,
+  list,
+  mark,
+  paragraph,
+  type RowStyle,
+  type Status,
+  section,
+  type Table,
+  table,
+} from '../../base/document/blocks.ts';
+import { renderMarkdown } from '../../base/document/markdown.ts';
+import { renderTerminal } from '../../base/document/terminal.ts';
+import { formatTimestamp, pluralize, shortenList } from '../../base/text/words.ts';
 import { cellName } from '../../judge/analysis/compare/cells.ts';
 import {
   type ComparedCell,
@@ -31,7 +43,7 @@ import {
  * @param all whether to show cells without changes, and lists in full
  * @param isBrief leaves out intervals, p values and some reasons, so that tables fit a terminal
  */
-export function reportSections(compared: ComparedFolders, all: boolean, isBrief = false): Table[] {
+export function reportSections(compared: ComparedFolders, all: boolean, isBrief = false): Table<string>[] {
   const cells = compared.cells.toSorted(worstCellFirst);
   const shown = all ? cells : cells.filter(hasChanges);
   const hidden = cells.filter((cell) => !shown.includes(cell));
@@ -97,7 +109,7 @@ function describeDifferences(cells: readonly ComparedCell[], all: boolean): stri
     });
 }
 
-function guaranteeSection(cells: readonly ComparedCell[]): Table {
+function guaranteeSection(cells: readonly ComparedCell[]): Table<string> {
   const rows = cells.flatMap(({ cell, brokenGuarantees }) =>
     brokenGuarantees.map(({ violation, base, head }) => [
       cellName(cell),
@@ -110,7 +122,7 @@ function guaranteeSection(cells: readonly ComparedCell[]): Table {
   return { title: 'Guarantees broken only in HEAD', heads: ['', 'violation', 'BASE', 'HEAD', ''], rows };
 }
 
-function expectationSection(cells: readonly ComparedCell[]): Table {
+function expectationSection(cells: readonly ComparedCell[]): Table<string> {
   const rows = cells.flatMap((compared) => {
     const { cell, newFailures } = compared;
     const certain = listCertainFailures(compared);
@@ -132,7 +144,7 @@ function expectationSection(cells: readonly ComparedCell[]): Table {
   };
 }
 
-function overallSection({ overall }: ComparedFolders, isBrief: boolean): Table {
+function overallSection({ overall }: ComparedFolders, isBrief: boolean): Table<string> {
   const rows = overall.map(({ measure, cells, difference, verdict }) => [
     measure.label,
     String(cells),
@@ -155,7 +167,7 @@ function cellSection(
   { cell, comparisons, differences }: ComparedCell,
   { neededRuns, cells }: ComparedFolders,
   isBrief: boolean,
-): Table {
+): Table<string> {
   // The first section lists the differences that all cells have.
   const own = differences.filter((each) => cells.some((other) => !other.differences.includes(each)));
   return {
@@ -226,32 +238,27 @@ function formatList(texts: readonly string[], separator: string, all: boolean): 
 
 /** By the last cell of a row. */
 const styles: Record<string, RowStyle> = { worse: 'red', better: 'green', 'no difference': 'dim' };
-const signs: Record<string, string> = { worse: '❌ ', better: '✅ ' };
+const statuses: Record<string, Status> = { worse: 'failed', better: 'passed' };
 
-/** No line is longer than 80 columns. */
-export function reportInTerminal(tables: readonly Table[]): string {
-  const parts = tables.map(({ title, notes = [], heads, rows }) => {
-    const table = { heads, rows, styles: rows.map((row) => styles[row.at(-1)!] ?? 'plain') };
-    return [
-      ...(title === undefined ? [] : [styleText('bold', title)]),
-      ...notes.map(wrapParagraph),
-      ...(rows.length === 0 ? [] : [indent(terminalTable(table, 78))]),
-    ].join('\n');
-  });
-  return `${parts.join('\n\n')}\n`;
+export function reportInTerminal(tables: readonly Table<string>[]): string {
+  const parts = tables.map(({ title, notes, heads, rows }) =>
+    group(
+      title && paragraph(bold(title)),
+      notes,
+      table({ heads, rows, styles: rows.map((row) => styles[row.at(-1)!] ?? 'plain') }),
+    ),
+  );
+  return `${renderTerminal(parts)}\n`;
 }
 
-export function reportInMarkdown(tables: readonly Table[]): string {
-  const parts = tables.flatMap(({ title, notes = [], heads, rows }) => {
+export function reportInMarkdown(tables: readonly Table<string>[]): string {
+  const parts = tables.map(({ title, notes = [], heads, rows }) => {
     const signed = rows.map((row) => {
-      const [verdict] = row.at(-1)!.split(':') as [string];
-      return row.with(-1, `${signs[verdict] ?? ''}${row.at(-1)}`);
+      const status = statuses[row.at(-1)!.split(':')[0]!];
+      return status ? [...row.slice(0, -1), mark(status, row.at(-1))] : row;
     });
-    return [
-      title === undefined ? '' : `## ${escapeMarkdown(title)}`,
-      notes.map((line) => `- ${escapeMarkdown(line)}`).join('\n'),
-      rows.length === 0 ? '' : markdownTable({ heads, rows: signed }),
-    ];
+    const content = [list(notes), table({ heads, rows: signed })];
+    return title === undefined ? content : section(title, content);
   });
-  return `${['# HEAD compared with BASE', ...parts.filter((part) => part !== '')].join('\n\n')}\n`;
+  return renderMarkdown(section('HEAD compared with BASE', parts));
 }

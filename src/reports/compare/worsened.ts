@@ -29,6 +29,7 @@ import {
   type NewFailure,
 } from '../../judge/analysis/compare/new-damage.ts';
 import type { LongerOutage } from '../../judge/analysis/compare/usual-range.ts';
+import { findServiceFacts } from '../../judge/extensions/installed.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { isTooSlowForBaseline } from '../../judge/verdicts/outcomes.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
@@ -212,7 +213,7 @@ function listUndecided(compared: ComparedCell): string[] {
   const { cell, longerOutages, newFailures } = compared;
   if (listWorse(compared).length > 0) return [];
   // A repetition has a fresh service, so chance is not the only explanation for its shorter outage.
-  const earlier = cell.repetitions.length > 0 && cell.head[0]!.service?.earlierFailures?.join(', ');
+  const earlier = cell.repetitions.length > 0 && findServiceFacts(cell.head[0]!)?.earlierFailures.join(', ');
   return [
     ...describeFailures(newFailures, cell),
     ...longerOutages.flatMap((each) => {

@@ -3,9 +3,8 @@
  * small file.
  */
 
-import type { Block, Row, Shape } from '../../base/document/blocks.ts';
+import type { Block, Content, Row, Shape, Table } from '../../base/document/blocks.ts';
 import { programName } from '../../base/program-name.ts';
-import type { Table } from '../../base/text/table.ts';
 import {
   type ComparedFolders,
   compareFolders,
@@ -22,10 +21,11 @@ import type { ObjectivesAnswer } from '../objectives/answer.ts';
 import { answerNight } from '../objectives/answer.ts';
 import type { WordedCause } from '../objectives/causes.ts';
 import { listCausesOfRun } from '../objectives/omit-repeated.ts';
-import type { RiskAnswer } from '../risks.ts';
-import { answerRisks } from '../risks.ts';
+import { answerRisks, showRisks } from '../risks.ts';
+import { nameFault } from '../run/fault-rows.ts';
 import { listMeasures } from '../run/measures.ts';
 import { listReasonTexts } from '../run/summary.ts';
+import { findOnlyVerdict, nameResult } from '../run/verdict-word.ts';
 import { listSuiteSections } from '../sections.ts';
 import { addUpTime } from '../suite/time-spent.ts';
 import { tradeoffChart } from '../tradeoff/chart.ts';
@@ -54,7 +54,8 @@ interface PageConfig {
   nodes: Record<string, Settings>;
 }
 
-export type PageRun = Omit<Run, 'cluster'> & {
+export type PageRun = Omit<Run, 'cluster' | 'faults'> & {
+  faults: (Run['faults'][number] & { text: string })[];
   cluster: Omit<Run['cluster'], 'effectiveConfig'>;
   view: RunView;
 };
@@ -63,6 +64,8 @@ export interface PageResult extends Omit<Result, 'run'> {
   run?: PageRun | undefined;
   timeline?: DrawnTimeline | undefined;
   config?: PageConfig | undefined;
+  /** "No-go" for a watch or an upgrade, "failed" for an experiment. */
+  word: string;
   /** Why the run did not pass. */
   reasons: string[];
   /** All measures, by part of run.json. */
@@ -83,10 +86,10 @@ export interface PageTradeoff {
   recommendation: string[];
   lines: ConfigLines[];
   /** What clients lose with each value, if the sweep paused brokers. */
-  losses?: Table | undefined;
-  trade: Table;
+  losses?: Table<string> | undefined;
+  trade: Table<string>;
   /** The measurements of each experiment. */
-  details: Table[];
+  details: Table<string>[];
   undecided: string[];
   /** The same chart for a wide and for a narrow page; null if there is nothing to draw. */
   charts: { wide: Shape; narrow: Shape } | null;
@@ -117,9 +120,12 @@ export interface PageData extends Omit<Results, 'results'> {
   timeSpent: { runs: number; parts: { name: string; ms: number }[] };
   tradeoff?: PageTradeoff | undefined;
   objectives?: ObjectivesAnswer | undefined;
-  risks?: RiskAnswer | undefined;
+  /** Open risks come before everything else. */
+  risks?: { isOpen: boolean; blocks: Content } | undefined;
   /** Those of features and jobs. */
   sections: { before: Block[]; after: Block[] };
+  /** Of a report that has only one watch or upgrade. */
+  verdict: string | undefined;
   /** How the reader starts kafka-chaos. */
   program: string;
   /** What was omitted to keep the file small. */
@@ -141,10 +147,12 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   const compared = previous && compareFolders(previous, results);
   const worse = mapWorseRuns(compared && selectRegressions(compared));
   const objectives = answerNight(results, compared);
+  const risks = objectives ? undefined : results.assessment && answerRisks(results.assessment);
   return {
     ...results,
     results: results.results.map(({ run, ...result }) => ({
       ...result,
+      word: nameResult({ ...result, run }),
       reasons: result.reason === undefined ? [] : [result.reason],
       ...(run !== undefined && runParts(run, configs, listCausesOfRun(objectives, result))),
       subject: experiments.get(result.experiment)?.subject,
@@ -156,8 +164,9 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     timeSpent: addUpTime(results.results),
     tradeoff: pageTradeoff(results),
     objectives,
-    risks: objectives ? undefined : results.assessment && answerRisks(results.assessment),
+    risks: risks && { isOpen: risks.state === 'open', blocks: showRisks(risks, 'html') },
     sections: listSuiteSections(results, 'html'),
+    verdict: findOnlyVerdict(results.results),
     program: programName,
     leftOut: [],
   };
@@ -166,7 +175,12 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
 function runParts(run: Run, configs: Settings[], causes: readonly WordedCause[]): Partial<PageResult> {
   const { effectiveConfig, ...cluster } = run.cluster;
   return {
-    run: { ...run, cluster, view: viewRun(run, causes) },
+    run: {
+      ...run,
+      cluster,
+      faults: run.faults.map((each) => ({ ...each, text: nameFault(each) })),
+      view: viewRun(run, causes),
+    },
     config: pageConfig(Object.entries(effectiveConfig), configs),
     reasons: listReasonTexts(run),
     measures: listMeasures(run),

@@ -3,7 +3,8 @@
 import type { Block, Row } from '../../base/document/blocks.ts';
 import type { AddedResults, AddedTimelines } from '../../base/extension-types.ts';
 import { allParties } from '../../judge/extensions/feature.ts';
-import { askFeatures, listFeatures } from '../../judge/extensions/installed.ts';
+import { askFeatures, hasLeftCluster, listFeatures } from '../../judge/extensions/installed.ts';
+import { findJob, getCircumstances } from '../../judge/extensions/job.ts';
 import type { Answer, Drawing } from '../../judge/extensions/view.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { formatBound, formatMeasure } from '../../judge/numbers/format-measure.ts';
@@ -14,8 +15,10 @@ import { isExperiment } from '../../judge/verdicts/outcomes.ts';
 import type { WordedCause } from '../objectives/causes.ts';
 import { omitRepeatedRows } from '../objectives/omit-repeated.ts';
 import { findOutageBar, type OutageBar } from '../objectives/rows.ts';
+import { divideDelay } from '../run/delays.ts';
 import { partyNames } from '../run/names.ts';
 import { layOutSummary, listFeatureRows, listReasonTexts, listSummaryRows } from '../run/summary.ts';
+import type { DrawnChange } from '../sections.ts';
 import { listRunSections } from '../sections.ts';
 
 export interface RunView {
@@ -29,6 +32,9 @@ export interface RunView {
   /** The texts for the run's expectations, in the same order. */
   expectations: { name: string; bound: string; measured: string }[];
   hasCaughtUp: boolean;
+  change: DrawnChange | undefined;
+  /** Why the clients of `delays` were slower than Kafka, in the same order. */
+  delays: ReturnType<typeof divideDelay>[];
   /** Those of features and jobs. */
   sections: Block[];
 }
@@ -44,17 +50,14 @@ export function viewRun(run: Run, causes: readonly WordedCause[] = []): RunView 
     ...own.map(({ id }) => id),
   ];
   const others = listSummaryRows(run).filter(({ id }) => !elsewhere.includes(id));
-  const hasSwitched = askFeatures(run, ({ hasLeftCluster }, result) => hasLeftCluster?.(result)).includes(
-    true,
-  );
   // A planned change leads with its decision.
   const isJudged = run.objectives !== undefined && !run.objectives.isComparison && isExperiment(run);
   return {
     outages: (isJudged ? allParties : [])
       .flatMap((party) => findOutageBar(run, party) ?? [])
       .map((outage) => ({ ...outage, name: partyNames[outage.party] })),
-    afterSwitch: hasSwitched ? findOutageBar(run, 'kafka') : null,
-    answers: askFeatures(run, ({ answer }, result) => answer?.(result, run)),
+    afterSwitch: hasLeftCluster(run) ? findOutageBar(run, 'kafka') : null,
+    answers: askFeatures(run, ({ answer }, result) => answer?.(result, run, getCircumstances(run))),
     summary: {
       own: layOutSummary(omitRepeatedRows(own, listReasonTexts(run), causes)),
       others: layOutSummary(others),
@@ -65,6 +68,8 @@ export function viewRun(run: Run, causes: readonly WordedCause[] = []): RunView 
       measured: measured === null ? 'not measured' : formatMeasure(measure, measured),
     })),
     hasCaughtUp: hasCaughtUp(run),
+    change: findJob(run)?.drawChange?.(run),
+    delays: run.delays.map(divideDelay),
     sections: listRunSections(run, 'html'),
   };
 }

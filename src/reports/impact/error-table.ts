@@ -1,6 +1,7 @@
 /** The producers' errors by name, with a column for each mode or setting. */
+
 import { sum } from 'd3-array';
-import { layOutLabelledRows } from '../../base/text/table.ts';
+import { renderTable } from '../../base/document/terminal.ts';
 import { formatCount, indent, wrapText } from '../../base/text/words.ts';
 import { addUpErrors, countErrorsPerRun, type ErrorCounts, formatErrors } from './figures.ts';
 import { selectProbed, type Variant } from './variants.ts';
@@ -29,11 +30,7 @@ export function formatErrorTable(variants: readonly Variant[]): string {
   });
   const heads = ['Producer errors', '', ...names];
   const indented = rows.map(([experiment, ...cells]) => [`  ${experiment}`, ...cells]);
-  return indent(
-    layOutLabelledRows([heads, ...indented], 78)
-      .flat()
-      .join('\n'),
-  );
+  return renderTable({ heads, rows: indented, fit: 'labels' });
 }
 
 /**

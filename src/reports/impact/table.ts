@@ -1,7 +1,7 @@
 /** Several experiments on one screen: what was unavailable, the recovery, the latency and the errors. */
 
-import { terminalSigns } from '../../base/document/terminal.ts';
-import { layOutLabelledRows } from '../../base/text/table.ts';
+import { aside, group, mark } from '../../base/document/blocks.ts';
+import { renderTable, renderTerminal } from '../../base/document/terminal.ts';
 import { formatCount, formatDuration, formatKnown, indent, wrapText } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
@@ -54,7 +54,7 @@ function formatOutages(variants: readonly Variant[]): string {
     const recovery = formatRecovery(probed)?.median ?? '–';
     const lost = runs.length === 0 ? '–' : formatTotal(runs, 'lost');
     return [
-      { sign: terminalSigns[outcome], cells: [label, name, ...listOutages(readProbe), recovery, lost] },
+      { sign: mark(outcome, ''), cells: [label, name, ...listOutages(readProbe), recovery, lost] },
       ...listClients(probed[0]).map((client) => ({
         sign: ' ',
         cells: ['', `  ${client}`, ...listOutages(readClient(client)), '', formatLostOf(client, runs)],
@@ -62,12 +62,13 @@ function formatOutages(variants: readonly Variant[]): string {
     ];
   });
   const heads = ['', '', ...columns, 'Recovery', 'Lost'];
-  const [[head = ''] = [], ...lines] = layOutLabelledRows([heads, ...rows.map(({ cells }) => cells)], 78);
-  return [
-    `  ${' '.repeat(head.indexOf('writes'))}Unavailable for`,
-    `  ${head}`,
-    ...rows.map(({ sign }, i) => `${sign} ${lines[i]!.join('\n  ')}`),
-  ].join('\n');
+  const text = renderTable({
+    heads,
+    rows: rows.map(({ cells }) => cells),
+    signs: rows.map(({ sign }) => sign),
+    fit: 'labels',
+  });
+  return `${' '.repeat(text.indexOf('writes'))}Unavailable for\n${text}`;
 }
 
 function formatLostOf(client: string, runs: readonly Run[]): string {
@@ -77,14 +78,12 @@ function formatLostOf(client: string, runs: readonly Run[]): string {
   return counts.length === 0 ? '–' : formatKnown(sumFindings(counts).lost, formatCount);
 }
 
-const wrap = (text: string): string => indent(wrapText(text, 76).join('\n  '));
-
 function formatLatencies(variants: readonly Variant[]): string {
-  const lines = variants.flatMap((variant) => {
+  const lines = variants.map((variant) => {
     const latency = describeLatency(selectProbed(variant));
-    return latency === undefined ? [] : wrap(`${variant.experiment}, ${variant.name}: ${latency}`);
+    return latency && aside(`${variant.experiment}, ${variant.name}: ${latency}`);
   });
-  return lines.join('\n');
+  return renderTerminal(group(lines));
 }
 
 function explainTable(variants: readonly Variant[]): string {

@@ -1,18 +1,13 @@
 /** The diagnosis of a night in words. The terminal, summary.md, report.html and junit.xml lay it out. */
 
 import { sum } from 'd3-array';
-import { formatCount, formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
-import {
-  describeLeaks,
-  describeLoweredRate,
-  describeSlowdown,
-} from '../../features/service/diagnosis/notes.ts';
-import { hidesDuplicates } from '../../features/service/result-kinds.ts';
+import type { Text } from '../../base/document/blocks.ts';
+import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
-import { type Diagnosis, diagnose } from '../../judge/diagnosis/diagnose.ts';
+import { countLost, type Diagnosis, diagnose } from '../../judge/diagnosis/diagnose.ts';
 import { findForcedOutage } from '../../judge/diagnosis/party-outage.ts';
 import { allParties } from '../../judge/extensions/feature.ts';
-import { hasLeftCluster } from '../../judge/extensions/installed.ts';
+import { findServiceFacts, hasLeftCluster, listResultsExtensions } from '../../judge/extensions/installed.ts';
 import type { OutageRisk } from '../../judge/formats/risks.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
@@ -31,13 +26,9 @@ import { aboutRecovery, addUpErrors, formatErrors } from '../impact/figures.ts';
 import { describeOutageRisks, qualifyPass } from '../outage-risks.ts';
 import { listRiskNotes } from '../risks.ts';
 import { partyNames } from '../run/names.ts';
+import type { Qualifications } from '../sections.ts';
 import { describeCauses, describeHarm, type WordedCause } from './causes.ts';
-import {
-  describeMissingTopics,
-  describeToleratedDamage,
-  describeUnchecked,
-  listUnchecked,
-} from './caveats.ts';
+import { describeMissingTopics, describeUnchecked, listUnchecked } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
 import { type AnswerRow, forcedSign, listRows } from './rows.ts';
 
@@ -57,9 +48,9 @@ export interface ObjectivesAnswer {
   /** What got better or worse. The first line is the answer of the gate. */
   changes?: string[];
   /** What the answer does not cover. */
-  notes: string[];
+  notes: Text[];
   /** The same for the terminal, with only a summary of what was not checked. */
-  briefNotes: string[];
+  briefNotes: Text[];
 }
 
 const signs: Record<Diagnosis['verdict'], AnyOutcome> = {
@@ -86,7 +77,8 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
   const runs = results.flatMap(({ run }) => run ?? []);
   const causes = describeCauses(diagnosis.causes, { ...suite, results }, diagnosis.dependentMisses);
   const rows = listRows(diagnosis, results, compared);
-  const gaps = listGaps(diagnosis, suite, runs);
+  const added = askExtensions(diagnosis, runs, isSingleExperiment(suite));
+  const gaps = listGaps(diagnosis, suite, runs, added.gaps);
   const [worst] = diagnosis.causes;
   const damage = worst?.harm === 'records' ? describeHarm(worst, { results })[0] : undefined;
   return {
@@ -95,7 +87,10 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
       qualifyHeadline(createHeadline(rows, runs, damage), diagnosis, compared),
       ...(diagnosis.verdict === 'met' ? listOutageRisks(diagnosis, suite).slice(0, 1).map(qualifyPass) : []),
       ...describeExits(diagnosis),
-      ...listFurtherNews(diagnosis),
+      ...added.news,
+      ...(diagnosis.interrupted.length > 0
+        ? [`${pluralize(diagnosis.interrupted.length, 'more experiment')} did not run`]
+        : []),
     ].join('; '),
     causes,
     parties: diagnosis.parties.map((party) => partyNames[party]),
@@ -103,8 +98,8 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
     errors: formatErrors(addUpErrors(runs.filter((run) => !hasLeftCluster(run))), 5),
     legend: explainRows(rows),
     ...(compared && { changes: listChanges(diagnosis, compared) }),
-    notes: listNotes(diagnosis, suite, runs, [...new Set(gaps.map(describeUnchecked))]),
-    briefNotes: listNotes(diagnosis, suite, runs, summarizeGaps(gaps)),
+    notes: listNotes(diagnosis, suite, runs, added, [...new Set(gaps.map(describeUnchecked))]),
+    briefNotes: listNotes(diagnosis, suite, runs, added, summarizeGaps(gaps)),
   };
 }
 
@@ -141,7 +136,7 @@ function createHeadline(
   const mayLose = runs.some(
     (run) =>
       run.outcome !== 'passed' ||
-      run.mirror?.lost ||
+      countLost(run) ||
       listMetrics(run).some(({ role, measure }) => role === 'guarantee' && getValue(run, measure)),
   );
   // The limit does not apply where an experiment forces the outage.
@@ -158,7 +153,7 @@ function createHeadline(
     ...(mayLose
       ? []
       : [
-          runs.some(({ serviceHealth, service }) => (service ? service.results === 'none' : serviceHealth))
+          runs.some((run) => findServiceFacts(run)?.hidesLosses ?? run.serviceHealth)
             ? 'no test record lost'
             : 'nothing lost',
         ]),
@@ -197,10 +192,21 @@ function describeExits({ experiments }: Diagnosis): string[] {
   return exited.length === 0 ? [] : [`your service exited by itself ${times} in ${where}`];
 }
 
-const listFurtherNews = ({ slowdowns, interrupted: { length } }: Diagnosis): string[] => [
-  ...slowdowns.slice(0, 1).map(({ experiment }) => `your service became slow after ${experiment}`),
-  ...(length === 0 ? [] : [`${pluralize(length, 'more experiment')} did not run`]),
-];
+function askExtensions(
+  diagnosis: Diagnosis,
+  runs: readonly Run[],
+  isSingle: boolean,
+): Required<Qualifications> {
+  const all = listResultsExtensions().flatMap(
+    (each) => each.qualifyAnswer?.(diagnosis, runs, isSingle) ?? [],
+  );
+  return {
+    news: all.flatMap(({ news = [] }) => news),
+    notes: all.flatMap(({ notes = [] }) => notes),
+    tolerated: all.flatMap(({ tolerated = [] }) => tolerated),
+    gaps: all.flatMap(({ gaps = [] }) => gaps),
+  };
+}
 
 const listChanges = ({ verdict, interrupted }: Diagnosis, compared: ComparedFolders): string[] => [
   // The headline has counted what did not run.
@@ -213,14 +219,19 @@ const listChanges = ({ verdict, interrupted }: Diagnosis, compared: ComparedFold
     : []),
 ];
 
-function listGaps({ parties }: Diagnosis, suite: Results, runs: readonly Run[]): ListedGap[] {
+function listGaps(
+  { parties }: Diagnosis,
+  suite: Results,
+  runs: readonly Run[],
+  added: readonly ListedGap[],
+): ListedGap[] {
   const ofRisks = suite.assessment?.notChecked ?? [];
   // Nobody takes one experiment for a complete test, and its summary has its own gaps.
   if (isSingleExperiment(suite)) return ofRisks;
   const lacksTopics = !suite.assessment && !runs.some(({ setup }) => setup?.topics.length);
   return [
     ...ofRisks,
-    ...listUnchecked(runs, parties),
+    ...listUnchecked(runs, parties, added),
     ...(lacksTopics ? [{ subject: 'the replicas of your production topics', step: 'add --topics' }] : []),
   ];
 }
@@ -229,19 +240,16 @@ function listNotes(
   diagnosis: Diagnosis,
   suite: Results,
   runs: readonly Run[],
+  added: Required<Qualifications>,
   gaps: readonly string[],
-): string[] {
-  const { causes, parties, slowdowns, interrupted } = diagnosis;
+): Text[] {
+  const { causes, parties, interrupted } = diagnosis;
   const { skipped = [], assessment } = suite;
   return [
     ...describeOutageRisks(listOutageRisks(diagnosis, suite)).map(
       ({ title, lines }) => `Risk of ${title}: ${lines.join(' ')}`,
     ),
-    ...slowdowns.map(describeSlowdown),
-    // The summary of a single run has them already.
-    ...(isSingleExperiment(suite) ? [] : describeLeaks(diagnosis)),
-    ...describeServiceRecords(runs),
-    ...describeLoweredRate(runs),
+    ...added.notes,
     // The computed risks name the accepted topics already.
     ...(assessment?.risks.some(({ accepted }) => accepted) ? [] : describeAcceptedTopics(runs)),
     ...Array.from(
@@ -249,7 +257,7 @@ function listNotes(
       ([reason, same]) =>
         `Skipped ${shortenList(same.map(({ experiment }) => experiment).join(', '))}: ${reason}.`,
     ),
-    ...runs.flatMap(describeToleratedDamage),
+    ...added.tolerated,
     ...(assessment ? listRiskNotes(assessment) : []),
     ...(isSingleExperiment(suite) ? [] : describeMissingTopics(runs, parties)),
     ...gaps,
@@ -265,26 +273,3 @@ const describeAcceptedTopics = (runs: readonly Run[]): Set<string> =>
       .filter(isOnlyForTopics)
       .map(({ topics, why }) => `Accepted: outages of ${shortenList(topics.join(', '))} (${why}).`),
   );
-
-/** What became of the service's inputs, where neither the headline nor a cause says it. */
-function describeServiceRecords(runs: readonly Run[]): string[] {
-  const measured = runs.flatMap(({ experiment, service }) => (service ? { experiment, ...service } : []));
-  // With a check of the user's own, there is a list of problems, and single inputs are not followed.
-  const isIntact = measured.every(
-    ({ violations, lostByKafka, problems }) => violations === 0 && lostByKafka === 0 && problems === null,
-  );
-  if (measured.length === 0 || !isIntact) return [];
-  const total = (field: 'inputs' | 'duplicated'): number => sum(measured, (each) => each[field] ?? 0);
-  const duplicating = new Set(
-    measured.flatMap(({ experiment, duplicated }) => (duplicated ? experiment : [])),
-  );
-  // The headline of a green night says that nothing was lost.
-  const isRed = runs.some(({ outcome }) => outcome === 'failed');
-  return [
-    isRed &&
-      !hidesDuplicates(measured[0]!.results) &&
-      `Your service lost none of its ${formatCount(total('inputs'))} inputs.`,
-    duplicating.size > 0 &&
-      `Your service duplicated ${pluralize(total('duplicated'), 'input')} in ${shortenList([...duplicating].join(', '), 3)}, which its guarantee allows.`,
-  ].filter((line) => line !== false);
-}

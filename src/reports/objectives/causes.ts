@@ -1,11 +1,8 @@
 /** The causes of a diagnosis as a numbered list: what to do, what happened, and how to fix it. */
 
+import { code, type Text } from '../../base/document/blocks.ts';
 import { programName } from '../../base/program-name.ts';
-import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
-import { answerService } from '../../features/service/answer.ts';
-import { locateDamagedInputs, locateDelay } from '../../features/service/locate-in-chain.ts';
-import { affectedFileName } from '../../features/service/measure/affected-inputs.ts';
-import { nameFirstInputs } from '../../features/service/name-inputs.ts';
+import { formatDuration, joinWithAnd, pluralize, shortenList } from '../../base/text/words.ts';
 import {
   type DiagnosedCause,
   getSize,
@@ -13,20 +10,16 @@ import {
   occursIn,
   type RunCauseKind,
 } from '../../judge/diagnosis/cause.ts';
+import { wordCause } from '../../judge/diagnosis/causes/index.ts';
 import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import type { DependentMiss } from '../../judge/diagnosis/diagnose.ts';
-import type { Results } from '../../judge/formats/suite-json.ts';
+import type { Wording } from '../../judge/diagnosis/misses.ts';
+import type { Result, Results } from '../../judge/formats/suite-json.ts';
+import { explainUnmet } from '../../judge/verdicts/checks/experiment.ts';
+import { explainOutcome } from '../../judge/verdicts/reasons.ts';
 import { capitalize } from '../risks.ts';
 import { nameCluster, partyNames } from '../run/names.ts';
 import { describeRemark } from '../timeouts/sentences.ts';
-import {
-  describeMiss,
-  type ShownOccurrence,
-  type ShownRun,
-  type Wording,
-  wordCause,
-} from './cause-wording.ts';
-import { describeDependentMiss } from '../../features/service/diagnosis/notes.ts';
 import { findPatchedPath, listSettingLines } from './setting-lines.ts';
 
 export interface WordedCause {
@@ -36,7 +29,7 @@ export interface WordedCause {
   /** What happened, and why. */
   evidence: string[];
   /** How to fix it. */
-  advice: string[];
+  advice: Text[];
   /** The first inputs that were lost, duplicated or stuck. */
   inputs: string[];
   /** The list of all such inputs of the worst run, relative to the folder of the results. */
@@ -116,9 +109,7 @@ function nameChange(
 /** @param located a service whose place in its chain was named already */
 function describeCause(cause: DiagnosedCause<RunCauseKind>, night: Night, located?: string): Wording {
   const [shown] = listShown(cause, night);
-  const { action, evidence = [], advice = [] } = wordCause(cause, shown!);
-  const locate = cause.kind === 'service-damage' ? locateDamagedInputs : locateDelay;
-  const places = cause.service && cause.service !== located ? locate(shown!.run!.service!) : [];
+  const { action, evidence = [], advice = [], places = [] } = wordCause(cause, shown!);
   const [worst, ...others] = describeHarm(cause, night);
   const included = cause.includes
     .toReversed()
@@ -128,7 +119,7 @@ function describeCause(cause: DiagnosedCause<RunCauseKind>, night: Night, locate
   return {
     action,
     // The evidence is that of the worst run.
-    evidence: [worst!, ...evidence, ...places, ...others, ...included],
+    evidence: [worst!, ...evidence, ...(cause.service === located ? [] : places), ...others, ...included],
     advice: [...advice, ...cause.remarks.map(describeRemark)],
   };
 }
@@ -155,33 +146,27 @@ export function describeHarm(cause: DiagnosedCause, night: Night): string[] {
   const rest = groups.slice(detailedRuns).flatMap(([, same]) => same);
   return [
     ...groups.slice(0, detailedRuns).map(([miss, same], i) => {
-      const [where, { measure, run }] = [describeWhere(same, night), same[0]!];
+      const where = describeWhere(same, night);
       if (i === 0) return `${where}, ${miss}`;
       // The first line has named the guarantee already.
-      const isBrief = measure === 'service.violations' && same.length === 1;
-      return `also ${where}: ${isBrief ? answerService(run!.service!).text : miss}`;
+      return `also ${where}: ${(same.length === 1 && wordCause(cause, same[0]!).brief) || miss}`;
     }),
     ...(rest.length === 0 ? [] : [`also ${describeWhere(rest, night)}`]),
   ];
 }
 
 function listInputs(cause: DiagnosedCause, night: Night): Pick<WordedCause, 'inputs' | 'file'> {
-  const shown = [cause, ...cause.includes].flatMap((each) =>
-    each.kind === 'service-damage' && each.party === 'service' ? listShown(each, night) : [],
+  const all = [...(cause.kind === 'risk' ? [] : [cause]), ...cause.includes].flatMap((each) =>
+    listShown(each, night).flatMap((shown) => {
+      const { affected } = wordCause(each, shown);
+      return affected ? { ...affected, shown } : [];
+    }),
   );
-  const named = shown.slice(0, detailedRuns).flatMap((each) => {
-    const { firstAffected, expect, lost, late } = each.run!.service!;
-    // Allowed duplicates would distract from the missing inputs.
-    const hidesDuplicates = expect === 'at-least-once' && Boolean(lost || late);
-    const where = shown.length > 1 ? ` (${labelRun(each, night.results)})` : '';
-    return nameFirstInputs(
-      firstAffected?.filter(({ result }) => result !== 'duplicated' || !hidesDuplicates),
-    ).map(([label, text]) => ({ line: `${label}: ${text}${where}`, folder: each.folder }));
+  const named = all.slice(0, detailedRuns).flatMap(({ lines, file, shown }) => {
+    const where = all.length > 1 ? ` (${labelRun(shown, night.results)})` : '';
+    return lines.map((line) => ({ line: line + where, file: `${shown.folder}/${file}` }));
   });
-  return {
-    inputs: named.map(({ line }) => line),
-    ...(named[0] && { file: `${named[0].folder}/${affectedFileName}` }),
-  };
+  return { inputs: named.map(({ line }) => line), ...(named[0] && { file: named[0].file }) };
 }
 
 /** The problem of a risk names no more topics than this. */
@@ -221,4 +206,50 @@ const findResult = ({ index }: Occurrence, { results }: Night): ShownRun =>
 function describeWhere(occurrences: readonly Occurrence[], night: Night): string {
   const labels = new Set(occurrences.map((each) => labelRun(findResult(each, night), night.results)));
   return `in ${shortenList([...labels].join(', '), 3)}`;
+}
+
+export type ShownRun = Pick<
+  Result,
+  'index' | 'experiment' | 'mode' | 'kafkaVersion' | 'outcome' | 'reason' | 'command' | 'folder' | 'run'
+>;
+
+/** Only a run without a verdict can lack `run`. */
+export type ShownOccurrence = Occurrence & ShownRun;
+
+/** In the same words as the reason of the run. */
+export function describeMiss(
+  cause: DiagnosedCause<RunCauseKind>,
+  shown: ShownOccurrence,
+  worst: ShownOccurrence,
+): string {
+  if (cause.kind === 'unjudged') return describeOutcome(shown);
+  const failed = shown.run!.expectations.filter(
+    ({ measure, outcome }) => measure === shown.measure && outcome === 'failed',
+  );
+  // An experiment can have several expectations about one measure.
+  const name = cause.kind === 'unmet-expectation' && worst.run!.expectations[cause.evidence.position]!.name;
+  return explainUnmet(failed.find((each) => each.name === name) ?? failed[0]!, shown.run!);
+}
+
+export const describeOutcome = (result: ShownRun): string => `${result.outcome}: ${explainOutcome(result)}`;
+
+export const describeDependentMiss = (miss: DependentMiss, results: readonly ShownRun[]): Text[] => [
+  `This did not happen when ${miss.experiment} ran with a fresh service. It showed only after ${joinWithAnd(miss.earlierFailures)}, or it depends on chance.`,
+  'To repeat it:',
+  code(`${programName} ${formatSequence(miss, results)}`),
+];
+
+/** The command of a run begins with the name of its experiment, or with its path, which can be quoted. */
+const commandParts = /^run ((?:'[^']*'|\\.|\S)+)(.*)$/s;
+
+function formatSequence(miss: DependentMiss, results: readonly ShownRun[]): string {
+  const split = (result: ShownRun | undefined): string[] => commandParts.exec(result?.command ?? '') ?? [];
+  const own = results.find(({ index }) => index === miss.index)!;
+  const sequence = [...miss.earlierFailures, miss.experiment];
+  const names = [...new Set(sequence)].map(
+    (name) => split(results.find(({ experiment }) => experiment === name))[1] ?? name,
+  );
+  const repeat =
+    names.length < sequence.length ? ` --repeat ${Math.ceil(sequence.length / names.length)}` : '';
+  return `run ${names.join(' ')}${split(own)[2] ?? ''}${repeat}`;
 }

@@ -1,5 +1,6 @@
 /** What a team does with the list of causes. */
 
+import { code, type Text } from '../../base/document/blocks.ts';
 import { formatCommand } from '../../base/format-command.ts';
 import { programName } from '../../base/program-name.ts';
 import { joinWithAnd } from '../../base/text/words.ts';
@@ -13,30 +14,24 @@ import { findPatchedPath } from './setting-lines.ts';
 
 type Night = Pick<Results, 'patched' | 'unpatched' | 'repetition'>;
 
-function suggestRepetition(when: string, { repetition: { args, folder } = { args: '' } }: Night): string {
+function suggestRepetition(when: string, { repetition: { args, folder } = { args: '' } }: Night): Text {
   const selection = formatCommand(folder === undefined ? ['--last-failed'] : ['--last-failed-in', folder]);
   const placeholders = [
     ...(folder === unknownFolder ? [`${unknownFolder} with the folder of these results`] : []),
     ...(args.includes('***') ? ['*** with your secrets'] : []),
   ];
   const hint = placeholders.length === 0 ? '' : ` (replace ${placeholders.join(', and ')})`;
-  return `${when}${hint}: ${programName} run ${selection} ${args}`.trimEnd();
+  return [`${when}${hint}: `, code(`${programName} run ${selection} ${args}`.trimEnd())];
 }
 
-/** Separates the command of such a suggestion, which must not be wrapped or escaped. */
-export function splitSuggestion(step: string): [words: string, command?: string] {
-  const colon = step.indexOf(`: ${programName} run --last-failed`);
-  return colon === -1 ? [step] : [step.slice(0, colon + 1), step.slice(colon + 2)];
-}
-
-export const explainHowToContinue = (night: Night): string =>
+export const explainHowToContinue = (night: Night): Text =>
   suggestRepetition('The runs were interrupted. To continue', night);
 
 export function listNextSteps(
   causes: readonly DiagnosedCause[],
   night: Night,
   isInterrupted: boolean,
-): string[] {
+): Text[] {
   const misses = causes.filter(({ harm }) => harm !== 'unjudged');
   const steps = misses.length === 0 ? [] : listChangeSteps(misses, night);
   if (isInterrupted) return [...steps, explainHowToContinue(night)];

@@ -3,6 +3,7 @@
  * they appear together, these functions leave out what would be said twice.
  */
 
+import { toPlainText } from '../../base/document/blocks.ts';
 import type { SummaryRow } from '../../judge/extensions/view.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import type { ObjectivesAnswer } from './answer.ts';
@@ -16,7 +17,11 @@ export function omitRepeatedRows(
   reasons: readonly string[],
   causes: readonly WordedCause[],
 ): SummaryRow[] {
-  const said = causes.flatMap(({ evidence, advice, inputs }) => [...evidence, ...advice, ...inputs]);
+  const said = causes.flatMap(({ evidence, advice, inputs }) => [
+    ...evidence,
+    ...advice.map(toPlainText),
+    ...inputs,
+  ]);
   return rows
     .filter(({ id, texts }) => !(explainingRows.includes(id) && texts.every((text) => isSaid(text, said))))
     .map(({ besideReason, ...row }) =>

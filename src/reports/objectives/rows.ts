@@ -16,8 +16,7 @@ import { expectLimits } from '../../judge/verdicts/objectives/expectations.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
 import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery } from '../impact/figures.ts';
 import { selectMeasured } from '../tables.ts';
-import { describeOutcome } from './cause-wording.ts';
-import { labelRun } from './causes.ts';
+import { describeOutcome, labelRun } from './causes.ts';
 
 export interface AnswerRow extends Pick<DiagnosedExperiment, 'experiment' | 'index' | 'outcome' | 'causes'> {
   label: string;

@@ -3,7 +3,7 @@
  * retries of their library.
  */
 
-import type { Table } from '../../base/text/table.ts';
+import type { Table } from '../../base/document/blocks.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { listApplications } from '../../judge/numbers/activities.ts';
 
@@ -35,7 +35,7 @@ export function listClients(run: Omit<Run, 'cluster'>): Client[] {
 }
 
 /** A column for each client. */
-export function tabulateClients(clients: readonly Client[], rows: readonly ClientRow[]): Table {
+export function tabulateClients(clients: readonly Client[], rows: readonly ClientRow[]): Table<string> {
   return {
     heads: ['', ...clients.map(({ name }) => name)],
     rows: rows.map(([name, format]) => [name, ...clients.map(format)]),

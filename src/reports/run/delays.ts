@@ -6,6 +6,8 @@
 import type { Row } from '../../base/document/blocks.ts';
 import { formatRows } from '../../base/document/terminal.ts';
 import { formatDuration, wrapParagraph } from '../../base/text/words.ts';
+import { describeDelayPart } from '../../judge/diagnosis/delay-words.ts';
+import { getCircumstances } from '../../judge/extensions/job.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { findFaultsOf } from '../../judge/numbers/several-faults.ts';
 import { getSilenceMs } from '../../model/cluster/failover.ts';
@@ -18,24 +20,6 @@ import {
 } from '../../model/history/measures/delays/own-time.ts';
 import type { Delay, DelayCause, DelayPart } from '../../model/history/measures/delays/schema.ts';
 import { nameTimeOfFaults } from './names.ts';
-
-const phrases: Record<DelayCause, string> = {
-  detection: 'waiting for the cluster to declare the broker dead',
-  election: 'waiting for a new partition leader',
-  cluster: 'waiting for the cluster to become available',
-  cut: 'disconnected by the fault',
-  dns: 'unable to reach the cluster while DNS was broken for the clients',
-  coordinator: 'waiting for a new group coordinator',
-  answer: 'waiting for a broker that did not respond',
-  retries: 'backing off between retries',
-  'idle-fetch': 'waiting for an empty fetch to return before it switched to the new leader',
-  metadata: 'sending requests to the old leader because of stale metadata',
-  session: 'waiting for the session of a former group member to expire',
-  rebalancing: 'waiting for a group rebalance',
-  silence: 'not sending any requests to Kafka',
-  quota: 'throttled by a quota (producer_byte_rate)',
-  unknown: 'unexplained',
-};
 
 export const isOfKafkajsGroup = ({ client, does }: Delay): boolean =>
   client === 'kafkajs' && does === 'reads';
@@ -74,26 +58,16 @@ function nameClient({ client, does }: Pick<Delay, 'client' | 'does'>): string {
   return does === 'reads' ? `the ${client} group` : client;
 }
 
-export function describeDelayPart(
-  { cause, setting, value, isLogged }: DelayPart,
-  { does }: Pick<Delay, 'does'>,
-): string {
-  if (setting === null) return phrases[cause];
-  if (isLogged)
-    return `${phrases[cause]} (${setting}${value === null ? '' : `=${value}`}, according to its log)`;
-  return `${phrases[cause]} (${setting}=${value}${does === 'serves' ? ' by default' : ''})`;
-}
-
 /**
  * "java was unavailable 20.9 s longer than the cluster: 20.9 s waiting for a broker that did not respond
  * (request.timeout.ms=30000)".
  */
-export function describeDelays({ delays, ...run }: Pick<Run, 'delays'> & Explainable): string[] {
-  return delays.map((delay) => {
+export function describeDelays(run: Run): string[] {
+  return run.delays.map((delay) => {
     const own = sumOwnParts(delay);
     const parts = own.map((part) => `${formatDuration(part.ms)} ${describeDelayPart(part, delay)}`);
     const atLeast = delay.toMs === null ? 'at least ' : '';
-    const { faults = [], phases = [] } = run;
+    const { faults, phases } = run;
     const when = faults.length > 1 ? `${nameTimeOfFaults(findFaultsOf({ faults, phases }, delay))}: ` : '';
     const longer = `${when}${nameClient(delay)} was unavailable ${atLeast}${formatDuration(getOwnMs(delay))} longer than the cluster`;
     if (own.every(isUnexplained)) return `${longer}, ${describeUnknown(run)}`;
@@ -116,13 +90,9 @@ export function summarizeDelays(run: Run): string[] {
 
 const isUnexplained = ({ cause }: DelayPart): boolean => cause === 'unknown';
 
-type Explainable = Partial<Pick<Run, 'change' | 'faults' | 'phases'>> & {
-  workload?: Pick<Run['workload'], 'requestLog'>;
-};
-
-/** `watch` has no --explain, because that needs the logs of the brokers. */
-const describeUnknown = ({ workload, change }: Explainable): string =>
-  `for an unknown reason${workload?.requestLog || change ? '' : '; --explain can find the cause'}`;
+/** The user's own cluster has no --explain, because that needs the logs of the brokers. */
+const describeUnknown = (run: Run): string =>
+  `for an unknown reason${run.workload.requestLog || getCircumstances(run).isUsersCluster ? '' : '; --explain can find the cause'}`;
 
 /** The answer to "Why was my client slower than Kafka?": a line for each part of an outage. */
 export function formatDivision(delay: Delay | undefined): string {
@@ -192,5 +162,5 @@ export function divideDelay(delay: Delay) {
     text: describeDelayPart(part, delay),
     isOfClient: isOfClient(part),
   }));
-  return { client: nameClient(delay), parts, conclusion: blame(findLongestPart(delay)) };
+  return { ...delay, client: nameClient(delay), parts, conclusion: blame(findLongestPart(delay)) };
 }

@@ -4,6 +4,8 @@ import { formatDuration, pluralize } from '../../base/text/words.ts';
 import type { RunCounts } from '../../judge/analysis/run-counts.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { brokerName, type WithNodes } from '../../model/cluster/broker-name.ts';
+import { nameBroker } from '../../model/cluster/watched.ts';
+import type { BodyOf } from '../../model/history/entry.ts';
 
 const actionPhrases: Record<Run['actions'][number]['what'], string> = {
   command: 'ran a command',
@@ -131,3 +133,12 @@ export function describeStalls({ harness: { stalls } }: Pick<Run, 'harness'>): s
     `stalled ${pluralize(stalls.length, 'time')}, for ${formatDuration(totalMs)} in total (longest stall: ${formatDuration(Math.max(...lengths))}); this makes the measured outages less precise`,
   ];
 }
+
+export const describeBrokerEvent = ({ what, broker = 0 }: Omit<BodyOf<'brokers'>, 'kind'>): string =>
+  ({
+    left: `${nameBroker(broker)} left the cluster`,
+    joined: `${nameBroker(broker)} joined`,
+    moved: `${nameBroker(broker)} has a new address`,
+    silent: 'no broker responds',
+    answering: 'a broker responds again',
+  })[what];

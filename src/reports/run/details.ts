@@ -2,6 +2,7 @@
 
 import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatCounts, formatDuration } from '../../base/text/words.ts';
+import { getCircumstances } from '../../judge/extensions/job.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { type Activity, getAvailability, listActivities } from '../../judge/numbers/activities.ts';
 import { nameExpectation, nameRecords } from '../../judge/numbers/test-records.ts';
@@ -44,7 +45,7 @@ export function detailRun(run: Run): Row[] {
       predicted === null ? [] : [`at most ${formatDuration(predicted.atMostMs)}: ${predicted.because}`],
     ],
     ['Passed', expectations.flatMap((each) => (each.outcome === 'passed' ? nameExpectation(each, run) : []))],
-    ['Budget used', run.change === null ? describeBudget(run) : []],
+    ['Budget used', getCircumstances(run).isUsersCluster ? [] : describeBudget(run)],
     ['Test machine', describeStalls(run)],
     ['Note', run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? [] : what))],
   ];

@@ -4,12 +4,12 @@
  */
 
 import type { Row } from '../../base/document/blocks.ts';
-import { formatDuration, joinWithAnd, pluralize } from '../../base/text/words.ts';
-import { type Oddity, oddityNames } from '../../features/service/oddities.ts';
+import { formatDuration, pluralize } from '../../base/text/words.ts';
+import { listResultsExtensions } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
-import type { Evidence } from '../../model/history/entry.ts';
 import { type FailedDirectory, listFailedDirectories } from '../../model/history/failed-directories.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
+import type { DescribedFault } from '../sections.ts';
 import { nameFaults, nameTargets } from './names.ts';
 import { describeRequestFault } from './request-fault.ts';
 
@@ -21,11 +21,6 @@ const faultVerbs: Record<string, string> = {
   corrupt: 'corrupted a file of',
   'cpu-starve': 'throttled the CPU of',
   cut: 'cut',
-  'change-address': 'gave the brokers another IP address',
-  'cut-dependencies': 'cut off the dependencies of the service',
-  'delete-input-topic': 'deleted the input topic',
-  'expire-inputs': 'deleted the inputs at the committed offsets',
-  'move-leaders': "moved the leaders of the service's topics",
   'cut-consumer': 'cut off the consumer',
   'delete-pod': 'deleted the pod of',
   disconnect: 'disconnected',
@@ -38,13 +33,6 @@ const faultVerbs: Record<string, string> = {
   'fail-log-directory': 'broke a log directory of',
   flap: 'repeatedly disrupted',
   kill: 'killed',
-  'kill-service': 'killed',
-  'kill-mirror': 'killed MirrorMaker',
-  'pause-service': 'froze',
-  'stop-service': 'shut down',
-  'pause-store': 'froze the store',
-  'hold-output': 'froze the store',
-  'stop-store': 'shut down the store',
   latency: 'delayed',
   'limit-data': 'limited the bytes per connection of',
   'lose-metadata': 'deleted the metadata log of',
@@ -93,30 +81,17 @@ export function listFaultRows({ faults, harness }: Pick<Run, 'faults' | 'harness
   return groups.map(({ text, ...range }) => [`F${nameFaults(range).slice(1)}`, text]);
 }
 
-export function describeFault(
-  fault: Pick<Run['faults'][number], 'kind' | 'nodes' | 'links' | 'evidence'>,
-): string {
+export function describeFault(fault: DescribedFault): string {
   const { kind, evidence } = fault;
   if ('request' in evidence) return describeRequestFault(evidence)!;
   if (hasEffect(kind, 'throttles'))
     return `throttled ${evidence['client ids']} with a quota (producer_byte_rate=${evidence.producer_byte_rate})`;
   if (hasEffect(kind, 'forgets connections'))
     return `silently dropped connections that were idle for ${formatDuration(Number(evidence['idle ms']))}, on ${nameTargets(fault)}`;
-  if (evidence.of === 'nothing')
-    return `injected no fault, because ${evidence.reason ?? 'there is no store to freeze'}`;
-  if (kind === 'add-partitions') return describeGrowth(evidence);
-  if (kind === 'add-instance')
-    return 'started a further instance of the service (--instances 1 leaves this out)';
-  if ('connection' in evidence)
-    return evidence.connection === 'hangs'
-      ? `froze ${evidence.names}, and then dropped its responses without an error`
-      : `replaced some responses of ${evidence.names} with a connection reset`;
-  const ofDisk = evidence.isWiped ? ', and emptied its local disk' : '';
-  if (evidence.allInstances) return `${faultVerbs[kind]} all instances of the service${ofDisk}`;
-  if ('instance' in evidence)
-    return `${faultVerbs[kind]} instance ${evidence.instance} of the service${ofDisk}`;
-  if (evidence.of === 'input')
-    return `wrote ${oddityNames[evidence.is as Oddity]} to ${evidence.source}, at offset ${evidence.offset}`;
+  const added = listResultsExtensions()
+    .map((each) => each.describeFault?.(fault))
+    .find(Boolean);
+  if (added !== undefined) return added;
   const directories = listFailedDirectories(fault);
   if (directories.length > 0) return directories.map(describeDirectory).join('; ');
   const led = Number(evidence['partitions led'] ?? 0);
@@ -131,11 +106,11 @@ export function describeFault(
     : [action, ...roles].join(', ');
 }
 
-/** The evidence has the new size of each topic. It is empty if the topics must not grow. */
-function describeGrowth(evidence: Evidence): string {
-  const topics = Object.keys(evidence).flatMap((key) => /^(\S+) partitions$/.exec(key)?.[1] ?? []);
-  return topics.length === 0 ? 'added no partitions' : `added partitions to ${joinWithAnd(topics)}`;
-}
-
 const describeDirectory = ({ node, folder, offline, online }: FailedDirectory): string =>
   `broke the log directory ${folder} of ${node}: ${pluralize(offline.length, 'replica')} of the test topic went offline, and ${online.length} stayed online`;
+
+/** "kill broker-3". Which request or which instance of the service a fault hit says more than its targets. */
+export function nameFault(fault: DescribedFault): string {
+  const isDescribed = ['request', 'instance', 'allInstances'].some((key) => key in fault.evidence);
+  return isDescribed ? describeFault(fault) : `${fault.kind} ${nameTargets(fault)}`.trim();
+}

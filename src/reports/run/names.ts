@@ -1,9 +1,9 @@
 /** How reports name the parts of a run. */
 
-import { healthOutageLabel } from '../../features/service/health/summary.ts';
 import type { Party } from '../../judge/extensions/feature.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Activity } from '../../judge/numbers/activities.ts';
+import { healthOutageLabel } from '../../judge/numbers/health-summary.ts';
 import type { FaultRange } from '../../judge/numbers/several-faults.ts';
 import { modeNames, unknownRelease } from '../../model/cluster/mode.ts';
 

@@ -5,6 +5,7 @@
 
 import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { defaultRequestTimeoutMs, hasSilentLeader } from '../../judge/diagnosis/failover.ts';
+import { getCircumstances } from '../../judge/extensions/job.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { computeSpread } from '../../judge/numbers/repeats.ts';
 import { formatTime, getLongestOutage } from '../../model/history/measures/outages.ts';
@@ -17,7 +18,7 @@ export function warnOfSilentLeader(runs: readonly Run[]): string {
   const timeouts = [...new Set(runs.map(({ workload }) => formatSeconds(workload.probeTimeoutMs)))];
   const hasClients = runs.every(({ clients }) => Object.keys(clients).length > 0);
   // `watch` cannot run Java clients, and does not know which library the team uses.
-  const option = runs.some(({ change }) => change !== null)
+  const option = runs.some((run) => getCircumstances(run).isUsersCluster)
     ? '--client or --service-command'
     : '--client java';
   return [

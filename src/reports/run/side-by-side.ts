@@ -4,7 +4,7 @@
  */
 
 import { labelRows, type Row } from '../../base/document/blocks.ts';
-import { dividedTable } from '../../base/text/table.ts';
+import { renderTable } from '../../base/document/terminal.ts';
 import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { listActivities } from '../../judge/numbers/activities.ts';
@@ -73,7 +73,7 @@ export function compareRuns(runs: readonly Run[]): string {
       return title === undefined ? [] : section(title, indented);
     }),
   ];
-  return dividedTable({ heads: row('', ([first]) => nameCluster(first!)), rows });
+  return renderTable({ fit: 'divide', heads: row('', ([first]) => nameCluster(first!)), rows });
 }
 
 /** A row for each event that happened in any run, in the order of time. */

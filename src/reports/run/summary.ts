@@ -3,9 +3,9 @@
 import { sum } from 'd3-array';
 import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
-import { describeDifferences, explainLongestOutage, introduceChange } from '../../jobs/watch/pages/text.ts';
 import { askFeatures, hasLeftCluster } from '../../judge/extensions/installed.ts';
-import { inTable, row, type SummaryParts, type SummaryRow } from '../../judge/extensions/view.ts';
+import { findJob, getCircumstances } from '../../judge/extensions/job.ts';
+import { addId, inTable, row, type SummaryParts, type SummaryRow } from '../../judge/extensions/view.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import {
   type Activity,
@@ -60,17 +60,19 @@ export const layOutSummary = (rows: readonly SummaryRow[]): Row[] =>
   rows.flatMap(({ label, texts }) => labelRows(label, texts));
 
 export const listFeatureRows = (run: Run, place: keyof SummaryParts): SummaryRow[] =>
-  askFeatures(run, ({ summary }, result) => summary?.(result, run)[place]);
+  askFeatures(run, ({ summary }, result) => summary?.(result, run, getCircumstances(run))[place]);
 
 export function listSummaryRows(run: Run): SummaryRow[] {
-  const { faults, predicted, change, produce } = run;
+  const { faults, predicted, produce } = run;
+  const { isUsersCluster } = getCircumstances(run);
+  const { opening: ofJob = [], closing = [] } = findJob(run)?.summarize?.(run) ?? {};
   const actions = describeActions(run);
   const delayed = {
     ...run,
     delays: run.delays.filter((delay) => isKafkajsWanted(run) || !isOfKafkajsGroup(delay)),
   };
   const hasFaultRow =
-    change === null && (faults.length > 0 || (actions === undefined && !hasLeftCluster(run)));
+    !isUsersCluster && (faults.length > 0 || (actions === undefined && !hasLeftCluster(run)));
   const isIntact = listFindings(run, false).every(({ number }) => number === 0);
   const isAsPredicted = (produce.longestMs ?? 0) <= (predicted?.atMostMs ?? Infinity);
   const notes = run.harness.notes.flatMap(({ what, qualifiesFault }) => (qualifiesFault ? what : []));
@@ -79,7 +81,7 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     ...explainReasons(run).map(([label, text], i) =>
       row('reason', !isExperiment(run) && i > 0 ? '' : label, text),
     ),
-    ...addId('change', change === null ? [] : introduceChange(run, change)),
+    ...ofJob,
     ...(isExperiment(run) ? qualifyOutcome(run) : []),
     ...addId('fault', hasFaultRow ? listFaultRows(run) : []),
     row('notes', 'Note', notes),
@@ -110,9 +112,13 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     row('crashes', 'Client crashed', describeCrashes(run)),
     row('records', nameRecords([run]), describeRecords(run), isIntact ? inTable : {}),
     ...listFeatureRows(run, 'records'),
-    ...addId('other-topics', describeOtherTopics(run)),
-    ...addId('differences', change === null ? [] : describeDifferences(run, change)),
-    row('budget', 'Budget used', change === null ? [] : describeBudget(run)),
+    row(
+      'other-topics',
+      'Other topics',
+      closing.some(({ id }) => id === 'other-topics') ? [] : describeOtherTopics(run),
+    ),
+    ...closing,
+    row('budget', 'Budget used', isUsersCluster ? describeBudget(run) : []),
     ...listFeatureRows(run, 'last'),
     row(
       'prediction',
@@ -140,9 +146,6 @@ const qualifyOutcome = (run: Run): SummaryRow[] =>
     ),
     row('notices', 'Notice', run.decision?.notes),
   ].map((each) => ({ ...each, isEssential: true }));
-
-const addId = (id: string, rows: readonly Row[]): SummaryRow[] =>
-  rows.map(([label, text]) => row(id, label, text));
 
 function describeRecovery(run: Run): string | undefined {
   const time = formatRecovery([run])?.median;
@@ -200,7 +203,7 @@ const describeZones = ({ zones }: Run): string[] =>
 
 /** Why a run did not pass, failed expectations first; empty if it passed. */
 export function explainReasons(run: Run): Row[] {
-  const failed = findVerdictWord({ outcome: run.outcome, run }) ?? 'Failed';
+  const failed = findVerdictWord({ run }) ?? 'Failed';
   return listReasons(run).map(({ outcome, reason }) => [
     outcome === 'failed' ? failed : 'Inconclusive',
     reason,
@@ -247,7 +250,10 @@ function describeOutage(run: Run, activity: Activity, availability: Run['produce
   const outage = formatOutage(availability);
   const { partitions, longestMs } = availability;
   // A watch also lists the user's topics, which can have outages that the test topic does not have.
-  if (!longestMs) return run.change !== null && isPerPartition(activity) ? addTestTopic(outage, run) : outage;
+  if (!longestMs)
+    return getCircumstances(run).isUsersCluster && isPerPartition(activity)
+      ? addTestTopic(outage, run)
+      : outage;
   const ongoing = isOngoing(availability) ? ', still unavailable when the run ended' : '';
   if (!isPerPartition(activity)) return `${outage}${ongoing}`;
   const affected = partitions.filter(({ windows }) => windows.length > 0).length;
@@ -265,7 +271,8 @@ function explainWriteOutage(run: Run, affected: number, faultNumber: number): st
   const failed = sum(Object.values(run.errors));
   if (refused > (failed * 2) / 3)
     return ' (rejected with NOT_ENOUGH_REPLICAS: too few replicas were in sync)';
-  if (run.change !== null) return ` (${explainLongestOutage(run, run.change)})`;
+  const ofJob = findJob(run)?.explainWriteOutage?.(run);
+  if (ofJob !== undefined) return ` (${ofJob})`;
   if (!hasWaitedForReplica(run, affected, faultNumber)) return '';
   const replica = hasEffect(run.faults[faultNumber - 1]!.kind, 'crashes') ? 'dead' : 'missing';
   return ` (acks=all waited until the ${replica} replica left the ISR)`;

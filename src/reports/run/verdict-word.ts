@@ -1,5 +1,6 @@
 /** The word for the result of a run, as the terminal prints it. */
 
+import { getCircumstances } from '../../judge/extensions/job.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { type AnyOutcome, getFinalResults, isExperiment } from '../../judge/verdicts/outcomes.ts';
 
@@ -12,14 +13,14 @@ export const verdictWords = {
 
 export interface Judged {
   outcome: AnyOutcome;
-  run?: Pick<Run, 'decision' | 'change'> | undefined;
+  run?: Run | undefined;
 }
 
 /** "No-go"; undefined unless the run is a watch or an upgrade. */
-export function findVerdictWord({ run }: Judged): string | undefined {
+export function findVerdictWord({ run }: Pick<Judged, 'run'>): string | undefined {
   const verdict = run && !isExperiment(run) ? run.decision?.verdict : undefined;
   // Without a limit, nobody has asked whether to continue.
-  const hasNoLimit = run?.change?.maxOutageMs === null;
+  const hasNoLimit = verdict && getCircumstances(run!).maxOutageMs === undefined;
   if (hasNoLimit && verdict === 'go') return 'Passed';
   if (hasNoLimit && verdict === 'no-go') return 'Failed';
   return verdict && verdictWords[verdict];

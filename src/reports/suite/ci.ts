@@ -5,7 +5,7 @@
  */
 
 import { sum } from 'd3-array';
-import { labelRows } from '../../base/document/blocks.ts';
+import { labelRows, toPlainText } from '../../base/document/blocks.ts';
 import { formatRows } from '../../base/document/terminal.ts';
 import { escapeXml } from '../../base/text/markup.ts';
 import {
@@ -98,7 +98,7 @@ function listRunCases(suite: Results, compared: ComparedFolders | undefined): Te
       const ids = answer?.rows.find(({ index }) => index === result.index)?.causes ?? [];
       const causes = (answer?.causes ?? []).flatMap((cause, i) =>
         outcome === 'failed' && ids.includes(cause.id)
-          ? labelRows(`Cause ${i + 1}`, listCauseLines(cause))
+          ? labelRows(`Cause ${i + 1}`, listCauseLines(cause).map(toPlainText))
           : [],
       );
       const change = labelRows('Worse than before', run && worsened.get(run));

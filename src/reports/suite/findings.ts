@@ -1,10 +1,11 @@
 /** The causes of a failed run, printed while the night goes on. */
+import { renderTerminal } from '../../base/document/terminal.ts';
 import { type DiagnosedCause, occursIn } from '../../judge/diagnosis/cause.ts';
 import { diagnose } from '../../judge/diagnosis/diagnose.ts';
 import type { Result, Results } from '../../judge/formats/suite-json.ts';
 import { hasAnswer } from '../objectives/answer.ts';
 import { describeCauses } from '../objectives/causes.ts';
-import { formatCause, listCauseLines } from '../objectives/text.ts';
+import { showCause } from '../objectives/text.ts';
 
 /** @returns a function that describes the causes of a result, and explains each cause only once */
 export function trackFindings(about: Omit<Results, 'results'>, folder: string): (result: Result) => string[] {
@@ -20,10 +21,7 @@ export function trackFindings(about: Omit<Results, 'results'>, folder: string): 
       ...worded.evidence.slice(0, 1),
       `For the details, see ${explained.get(cause.id)} above.`,
     ];
-    return formatCause(
-      listCauseLines(news.length > 0 ? worded : { ...worded, evidence, advice: [] }, folder),
-      '✗',
-    );
+    return renderTerminal(showCause(news.length > 0 ? worded : { ...worded, evidence, advice: [] }, folder));
   };
   return (result) => {
     const night = { ...about, results: [result] };

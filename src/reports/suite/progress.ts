@@ -1,9 +1,8 @@
 /** How far a suite is, as a line after each of its runs. */
 
 import { formatLongDuration } from '../../base/text/words.ts';
-import { describeWaiting } from '../../features/service/statements.ts';
 import type { Party } from '../../judge/extensions/feature.ts';
-import { hasLeftCluster } from '../../judge/extensions/installed.ts';
+import { findServiceFacts, hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, nameVariant, shortenSettings } from '../../judge/verdicts/outcomes.ts';
@@ -45,7 +44,8 @@ function describeOutages(run: Run): string {
   if (run.objectives !== undefined && !run.objectives.isComparison) return describeJudgedOutages(run);
   const outage =
     run.produce.longestMs && !hasLeftCluster(run) ? `, writes unavailable ${formatOutage(run.produce)}` : '';
-  return run.service?.silenceMs ? `${outage}, ${describeWaiting(run.service)}` : outage;
+  const pause = findServiceFacts(run)?.pause;
+  return pause ? `${outage}, ${pause}` : outage;
 }
 
 /** The same figures as in the table that follows the runs. */

@@ -3,25 +3,27 @@
  * come first.
  */
 
-import { type Block, section } from '../../base/document/blocks.ts';
-import { markdownSigns, renderMarkdown } from '../../base/document/markdown.ts';
-import { describeGap } from '../../base/gap.ts';
-import { escapeMarkdown } from '../../base/text/markup.ts';
-import { markdownTable } from '../../base/text/table.ts';
-import { formatUtc, pluralize, shortenList } from '../../base/text/words.ts';
 import {
-  describeHealthOutages,
-  earlyHealthOutage,
-  hasEarlyHealthOutage,
-  hasUnjudgedHealthOutage,
-  healthLimitAdvice,
-  noHealthLimit,
-} from '../../features/service/health/summary.ts';
+  type Block,
+  bold,
+  type Content,
+  list,
+  mark,
+  paragraph,
+  section,
+  type Text,
+  table,
+} from '../../base/document/blocks.ts';
+import { renderMarkdown } from '../../base/document/markdown.ts';
+import { describeGap } from '../../base/gap.ts';
+import { formatUtc, pluralize, shortenList } from '../../base/text/words.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { isRegression } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
+import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
 import { hasSilentLeader } from '../../judge/diagnosis/failover.ts';
 import { hasLeftCluster } from '../../judge/extensions/installed.ts';
+import { getCircumstances } from '../../judge/extensions/job.ts';
 import { findFaultDurationMs } from '../../judge/formats/fault-duration.ts';
 import { listMissedRisks } from '../../judge/formats/risks.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -32,6 +34,15 @@ import {
   isPerPartition,
   listActivities,
 } from '../../judge/numbers/activities.ts';
+import {
+  describeHealthOutages,
+  earlyHealthOutage,
+  hasEarlyHealthOutage,
+  hasUnjudgedHealthOutage,
+  healthLimitAdvice,
+  healthOutageLabel,
+  noHealthLimit,
+} from '../../judge/numbers/health-summary.ts';
 import { groupRepeats } from '../../judge/numbers/repeats.ts';
 import { nameRecords } from '../../judge/numbers/test-records.ts';
 import { listBlindSpots } from '../../judge/verdicts/objectives/limits.ts';
@@ -56,8 +67,8 @@ import {
   hasKafkaFault,
 } from '../impact/figures.ts';
 import { answerNight } from '../objectives/answer.ts';
-import { answerMarkdown } from '../objectives/text.ts';
-import { risksMarkdown } from '../risks.ts';
+import { showAnswer } from '../objectives/text.ts';
+import { answerRisks, showRisks } from '../risks.ts';
 import { nameCluster, outageLabels } from '../run/names.ts';
 import { describeClientOutages, warnOfSilentLeader } from '../run/probe-timeout.ts';
 import { findOnlyVerdict, findVerdictWord, nameResult } from '../run/verdict-word.ts';
@@ -70,7 +81,7 @@ import {
   selectMeasured,
   sortServiceFirst,
 } from '../tables.ts';
-import { sweepMarkdown } from '../tradeoff/text.ts';
+import { showTradeoff } from '../tradeoff/text.ts';
 import { describeTime } from './time-spent.ts';
 
 function nameGateOutcome(compared: ComparedFolders): string {
@@ -84,7 +95,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
   const { what, startedAt, seed, parallel, results, assessment } = suite;
   const { length: missed } = listMissedRisks(assessment);
   const answer = answerNight(suite, compared);
-  const risks = assessment === undefined || answer ? [] : risksMarkdown(assessment);
+  const risks = assessment && !answer && showRisks(answerRisks(assessment), 'markdown');
   const last = getFinalResults(results);
   const retries = results.length - last.length;
   const time = describeTime(results);
@@ -98,56 +109,52 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
       ? ` in ${last.length} runs of ${pluralize(answer.rows.length, 'experiment')}`
       : '';
   const { before, after } = listSuiteSections(suite, 'markdown');
-  const render = (block: Block): string => renderMarkdown(section('-', block)).slice(5, -1);
-  const parts = [
-    `# kafka-chaos ${escapeMarkdown(shortenList(what))}: ${missed > 0 ? `❌ ${pluralize(missed, 'risk')}; ` : ''}${gate}${findOnlyVerdict(results) ?? formatOutcomeCounts(results) + counted}`,
+  const title = `kafka-chaos ${shortenList(what)}: ${missed > 0 ? `❌ ${pluralize(missed, 'risk')}; ` : ''}${gate}${findOnlyVerdict(results) ?? formatOutcomeCounts(results) + counted}`;
+  const [ofGate, ...changes] = compared === undefined || answer ? [] : listWorsened(compared);
+  const content = [
     `${formatUtc(startedAt)}, seed ${seed}${parallel > 1 ? `, ${parallel} runs in parallel` : ''}.${time === '' ? '' : ` ${time}.`}`,
-    ...(retries === 0
-      ? []
-      : [`${pluralize(retries, 'inconclusive run')} ${retries === 1 ? 'was' : 'were'} retried.`]),
-    ...(missed > 0 ? risks : []),
-    ...(compared === undefined || answer ? [] : worsenedMd(compared)),
-    ...(answer ? answerMarkdown(answer) : []),
-    ...before.map(render),
-    ...(showsRuns ? runsMd(suite) : []),
-    ...(missed > 0 ? [] : risks),
-    ...tables.flatMap((table) => [`## ${table.title}`, ...(table.notes ?? []), markdownTable(table)]),
-    ...after.map(render),
+    retries > 0 && `${pluralize(retries, 'inconclusive run')} ${retries === 1 ? 'was' : 'were'} retried.`,
+    missed > 0 && risks,
+    ofGate && [paragraph(bold(ofGate)), list(changes)],
+    answer && showAnswer(answer),
+    before,
+    showsRuns && showRuns(suite),
+    missed === 0 && risks,
+    tables.map((each) => section(each.title!, each.notes, table(each))),
+    after,
   ];
-  return `${parts.join('\n\n')}\n`;
+  return renderMarkdown(section(title, content));
 }
 
-function runsMd(suite: Results): string[] {
+function showRuns(suite: Results): Content {
   const last = getFinalResults(suite.results);
+  const runs = listRuns(last);
   const repeats = groupRepeats(sortWorstFirst(last));
-  const reasons = explainProblems(sortWorstFirst(suite.results));
-  const sweep = sweepMarkdown(suite);
-  const gaps = listRuns(last).flatMap(listBlindSpots);
-  return [
-    ...new Set(gaps.map(describeGap).map(escapeMarkdown)),
-    ...reasons,
-    ...sweep,
-    ...(reasons.length > 0 && sweep.length === 0 ? ['## Runs'] : []),
-    runsTable(repeats),
-    ...repeats.flatMap(describeLatencyOf),
-    ...(listRuns(last).some(hasKafkaFault) ? [aboutRecovery] : []),
-    ...(last.some((result) => findFaultDurationMs(result) !== undefined) ? [aboutFaultDuration] : []),
-    ...last
-      .filter(({ run }) => run !== undefined && hasEarlyHealthOutage(run))
-      .map((result) => escapeMarkdown(`${result.experiment} ${nameVariant(result)}: ${earlyHealthOutage}.`)),
-    ...(listRuns(last).some(hasUnjudgedHealthOutage)
-      ? [`Service unavailable: ${noHealthLimit}; ${healthLimitAdvice}.`]
-      : []),
-    ...explainSilentLeaders(repeats),
-    ...(repeats.some(({ length }) => length > 1) ? [aboutRepeats] : []),
-    ...(last.some(({ run }) => run !== undefined && run.faults.length > 1) ? [aboutSeveralFaults] : []),
+  const problems = explainProblems(sortWorstFirst(suite.results));
+  const sweep = comparableSweep(suite);
+  const content = [
+    tabulateRuns(repeats),
+    repeats.map(describeLatencyOf),
+    runs.some(hasKafkaFault) && aboutRecovery,
+    last.some((result) => findFaultDurationMs(result) !== undefined) && aboutFaultDuration,
+    last.map(
+      (each) =>
+        each.run &&
+        hasEarlyHealthOutage(each.run) &&
+        `${each.experiment} ${nameVariant(each)}: ${earlyHealthOutage}.`,
+    ),
+    runs.some((run) => hasUnjudgedHealthOutage(run, getCircumstances(run))) &&
+      `${healthOutageLabel}: ${noHealthLimit}; ${healthLimitAdvice}.`,
+    explainSilentLeaders(repeats),
+    repeats.some(({ length }) => length > 1) && aboutRepeats,
+    runs.some(({ faults }) => faults.length > 1) && aboutSeveralFaults,
   ];
-}
-
-function worsenedMd(compared: ComparedFolders): string[] {
-  const [answer, ...others] = listWorsened(compared).map(escapeMarkdown);
-  if (answer === undefined) return [];
-  return [`**${answer}**`, ...(others.length === 0 ? [] : [others.map((line) => `- ${line}`).join('\n')])];
+  return [
+    [...new Set(runs.flatMap(listBlindSpots).map(describeGap))],
+    section('Runs that did not pass', list(problems)),
+    sweep && showTradeoff(analyzeTradeoff(suite, sweep)),
+    problems.length > 0 || sweep ? section('Runs', content) : content,
+  ];
 }
 
 const aboutFaultDuration =
@@ -163,33 +170,28 @@ const listRuns = (results: readonly Result[]) => results.flatMap(({ run }) => ru
 
 const nameExperiment = ({ experiment, set = [] }: Result) => [experiment, ...set].join(' ');
 
-function describeLatencyOf(repeats: readonly Result[]): string[] {
+function describeLatencyOf(repeats: readonly Result[]): string | undefined {
   const [first] = repeats as [Result];
   const latency = describeLatency(selectMeasured(listRuns(repeats)));
-  return latency ? [escapeMarkdown(`${nameExperiment(first)}, ${nameCluster(first)}: ${latency}.`)] : [];
+  return latency && `${nameExperiment(first)}, ${nameCluster(first)}: ${latency}.`;
 }
 
 /** Marks the outages that are longer for clients with default settings. */
 const footnoteSign = '†';
 
-function explainSilentLeaders(repeats: readonly Result[][]): string[] {
+function explainSilentLeaders(repeats: readonly Result[][]): Content {
   const affected = repeats
     .map((results) => ({ first: results[0]!, runs: selectMeasured(listRuns(results)) }))
     .filter(({ runs }) => runs.some(hasSilentLeader));
   if (affected.length === 0) return [];
   const outages = affected.flatMap(({ first, runs }) =>
-    describeClientOutages(runs).map(
-      (text) => `- ${escapeMarkdown(`${nameExperiment(first)}, ${nameCluster(first)}: ${text}`)}`,
-    ),
+    describeClientOutages(runs).map((text) => `${nameExperiment(first)}, ${nameCluster(first)}: ${text}`),
   );
   const warning = warnOfSilentLeader(affected.flatMap(({ runs }) => runs.filter(hasSilentLeader)));
-  return [
-    `${footnoteSign} ${warning}${warning.endsWith('.') ? '' : '.'}`,
-    ...(outages.length === 0 ? [] : [outages.join('\n')]),
-  ];
+  return [`${footnoteSign} ${warning}`, list(outages)];
 }
 
-function runsTable(repeats: readonly Result[][]): string {
+function tabulateRuns(repeats: readonly Result[][]): Block {
   const always = ['writes', 'reads'] as const;
   const runs = listRuns(repeats.flat());
   const activities = sortServiceFirst([...always, ...listActivities(runs, always)]);
@@ -217,13 +219,13 @@ function runsTable(repeats: readonly Result[][]): string {
       formatTotal(runs, 'lost'),
     ];
     return [
-      `${markdownSigns[first.outcome]} ${(results.length === 1 && findVerdictWord(first)) || formatOutcomes(results)}`,
+      mark(first.outcome, (results.length === 1 && findVerdictWord(first)) || formatOutcomes(results)),
       nameExperiment(first),
       nameCluster(first),
       ...(runs.length === 0 ? numbers.map(() => '–') : numbers),
     ];
   });
-  return markdownTable({ heads, rows });
+  return table({ heads, rows });
 }
 
 /** "22.0 s on 1 of 3 partitions, 8.1 s on 2"; undefined if they do not differ, or for repeated runs. */
@@ -236,14 +238,10 @@ function tellApart([run, ...repeats]: readonly Run[], activity: Activity): strin
 }
 
 /** Why runs did not pass, inconclusive runs that were retried included. */
-function explainProblems(results: readonly Result[]): string[] {
-  const notPassed = results.filter(({ outcome }) => outcome !== 'passed');
-  if (notPassed.length === 0) return [];
-  const lines = notPassed.map((result) => {
-    const outcome = isFinalAttempt(result, results) ? nameResult(result) : `${nameResult(result)}, retried`;
-    const run = `${result.experiment} ${nameVariant(result)}`;
-    const reason = escapeMarkdown(explainOutcome(result) || 'unknown reason');
-    return `- **${escapeMarkdown(run)}** ${outcome}: ${reason}`;
-  });
-  return ['## Runs that did not pass', lines.join('\n')];
-}
+const explainProblems = (results: readonly Result[]): Text[] =>
+  results
+    .filter(({ outcome }) => outcome !== 'passed')
+    .map((result) => [
+      bold(`${result.experiment} ${nameVariant(result)}`),
+      ` ${nameResult(result)}${isFinalAttempt(result, results) ? '' : ', retried'}: ${explainOutcome(result) || 'unknown reason'}`,
+    ]);

@@ -3,7 +3,7 @@
  * given up for what.
  */
 
-import type { Table } from '../../base/text/table.ts';
+import type { Table } from '../../base/document/blocks.ts';
 import { formatDuration, formatKnown } from '../../base/text/words.ts';
 import {
   findNeededHeartbeat,
@@ -41,7 +41,7 @@ export function lossTable({
   points,
   sweep,
   recommendation,
-}: Tradeoff): Required<Omit<Table, 'styles'>> | undefined {
+}: Tradeoff): (Table<string> & { title: string }) | undefined {
   const complete = points.filter(isComplete);
   if (!hasPauses(complete)) return undefined;
   const chosen = recommendation.kind === 'recommended' ? recommendation.point : undefined;

@@ -1,6 +1,6 @@
 /** The points of a sweep as tables of text, for the terminal, Markdown and HTML. */
 
-import type { Table } from '../../base/text/table.ts';
+import type { Table } from '../../base/document/blocks.ts';
 import { formatDuration, formatKnown } from '../../base/text/words.ts';
 import { mean } from '../../judge/analysis/statistics/bootstrap.ts';
 import {
@@ -36,7 +36,7 @@ type State = keyof typeof looks;
  * Each point with its outage and its false failovers, the best first. For a terminal, it has no intervals and
  * no number of runs, and for a page no signs.
  */
-export function tradeoffTable(tradeoff: Tradeoff, output: 'terminal' | 'markdown' | 'page'): Table {
+export function tradeoffTable(tradeoff: Tradeoff, output: 'terminal' | 'markdown' | 'page'): Table<string> {
   const { sweep } = tradeoff;
   const isBrief = output === 'terminal';
   const cellsOf = (point: SweepPoint) => {
@@ -75,7 +75,7 @@ export function tradeoffTable(tradeoff: Tradeoff, output: 'terminal' | 'markdown
  * The measurements of each experiment. With a single fault experiment, the trade-off table has its outages
  * already.
  */
-export function detailTables(tradeoff: Tradeoff): Table[] {
+export function detailTables(tradeoff: Tradeoff): Table<string>[] {
   const { sweep } = tradeoff;
   const points = sortBestFirst(tradeoff).filter(({ runs }) => runs.conclusive > 0);
   const steadinessHeads = [
@@ -118,7 +118,7 @@ function createTable(
   points: readonly SweepPoint[],
   heads: readonly string[],
   rowsOf: (point: SweepPoint) => string[][],
-): Table {
+): Table<string> {
   const rows = points.flatMap((point) => rowsOf(point).map((cells) => ({ point, cells })));
   return {
     heads: [...settingNames(tradeoff), ...heads],

@@ -13,7 +13,7 @@ import { findStepKind, listFaults, type Step } from '../method.ts';
 import { healthOutage, isExpected, isGeneral, type WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
 
-const waitingSteps: readonly Step['do'][] = [
+const waitingSteps: readonly string[] = [
   'wait',
   'await-writable',
   'await-clients',

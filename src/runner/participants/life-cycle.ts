@@ -2,11 +2,12 @@
 
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
+import type { RunFacts } from '../../judge/formats/run-facts.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
 import { missedService, missesService } from '../experiment/service-reach.ts';
 import type { Workload } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
-import { findBusy, hasService, participantKinds } from './index.ts';
+import { hasService, listDeclarations, participantKinds } from './index.ts';
 import type { Join, Participant, ParticipantKind } from './participant.ts';
 import { startClients } from './start-clients.ts';
 
@@ -44,8 +45,10 @@ export async function prepareParticipants(
       };
       const first = startInTurn('before-probe');
       // The slow probe of a light workload needs no idle machine to start. A health check needs its service.
-      if (!workload.isLight || (findBusy(scene.experiment) ?? workload.serviceHealth) !== undefined)
-        await first;
+      const needsIdleMachine = listDeclarations(scene.experiment).some(
+        (each) => each.busy || each.hasHealthCheck,
+      );
+      if (!workload.isLight || needsIdleMachine) await first;
       const [clients, , result] = await allSettledOrThrow([
         startProbeAndOthers(),
         startInTurn('beside-probe'),
@@ -54,6 +57,9 @@ export async function prepareParticipants(
       return [clients, result] as const;
     },
     getControls: (): Participant['controls'] => Object.assign({}, ...joined.map((each) => each.controls)),
+    addFacts(facts: RunFacts) {
+      for (const each of joined) each.addFacts?.(facts);
+    },
     async prepareForFault() {
       for (const each of joined) await each.prepareForFault?.();
     },

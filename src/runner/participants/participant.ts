@@ -4,6 +4,7 @@ import type { AddedControls } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { Risk } from '../../judge/formats/risks.ts';
+import type { RunFacts } from '../../judge/formats/run-facts.ts';
 import type { ClientLibrary } from '../../kafka/clients/library.ts';
 import type { Admin } from '../../kafka/requests/admin.ts';
 import type { RunningGroup } from '../../kafka/workloads/consumer.ts';
@@ -121,6 +122,8 @@ export type Join = (participant: Participant) => void;
 
 /** It is disposed however the run ends. The other members are used in this order, until the run ends. */
 export interface Participant extends AsyncDisposable {
+  /** 5: adds what it has decided in the warm-up to the header of the history. */
+  addFacts?(facts: RunFacts): void;
   /** 5: returns when the first fault may begin. */
   prepareForFault?(): Promise<void>;
   /** 6: how faults and steps can reach it. */

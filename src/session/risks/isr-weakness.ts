@@ -34,7 +34,7 @@ export function assessIsr(
     topics.some(({ isInternal, hasKnownSettings }) => !isInternal && !hasKnownSettings) ||
     (!isListed && (low.length > 0 || topics.every(({ isInternal }) => isInternal)));
   const isFragile = (topic: RealTopic): boolean =>
-    listPreconditions({ nodes, zones, topics: [topic], flows: [] }).length > 0;
+    listPreconditions({ nodes, zones, topics: [topic] }).length > 0;
   return (
     report('no-spare-replica', topics.filter(needsEveryFollower)) ??
     report('unclean-election', topics.filter(canLoseInElection)) ??

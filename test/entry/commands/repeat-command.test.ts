@@ -5,11 +5,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { toPlainText } from '../../../src/base/document/blocks.ts';
 import { EnvironmentError } from '../../../src/base/errors.ts';
 import { resultsFolder } from '../../../src/base/installation.ts';
 import { runProgram } from '../../../src/entry/commands/program.ts';
 import { mergeResults } from '../../../src/judge/storage/read-results.ts';
-import { explainHowToContinue, splitSuggestion } from '../../../src/reports/objectives/next-steps.ts';
+import { explainHowToContinue } from '../../../src/reports/objectives/next-steps.ts';
 import { describeRepetition, formatRepeatCommand } from '../../../src/session/repeat-command.ts';
 import { runAndReport } from '../../../src/session/run-and-report.ts';
 import { terminalOf } from './quiet-terminal.ts';
@@ -147,7 +148,7 @@ test('the command for what failed keeps the setup and the baseline, and names re
   const config = 'docs/examples/tutorial/kafka-chaos.yaml';
   const options = ['--config', config, '--repeat', '2', '--since', mkdtempSync(join(folder, 'no nights'))];
   const planned = await plan(['run', 'service-crashes', ...options]);
-  const command = splitSuggestion(explainHowToContinue(planned.about))[1]!.replace(/^.* -- /, '');
+  const command = toPlainText(explainHowToContinue(planned.about)).replace(/^.* -- /, '');
   expect(splitInShell(command)).toEqual(['run', '--last-failed-in', planned.folder, ...options]);
 });
 
@@ -161,7 +162,7 @@ test.each([
 
 test('the command for merged results explains its placeholders', () => {
   const night = { results: [], repetition: { args: '--set password=***' } } as never;
-  expect(explainHowToContinue(mergeResults([night, night]))).toMatch(
+  expect(toPlainText(explainHowToContinue(mergeResults([night, night])))).toMatch(
     /replace FOLDER with the folder of these results, and \*{3} with your secrets.*--last-failed-in FOLDER/,
   );
 });
@@ -179,7 +180,7 @@ test.each(['GITHUB_ACTIONS', 'GITLAB_CI'])('with %s, the command names no folder
       [],
       resolve('nights/71-1'),
     );
-    return explainHowToContinue({ repetition });
+    return toPlainText(explainHowToContinue({ repetition }));
   };
   expect(suggest('nights')).toMatch(/replace FOLDER with .* run --last-failed-in FOLDER --since FOLDER$/);
   expect(suggest('committed')).toMatch(/ run --last-failed-in FOLDER --since committed$/);

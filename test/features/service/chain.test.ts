@@ -1,7 +1,7 @@
 /** The topic between two services shows which of them lost, duplicated or delayed an input. */
 import { expect, test } from 'vitest';
+import { locateDamagedInputs, locateDelay } from '../../../src/features/service/diagnosis/index.ts';
 import type { ServiceEventBody } from '../../../src/features/service/events.ts';
-import { locateDamagedInputs, locateDelay } from '../../../src/features/service/locate-in-chain.ts';
 import { checkService } from '../../../src/features/service/measure/index.ts';
 
 const hops = [

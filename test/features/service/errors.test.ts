@@ -1,7 +1,7 @@
 /** From the output of a service to the line that is quoted. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { quoteErrors } from '../../../src/features/service/failure.ts';
 import { selectErrors } from '../../../src/features/service/measure/errors.ts';
-import { quoteErrors } from '../../../src/features/service/quote-errors.ts';
 import { recordErrors } from '../../../src/features/service/run/errors.ts';
 import type { Emit } from '../../../src/model/history/clock.ts';
 

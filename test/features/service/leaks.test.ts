@@ -1,8 +1,10 @@
 /** What piles up in a service, from the history to the answer. */
+
 import { expect, test } from 'vitest';
+import { toPlainText } from '../../../src/base/document/blocks.ts';
+import { findLeaks } from '../../../src/features/service/diagnosis/leaks.ts';
 import { checkService } from '../../../src/features/service/measure/index.ts';
 import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
-import { findLeaks } from '../../../src/features/service/diagnosis/leaks.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import type { EventBody } from '../../../src/model/history/entry.ts';
 import { answerNight } from '../../../src/reports/objectives/answer.ts';
@@ -87,7 +89,10 @@ test.each<[string, (level: number) => Events, string, number[]]>([
   const blamed = diagnose(night).leaks.flatMap(({ experiments }) => experiments);
   expect(blamed).toEqual(expected.map((i) => `failure-${i}`));
   const { outcome, notes } = answerNight(night)!;
-  expect([outcome, notes.some((note) => note.includes('leak'))]).toEqual(['passed', expected.length > 0]);
+  expect([outcome, notes.some((note) => toPlainText(note).includes('leak'))]).toEqual([
+    'passed',
+    expected.length > 0,
+  ]);
 });
 
 test.each<[string, Events, Events, string, string[]]>([

@@ -44,7 +44,7 @@ function judge(
   return {
     ...service,
     answer: describeService(service, 1_500),
-    passed: decide(listServiceStatements(service, literalRun())).checklist[0]!.passed,
+    passed: decide(listServiceStatements(service, {})).checklist[0]!.passed,
   };
 }
 

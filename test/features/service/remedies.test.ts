@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { explainCause } from '../../../src/features/service/causes/explain-cause.ts';
 import { type CauseKind, declarations } from '../../../src/features/service/causes/index.ts';
-import type { ServiceClient } from '../../../src/features/service/measure/clients.ts';
 import { identifyLibraries } from '../../../src/model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../../src/model/cluster/libraries/service-client.ts';
 
 const java = { software: 'apache-kafka-java', version: '3.9.2' };
 const consumer = { ...java, clientId: 'consumer-billing-1', group: 'billing' };

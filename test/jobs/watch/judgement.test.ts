@@ -3,7 +3,7 @@ import { statements } from '../../../src/jobs/watch/checks/findings.ts';
 import type { Finding } from '../../../src/jobs/watch/evidence/finding.ts';
 import { statementNames } from '../../../src/jobs/watch/evidence/finding.ts';
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
-import { explainLongestOutage } from '../../../src/jobs/watch/pages/text.ts';
+import { explainLongestOutage } from '../../../src/jobs/watch/pages/happenings.ts';
 import type { Run, UndecidedRun } from '../../../src/judge/formats/run-json.ts';
 import { findInexactness } from '../../../src/judge/verdicts/checks/inexactness.ts';
 import { decideRun, makeDecision } from '../../../src/judge/verdicts/decide-run.ts';

@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import { formatRows } from '../../../src/base/document/terminal.ts';
 import { measureChange } from '../../../src/jobs/watch/measure.ts';
 import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
+import { describeYourTopics } from '../../../src/jobs/watch/pages/your-topics.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { runChecks } from '../../../src/judge/extensions/check.ts';
 import { withinLimits } from '../../../src/judge/verdicts/checks/objectives.ts';
@@ -16,7 +17,6 @@ import { decide } from '../../../src/judge/verdicts/decide-run.ts';
 import { createEmit, startClock } from '../../../src/model/history/clock.ts';
 import { combineFolds } from '../../../src/model/history/measures/fold.ts';
 import { measureOtherTopics } from '../../../src/model/history/measures/other-topics.ts';
-import { describeOtherTopics } from '../../../src/reports/run/other-topics.ts';
 import { literalRun } from '../../judge/literal-results.ts';
 import { offer, startLargeCluster } from './large-cluster.ts';
 
@@ -47,7 +47,7 @@ test('A12: one topic of 500 has no leaders for 15 s, and no broker leaves', asyn
   const { change, otherTopics } = measures.result();
   const run = literalRun({ otherTopics, change: { ...change!, maxOutageMs: 10_000 } }, 0);
   const { verdict, reasons } = decide(runChecks([withinLimits, replicatedTopics], run));
-  const rows = formatRows(describeOtherTopics({ change, otherTopics }));
+  const rows = formatRows(describeYourTopics({ change, otherTopics }));
   console.log(`${verdict}: ${reasons}\n${rows}`);
   const [affected, ...others] = otherTopics!.affected;
   expect({ topic: affected?.topic, others }).toEqual({ topic: 'topic-7', others: [] });

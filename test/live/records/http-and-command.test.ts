@@ -55,9 +55,7 @@ async function judge(
   await waitUntil(async () => handlers.length === 0, { atMostMs: 10_000 });
   await service.finish();
   const result = checker.result()!;
-  const summary = JSON.stringify(
-    summarizeService(result, { faults: [], actions: [], change: null } as never),
-  );
+  const summary = JSON.stringify(summarizeService(result, { faults: [], actions: [] } as never, {}));
   return { ...result, summary, rows: readFileSync(rows, 'utf8') };
 }
 

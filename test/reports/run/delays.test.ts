@@ -6,6 +6,7 @@ import {
   findCulprit,
   formatDivision,
 } from '../../../src/reports/run/delays.ts';
+import { literalRun } from '../../judge/literal-results.ts';
 
 const part = (cause: Delay['parts'][number]['cause'], ms: number, setting?: string, value?: number) => ({
   cause,
@@ -30,7 +31,7 @@ const delay: Delay = {
 
 describe('why a client was slower than Kafka', () => {
   test('names the parts and the setting', () => {
-    expect(describeDelays({ delays: [delay] })).toEqual([
+    expect(describeDelays({ ...literalRun(), delays: [delay] })).toEqual([
       'java was unavailable 22.0 s longer than the cluster: 21.0 s waiting for a broker that did not respond (request.timeout.ms=30000), 1.0 s backing off between retries',
     ]);
     expect(formatDivision(delay)).toBe(`Why was my client slower than Kafka? The outage of java lasted 31.0 s:
@@ -50,13 +51,16 @@ request.timeout.ms.`);
     };
     expect(findCulprit(unexplained)).toBeUndefined();
     expect(formatDivision(unexplained)).toContain('There is not enough evidence');
-    const [short] = describeDelays({ delays: [{ ...delay, parts: unexplained.parts.slice(0, 2) }] });
+    const [short] = describeDelays({
+      ...literalRun(),
+      delays: [{ ...delay, parts: unexplained.parts.slice(0, 2) }],
+    });
     expect(short).toMatch(/longer than the cluster, for an unknown reason; --explain can find the cause$/);
     expect(formatDivision(undefined)).toMatch(/^No client was noticeably slower/);
   });
 
   test('says that the defaults of an application may not be its values', () => {
-    expect(describeDelays({ delays: [{ ...delay, does: 'serves' }] })[0]).toMatch(
+    expect(describeDelays({ ...literalRun(), delays: [{ ...delay, does: 'serves' }] })[0]).toMatch(
       /^your service .*\(request\.timeout\.ms=30000 by default\)/,
     );
   });
@@ -80,7 +84,7 @@ request.timeout.ms.`);
 test('adds up the time of one cause before and after an outage of the cluster', () => {
   const backoff = part('retries', 6_000, 'retry.backoff.ms', 12_000);
   const divided = { ...delay, parts: [backoff, part('cluster', 2_400), backoff, part('unknown', 7_000)] };
-  expect(describeDelays({ delays: [divided] })).toEqual([
+  expect(describeDelays({ ...literalRun(), delays: [divided] })).toEqual([
     'java was unavailable 19.0 s longer than the cluster: 12.0 s backing off between retries (retry.backoff.ms=12000), 7.0 s unexplained',
   ]);
   expect(findCulprit(divided)).toMatchObject({ setting: 'retry.backoff.ms', ms: 12_000 });

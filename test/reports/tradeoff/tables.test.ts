@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Table } from '../../../src/base/text/table.ts';
+import type { Table } from '../../../src/base/document/blocks.ts';
 import { analyzeTradeoff } from '../../../src/judge/analysis/tradeoff/recommend.ts';
 import { describeMissingPoints } from '../../../src/reports/tradeoff/sentences.ts';
 import { detailTables, heatMapsOf, tradeoffTable } from '../../../src/reports/tradeoff/tables.ts';

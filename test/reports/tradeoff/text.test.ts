@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { summaryMd } from '../../../src/reports/suite/summary-md.ts';
-import { sweepMarkdown } from '../../../src/reports/tradeoff/text.ts';
 import { speedRun, sweepOf, timeoutStudy } from '../../judge/analysis/tradeoff/literal-sweep.ts';
 import { literalResult, literalResults } from '../../judge/literal-results.ts';
 
@@ -21,7 +20,7 @@ describe('a sweep in summary.md', () => {
   });
 
   test('says how many combinations were sampled', () => {
-    expect(sweepMarkdown(timeoutStudy({ gridSize: 64 }))[1]).toBe(
+    expect(summaryMd(timeoutStudy({ gridSize: 64 }))).toContain(
       'The sweep tested a sample of 4 of the 64 possible combinations.',
     );
   });
@@ -30,14 +29,12 @@ describe('a sweep in summary.md', () => {
     const reason = '<img src=x> | [link](http://x)';
     const set = ['broker:a=<b>'];
     const dead = speedRun(set, 1, 1, { outcome: 'not run', run: undefined, reason });
-    const md = sweepMarkdown(sweepOf([dead], { axes: [{ setting: 'broker:a', values: ['<b>'] }] })).join(
-      '\n',
-    );
+    const md = summaryMd(sweepOf([dead], { axes: [{ setting: 'broker:a', values: ['<b>'] }] }));
     expect(md).toContain('\\<b\\>: no conclusive run (1 not run): \\<img src=x\\> \\| \\[link\\](http://x)');
     expect(md).not.toMatch(/(?<!\\)<(img|b)/);
   });
 
   test('is empty if the results are not those of a sweep', () => {
-    expect(sweepMarkdown(literalResults([literalResult()]))).toEqual([]);
+    expect(summaryMd(literalResults([literalResult()]))).not.toContain('false failovers');
   });
 });

@@ -1,6 +1,7 @@
 /** How a cause is declared: what it explains, how it is found, and how it is worded. */
 
 import { z } from 'zod';
+import type { CauseRule } from '../../../judge/extensions/cause.ts';
 import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';
 import { oddities } from '../oddities.ts';
 import type { CauseEvidence } from './evidence.ts';
@@ -58,14 +59,15 @@ export interface Wording {
   otherwise?: string;
 }
 
-export interface CauseDeclaration<Kind extends string = string> {
+/** The context of its words completes "try a newer version of …". */
+export interface CauseDeclaration<Kind extends string = string>
+  extends CauseRule<CauseEvidence, Finding, string, Wording> {
   /**
    * `damage`: lost, repeated or reordered records. `standstill`: a wait that no timeout would have ended.
    * `timeout`: a wait that another value of a timeout shortens. `wait`: any other wait. `rewind`: finished
    * work that was repeated. `rebalances`: a group that never settles.
    */
   explains: 'damage' | 'rewind' | 'rebalances' | 'standstill' | 'timeout' | 'wait';
-  /** The cause is left out if one of these is found, because they explain the same evidence better. */
   yieldsTo?: readonly Kind[];
   /** Once it is found, the causes after it in the list get no lost inputs, or are not searched at all. */
   accountsFor?: 'all-losses' | 'everything';
@@ -73,10 +75,6 @@ export interface CauseDeclaration<Kind extends string = string> {
   isAboutCommits?: true;
   /** It names only the part of a service that is stuck. A repeated error is closer to the reason. */
   isSymptom?: true;
-  /** @returns undefined unless the evidence shows the cause */
-  find(evidence: CauseEvidence): Finding | undefined;
-  /** @param library completes "try a newer version of …" */
-  word(found: Finding, library: string): Wording;
 }
 
 /** The keys are the ids that run.json stores as `kind`. The most harmful cause comes first. */

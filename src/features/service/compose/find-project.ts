@@ -2,8 +2,8 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
-import { listClients } from '../../../jobs/init/compose/clients.ts';
 import { findKafka, listBrokers } from './brokers.ts';
+import { listClients } from './clients.ts';
 import { readComposeFile } from './command.ts';
 import { findFiles } from './files.ts';
 import type { ComposeModel } from './model.ts';

@@ -1,32 +1,83 @@
-/** What the answer says about a service that lives through several failures. */
-import { programName } from '../../../base/program-name.ts';
-import { formatDuration, joinWithAnd, shortenList } from '../../../base/text/words.ts';
-import { describeRises, growthAdvice } from '../growth.ts';
-import type { DependentMiss, Diagnosis } from '../../../judge/diagnosis/diagnose.ts';
-import type { Slowdown } from './slowdowns.ts';
+/** What the answer of a night says about the service, besides its causes. */
+
+import { sum } from 'd3-array';
+import { formatCount, formatDuration, pluralize, shortenList } from '../../../base/text/words.ts';
+import type { Diagnosis } from '../../../judge/diagnosis/diagnose.ts';
+import { splitAttackName } from '../../../judge/formats/attack-name.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { formatInputRate } from '../../../reports/compare/formats.ts';
-import type { ShownRun } from '../../../reports/objectives/cause-wording.ts';
+import type { ListedGap } from '../../../reports/gap-summary.ts';
+import { describeUnlimited } from '../../../reports/objectives/caveats.ts';
+import type { Qualifications } from '../../../reports/sections.ts';
+import { hasInputCommand } from '../endpoint.ts';
+import { describeRises, growthAdvice } from '../growth.ts';
+import { hidesDuplicates } from '../result-kinds.ts';
+import type { Slowdown } from './slowdowns.ts';
 
-export const describeDependentMiss = (miss: DependentMiss, results: readonly ShownRun[]): string[] => [
-  `This did not happen when ${miss.experiment} ran with a fresh service. It showed only after ${joinWithAnd(miss.earlierFailures)}, or it depends on chance.`,
-  'To repeat it:',
-  `${programName} ${formatSequence(miss, results)}`,
-];
+export const qualifyAnswer = (
+  diagnosis: Diagnosis,
+  runs: readonly Run[],
+  isSingle: boolean,
+): Qualifications => ({
+  news: diagnosis.slowdowns
+    .slice(0, 1)
+    .map(({ experiment }) => `your service became slow after ${experiment}`),
+  notes: [
+    ...diagnosis.slowdowns.map(describeSlowdown),
+    // The summary of a single run has them already.
+    ...(isSingle ? [] : describeLeaks(diagnosis)),
+    ...describeServiceRecords(runs),
+    ...describeLoweredRate(runs),
+  ],
+  tolerated: runs.flatMap(describeTolerated),
+  gaps: listUntested(runs),
+});
 
-/** The command of a run begins with the name of its experiment, or with its path, which can be quoted. */
-const commandParts = /^run ((?:'[^']*'|\\.|\S)+)(.*)$/s;
-
-function formatSequence(miss: DependentMiss, results: readonly ShownRun[]): string {
-  const split = (result: ShownRun | undefined): string[] => commandParts.exec(result?.command ?? '') ?? [];
-  const own = results.find(({ index }) => index === miss.index)!;
-  const sequence = [...miss.earlierFailures, miss.experiment];
-  const names = [...new Set(sequence)].map(
-    (name) => split(results.find(({ experiment }) => experiment === name))[1] ?? name,
+function describeTolerated(run: Run): string[] {
+  const { experiment, outcome, service, objectives } = run;
+  const { deadLettered, resumedMs } = service ?? {};
+  const lines = describeUnlimited(
+    run,
+    'service.deadLettered',
+    deadLettered,
+    'valid input',
+    'went to the dead-letter topic',
   );
-  const repeat =
-    names.length < sequence.length ? ` --repeat ${Math.ceil(sequence.length / names.length)}` : '';
-  return `run ${names.join(' ')}${split(own)[2] ?? ''}${repeat}`;
+  const { forcesOutage, maxOutageMs = Infinity, limits = {} } = objectives ?? {};
+  const isLate = forcesOutage && (resumedMs ?? 0) > maxOutageMs && !('service.resumedMs' in limits);
+  if (outcome !== 'passed' || !isLate) return lines;
+  return [
+    ...lines,
+    `In ${experiment}, your service resumed ${formatDuration(resumedMs!)} after Kafka. To limit that, add service.resumedMs to "limits".`,
+  ];
+}
+
+function listUntested(runs: readonly Run[]): ListedGap[] {
+  const hasRun = (name: string): boolean =>
+    runs.some(({ experiment }) => splitAttackName(experiment).experiment === name);
+  return [
+    runs.some(({ service }) => service?.requests && !hasInputCommand(service)) &&
+      !hasRun('kafka-is-away') && {
+        subject: 'whether your API loses accepted requests if Kafka is down for minutes',
+        step: 'run kafka-is-away',
+      },
+    runs.some(
+      ({ experiment, workload }) => experiment === 'all-brokers-crash' && workload.service?.command,
+    ) && {
+      subject: 'brokers that return with other IP addresses',
+      step: 'start your service with --compose',
+    },
+    hasRun('store-is-away') &&
+      !hasRun('store-stays-away') && {
+        subject: 'whether your service skips records if its store is down for minutes',
+        step: 'run store-stays-away',
+      },
+    runs.some(({ service }) => service?.isCapacityUnknown) && {
+      subject: 'whether your service can handle the default input rate',
+      reason: 'the warm-up could not measure its capacity',
+      step: 'set --input-rate',
+    },
+  ].filter((gap) => gap !== false);
 }
 
 export const describeSlowdown = ({ experiment, usualMs, slowMs }: Slowdown): string =>
@@ -55,3 +106,26 @@ export const describeLoweredRate = (runs: readonly Run[]): string[] =>
       ({ service, workload }) =>
         `Your service handled about ${formatInputRate(service!.capacity!)} in the warm-up, so the input rate was lowered to ${workload.service!.rate} per second. To choose the rate, use --input-rate.`,
     );
+
+/** What became of the service's inputs, where neither the headline nor a cause says it. */
+function describeServiceRecords(runs: readonly Run[]): string[] {
+  const measured = runs.flatMap(({ experiment, service }) => (service ? { experiment, ...service } : []));
+  // With a check of the user's own, there is a list of problems, and single inputs are not followed.
+  const isIntact = measured.every(
+    ({ violations, lostByKafka, problems }) => violations === 0 && lostByKafka === 0 && problems === null,
+  );
+  if (measured.length === 0 || !isIntact) return [];
+  const total = (field: 'inputs' | 'duplicated'): number => sum(measured, (each) => each[field] ?? 0);
+  const duplicating = new Set(
+    measured.flatMap(({ experiment, duplicated }) => (duplicated ? experiment : [])),
+  );
+  // The headline of a green night says that nothing was lost.
+  const isRed = runs.some(({ outcome }) => outcome === 'failed');
+  return [
+    isRed &&
+      !hidesDuplicates(measured[0]!.results) &&
+      `Your service lost none of its ${formatCount(total('inputs'))} inputs.`,
+    duplicating.size > 0 &&
+      `Your service duplicated ${pluralize(total('duplicated'), 'input')} in ${shortenList([...duplicating].join(', '), 3)}, which its guarantee allows.`,
+  ].filter((line) => line !== false);
+}

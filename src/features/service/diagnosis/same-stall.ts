@@ -1,16 +1,19 @@
 /** The silence of a service, the delay of its inputs and its health check can all measure one stall. */
-import { findDamage, findWaits } from '../failure.ts';
-import { isAboutOutputDelay } from '../../../judge/diagnosis/causes/service-wait.ts';
+
 import type { Explained, Miss } from '../../../judge/diagnosis/misses.ts';
+import { findDamage, findWaits } from '../failure.ts';
+import { isAboutOutputDelay } from './causes.ts';
+
+const isOfOutput = ({ expectation }: Miss): boolean => isAboutOutputDelay(expectation.measure);
 
 const isStall = ({ kind, miss }: Explained): boolean =>
   miss?.harm === 'outage' &&
   kind !== 'hidden-wait' &&
-  (isAboutOutputDelay(miss) || miss.expectation.measure === 'serviceHealth.longestMs');
+  (isOfOutput(miss) || miss.expectation.measure === 'serviceHealth.longestMs');
 
 /** A health check whose outage has a very different length has seen something else. */
 const isSameStall = (a: Miss, b: Miss): boolean =>
-  [a, b].every(isAboutOutputDelay) || 2 * Math.min(a.value, b.value) >= Math.max(a.value, b.value);
+  [a, b].every(isOfOutput) || 2 * Math.min(a.value, b.value) >= Math.max(a.value, b.value);
 
 const isUnexplained = ({ kind }: Explained): boolean => kind === 'unexplained-outage';
 
@@ -31,7 +34,7 @@ export function unifyStalls(all: readonly Explained[]): Explained[] {
   const stalls = all.filter(isStall).sort((a, b) => b.miss!.value - a.miss!.value);
   // Kafka's outage does not explain a longer stall.
   const known = stalls.filter((each) => !isUnexplained(each) && !each.isOfKafka);
-  const bestFirst = [...known.filter(({ miss }) => isAboutOutputDelay(miss!)), ...known, ...stalls];
+  const bestFirst = [...known.filter(({ miss }) => isOfOutput(miss!)), ...known, ...stalls];
   const isListedAsStuck = all.some(
     ({ miss }) => miss?.expectation.measure === 'service.violations' && miss.run.service?.state === 'stuck',
   );

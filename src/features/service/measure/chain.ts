@@ -3,6 +3,7 @@
  * For its causes, each service is seen as if it were tested alone, between its own two topics.
  */
 import { z } from 'zod';
+import { serviceClient } from '../../../model/cluster/libraries/service-client.ts';
 import type { Entry, EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, ms } from '../../../model/history/measures/schema.ts';
@@ -10,7 +11,7 @@ import { ceilMs } from '../../../model/history/measures/time.ts';
 import type { CauseEvidence } from '../causes/evidence.ts';
 import { type Cause, findCauses, isAboutWaiting } from '../causes/index.ts';
 import { type Chain, findObservedHop, type Hop } from '../chain.ts';
-import { serviceClient, trackClients } from './clients.ts';
+import { trackClients } from './clients.ts';
 import type { Interruption } from './group-history.ts';
 import { isMissing, listGaps, type TrackedInput } from './ledger.ts';
 import { listReordered } from './order.ts';

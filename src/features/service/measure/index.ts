@@ -2,6 +2,7 @@
 
 import { sum } from 'd3-array';
 import { z } from 'zod';
+import { serviceClient } from '../../../model/cluster/libraries/service-client.ts';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
@@ -20,7 +21,7 @@ import { buildProgress } from '../progress/progress.ts';
 import { hidesDuplicates, showsOrder } from '../result-kinds.ts';
 import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
 import { measureChain, measuredChain, trackChain } from './chain.ts';
-import { serviceClient, trackClients } from './clients.ts';
+import { trackClients } from './clients.ts';
 import { findDuplicatingSinks, findLosingSinks } from './damaged-sinks.ts';
 import { selectErrors, serviceError } from './errors.ts';
 import { trackGroupHistory } from './group-history.ts';

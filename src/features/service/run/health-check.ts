@@ -4,6 +4,7 @@
  */
 
 import { errorBehindProxy } from '../../../judge/extensions/proxy-gap.ts';
+import { describeExit } from '../../../judge/numbers/service-health.ts';
 import { readLoggedWaits } from '../../../kafka/clients/logged-waits.ts';
 import { startCalls } from '../../../kafka/workloads/calls.ts';
 import { fetchHealth } from '../../../kafka/workloads/fetch-health.ts';
@@ -11,7 +12,6 @@ import type { RunningWorkload } from '../../../kafka/workloads/open-loop.ts';
 import { type ProgramOptions, requireAnswer, startProgram } from '../../../kafka/workloads/program.ts';
 import { createEmit, type RunClock } from '../../../model/history/clock.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import { describeExit } from '../health/exits.ts';
 
 interface HealthCheckOptions extends Omit<ProgramOptions, 'command'> {
   /** Missing for a service that runs already. */

@@ -1,7 +1,11 @@
 import type { z } from 'zod';
+import type { AddedAbilities } from '../../../base/extension-types.ts';
+import type { RunningParts } from '../../../drivers/docker/boot-options.ts';
+import { findServiceSource, hasProject } from '../../../model/cluster/topology.ts';
 import type { Diagnosis, SessionExtension } from '../../../session/installed.ts';
 import { findCompose } from '../compose/command.ts';
 import { findComposeFile } from '../compose/find-project.ts';
+import type { ComposeProjects } from '../compose/project.ts';
 import { extendCluster } from '../library.ts';
 import { serviceSchema } from './experiment/service.ts';
 import { addPartitions } from './faults/add-partitions.ts';
@@ -49,7 +53,18 @@ export const run: SessionExtension = {
   ...{ readFlags, findService, explainUnsuitable, listGaps, extendCluster },
   listVariants: attackEachService,
   diagnose: aboutCompose,
+  addAbilities,
 };
+
+function addAbilities(parts: RunningParts): Partial<AddedAbilities> {
+  const { docker, topology, accessOf } = parts;
+  const start: ComposeProjects['start'] = async (request, observer) => {
+    const { startProject } = await import('./project/start-project.ts');
+    const serviceServers = accessOf('application', findServiceSource(topology)).bootstrapServers;
+    return await startProject(docker, { ...parts, serviceServers }, request, observer);
+  };
+  return hasProject(topology) ? { compose: { start } } : {};
+}
 
 /** Only a service in a Compose file needs it. */
 async function aboutCompose(): Promise<Diagnosis[]> {
@@ -82,6 +97,9 @@ declare module '../../../base/extension-types.ts' {
   }
   interface AddedSteps {
     service: (typeof steps)[keyof typeof steps];
+  }
+  interface AddedAbilities {
+    compose: ComposeProjects;
   }
   interface AddedControls {
     service?: ServiceControl | undefined;

@@ -107,6 +107,9 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       ({ fault }) => findFault(fault).needsService === 'instance',
     );
     join({
+      addFacts({ workload }) {
+        workload.service = { ...workload.service!, rate: running.rate };
+      },
       controls: { service: running, userService: describeToEngine(running) },
       prepareForFault: () => running.prepareForFault(endsInstance),
       async catchUp() {

@@ -1,7 +1,7 @@
 /** A team's service can ignore the client settings of `--set`. Its requests show some of them. */
 import { UsageError } from '../../../base/errors.ts';
+import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
 import type { Settings } from '../../../model/cluster/settings.ts';
-import type { ServiceClient } from '../measure/clients.ts';
 
 const visibleSettings = [
   { role: 'consumer', name: 'session.timeout.ms', field: 'sessionMs' },

@@ -1,7 +1,7 @@
 /** Chooses the services that a record passes. If several are equally likely, the team chooses. */
 import { shortenList } from '../../../base/text/words.ts';
+import { type Client, listTopics, type Topic } from '../../../features/service/compose/clients.ts';
 import type { ComposeModel } from '../../../features/service/compose/model.ts';
-import { type Client, listTopics, type Topic } from './clients.ts';
 import type { Line } from './line.ts';
 
 export interface Connector {

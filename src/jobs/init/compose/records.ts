@@ -1,5 +1,6 @@
 /** Proposes where the inputs go, and where the results appear. */
 import { shortenList } from '../../../base/text/words.ts';
+import { type Client, listTopics, type Topic } from '../../../features/service/compose/clients.ts';
 import {
   type ComposeModel,
   type ComposeService,
@@ -8,7 +9,6 @@ import {
 import { listPublishedPorts } from '../../../features/service/compose/published-ports.ts';
 import { classifyService } from '../../../features/service/compose/roles.ts';
 import type { Flow } from './chain.ts';
-import { type Client, listTopics, type Topic } from './clients.ts';
 import type { Line } from './line.ts';
 import { findQuery, isCache } from './stores.ts';
 

@@ -1,7 +1,7 @@
 /** The paragraphs of `recommend` for a set of timeouts. */
 
-import { terminalTable } from '../../../base/text/table.ts';
-import { formatDuration, indent, joinWithAnd, pluralize, wrapParagraph } from '../../../base/text/words.ts';
+import { renderTable } from '../../../base/document/terminal.ts';
+import { formatDuration, joinWithAnd, pluralize, wrapParagraph } from '../../../base/text/words.ts';
 import type { Advice } from '../../../judge/analysis/timeouts/advise.ts';
 import { isMet, isMissed, mergeLibraries } from '../../../judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../judge/analysis/timeouts/change.ts';
@@ -195,5 +195,5 @@ function formatOutages(
       ...times.map((time) => (isEndless ? 'until it is back' : time)),
     ];
   });
-  return indent(terminalTable({ heads, rows }, 78));
+  return renderTable({ heads, rows });
 }

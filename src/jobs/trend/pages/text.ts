@@ -1,6 +1,7 @@
 /** Trends as tables for the terminal. */
+
 import { styleText } from 'node:util';
-import { layOutRows, terminalTable } from '../../../base/text/table.ts';
+import { layOutRows, renderTable } from '../../../base/document/terminal.ts';
 import {
   formatDuration,
   formatInterval,
@@ -72,7 +73,7 @@ export function formatTrends(all: readonly Series[], measure: Measure, name: str
   });
   const heads = ['experiment', '', 'last', 'before', '', ''];
   const title = `${name}\nlast: the most recent night; before: the median of the earlier nights`;
-  const parts = [title, ...explainApart(all), terminalTable({ heads, rows })];
+  const parts = [title, ...explainApart(all), renderTable({ heads, rows, fit: 'flush' })];
   return `${parts.join('\n\n')}\n`;
 }
 

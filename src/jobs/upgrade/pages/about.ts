@@ -12,6 +12,7 @@ import {
   joinWithAnd,
   pluralize,
 } from '../../../base/text/words.ts';
+import { askFeatures } from '../../../judge/extensions/installed.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { type ChangedSetting, compareBehaviour } from '../checks/behaviour.ts';
 import type { Rehearsal } from '../checks/rehearsal.ts';
@@ -43,13 +44,15 @@ function describeInput({ path, sha256, secretLines }: InputFile): string {
   return `SHA-256 ${sha256} without the lines that may have secrets: ${filter} | sha256sum`;
 }
 
-function describeRun({ durationMs, cluster, workload, load }: Run): string {
+function describeRun(run: Run): string {
+  const { durationMs, cluster, workload } = run;
   const byRoles = Map.groupBy(cluster.nodes, ({ roles }) => (roles.length > 1 ? 'combined node' : roles[0]!));
   const nodes = [...byRoles].map(([roles, { length }]) =>
     pluralize(length, roles === 'zookeeper' ? 'ZooKeeper node' : roles),
   );
   const perSecond = Math.round((1_000 / workload.intervalMs) * workload.partitions);
-  const besides = load === null ? '' : `, beside a load of ${formatRate(load.requested.bytesPerSecond)}`;
+  const [load] = askFeatures(run, ({ strain }, result) => strain?.(result).bytesPerSecond);
+  const besides = load === undefined ? '' : `, beside a load of ${formatRate(load)}`;
   return `This was one rehearsal of ${formatLongDuration(durationMs)} on one machine, with ${joinWithAnd(nodes)} in containers. The test client wrote ${formatCount(perSecond)} records per second to ${pluralize(workload.partitions, 'partition')}${besides}. With your disks, networks and clients, outages may be longer. "Check in production" lists what a test cluster cannot show.`;
 }
 

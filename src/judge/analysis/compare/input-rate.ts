@@ -1,5 +1,5 @@
 /** The input rate decides the backlog of a service, and so its durations are comparable only at one rate. */
-import { splitMeasure } from '../../extensions/installed.ts';
+import { findServiceFacts, splitMeasure } from '../../extensions/installed.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { Results } from '../../formats/suite-json.ts';
 import type { Cell } from './cells.ts';
@@ -40,4 +40,6 @@ export function findRateChange(cells: readonly Cell[], base: Results, head: Resu
 }
 
 const findCapacity = ({ results }: Results, rate: number): number | undefined =>
-  results.findLast(({ run }) => run?.service?.capacity && getRate(run) === rate)?.run?.service?.capacity;
+  results
+    .map(({ run }) => (run && getRate(run) === rate ? findServiceFacts(run)?.capacity : undefined))
+    .findLast(Boolean);

@@ -2,6 +2,7 @@
 
 import { variedByChance } from '../../../base/compatibility/names.ts';
 import { hasEffect } from '../../../model/history/fault-effects.ts';
+import { findServiceFacts } from '../../extensions/installed.ts';
 import type { Run } from '../../formats/run-json.ts';
 import { getValue } from '../../numbers/measures.ts';
 import type { Metric } from '../../numbers/metrics.ts';
@@ -31,7 +32,7 @@ export function getNaturalSpreadMs(metric: Metric, sides: Sides): number {
 /** The output command sees both ends of a stall late, so a run can measure it too short or too long. */
 function allowForPolling({ party }: Metric, { base, head }: Sides): number {
   const getResolutionMs = (runs: readonly Run[]): number =>
-    Math.min(...runs.map(({ service }) => service?.queries?.resolutionMs ?? 0));
+    Math.min(...runs.map((run) => findServiceFacts(run)?.resolutionMs ?? 0));
   return party === 'service' ? getResolutionMs(base) + getResolutionMs(head) : 0;
 }
 

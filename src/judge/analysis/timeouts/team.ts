@@ -1,6 +1,5 @@
 /** Which libraries of a team get advice. */
 
-import type { ServiceClient } from '../../../features/service/measure/clients.ts';
 import {
   type AdvisedLibrary,
   findLibrary,
@@ -8,6 +7,7 @@ import {
   identifyLibraries,
   serviceLibraries,
 } from '../../../model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
 import { addSeenValues, type SilentRequest } from './seen.ts';
 import type { Situation } from './situation.ts';
 

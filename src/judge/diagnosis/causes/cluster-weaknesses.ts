@@ -1,17 +1,25 @@
 /** The cluster does not recover from a failure by itself. */
-import { listFragileTopics } from '../../numbers/fragile-topics.ts';
-import {
-  findShortage,
-  listUnavailableUntilHealed,
-  type Shortage,
-  type Unavailable,
-} from '../../numbers/until-healed.ts';
-import type { Explained, Explanation, Miss } from '../misses.ts';
 
-export function findFragileTopics(miss: Miss): Explanation<{ topics: string[] }> | undefined {
-  const isUnwritable = miss.expectation.measure === 'topics.unwritable' && miss.value > 0;
-  return isUnwritable ? blameTopics([miss]) : undefined;
-}
+import { shortenList } from '../../../base/text/words.ts';
+import type { FailureId } from '../../analysis/timeouts/failures.ts';
+import { getFailure } from '../../analysis/timeouts/failures.ts';
+import { findServiceFacts } from '../../extensions/installed.ts';
+import { listFragileTopics } from '../../numbers/fragile-topics.ts';
+import type { Shortage, Unavailable } from '../../numbers/until-healed.ts';
+import { findShortage, listUnavailableUntilHealed } from '../../numbers/until-healed.ts';
+import { reactionMs } from '../failover.ts';
+import type { Explained, Explanation, Miss } from '../misses.ts';
+import { describeWait, itWas, ofExpectation, ofOutage } from '../misses.ts';
+import { estimateMiss, findTimeoutName } from '../remedy.ts';
+
+const askForReplicas = (topics: readonly string[]): string =>
+  `Give ${shortenList(topics.join(', '), 3)} more replicas than min.insync.replicas`;
+
+export const fragileTopics = ofExpectation<{ topics: string[] }>({
+  find: (miss) =>
+    miss.expectation.measure === 'topics.unwritable' && miss.value > 0 ? blameTopics([miss]) : undefined,
+  word: ({ evidence }) => ({ action: askForReplicas(evidence.topics) }),
+});
 
 function blameTopics(misses: readonly Miss[]): Explanation<{ topics: string[] }> {
   const names = misses.flatMap(({ run }) => listFragileTopics(run)).map(({ topic }) => topic);
@@ -25,14 +33,46 @@ export function unifyFragileTopics<T extends Explained>(all: readonly T[]): T[] 
   return all.map((each) => (each.kind === 'fragile-topics' ? { ...each, ...ofNight } : each));
 }
 
-interface Standstill {
-  unavailable: Unavailable[];
-  shortage: Shortage | undefined;
-}
+export const standstill = ofExpectation<{ unavailable: Unavailable[]; shortage: Shortage | undefined }>({
+  find({ run, expectation, value }) {
+    if (expectation.measure !== 'outages.untilHealed' || value === 0) return undefined;
+    const [unavailable, shortage] = [listUnavailableUntilHealed(run), findShortage(run)];
+    const names = unavailable.map(({ kind, topic = kind }) => topic).sort();
+    return { evidence: { unavailable, shortage }, key: [shortage?.of, ...names] };
+  },
+  word: () => ({}),
+});
 
-export function findStandstill({ run, expectation, value }: Miss): Explanation<Standstill> | undefined {
-  if (expectation.measure !== 'outages.untilHealed' || value === 0) return undefined;
-  const [unavailable, shortage] = [listUnavailableUntilHealed(run), findShortage(run)];
-  const names = unavailable.map(({ kind, topic = kind }) => topic).sort();
-  return { evidence: { unavailable, shortage }, key: [shortage?.of, ...names] };
-}
+/** The service waited for a topic that cannot spare a broker. No timeout ends such an outage. */
+export const blockingTopic = ofOutage<{ topic: string }>({
+  find({ run, party, limitMs }) {
+    const used = party === 'service' ? findServiceFacts(run)?.topics : undefined;
+    const blocking = run.otherTopics?.affected.find(
+      ({ topic, replicationFactor, minIsr, outageMs = 0, untilHealed }) =>
+        used?.includes(topic) &&
+        replicationFactor <= minIsr &&
+        (untilHealed || outageMs > limitMs - reactionMs),
+    );
+    return blocking && { evidence: { topic: blocking.topic }, key: [blocking.topic], changes: [] };
+  },
+  word: ({ evidence: { topic } }) => ({
+    action: askForReplicas([topic]),
+    ...itWas(`waiting for ${topic}, which cannot spare a broker`),
+  }),
+});
+
+/** Without this estimate, the team would learn of its long timeouts only after it has fixed the topic. */
+export const hiddenWait = ofOutage<{ failure: FailureId; setting: string | undefined; estimatedMs: number }>({
+  find(miss) {
+    const estimate = blockingTopic.find(miss) && estimateMiss(miss);
+    if (estimate === undefined) return undefined;
+    const { failure, currentMs } = estimate;
+    return {
+      evidence: { failure: failure.id, setting: findTimeoutName(failure, miss), estimatedMs: currentMs },
+      key: [failure.cause.timeout],
+    };
+  },
+  word: ({ evidence: { failure, setting } }) => ({
+    evidence: [`it would be ${describeWait(getFailure(failure), setting)}`],
+  }),
+});

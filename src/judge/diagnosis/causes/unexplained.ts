@@ -1,30 +1,50 @@
 /** No rule knows more than the miss itself. */
-import { findWaits, type ServiceWaits } from '../../../features/service/failure.ts';
-import { identifyExpectation } from '../../verdicts/expectations.ts';
-import type { Explanation, Miss } from '../misses.ts';
-import { isKafkaOutage } from './kafka-outage.ts';
-import { isAboutOutputDelay } from './service-wait.ts';
 
-export const leaveOutageUnexplained = (miss: Miss): Explanation<null> => ({
-  evidence: null,
-  ...(isKafkaOutage(miss) && { isOfKafka: true }),
+import type { Run } from '../../formats/run-json.ts';
+import { explainMachineLimit } from '../../numbers/strain.ts';
+import { findInexactness, type Inexactness } from '../../verdicts/checks/inexactness.ts';
+import { identifyExpectation } from '../../verdicts/expectations.ts';
+import type { MissRule } from '../misses.ts';
+import { ofExpectation, ofOutage } from '../misses.ts';
+import { isKafkaOutage } from './kafka-outage.ts';
+
+export const unexplainedOutage = ofOutage<null>({
+  find: (miss) => ({ evidence: null, ...(isKafkaOutage(miss) && { isOfKafka: true }) }),
+  word: () => ({ evidence: ['the cause is unknown; report.html shows the timeline'] }),
 });
 
-interface UnmetExpectation {
-  /** Its position among the expectations of the run. */
-  position: number;
-  /** If it limits the delay of the service's output. */
-  waits: ServiceWaits | undefined;
-}
+/** The evidence is its position among the expectations of the run. */
+export const unmetExpectation = ofExpectation<{ position: number }>({
+  find: ({ run, expectation }) => ({
+    evidence: { position: run.expectations.indexOf(expectation) },
+    key: [identifyExpectation(expectation, run) ?? expectation.name],
+  }),
+  word: () => ({}),
+});
 
-export function leaveUnexplained(miss: Miss): Explanation<UnmetExpectation> {
-  const { run, expectation } = miss;
-  const waits = run.service && isAboutOutputDelay(miss) ? findWaits(run.service) : undefined;
-  return {
-    evidence: { position: run.expectations.indexOf(expectation), waits },
-    key: [
-      identifyExpectation(expectation, run) ?? expectation.name,
-      ...(waits?.causes ?? []).map(({ kind }) => kind),
-    ],
-  };
+type Doubt = Inexactness['kind'] | 'not-run' | 'trouble' | 'unmeasured';
+
+const ofBusyMachine: readonly Doubt[] = ['noise', 'saturated', 'stalled'];
+
+/** A run has no verdict, because it did not start, was disturbed, or measured too roughly. */
+export const unjudged: MissRule<{ doubts: Doubt[]; isMachineBusy: boolean }, Run | undefined> = {
+  find(run) {
+    const doubts: Doubt[] = run === undefined ? ['not-run'] : [...new Set(listDoubts(run))].sort();
+    const isMachineBusy = doubts.some((doubt) => ofBusyMachine.includes(doubt));
+    return { evidence: { doubts, isMachineBusy }, key: doubts };
+  },
+  word: ({ evidence }) => ({
+    action: evidence.isMachineBusy ? 'Repeat the run on a less busy machine' : undefined,
+  }),
+};
+
+function listDoubts(run: Run): Doubt[] {
+  const disturbances: Doubt[] = [];
+  if (explainMachineLimit(run).length > 0) disturbances.push('saturated');
+  if (run.harness.troubles.length > 0) disturbances.push('trouble');
+  if (run.harness.noiseBeforeFault.length > 0) disturbances.push('noise');
+  if (disturbances.length > 0) return disturbances;
+  return run.expectations
+    .filter(({ outcome }) => outcome === 'inconclusive')
+    .map((each) => (each.measured === null ? 'unmeasured' : findInexactness(run, each).kind));
 }

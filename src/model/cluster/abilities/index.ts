@@ -4,7 +4,6 @@
  */
 
 import type { AddedAbilities } from '../../../base/extension-types.ts';
-import type { ComposeProjects } from '../../../features/service/compose/project.ts';
 import type { LoadPods } from '../load-control.ts';
 import type { Java, JavaClients } from './java.ts';
 import type {
@@ -58,7 +57,7 @@ export interface Abilities extends AddedAbilities {
   logins: Logins;
   quotas: Quotas;
   standby: Standby;
-  compose: ComposeProjects;
+
   helpers: Helpers;
   engine: Engine;
   relay: Relay;

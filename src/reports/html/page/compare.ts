@@ -3,6 +3,7 @@
  * axis and the same scales.
  */
 
+import { statusClass } from '../../../base/document/html.ts';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import {
   computeSpread,
@@ -30,12 +31,10 @@ import { recoveryText } from './recovery.ts';
 import {
   descriptionOf,
   expectedText,
-  faultText,
   findingText,
   outageLabel,
   outageOf,
   outageText,
-  outcomeClass,
   outcomeTotals,
   resultMark,
   runAddress,
@@ -142,7 +141,7 @@ function comparisonColumn(results: readonly FinishedResult[], steps: Steps): Chi
   );
   return [
     isSingle ? resultMark(results[0]!) : h('span', { class: 'outcomes' }, outcomeTotals(results)),
-    first.faults.map(faultText).join(' + ') || '–',
+    first.faults.map(({ text }) => text).join(' + ') || '–',
     median(runs.map(({ cluster }) => toTime(cluster.bootMs))),
     outage(runs.map(({ produce }) => produce)),
     median(runs.map(({ produce }) => toTime(outageOf(produce)?.atLeastMs))),
@@ -186,7 +185,7 @@ function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTM
       'div',
       { class: 'variant' },
       h('h2', clusterLink(result), resultMark(result), !hasOwn && ofProbe.map((text) => h('span', text))),
-      reasons.length > 0 && h('div', { class: `reasons ${outcomeClass(outcome)}` }, list(reasons)),
+      reasons.length > 0 && h('div', { class: `reasons ${statusClass(outcome)}` }, list(reasons)),
       judgedOutages(run),
       answerList(run),
       hasOwn && h('p', { class: 'under' }, `Probe: ${ofProbe.join(', ')}`),

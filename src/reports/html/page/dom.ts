@@ -2,10 +2,9 @@
 /// <reference lib="dom" />
 /// <reference lib="dom.iterable" />
 
-import type { Content, Shape } from '../../../base/document/blocks.ts';
+import type { Content, Shape, Table } from '../../../base/document/blocks.ts';
 import { renderHtml, verbatimElements } from '../../../base/document/html.ts';
 import { keepUnitsTogether } from '../../../base/text/markup.ts';
-import type { Table } from '../../../base/text/table.ts';
 
 type Attributes = Record<string, string>;
 export type Child = Node | string | null | undefined | false;

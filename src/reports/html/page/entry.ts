@@ -1,5 +1,6 @@
 /** The cells of the overview: one run, or several repeats of a run. */
 
+import { statusClass } from '../../../base/document/html.ts';
 import { getAvailability, listActivities } from '../../../judge/numbers/activities.ts';
 import {
   computeSpread,
@@ -35,7 +36,6 @@ import {
   outageLabel,
   outageOf,
   outageText,
-  outcomeClass,
   outcomeTotals,
   resultMark,
   runAddress,
@@ -105,7 +105,7 @@ function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat 
   ];
   return h(
     'a',
-    { class: `entry ${outcomeClass(outcome)}${isRetried ? ' earlier' : ''}`, href: runAddress(result) },
+    { class: `entry ${statusClass(outcome)}${isRetried ? ' earlier' : ''}`, href: runAddress(result) },
     ...answerLines(run),
     resultMark(result),
     ...outageParts(run, scaleMs),
@@ -127,7 +127,7 @@ function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: n
   )[0]!;
   return h(
     'span',
-    { class: `entry ${outcomeClass(worst.outcome)}` },
+    { class: `entry ${statusClass(worst.outcome)}` },
     ...answerLines(worst.run, ` in repeat ${worst.n}`),
     h('span', { class: 'outcomes' }, outcomeTotals(results)),
     parts === undefined ? h('span', '–') : outageCell(parts.median, parts.around, runs[0]!),

@@ -22,10 +22,10 @@ export interface EventRow {
   read?(ms: number): string | undefined;
 }
 
-export function faultRow({ actions, change }: PageRun, { faults, healing }: Bands): EventRow | null {
+export function faultRow({ actions, view }: PageRun, { faults, healing }: Bands): EventRow | null {
   if (faults.length === 0 && actions.length === 0) return null;
   return {
-    label: change === null ? 'faults' : 'brokers',
+    label: view.change ? 'brokers' : 'faults',
     draw(pen, y) {
       const write = textWriter(pen);
       // A fault can begin while the label of the previous one still takes its place.
@@ -42,13 +42,8 @@ export function faultRow({ actions, change }: PageRun, { faults, healing }: Band
 }
 
 /** The marks of other programs, and the end of the change. */
-export function markRow({ change }: PageRun): EventRow | null {
-  if (change === null) return null;
-  const { happenings, endedAtMs, command } = change;
-  const marks = [
-    ...happenings.flatMap(({ atMs, text }) => (text === undefined ? [] : { atMs, text })),
-    ...(endedAtMs === null || command === null ? [] : [{ atMs: endedAtMs, text: 'command exited' }]),
-  ].toSorted((a, b) => a.atMs - b.atMs);
+export function markRow({ view }: PageRun): EventRow | null {
+  const marks = view.change?.marks ?? [];
   if (marks.length === 0) return null;
   return { label: 'marks', draw: (pen, y) => drawSteps(pen, marks, ({ text }) => text, y, y) };
 }

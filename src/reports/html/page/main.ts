@@ -7,7 +7,6 @@ import './style/sweep.css';
 import './style/run.css';
 import './style/charts.css';
 import './style/scatter.css';
-import { findOnlyVerdict } from '../../run/verdict-word.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { comparePage } from './compare.ts';
 import { h } from './dom.ts';
@@ -44,7 +43,7 @@ function showPage(): void {
   pageLifetime.abort();
   pageLifetime = new AbortController();
   container.replaceChildren(createPage(address, pageLifetime.signal));
-  const verdict = findOnlyVerdict(data.results);
+  const { verdict } = data;
   document.title = `${verdict === undefined ? '' : `${verdict}: `}${container.querySelector('h1')?.textContent} – kafka-chaos`;
   if (isFirst) return;
   scrollTo(0, isOverview(address) ? overviewScroll : 0);

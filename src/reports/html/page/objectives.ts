@@ -1,13 +1,15 @@
 /** The answer of a night: what to change, and one list of the failures, the worst first. */
+import { paragraph, toInlines, toPlainText } from '../../../base/document/blocks.ts';
+import { statusClass } from '../../../base/document/html.ts';
 import { type AnyOutcome, getFinalResults, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
 import type { ObjectivesAnswer } from '../../objectives/answer.ts';
 import type { WordedCause } from '../../objectives/causes.ts';
 import { listCausesOfRun, omitReasons } from '../../objectives/omit-repeated.ts';
 import type { AnswerRow } from '../../objectives/rows.ts';
 import type { PageData, PageResult } from '../page-data.ts';
-import { aside, type Child, h, list, table, verbatim } from './dom.ts';
+import { aside, type Child, h, list, render, table, verbatim } from './dom.ts';
 import { getScaleMs, judgedBar } from './outage-bars.ts';
-import { keepCountsWithNames, outcomeClass, outcomeMark, runAddress } from './run-text.ts';
+import { keepCountsWithNames, outcomeMark, runAddress } from './run-text.ts';
 
 export function objectivesSection(answer: ObjectivesAnswer, { results, previous }: PageData): HTMLElement {
   const { outcome, headline, parties, rows, legend, changes: [ofGate, ...changes] = [], notes } = answer;
@@ -30,7 +32,7 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
     previous &&
       h(
         'div',
-        { class: `reasons changes ${outcomeClass(previous.outcome)}` },
+        { class: `reasons changes ${statusClass(previous.outcome)}` },
         list([h('b', ofGate), ...changes]),
       ),
     table(
@@ -47,7 +49,7 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
         ' The small columns are the runs of the baseline and of the last night, the oldest first.',
       ` ${legend.join(' ')}`,
     ),
-    notes.map((note) => h('p', note)),
+    render(notes.map((note) => paragraph(...toInlines(note)))),
   );
 }
 
@@ -63,13 +65,13 @@ export const causeBoxesOfRun = (answer: ObjectivesAnswer, result: PageResult): C
   );
 
 const causeBox = (cause: WordedCause, number: number, outcome: AnyOutcome = 'failed'): HTMLElement =>
-  h('div', { class: `reasons cause ${outcomeClass(outcome)}` }, h('b', `${number}.`), causeBody(cause));
+  h('div', { class: `reasons cause ${statusClass(outcome)}` }, h('b', `${number}.`), causeBody(cause));
 
 function causeBody({ title, evidence, advice, inputs, file }: WordedCause): HTMLElement {
   const link = file ? [h('span', 'Full list: ', h('a', { href: `./${encodeURI(file)}` }, file))] : [];
   const parts: [label: string, lines: Child[]][] = [
     ['Evidence', evidence.map(markCode)],
-    ['What to do', advice.map(markCode)],
+    ['What to do', advice.map(toPlainText).map(markCode)],
     ['Search for', [...inputs.map(verbatim), ...link]],
   ];
   const rows = parts.map(

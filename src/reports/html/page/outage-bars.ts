@@ -1,9 +1,10 @@
 /** A judged outage as a bar against its limit, and the same outage in earlier runs. */
+
+import { statusClass } from '../../../base/document/html.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import type { OutageBar } from '../../objectives/rows.ts';
 import type { PageRun } from '../page-data.ts';
 import { type Child, h } from './dom.ts';
-import { outcomeClass } from './run-text.ts';
 
 export const percent = (ms: number, scaleMs: number): string =>
   `${Math.min(100, (100 * ms) / scaleMs).toFixed(2)}%`;
@@ -21,7 +22,7 @@ export function judgedBar(outage: OutageBar, scaleMs: number): HTMLElement {
   const { text, ms, limitMs, outcome } = outage;
   return h(
     'span',
-    { class: `judged ${outcomeClass(outcome)}`, title: describeLimit(outage) },
+    { class: `judged ${statusClass(outcome)}`, title: describeLimit(outage) },
     h('b', text),
     bar(
       h('i', { class: 'least', style: `width:${percent(ms ?? 0, scaleMs)}` }),

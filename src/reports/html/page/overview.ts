@@ -1,6 +1,7 @@
 /** The first page: all runs of a suite, the worst first. */
 
 import { sum } from 'd3-array';
+import { statusClass } from '../../../base/document/html.ts';
 import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../base/text/words.ts';
 import { getRepeatKey, groupRepeats } from '../../../judge/numbers/repeats.ts';
 import {
@@ -17,8 +18,7 @@ import { aside, type Child, h, list, render, section } from './dom.ts';
 import { entriesOf, getShownOutage } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
 import { objectivesSection } from './objectives.ts';
-import { risksSection } from './risks.ts';
-import { experimentAddress, outcomeClass, outcomeMark, tallyResults } from './run-text.ts';
+import { experimentAddress, outcomeMark, tallyResults } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
 export function overview(data: PageData): HTMLElement {
@@ -29,7 +29,7 @@ export function overview(data: PageData): HTMLElement {
     render(data.sections.before),
     tradeoff !== undefined && sweepSection(tradeoff),
     objectives !== undefined && objectivesSection(objectives, data),
-    risks !== undefined && risks.state !== 'open' && risksSection(risks),
+    render(!risks?.isOpen && risks?.blocks),
     (objectives === undefined || isSingleExperiment(data)) && runList(data),
     render(data.sections.after),
     timeTotals(data),
@@ -84,7 +84,7 @@ function heading({
     'header',
     h('h1', shortenList(what)),
     h('p', { class: 'under' }, facts.join(' · ')),
-    risks?.state === 'open' && risksSection(risks),
+    render(risks?.isOpen && risks.blocks),
     previous !== null && objectives === undefined && gateAnswer(previous),
     leftOut.length > 0 && aside(`To keep this file small, it leaves out ${leftOut.join(', ')}.`),
   );
@@ -94,7 +94,7 @@ function gateAnswer({
   lines: [answer, ...reasons],
   outcome,
 }: NonNullable<PageData['previous']>): HTMLElement {
-  return h('div', { class: `reasons ${outcomeClass(outcome)}` }, list([h('b', answer), ...reasons]));
+  return h('div', { class: `reasons ${statusClass(outcome)}` }, list([h('b', answer), ...reasons]));
 }
 
 /** How many runs passed, how many of them needed a second attempt, and how many became worse. */
@@ -115,7 +115,7 @@ function outcomeShares(data: PageData): HTMLElement {
       Boolean(data.previous?.results.length) &&
         item(worse, h('span', { class: 'change worse' }, 'worse than before')),
     ),
-    shareBar(totals.map(({ outcome, times }) => ({ kind: outcomeClass(outcome), size: times }))),
+    shareBar(totals.map(({ outcome, times }) => ({ kind: statusClass(outcome), size: times }))),
   );
 }
 

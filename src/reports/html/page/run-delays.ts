@@ -5,12 +5,11 @@
 
 import { sum } from 'd3-array';
 import { formatDuration } from '../../../base/text/words.ts';
-import type { Delay } from '../../../model/history/measures/delays/schema.ts';
-import { divideDelay } from '../../run/delays.ts';
+import type { RunView } from '../run-view.ts';
 import { h, table } from './dom.ts';
 
-export function delayBreakdown(delay: Delay): HTMLElement {
-  const { client, parts, conclusion } = divideDelay(delay);
+export function delayBreakdown(delay: RunView['delays'][number]): HTMLElement {
+  const { client, parts, conclusion } = delay;
   // Very short parts are left out, so their sum can differ from the outage in the timeline.
   const totalMs = delay.toMs === null ? sum(parts, ({ ms }) => ms) : delay.toMs - delay.fromMs;
   const kindOf = (isOfClient: boolean) => (isOfClient ? 'of-client' : 'of-kafka');

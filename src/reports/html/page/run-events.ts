@@ -2,6 +2,7 @@
  * Lists of what happened in a run: outages, events, stalls of the test machine, node logs and configurations.
  */
 
+import { collapsed, command, styled } from '../../../base/document/blocks.ts';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { getAvailability, isPerPartition, listActivities } from '../../../judge/numbers/activities.ts';
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';
@@ -10,8 +11,8 @@ import { brokerName } from '../../../model/cluster/broker-name.ts';
 import { describeBudget } from '../../run/budget.ts';
 import { describeStalls } from '../../run/describe.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
-import { aside, type Child, collapsedTable, collapsible, h, list, table, verbatim } from './dom.ts';
-import { faultText, nameOrigin, outageText, timeText } from './run-text.ts';
+import { aside, type Child, collapsedTable, collapsible, h, list, render, table } from './dom.ts';
+import { nameOrigin, outageText, timeText } from './run-text.ts';
 
 /** The outages of each partition with both bounds. */
 export function outageTable(run: PageRun): Child {
@@ -52,7 +53,7 @@ export function eventTable(run: PageRun, timeline: Timeline): HTMLElement {
         healed: healedAtMs,
       };
       return Object.entries(times).flatMap(([what, atMs]) =>
-        atMs === null ? [] : [[atMs, 'fault', `${faultText(fault)}: ${what}`] as const],
+        atMs === null ? [] : [[atMs, 'fault', `${fault.text}: ${what}`] as const],
       );
     }),
     ...timeline.leadership.map(({ atMs, partition, leader, leaderEpoch, isr }) => {
@@ -89,23 +90,12 @@ export function testMachineNotes(run: PageRun): Child[] {
   ];
 }
 
-export function nodeLogs({ nodeLogs = [] }: PageResult): HTMLElement[] {
-  return nodeLogs.map(({ node, lines }) =>
-    collapsible(
-      `${node}: ${pluralize(lines.length, 'line')}`,
-      h(
-        'pre',
-        { class: 'log', tabindex: '0' },
-        ...lines.map((line) => h('span', { class: levelOf(line) }, verbatim(`${line}\n`))),
-      ),
+export const nodeLogs = ({ nodeLogs = [] }: PageResult): Element[] =>
+  render(
+    nodeLogs.map(({ node, lines }) =>
+      collapsed(`${node}: ${pluralize(lines.length, 'line')}`, styled('log', command(lines, 'log'))),
     ),
   );
-}
-
-function levelOf(line: string): string {
-  if (/\] (ERROR|FATAL) /.test(line)) return 'error';
-  return /\] WARN /.test(line) ? 'warning' : 'plain';
-}
 
 /**
  * By node, the configuration that the node itself reported: first what the run set, or what differs from most

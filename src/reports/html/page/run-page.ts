@@ -4,8 +4,9 @@
  */
 
 import type { Row } from '../../../base/document/blocks.ts';
+import { rows } from '../../../base/document/blocks.ts';
+import { statusClass } from '../../../base/document/html.ts';
 import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
-import { changeSections, checkTable } from '../../../jobs/watch/pages/html.ts';
 import { isExperiment, listGrounds, nameVariant } from '../../../judge/verdicts/outcomes.ts';
 import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';
@@ -32,15 +33,8 @@ import { pictureSection } from './picture.ts';
 import { recoveryStairs } from './recovery.ts';
 import { delayBreakdown } from './run-delays.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
-import { clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
-import {
-  descriptionOf,
-  experimentAddress,
-  outcomeClass,
-  resultMark,
-  runAddress,
-  runCommand,
-} from './run-text.ts';
+import { checkTable, clientTable, expectationTable, faultDetails, guaranteeTable } from './run-results.ts';
+import { descriptionOf, experimentAddress, resultMark, runAddress, runCommand } from './run-text.ts';
 import { chartHelp, timelineCharts } from './timeline.ts';
 
 export function runPage(data: PageData, result: PageResult, signal: AbortSignal): HTMLElement {
@@ -58,8 +52,9 @@ function heading(data: PageData, result: PageResult): HTMLElement {
   const { experiment, run, outcome } = result;
   const siblings = data.results.filter((each) => each.experiment === experiment && each !== result);
   const experimentLink = (text: string) => h('a', { href: experimentAddress(experiment) }, text);
-  // An upgrade also gives reasons for a go.
-  const reasons = run?.upgrade && run.decision ? listGrounds(run.decision) : result.reasons;
+  // The summary of a change has the grounds of a go itself.
+  const reasons =
+    run?.decision && !isExperiment(run) && !run.view.change ? listGrounds(run.decision) : result.reasons;
   const { objectives } = data;
   const change = changeOf(data, result);
   return h(
@@ -68,7 +63,7 @@ function heading(data: PageData, result: PageResult): HTMLElement {
     h('h1', experiment, h('span', { class: 'mode' }, ` ${nameCluster(result)}`)),
     h(
       'div',
-      { class: `reasons ${outcomeClass(outcome)}` },
+      { class: `reasons ${statusClass(outcome)}` },
       resultMark(result),
       reasons.length > 0 && list(reasons),
     ),
@@ -89,20 +84,18 @@ function heading(data: PageData, result: PageResult): HTMLElement {
   );
 }
 
-const summaryList = (rows: readonly Row[]): Child =>
-  rows.length > 0 &&
-  h('dl', { class: 'summary' }, ...rows.map(([label, text]) => h('div', h('dt', label), h('dd', text))));
+const summaryList = (labelled: readonly Row[]): Child => render(rows(labelled))[0];
 
 function summaryAndTimeline(run: PageRun, { timeline }: PageResult, signal: AbortSignal): Child[] {
   const { own, others } = run.view.summary;
-  const ofHealthCheck = run.delays.filter(({ does }) => does === 'serves').map(delayBreakdown);
+  const ofHealthCheck = run.view.delays.filter(({ does }) => does === 'serves').map(delayBreakdown);
   const charts =
     timeline === undefined ? aside('This run has no timeline.') : timelineCharts({ run, timeline }, signal);
   const help = timeline !== undefined && chartHelp(run);
   const picture = timeline && pictureSection(run, timeline, signal);
   const ownChart = charts.querySelector('.chart-own');
   // The summary of a watch says what to do next, so it always comes first.
-  if (ownChart === null || run.change !== null) {
+  if (ownChart === null || run.view.change) {
     return [summaryList([...own, ...others]), ...ofHealthCheck, picture, section('Timeline', charts, help)];
   }
   // Inside the group of charts, so that all charts share their cursor and their zoom.
@@ -126,10 +119,10 @@ function findings(run: PageRun): Child[] {
   const elections = describeChanges(run).map((text) => aside(text));
   // Every run has a kafkajs group. Its line in the summary is enough, unless the user asked for more.
   const isAsked = run.workload.requestLog || run.workload.applications.length > 0;
-  const delays = run.delays.filter(({ does }) => does !== 'serves' && isAsked);
+  const delays = run.view.delays.filter(({ does }) => does !== 'serves' && isAsked);
   return [
     delays.length > 0 && section('Clients that recovered later than Kafka', ...delays.map(delayBreakdown)),
-    run.change !== null && changeSections(run, run.change),
+
     h(
       'div',
       { class: 'pair' },
@@ -155,7 +148,7 @@ function evidence(data: PageData, run: PageRun, result: PageResult): HTMLElement
     'Evidence',
     Boolean(run.decision?.checklist.length) &&
       collapsible('Checks behind the verdict', checkTable(run.decision!)),
-    run.change === null && collapsible('Faults and actions', ...faultDetails(run)),
+    !run.view.change && collapsible('Faults and actions', ...faultDetails(run)),
     !hasViolations(run) && collapsible('Guarantees for the test records', ...guaranteeTable(run)),
     listClients(run).length === 1 && collapsible('Writes and latency of the probe', clientTable(run)),
     outageTable(run),

@@ -177,3 +177,12 @@ export function clientTable(run: PageRun): Child {
   ];
   return table({ title: 'clients side by side', ...tabulateClients(clients, rows) }, 'numbers');
 }
+
+export function checkTable({ checklist }: NonNullable<PageRun['decision']>): HTMLElement {
+  const rows = checklist.map(({ title, finding, passed }) => [
+    title,
+    finding,
+    passed === null ? 'not verified' : outcomeMark(passed ? 'passed' : 'failed'),
+  ]);
+  return table({ title: 'checks', heads: ['check', 'evidence', 'result'], rows });
+}

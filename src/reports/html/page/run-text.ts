@@ -1,5 +1,7 @@
 /** Texts about runs that several pages show: outcomes, outages, findings, addresses and commands. */
 
+import { mark, type Shape } from '../../../base/document/blocks.ts';
+import { renderHtmlText } from '../../../base/document/html.ts';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import type { Activity } from '../../../judge/numbers/activities.ts';
 import { findLongestOutage } from '../../../judge/verdicts/checks/unavailability.ts';
@@ -7,25 +9,15 @@ import { type AnyOutcome, outcomeOrder } from '../../../judge/verdicts/outcomes.
 import { defaultSizes } from '../../../model/cluster/mode.ts';
 import { formatTime, isOngoing } from '../../../model/history/measures/outages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
-import { describeFault } from '../../run/fault-rows.ts';
-import { findingNames, nameTargets, outageLabels } from '../../run/names.ts';
-import { type Judged, nameResult } from '../../run/verdict-word.ts';
+import { findingNames, outageLabels } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
-import { type Child, collapsible, h, list } from './dom.ts';
+import { type Child, collapsible, h, list, toElement } from './dom.ts';
 
-const outcomeSigns = { failed: '✗', inconclusive: '?', 'not run': '–', passed: '✓' } as const;
-
-/** The CSS class that has the colour of the outcome. */
-export const outcomeClass = (outcome: AnyOutcome) => `is-${outcome.replace(' ', '-')}`;
-
-/** A sign and a word, because colours alone are not enough for all readers. */
-export function outcomeMark(outcome: AnyOutcome, word: string = outcome): HTMLElement {
-  const sign = h('span', { class: 'sign', 'aria-hidden': 'true' }, outcomeSigns[outcome]);
-  return h('span', { class: `outcome ${outcomeClass(outcome)}` }, sign, word);
-}
+export const outcomeMark = (outcome: AnyOutcome, word?: string): Element =>
+  toElement(renderHtmlText(mark(outcome, word))[0] as Shape);
 
 /** With the verdict of a watch or an upgrade, or else with the outcome. */
-export const resultMark = (result: Judged) => outcomeMark(result.outcome, nameResult(result));
+export const resultMark = ({ outcome, word }: PageResult): Element => outcomeMark(outcome, word);
 
 /** "✗ failed 1", "✓ passed 4". */
 export const outcomeTotals = (results: readonly PageResult[]) =>
@@ -33,11 +25,14 @@ export const outcomeTotals = (results: readonly PageResult[]) =>
 
 /** Counts the results that have the same word, worst first. */
 const countResults = (results: readonly PageResult[]) =>
-  Array.from(Map.groupBy(results, nameResult), ([word, same]) => ({
-    outcome: same[0]!.outcome,
-    word,
-    times: same.length,
-  })).sort((a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome));
+  Array.from(
+    Map.groupBy(results, ({ word }) => word),
+    ([word, same]) => ({
+      outcome: same[0]!.outcome,
+      word,
+      times: same.length,
+    }),
+  ).sort((a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome));
 
 /**
  * Also lists the outcomes that no experiment had. Watches and upgrades have other words, so only their
@@ -98,8 +93,8 @@ export function safetyText(safety: Record<string, number | null>, expected: read
 }
 
 /** Charts and tables count from the moment when the first fault took effect. */
-export const originMs = ({ faults, change }: PageRun): number =>
-  change?.beganAtMs ?? faults[0]?.injectedAtMs ?? 0;
+export const originMs = ({ faults, view }: PageRun): number =>
+  view.change?.beganAtMs ?? faults[0]?.injectedAtMs ?? 0;
 
 /**
  * When the cluster was healthy after the last fault; null if it never was. The health check can pass before
@@ -111,19 +106,13 @@ export function findHealthyMs(run: PageRun): number | null {
   return run.healed && Math.max(run.healed.atMs, originMs(run) + (run.recovery.fullIsrMs ?? 0));
 }
 
-export function nameOrigin({ faults, change }: PageRun): string {
-  if (change !== null) return 'the change began';
+export function nameOrigin({ faults, view }: PageRun): string {
+  if (view.change) return 'the change began';
   return faults.length === 0 ? 'the run began' : `the ${faults.length > 1 ? 'first ' : ''}fault took effect`;
 }
 
 /** "12.345 s", for a moment in ms since the run began. */
 export const timeText = (run: PageRun, ms: number): string => `${((ms - originMs(run)) / 1000).toFixed(3)} s`;
-
-/** "kill broker-3". Which request or which instance of the service a fault hit says more than its targets. */
-export function faultText(fault: PageRun['faults'][number]): string {
-  const isDescribed = ['request', 'instance', 'allInstances'].some((key) => key in fault.evidence);
-  return isDescribed ? describeFault(fault) : `${fault.kind} ${nameTargets(fault)}`.trim();
-}
 
 const maxItems = 7;
 

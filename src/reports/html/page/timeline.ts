@@ -2,12 +2,10 @@
  * The timeline of a run: events in rows, the metrics below them, and the faults as bands behind everything.
  */
 
-import { listAbsences } from '../../../jobs/watch/pages/text.ts';
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';
 import { findHealingStartMs, measureRecoveryMs } from '../../../judge/numbers/recovery-time.ts';
 import type { Timeline } from '../../../judge/numbers/timeline.ts';
 import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
-import { brokerName } from '../../../model/cluster/broker-name.ts';
 import { hasKafkaFault } from '../../impact/figures.ts';
 import type { PageRun } from '../page-data.ts';
 import type { DrawnTimeline } from '../run-view.ts';
@@ -39,7 +37,7 @@ import {
   stepChart,
 } from './metric-charts.ts';
 import { findingRow, laneRow } from './own-rows.ts';
-import { faultText, nameOrigin, originMs } from './run-text.ts';
+import { nameOrigin, originMs } from './run-text.ts';
 
 /** A run with a timeline. */
 interface DrawnRun {
@@ -129,22 +127,16 @@ export const chartHelp = (run: PageRun): HTMLElement =>
   );
 
 export function bandsOf(run: PageRun, { durationMs }: Timeline): Bands {
-  const { faults, change } = run;
-  if (change !== null) {
-    const absences = listAbsences(change).map(({ broker, fromMs, toMs }) => ({
-      fromMs,
-      toMs: Math.min(toMs, durationMs),
-      text: `${brokerName(run, broker)} offline`,
-    }));
-    return { faults: absences, healing: [] };
-  }
+  const { faults, view } = run;
+  const absences = view.change?.absences.map((each) => ({ toMs: durationMs, ...each }));
+  if (absences) return { faults: absences, healing: [] };
   const [healingMs, recoveryMs] = [findHealingStartMs(run), measureRecoveryMs(run)];
   const isRecovering = recoveryMs !== null && hasKafkaFault(run);
   return {
     faults: faults.map((fault) => ({
       fromMs: findInjectionMs(run, fault),
       toMs: Math.min(fault.healedAtMs ?? durationMs, isRecovering ? healingMs : Infinity),
-      text: faultText(fault),
+      text: fault.text,
     })),
     healing: isRecovering ? [{ fromMs: healingMs, toMs: healingMs + recoveryMs }] : [],
   };

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { describeDifferences, formatHappenings } from '../../../../src/jobs/watch/pages/text.ts';
-import { describeOtherTopics } from '../../../../src/reports/run/other-topics.ts';
+import { renderTerminal } from '../../../../src/base/document/terminal.ts';
+import { showHappenings } from '../../../../src/jobs/watch/pages/happenings.ts';
+import { describeDifferences } from '../../../../src/jobs/watch/pages/summary.ts';
+import { describeYourTopics } from '../../../../src/jobs/watch/pages/your-topics.ts';
 import { literalRun } from '../../../judge/literal-results.ts';
 
 test('a long list of events keeps a late mark of the user, in its place', () => {
@@ -10,7 +12,9 @@ test('a long list of events keeps a late mark of the user, in its place', () => 
     broker: 1,
   }));
   const happenings = [...restarts, { atMs: 600_000, what: 'mark', text: 'node drained' }];
-  const lines = formatHappenings(literalRun(), { beganAtMs: 0, happenings } as never).split('\n');
+  const lines = renderTerminal(
+    showHappenings({ ...literalRun(), change: { beganAtMs: 0, happenings } } as never, 'terminal'),
+  ).split('\n');
   expect(lines).toHaveLength(14);
   expect(lines[1]).toContain('broker-1 left the cluster');
   expect(lines.at(-2)).toContain('mark: node drained');
@@ -32,7 +36,7 @@ test('the same change on several brokers is one difference', () => {
 
 test('"no outage" does not stand below a No-go for writes that stopped', () => {
   const describe = (...findings: object[]) =>
-    describeOtherTopics({
+    describeYourTopics({
       otherTopics: { affected: [], groups: [], partitions: 7 },
       change: { resolutionMs: 100, brokenBefore: [], findings },
     } as never)[0]![1];
@@ -42,7 +46,7 @@ test('"no outage" does not stand below a No-go for writes that stopped', () => {
 
 test('a finding shows the lag of its idle group, and replaces the remark on its partition', () => {
   const describe = (...findings: object[]) =>
-    describeOtherTopics({
+    describeYourTopics({
       otherTopics: {
         affected: [],
         groups: [{ group: 'billing', lagBefore: 0, longestLag: 9, lastLag: 9 }],

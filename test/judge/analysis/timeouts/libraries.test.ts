@@ -2,13 +2,13 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { formatCommand } from '../../../../src/base/format-command.ts';
-import type { ServiceClient } from '../../../../src/features/service/measure/clients.ts';
 import { plainSyntax } from '../../../../src/jobs/recommend/pages/lines.ts';
 import { formatAdvice } from '../../../../src/jobs/recommend/pages/text.ts';
 import { type Advice, advise, listAdvisedSettings } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import { estimateFailoverMs } from '../../../../src/judge/analysis/timeouts/estimates.ts';
 import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
 import { type ServiceLibrary, spellInLibrary } from '../../../../src/model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../../../src/model/cluster/libraries/service-client.ts';
 import { expectAccepted } from '../../../live/libraries/build-clients.ts';
 import { packages } from '../../../live/libraries/install.ts';
 

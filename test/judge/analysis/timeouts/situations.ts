@@ -1,12 +1,12 @@
 /** Seeded situations for the tests in which Kafka and the client libraries must accept the advice. */
 import fc from 'fast-check';
-import type { ServiceClient } from '../../../../src/features/service/measure/clients.ts';
 import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
 import {
   readsClientFile,
   type ServiceLibrary,
   serviceLibraries,
 } from '../../../../src/model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../../../src/model/cluster/libraries/service-client.ts';
 import {
   compareVersions,
   explainUnsupported,

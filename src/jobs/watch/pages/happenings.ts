@@ -1,95 +1,25 @@
-/**
- * A change that somebody else made, as text. The HTML page uses it too, so nothing here may import a module
- * of Node's.
- */
-
-import { labelRows, type Row } from '../../../base/document/blocks.ts';
-import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../../base/text/words.ts';
+import {
+  aside,
+  bold,
+  type Content,
+  collapsed,
+  command,
+  group,
+  list,
+  type Output,
+  section,
+  styled,
+  table,
+} from '../../../base/document/blocks.ts';
+import { formatDuration, pluralize, shortenList } from '../../../base/text/words.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { findLongestOutage, measureUnavailability } from '../../../judge/verdicts/checks/unavailability.ts';
+import { brokerName } from '../../../model/cluster/broker-name.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
+import { describeBrokerEvent } from '../../../reports/run/describe.ts';
+import type { DrawnChange } from '../../../reports/sections.ts';
 import { explainBlindness } from '../checks/blind-spots.ts';
 import type { Happening, MeasuredChange } from '../measure.ts';
-
-/** The verdict with its grounds, and what the change was. The reasons of a no-go come before these rows. */
-export function introduceChange(run: Run, change: MeasuredChange): Row[] {
-  const { command, beganAtMs, endedAtMs, exitStatus } = change;
-  const { advice = [], notes = [], notChecked = [] } = run.decision ?? {};
-  const took = endedAtMs === null ? [] : [formatLongDuration(endedAtMs - beganAtMs)];
-  const status = exitStatus === null ? [] : [`exit status ${exitStatus}`];
-  const gaps = Array.from(
-    Map.groupBy(notChecked, ({ reason }) => reason),
-    ([reason, same]) => `${same.map(({ subject }) => subject).join(', ')} (${reason})`,
-  );
-  const success = describeSuccess(run, change, gaps);
-  return [
-    ...success,
-    ...labelRows('What to do', advice),
-    ...labelRows('Note', notes),
-    ...labelRows('Not checked', success.length === 0 ? gaps : []),
-    ...labelRows('Cannot see', describeInvisible(run, change)),
-    command === null
-      ? ['Watched', took[0] ?? 'until it was interrupted']
-      : ['Command', `${command} (${[...took, ...status].join(', ') || 'still running'})`],
-  ];
-}
-
-/** Damage that this change can have caused, and that no permission or option lets a watch see in Kafka. */
-function describeInvisible({ decision, mode, controllers }: Run, { happenings }: MeasuredChange): string[] {
-  if (decision?.verdict !== 'go') return [];
-  return [
-    'whether one of several producers or logins has failed',
-    happenings.some(({ what }) => what === 'leaders-moved') && 'whether an election lost records with acks=1',
-    mode === 'zk'
-      ? 'whether ZooKeeper is healthy'
-      : controllers.changes && 'whether controllers restarted one at a time',
-  ].filter((text) => typeof text === 'string');
-}
-
-/** The first line begins with what was not checked, so that nobody stops reading before it. */
-function describeSuccess(
-  { decision }: Run,
-  { command, maxOutageMs }: MeasuredChange,
-  unchecked: readonly string[],
-): Row[] {
-  if (decision?.verdict !== 'go' && decision?.verdict !== 'no change') return [];
-  const gaps = unchecked.map((text, i) => `${i === 0 ? 'but' : 'also'} not checked: ${text}`);
-  if (decision.verdict === 'no change') {
-    const question = command === null ? '' : '; check that the command waits until its work is done';
-    const nothing = `no broker restarted, no leader changed, and the cluster is the same as before${question}`;
-    return labelRows('No change', [...gaps, nothing]);
-  }
-  // Without a limit, nobody has asked whether to go on.
-  const label = maxOutageMs === null ? 'Passed' : 'Go';
-  // Earlier versions stored no statements.
-  const proved = decision.proved.join(', ') || 'no check failed; the records of your topics were not checked';
-  return gaps.length === 0 ? [[label, proved]] : [...labelRows(label, gaps), ['Proved', proved]];
-}
-
-/** More differences than this are only counted. The report has all of them. */
-const mostDifferences = 4;
-
-export function describeDifferences({ inventory }: Run, { changed: all, incidental }: MeasuredChange): Row[] {
-  if (inventory === null) return [];
-  const routine = new Set(incidental);
-  const changed = joinBrokers(all.filter((text) => !routine.has(text)));
-  const others =
-    incidental.length > 1
-      ? [`${incidental.length} routine differences, such as "${incidental[0]}"`]
-      : incidental;
-  const more = changed.length - mostDifferences;
-  const shown = more > 1 ? [...changed.slice(0, mostDifferences), `and ${more} more`] : changed;
-  return [['Compared', inventory.compared], ...labelRows('Differences', [...shown, ...others])];
-}
-
-/** An operator changes a setting on each broker separately. */
-function joinBrokers(differences: readonly string[]): string[] {
-  const broker = /(?<=^the configuration of )broker \d+/;
-  const alike = Map.groupBy(differences, (text) => text.replace(broker, ''));
-  return Array.from(alike.values(), (texts) =>
-    texts.length === 1 ? texts[0]! : texts[0]!.replace(broker, pluralize(texts.length, 'broker')),
-  );
-}
 
 interface Absence {
   broker: number;
@@ -145,21 +75,16 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
 }
 
 export function describeHappening(
-  { what, broker = 0, text = '', partitions = 0 }: Omit<Happening, 'atMs'>,
+  { what, broker = 0, text, partitions = 0 }: Happening,
   awayMs?: number,
 ): string {
-  const name = nameBroker(broker);
-  return {
-    mark: `mark: ${text}`,
-    left: `${name} left the cluster`,
-    joined: awayMs === undefined ? `${name} joined` : `${name} is back after ${formatDuration(awayMs)}`,
-    moved: `${name} has a new address`,
-    silent: 'no broker responds',
-    answering: 'a broker responds again',
-    'leaders-moved': `new leader for ${pluralize(partitions, 'partition')}`,
-    'out-of-sync': 'replicas out of sync',
-    'in-sync': 'all replicas in sync',
-  }[what];
+  if (what === 'mark') return `mark: ${text}`;
+  if (what === 'leaders-moved') return `new leader for ${pluralize(partitions, 'partition')}`;
+  if (what === 'out-of-sync') return 'replicas out of sync';
+  if (what === 'in-sync') return 'all replicas in sync';
+  if (what === 'joined' && awayMs !== undefined)
+    return `${nameBroker(broker)} is back after ${formatDuration(awayMs)}`;
+  return describeBrokerEvent({ what, broker });
 }
 
 interface Line {
@@ -209,7 +134,7 @@ export function listHappenings(
 const mostLines = 12;
 
 /** For a terminal; empty if nothing happened. */
-export function formatHappenings(run: Run, change: MeasuredChange): string {
+function summarizeHappenings(run: Run, change: MeasuredChange): string[] {
   const all = listHappenings(run, change);
   const major = all.length > mostLines ? all.filter(({ isMinor }) => !isMinor) : all;
   // Users look for their own marks, so late ones get up to half of the lines.
@@ -221,5 +146,53 @@ export function formatHappenings(run: Run, change: MeasuredChange): string {
   );
   const more =
     all.length > shown.length ? [`            and ${all.length - shown.length} more in the report`] : [];
-  return all.length === 0 ? '' : ['  What happened', ...lines, ...more].join('\n');
+  return all.length === 0 ? [] : ['  What happened', ...lines, ...more];
+}
+
+export function showHappenings(run: Run, output: Output): Content {
+  const { change, inventory } = run;
+  if (change === null) return undefined;
+  if (output !== 'html') return command(summarizeHappenings(run, change));
+  const rows = listHappenings(run, change).map(({ atMs, text }) => [
+    `${((atMs - change.beganAtMs) / 1000).toFixed(3)} s`,
+    text,
+  ]);
+  const differences = [...(inventory?.found ?? []).map(({ what }) => bold(what)), ...change.changed];
+  const withoutDifferences =
+    inventory === null
+      ? 'The topics, settings and ACLs before the change were not compared with the ones after it.'
+      : 'The comparison found no difference.';
+  const sections = [
+    section(
+      'What happened',
+      table({ title: 'what happened', heads: ['time', 'event'], rows }),
+      rows.length === 0 && aside('Kafka reported no restart, leader election or ISR change.'),
+    ),
+    section(
+      'Before and after',
+      styled('facts', list(differences.slice(0, shownDifferences))),
+      collapsed(
+        `and ${differences.length - shownDifferences} more`,
+        styled('facts', list(differences.slice(shownDifferences))),
+      ),
+      differences.length === 0 && aside(withoutDifferences),
+    ),
+  ];
+  return styled('pair', group(sections));
+}
+
+const shownDifferences = 7;
+
+export function drawChange(run: Run): DrawnChange {
+  const { beganAtMs, endedAtMs, happenings, command } = run.change!;
+  const marks = [
+    ...happenings.flatMap(({ atMs, text }) => (text === undefined ? [] : { atMs, text })),
+    ...(endedAtMs === null || command === null ? [] : [{ atMs: endedAtMs, text: 'command exited' }]),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+  const absences = listAbsences(run.change!).map(({ broker, fromMs, toMs }) => ({
+    fromMs,
+    ...(toMs < Infinity && { toMs }),
+    text: `${brokerName(run, broker)} offline`,
+  }));
+  return { beganAtMs, absences, marks };
 }

@@ -1,13 +1,15 @@
 /** What the newest run of a service shows of its clients. */
-import type { Say } from '../../../../base/say.ts';
-import { maskText } from '../../../../base/secrets/mask-text.ts';
-import type { Run } from '../../../../judge/formats/run-json.ts';
-import { readResults } from '../../../../judge/storage/read-results.ts';
-import { unlessDamaged } from '../../../../judge/storage/stored-file.ts';
-import { splitByRole } from '../../../../model/cluster/client-timeouts.ts';
-import { identifyLibraries } from '../../../../model/cluster/libraries/index.ts';
-import { listNewestResults } from '../../../../session/last-failed.ts';
-import { listClientsOnPath, type ServiceClient } from '../../measure/clients.ts';
+
+import type { Say } from '../../base/say.ts';
+import { maskText } from '../../base/secrets/mask-text.ts';
+import { findServiceFacts } from '../../judge/extensions/installed.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
+import { readResults } from '../../judge/storage/read-results.ts';
+import { unlessDamaged } from '../../judge/storage/stored-file.ts';
+import { splitByRole } from '../../model/cluster/client-timeouts.ts';
+import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../model/cluster/libraries/service-client.ts';
+import { listNewestResults } from '../../session/last-failed.ts';
 
 type ClientSettings = ReturnType<typeof splitByRole>;
 
@@ -43,8 +45,9 @@ export function findServiceClients(
   return undefined;
 }
 
-const listClients = ({ service, serviceSoftware = [] }: Run): ServiceClient[] =>
-  (service && listClientsOnPath(service)) ?? serviceSoftware.map((software) => ({ clientId: '', software }));
+const listClients = (run: Run): ServiceClient[] =>
+  findServiceFacts(run)?.clients ??
+  (run.serviceSoftware ?? []).map((software) => ({ clientId: '', software }));
 
 function hasTimeouts({ workload, setup }: Run, settings: ClientSettings): boolean {
   const ofRun = splitByRole(workload.clientSettings, setup?.settings ?? {});

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findServiceClients } from '../../../src/features/service/run/session/find-service-clients.ts';
-import { createFolder } from '../../jobs/init/folder.ts';
+import { findServiceClients } from '../../../src/jobs/recommend/find-service-clients.ts';
+import { shopRun, toNight } from '../../features/service/shop-runs.ts';
 import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
-import { shopRun, toNight } from './shop-runs.ts';
+import { createFolder } from '../init/folder.ts';
 
 const own = {
   clientId: 'billing',

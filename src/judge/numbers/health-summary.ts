@@ -1,11 +1,12 @@
 /** The rows of a run's summary about the user's service (`--service-health`). */
 
-import { hasMaximum } from '../../../base/text/quantity.ts';
-import { formatDuration } from '../../../base/text/words.ts';
-import type { JudgedContext } from '../../../judge/extensions/context.ts';
-import { inTable, row, type SummaryRow } from '../../../judge/extensions/view.ts';
-import { formatOutage, isOngoing } from '../../../model/history/measures/outages.ts';
-import type { Availability } from '../../../model/history/measures/windows.ts';
+import { hasMaximum } from '../../base/text/quantity.ts';
+import { formatDuration } from '../../base/text/words.ts';
+import { formatOutage, isOngoing } from '../../model/history/measures/outages.ts';
+import type { Availability } from '../../model/history/measures/windows.ts';
+import type { Circumstances, JudgedContext } from '../extensions/context.ts';
+import type { Answer } from '../extensions/view.ts';
+import { inTable, row, type SummaryRow } from '../extensions/view.ts';
 
 type RunWithHealth = JudgedContext & { serviceHealth: Availability | null };
 
@@ -14,9 +15,12 @@ export const noHealthLimit = 'no limit is set, so an outage of the service canno
 export const healthLimitAdvice = 'set one with --max-outage';
 
 /** Whether the service had an outage that nothing judged. */
-export function hasUnjudgedHealthOutage({ serviceHealth, change, expectations }: RunWithHealth): boolean {
+export function hasUnjudgedHealthOutage(
+  { serviceHealth, expectations }: RunWithHealth,
+  { isUsersCluster, maxOutageMs }: Circumstances,
+): boolean {
   if (!serviceHealth?.longestMs) return false;
-  if (change !== null) return change.maxOutageMs === null;
+  if (isUsersCluster) return maxOutageMs === undefined;
   return !expectations.some(
     ({ measure, bound }) => measure?.startsWith('serviceHealth.') && hasMaximum(bound),
   );
@@ -43,7 +47,11 @@ export function describeHealthOutages(serviceHealth: Availability): string {
   return `${longest} (the longest of ${length} outages, ${formatDuration(serviceHealth.unavailableMs)} in total)`;
 }
 
-export function summarizeHealth(serviceHealth: Availability, context: JudgedContext): SummaryRow[] {
+export function summarizeHealth(
+  serviceHealth: Availability,
+  context: JudgedContext,
+  circumstances: Circumstances,
+): SummaryRow[] {
   const run = { ...context, serviceHealth };
   // A table has only the longest outage.
   const isInTable = serviceHealth.unavailableMs === serviceHealth.longestMs;
@@ -53,7 +61,31 @@ export function summarizeHealth(serviceHealth: Availability, context: JudgedCont
     row(
       'service-limit',
       'Service limit',
-      hasUnjudgedHealthOutage(run) ? `${noHealthLimit}; ${healthLimitAdvice}` : [],
+      hasUnjudgedHealthOutage(run, circumstances) ? `${noHealthLimit}; ${healthLimitAdvice}` : [],
     ),
   ].map((each) => ({ ...each, isEssential: true }));
+}
+
+export function answerHealth(
+  serviceHealth: Availability,
+  run: JudgedContext,
+  circumstances: Circumstances,
+): Omit<Answer, 'subject'> {
+  const { longestMs, unavailableMs, partitions } = serviceHealth;
+  if (longestMs === null) return { text: 'not measured', isHarmed: false };
+  if (longestMs === 0) return { text: 'no outage', isHarmed: false };
+  const { length } = partitions.flatMap(({ windows }) => windows);
+  const total = `${isOngoing(serviceHealth) ? 'at least ' : ''}${formatDuration(unavailableMs ?? longestMs)}`;
+  const notes = [
+    length > 1 && `The longest of ${length} outages lasted ${formatDuration(longestMs)}.`,
+    hasEarlyHealthOutage({ ...run, serviceHealth }) && 'The service already had an outage before the fault.',
+    isOngoing(serviceHealth) && 'The service had not recovered when the run ended.',
+    hasUnjudgedHealthOutage({ ...run, serviceHealth }, circumstances) &&
+      'No limit is set, so this outage cannot fail the run. Set one with --max-outage.',
+  ];
+  return {
+    text: `unavailable for ${total}${length > 1 ? ' in total' : ''}`,
+    note: notes.filter(Boolean).join(' '),
+    isHarmed: true,
+  };
 }

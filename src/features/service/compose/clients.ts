@@ -1,18 +1,8 @@
 /** Reads which services of a Compose project use Kafka, and what their settings say about topics. */
-import type { ProjectKafka } from '../../../features/service/compose/brokers.ts';
-import {
-  type ComposeModel,
-  type ComposeService,
-  getCommand,
-} from '../../../features/service/compose/model.ts';
-import {
-  classifyService,
-  hasConsumerGroup,
-  isBuilt,
-  listServices,
-  namesKafka,
-} from '../../../features/service/compose/roles.ts';
-import { listSettings, listWords } from '../../../features/service/compose/settings.ts';
+import type { ProjectKafka } from './brokers.ts';
+import { type ComposeModel, type ComposeService, getCommand } from './model.ts';
+import { classifyService, hasConsumerGroup, isBuilt, listServices, namesKafka } from './roles.ts';
+import { listSettings, listWords } from './settings.ts';
 
 export interface Topic {
   name: string;

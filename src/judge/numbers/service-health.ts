@@ -1,15 +1,15 @@
 /** The user's own service (`--service-health`), measured by its health check. */
 
-import type { Gap } from '../../../base/gap.ts';
-import type { Feature } from '../../../judge/extensions/feature.ts';
-import type { Drawing } from '../../../judge/extensions/view.ts';
-import { formatTime } from '../../../model/history/measures/outages.ts';
-import { measureUnpartitioned } from '../../../model/history/measures/unpartitioned.ts';
-import { ignoreWarmUp } from '../../../model/history/measures/warm-up.ts';
-import { type Availability, availability } from '../../../model/history/measures/windows.ts';
-import { answerHealth } from './answer.ts';
-import { listProxyGaps } from './exits.ts';
-import { summarizeHealth } from './summary.ts';
+import type { Gap } from '../../base/gap.ts';
+import { formatTime } from '../../model/history/measures/outages.ts';
+import { measureUnpartitioned } from '../../model/history/measures/unpartitioned.ts';
+import { ignoreWarmUp } from '../../model/history/measures/warm-up.ts';
+import { type Availability, availability } from '../../model/history/measures/windows.ts';
+import type { RunContext } from '../extensions/context.ts';
+import type { Feature } from '../extensions/feature.ts';
+import { errorBehindProxy, suspectProxy } from '../extensions/proxy-gap.ts';
+import type { Drawing } from '../extensions/view.ts';
+import { answerHealth, summarizeHealth } from './health-summary.ts';
 
 const unseenRecords: Gap = {
   subject: "your service's records",
@@ -35,8 +35,8 @@ export const serviceHealth: Feature<Availability | null> = {
   identity: (_, { serviceHealth }) => ({ serviceHealth: serviceHealth && 'yours' }),
   gaps: (_, run) => (run.workload.service === undefined ? [unseenRecords, ...listProxyGaps(run)] : []),
   hasOwnRecords: true,
-  summary: (serviceHealth, run) => ({ own: summarizeHealth(serviceHealth, run) }),
-  answer: (serviceHealth, run) => ({ subject: 'Service health', ...answerHealth(serviceHealth, run) }),
+  summary: (...given) => ({ own: summarizeHealth(...given) }),
+  answer: (...given) => ({ subject: 'Service health', ...answerHealth(...given) }),
   draw: drawHealth,
 };
 
@@ -57,4 +57,18 @@ function drawHealth({ longestMs, partitions }: Availability): Drawing {
       marks: [],
     },
   };
+}
+
+const afterProxyError = ` after "${errorBehindProxy}"`;
+
+export const describeExit = (reason: string, hasProxyError: boolean): string =>
+  `the service exited (${reason})${hasProxyError ? afterProxyError : ''} and was restarted`;
+
+export const listProxyGaps = (run: RunContext): Gap[] =>
+  run.harness.notes.some(({ hasProxyError }) => hasProxyError) ? suspectProxy(run) : [];
+
+declare module '../../base/extension-types.ts' {
+  interface AddedResults {
+    serviceHealth: Availability | null;
+  }
 }
