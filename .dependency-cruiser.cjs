@@ -21,7 +21,7 @@ const onlyIn = {
   testcontainers: ['drivers/docker'],
   'toxiproxy-node-client': ['drivers/docker'],
   kafkajs: ['kafka/requests', 'kafka/clients', 'features/service/run/built-in'],
-  '@platformatic/kafka': ['kafka/requests', 'kafka/clients'],
+  '@platformatic/kafka': ['kafka/requests', 'kafka/clients', 'jobs/upgrade/run'],
   'jks-js': ['kafka/access'],
   'node-forge': ['kafka/access'],
   'aws-msk-iam-sasl-signer-js': ['kafka/access'],

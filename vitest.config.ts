@@ -30,7 +30,7 @@ const escapedRoot = import.meta.dirname.replaceAll(/\W/g, '\\$&');
  */
 const loadedOnce = [
   '(judge|model)/',
-  'features/(?![^/]+/(run/|index.ts|options.ts))',
+  'features/(?![^/]+/(run/|compose/|risks/|(index|options|command|definition|library|matchers)\\.ts))',
   'jobs/[^/]+/(results.ts|checks/|pages/)',
   'reports/(?!write-reports)',
   'base/(compatibility/|document/|errors|memoize|secrets/|text/)',
@@ -55,8 +55,8 @@ export default defineConfig({
           server: { deps: { external: loadedOnce } },
           setupFiles: [
             plainEnvironment,
-            'test/with-results.ts',
             'test/fresh-modules.ts',
+            'test/with-results.ts',
             'test/fresh-state.ts',
             'test/fixed-seed.ts',
           ],

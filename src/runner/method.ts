@@ -124,10 +124,13 @@ export function expandMethod(method: readonly Step[], seed: number): Step[] {
     const kind = findStepKind(step);
     const expandNested = () => nestedSteps(step).flatMap(expand);
     if (kind.expand !== undefined) return kind.expand(step, random, expandNested) as Step[];
-    return ['meanwhile' in step ? ({ ...(step as Step), meanwhile: expandNested() } as Step) : step];
+    return ['meanwhile' in step ? replaceMeanwhile(step, expandNested()) : step];
   };
   return method.flatMap(expand);
 }
+
+export const replaceMeanwhile = (step: Step, meanwhile: Step[]): Step =>
+  Object.assign({}, step, { meanwhile });
 
 /** A line for a dry run, or one for each fault of a schedule. @param step of an expanded method */
 export function describeStep(step: Step, topology: Topology): string {

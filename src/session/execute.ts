@@ -1,4 +1,6 @@
-/** Executes a plan, and returns its results. The command line and the library print them in their own ways. */
+/**
+ * Executes a plan, and returns its results. The command line and the library print them in their own ways.
+ */
 
 import type { Say } from '../base/say.ts';
 import type { Results } from '../judge/formats/suite-json.ts';

@@ -27,7 +27,9 @@ export interface Extension {
   listKeptValues?(upper: Values, top: Values): string[];
   /** What `list` shows besides experiments, faults and steps, by the name of the list. */
   lists?: Readonly<Record<string, () => Promise<List>>>;
-  /** For a job that writes documents of its own beside the reports of its suite. `report` writes them again. */
+  /**
+   * For a job that writes documents of its own beside the reports of its suite. `report` writes them again.
+   */
   documents?: {
     /** The file that marks a folder as its results. The job writes it before its first run. */
     marker: string;

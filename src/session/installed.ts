@@ -3,7 +3,7 @@
 import type { AddedClusterMethods, AddedFlags } from '../base/extension-types.ts';
 import type { Gap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
-import type { ClusterAddOn } from '../drivers/docker/boot-options.ts';
+import type { AddedAbility, ClusterAddOn } from '../drivers/docker/boot-options.ts';
 import { installedAddOns } from '../drivers/docker/boot-options.ts';
 import type { DockerDriver } from '../drivers/docker/driver.ts';
 import type { Run } from '../judge/formats/run-json.ts';
@@ -51,7 +51,7 @@ export interface SessionExtension extends RunExtension {
   /** Whether an earlier run had its part of this experiment, so that a suite can be resumed. */
   isAsPlanned?(run: Run, experiment: Experiment): boolean;
   risks?: AddedRisks;
-  addAbilities?: ClusterAddOn['addAbilities'];
+  abilities?: AddedAbility;
   /** For a feature whose options change the clusters that `run` boots. No two runs share such a cluster. */
   addOn?: {
     /** @returns plain data, which each process of a parallel suite gets; undefined if it is not wanted */
@@ -105,7 +105,7 @@ export const sessionExtensions: SessionExtension[] = [];
 export function installSession(extension: SessionExtension): void {
   if (sessionExtensions.includes(extension)) return;
   sessionExtensions.push(extension);
-  if (extension.addAbilities) installedAddOns.push({ addAbilities: extension.addAbilities });
+  if (extension.abilities) installedAddOns.push(extension.abilities);
   installRun(extension);
 }
 

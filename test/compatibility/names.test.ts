@@ -1,4 +1,6 @@
-/** Stored files get the present names. Users can give the earlier ones to their own suites and experiments. */
+/**
+ * Stored files get the present names. Users can give the earlier ones to their own suites and experiments.
+ */
 import { expect, test } from 'vitest';
 import { translate, translateHeader } from '../../src/base/compatibility/formats.ts';
 import { commands } from '../../src/entry/extensions.ts';

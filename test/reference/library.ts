@@ -6,7 +6,7 @@ import { type Field, formatFieldTable } from './field-table.ts';
 import { formatNames } from './markdown.ts';
 
 /** Their comments point to another page or type. */
-const withoutMembers = ['ExperimentInput', 'StudyInput', 'Run', 'Measured', 'UpgradeAsked', 'FaultArguments'];
+const withoutMembers = ['ExperimentInput', 'StudyInput', 'Run', 'Measured', 'FaultArguments'];
 
 /** Types that take many members from another type, which explains them. */
 const baseTypes: Record<string, string> = {
@@ -52,8 +52,12 @@ function describeMember(member: ts.Symbol): Field {
 function describeMembers(symbol: ts.Symbol): string {
   const type = checker.getDeclaredTypeOfSymbol(symbol);
   if (type.isUnion()) return '';
-  // Of an interface, only its own members: its comment explains what it inherits.
-  const members = type.getProperties().filter(({ escapedName }) => symbol.members?.has(escapedName) ?? true);
+  // Of an interface, only its own members and those of features: its comment explains what it inherits.
+  const isAdded = ({ declarations }: ts.Symbol): boolean =>
+    declarations![0]!.getSourceFile().fileName.includes('/features/');
+  const members = type
+    .getProperties()
+    .filter((each) => isAdded(each) || (symbol.members?.has(each.escapedName) ?? true));
   const fields = members.toSorted(compareNames).map(describeMember);
   const base = listExports('index').find(({ name }) => name === baseTypes[symbol.name]);
   if (base === undefined) return formatFieldTable(fields);

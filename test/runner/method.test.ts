@@ -1,3 +1,4 @@
+import '../with-extensions.ts';
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import { migrationPhases } from '../../src/model/cluster/migration.ts';

@@ -70,7 +70,9 @@ export const renameExperiment = renameWith({
   'three-zones': 'add-latency',
 });
 
-/** Two experiments have become the modes of one. Their results keep their names: their faults lasted longer. */
+/**
+ * Two experiments have become the modes of one. Their results keep their names: their faults lasted longer.
+ */
 export const mergeExperiment = renameWith({
   'zk-majority-down': 'drop-quorum',
   'controller-majority-down': 'drop-quorum',

@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
 import type { AddedAbilities } from '../../base/extension-types.ts';
+import type { MissingAbilities } from '../../model/cluster/abilities/index.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { Topology } from '../../model/cluster/topology.ts';
@@ -47,4 +48,6 @@ export interface RunningParts extends BootOptions {
 }
 
 /** Those that only add abilities, and so cost nothing in a run that does not use them. */
-export const installedAddOns: Pick<ClusterAddOn, 'addAbilities'>[] = [];
+export const installedAddOns: AddedAbility[] = [];
+
+export type AddedAbility = Pick<ClusterAddOn, 'addAbilities'> & { missing: MissingAbilities };

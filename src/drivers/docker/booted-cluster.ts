@@ -63,7 +63,7 @@ interface BootedParts extends BootOptions {
 
 const missing: MissingAbilities = {
   ...missingForSecurity,
-  compose: 'it needs a run with --compose and --store',
+
   slowDisks: 'the nodes were started without support for slow disks; start the cluster with --slow-disks',
 };
 
@@ -150,7 +150,10 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     images: { kafka: `${image.reference} (${image.id})`, toxiproxy: toxiproxyImage },
     release: ({ keep = false } = {}) => (keep ? keepCluster : removeCluster)(docker, id),
 
-    explainMissing: (ability) => missingOnEngine[ability] ?? missing[ability],
+    explainMissing: (ability) =>
+      missingOnEngine[ability] ??
+      missing[ability] ??
+      installedAddOns.map((each) => each.missing[ability]).find(Boolean),
     findUnmetNeeds: (needs) =>
       findUnmetNeeds({ docker, image: toxiproxyImage }, featuresOfBootedClusters, needs),
     processes: controlProcesses(docker, containerOf, names),

@@ -1,4 +1,6 @@
-/** A cause is named only if evidence shows it. The rules for a run, and those for a service, have this shape. */
+/**
+ * A cause is named only if evidence shows it. The rules for a run, and those for a service, have this shape.
+ */
 export interface CauseRule<Input, Found, Context, Words> {
   /** @returns undefined unless the input shows the cause */
   find(input: Input): Found | undefined;

@@ -10,7 +10,9 @@ import { serviceHealth } from '../numbers/service-health.ts';
 import type { MeasureContext } from './context.ts';
 import type { Feature, ServiceFacts } from './feature.ts';
 
-/** The part of a feature or a job that needs no cluster: its `results.ts`. reports/sections.ts adds its pages. */
+/**
+ * The part of a feature or a job that needs no cluster: its `results.ts`. reports/sections.ts adds its pages.
+ */
 export interface ResultsExtension {
   /** Each is a `Feature`, by the name of its field in run.json. */
   features?: { [Name in keyof AddedResults]?: { schema: z.ZodType<AddedResults[Name]> } };

@@ -14,7 +14,9 @@ declare module './installed.ts' {
       always?: readonly Check[];
       /** Whether the guarantees of the extension's features held, in their own words, in the runs of jobs. */
       safety?: readonly Check[];
-      /** About the speed of the cluster, in the runs of jobs. They replace the check of the probe's latency. */
+      /**
+       * About the speed of the cluster, in the runs of jobs. They replace the check of the probe's latency.
+       */
       performance?: readonly Check[];
     };
   }

@@ -102,7 +102,9 @@ export const isSingleExperiment = ({ results }: { results: readonly { experiment
 export const describeGaps = (gaps: readonly Gap[]): string[] =>
   gaps.length === 0 ? [] : [`not checked: ${gaps.map(({ subject }) => subject).join(', ')}`];
 
-/** The phrases of a headline: the reasons against a go, or else what a go rests on and what it leaves open. */
+/**
+ * The phrases of a headline: the reasons against a go, or else what a go rests on and what it leaves open.
+ */
 export const listGrounds = ({ verdict, reasons, proved, notes, notChecked }: Decision): string[] =>
   verdict === 'go' ? [...proved, ...notes, ...describeGaps(notChecked)] : reasons;
 

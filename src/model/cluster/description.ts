@@ -78,7 +78,8 @@ export interface DescribedPartition {
   /** Broker ids, without observers, and without those that a reassignment is removing. */
   replicas: string[];
   /**
-   * Empty without a leader, although Kafka then keeps the last leader in the ISR. It begins with the leader if
+   * Empty without a leader, although Kafka then keeps the last leader in the ISR. It begins with the leader
+   * if
    * it comes from a broker.
    */
   inSync: string[];

@@ -105,3 +105,9 @@ type WireObservation =
     }
   /** Brokers have handed out `created` new producer ids. A new epoch of a known id does not count. */
   | { kind: 'wire-producers'; created: number };
+
+declare module '../../base/extension-types.ts' {
+  interface AddedEvents {
+    wire: WireEventBody;
+  }
+}

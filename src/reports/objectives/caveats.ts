@@ -3,6 +3,7 @@
 import { describeGap } from '../../base/gap.ts';
 import { pluralize } from '../../base/text/words.ts';
 import type { Party } from '../../judge/extensions/feature.ts';
+import { findServiceFacts } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { listBlindSpots } from '../../judge/verdicts/objectives/limits.ts';
 import type { ListedGap } from '../gap-summary.ts';
@@ -57,7 +58,7 @@ function listUntestedFailures(runs: readonly Run[], parties: readonly Party[]): 
       step: 'add --client or --service-command',
     },
     parties.includes('clients') &&
-      runs.every(({ workload }) => !workload.serviceHealth && !workload.service) && {
+      runs.every((run) => !run.serviceHealth && !findServiceFacts(run)) && {
         subject: 'the crash of a consumer, whose partitions wait for session.timeout.ms',
         step: 'add your service, or run consumer-crashes',
       },

@@ -136,10 +136,6 @@ export function changeFaultDuration(experiment: Experiment, settings: Settings):
   };
 }
 
-/** The method with another duration of its fault, which must have exactly one. */
-export const resizeFault = ({ method }: Experiment, ms: number): Step[] =>
-  (findPeriod(method) as Period).resize(ms);
-
 /** Applies `--longest-pause`. */
 export function changePauses(method: readonly Step[], durationMs: number): Step[] {
   return method.map((step) => {

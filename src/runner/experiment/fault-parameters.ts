@@ -8,7 +8,7 @@ import { parseData } from '../../base/text/parse-data.ts';
 import { findFault } from '../../faults/index.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { Step } from '../method.ts';
-import { nestedSteps } from '../method.ts';
+import { nestedSteps, replaceMeanwhile } from '../method.ts';
 import type { WrittenExpectation } from './expectation.ts';
 import type { Experiment } from './experiment.ts';
 import { changeFaultDuration } from './fault-duration.ts';
@@ -21,8 +21,7 @@ export function changeFaults(original: Experiment, settings: Settings): Experime
   const factors = new Map<string, number>();
   const change = (step: Step): Step => {
     if ('steps' in step) return { ...step, steps: step.steps.map(change) };
-    const changed =
-      'meanwhile' in step ? ({ ...(step as Step), meanwhile: nestedSteps(step).map(change) } as Step) : step;
+    const changed = 'meanwhile' in step ? replaceMeanwhile(step, nestedSteps(step).map(change)) : step;
     if (changed.do !== 'inject') return changed;
     const { kind, parameters } = findFault(changed.fault);
     const own = Object.entries(values).filter(([name]) => name in parameters.shape);

@@ -128,7 +128,10 @@ export function defineStep<
   return step;
 }
 
-/** An error of a step that names its node. It keeps its class, which tells whether Kafka or kafka-chaos failed. */
+/**
+ * An error of a step that names its node. It keeps its class, which tells whether Kafka or kafka-chaos
+ * failed.
+ */
 export interface StepFailure extends Error {
   failedNode?: string;
 }

@@ -1,4 +1,6 @@
-/** The project file has no version, so a name of an earlier release counts unless the file gives it a meaning. */
+/**
+ * The project file has no version, so a name of an earlier release counts unless the file gives it a meaning.
+ */
 import { basename, extname } from 'node:path';
 import {
   findSuccessor,

@@ -159,7 +159,7 @@ describe('what is possible', () => {
       'there is no standby cluster': 'kill-mirror',
       'the nodes do not run on Kubernetes': 'delete-pod, evict, drain, roll-pods, client-dns',
       'the nodes of the cluster were not started by kafka-chaos':
-        'out-of-memory, disk-full, slow-disk, fail-log-directory, corrupt, wipe, lose-metadata, reformat, forget-idle, stop-store, pause-store, lose-store-answers, hold-output, change-address, cut-dependencies, lose-dependency-answers, quota, expire-certificate, wrong-certificate, revoke-login',
+        'out-of-memory, disk-full, slow-disk, fail-log-directory, corrupt, wipe, lose-metadata, reformat, forget-idle, quota, expire-certificate, wrong-certificate, revoke-login, stop-store, pause-store, lose-store-answers, hold-output, change-address, cut-dependencies, lose-dependency-answers',
       'the clients do not authenticate': 'revoke-access',
     });
   });
@@ -179,13 +179,13 @@ describe('what is possible', () => {
     const { possible } = listPossibleFaults(await previewCluster(withNode({})));
     expect(possible).toEqual([
       'cut-consumer',
+      'reassign',
+      'elect-preferred',
+      'reconfigure',
       'kill-service',
       'stop-service',
       'pause-service',
       'add-instance',
-      'reassign',
-      'elect-preferred',
-      'reconfigure',
     ]);
   });
 });

@@ -1,3 +1,4 @@
+import '../../with-extensions.ts';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -88,7 +88,7 @@ test('with --json, standard output is one JSON document', async () => {
   expect(folder).toBe(out);
   expect(results[0].run).toMatchObject({ experiment: 'kill-leader', outcome: 'passed' });
   // Scripts for 0.2.0 read these.
-  expect(results[0].run).toMatchObject({ pipeline: null, app: null });
+  expect(results[0].run).toMatchObject({ service: null, serviceHealth: null });
   expect(printed.stderr).toMatch(/report\.html/);
 });
 

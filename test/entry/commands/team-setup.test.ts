@@ -70,7 +70,7 @@ test('with only a health check, --max-outage limits only the application', async
 });
 
 test('a suite skips what would override the setup, and breaks the service', async () => {
-  const { names, plan, stderr } = await dryRun('run', '--suite', 'nightly', ...setup, ...service);
+  const { names, plan, stderr } = await dryRun('run', '--suite', 'extended', ...setup, ...service);
   expect(plan).toMatch(/\d+ runs of \d+ experiments, roughly \d+ minutes if all pass:/);
   expect(names).toEqual(expect.arrayContaining(['kill-leader', 'service-dies-before-output']));
   for (const name of ['unclean-on', 'wrong-certificate', 'zk-all-down']) expect(names).not.toContain(name);
@@ -82,7 +82,7 @@ test('an experiment that the user names runs, and says what it overrides', async
 });
 
 test('a suite skips what has no room for a load', async () => {
-  const { names, stderr } = await dryRun('run', '--suite', 'nightly', '--load', '2MB/s');
+  const { names, stderr } = await dryRun('run', '--suite', 'extended', '--load', '2MB/s');
   expect(names).not.toContain('fill-disk');
   expect(stderr).toMatch(/fill-disk.*no room for a load/);
 });

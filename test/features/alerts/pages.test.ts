@@ -85,8 +85,8 @@ test('an alert that may never fire does not pass the gate', () => {
 test('the terminal lists false alarms, and alerts without data', () => {
   const text = formatAlerts(results);
   expect(text).toMatch(/long kraft 3\.9\.2 {4}Down \(61\.0 s\)\n {2}silent kraft 3\.9\.2 {2}–\n/);
-  expect(text).toMatch(/False alarms\n\n {2}Wolf {2}in 1 run/);
-  expect(text).toMatch(/Alerts without data\n\n {2}Dead {2}no metric Dead/);
+  expect(text).toMatch(/False alarms\n {2}Wolf {2}in 1 run/);
+  expect(text).toMatch(/Alerts without data\n {2}Dead {2}no metric Dead/);
 });
 
 test('rules of one name are judged together, and counted by run', () => {
@@ -98,7 +98,7 @@ test('rules of one name are judged together, and counted by run', () => {
 
 test('alerts that no failure triggered are listed, but not after a single failure', () => {
   const quiet = [alert('Quiet', 'silent'), alert('Down', 'fired', 1_000)];
-  const list = /none of these failures triggered\n\n {2}Quiet\n/;
+  const list = /none of these failures triggered\n {2}Quiet$/;
   expect(formatAlerts([result('a', 0, quiet), result('b', 0, quiet)])).toMatch(list);
   expect(formatAlerts([result('a', 0, quiet)])).not.toMatch(list);
 });

@@ -148,8 +148,11 @@ describe('a sweep of client settings', () => {
     applications: object[] = [],
     measure = 'service.silenceMs',
   ) => {
-    const run = { experiment: { workload: { service, applications } }, settings: parseSettings(set) };
-    return () => refuseUnprovenSettings([run as Planned], readAxes(set), measure);
+    const run = {
+      experiment: { method: [], workload: { service, applications } },
+      settings: parseSettings(set),
+    };
+    return () => refuseUnprovenSettings([run as unknown as Planned], readAxes(set), measure);
   };
 
   test("is refused if nothing would show that the team's service uses them", () => {

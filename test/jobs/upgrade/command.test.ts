@@ -1,4 +1,5 @@
 /** What `upgrade` does with a rehearsal. The cluster and the run are made up. */
+import '../../with-extensions.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';

@@ -1,3 +1,4 @@
+import '../../with-extensions.ts';
 import { expect, test } from 'vitest';
 import { readUpgrade } from '../../../src/jobs/upgrade/read-upgrade.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';

@@ -10,9 +10,9 @@ import { write } from './scene.ts';
 
 /** Node reads the authorities of the system once for each process. */
 const client = `
-import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
-import { openAdmin } from '../../../src/kafka/requests/admin.ts';
-import { explainRefusal } from '../../../src/kafka/requests/explain-refusal.ts';
+import { readClientConfig } from './src/kafka/access/client-config.ts';
+import { openAdmin } from './src/kafka/requests/admin.ts';
+import { explainRefusal } from './src/kafka/requests/explain-refusal.ts';
 const [, file, server] = process.argv;
 const access = { bootstrapServers: [server], ...(await readClientConfig(file, console.log)) };
 const admin = openAdmin(access, 'test');

@@ -5,6 +5,7 @@ import { bundlePage } from '../../../src/reports/html/bundle-page.ts';
 import type { NodeLogExcerpt } from '../../../src/reports/html/log-excerpts.ts';
 import type { PageData, PageResult } from '../../../src/reports/html/page-data.ts';
 import { reportHtml } from '../../../src/reports/html/report-html.ts';
+import { drawFeatures } from '../../../src/reports/html/run-view.ts';
 import { hostileError, hostileName, night } from './night.ts';
 
 let results: Results;
@@ -28,11 +29,13 @@ describe('report.html', () => {
     for (const [i, { run, timeline, ...result }] of results.results.entries()) {
       const pageResult = data.results[i]!;
       expect(pageResult).toMatchObject(JSON.parse(JSON.stringify(result)));
-      expect(pageResult.timeline).toEqual(timeline);
+      expect(pageResult.timeline).toEqual(
+        run && timeline && JSON.parse(JSON.stringify(drawFeatures(run, timeline))),
+      );
       if (run === undefined) continue;
       const { effectiveConfig, ...cluster } = run.cluster;
       const { view: _, ...pageRun } = pageResult.run!;
-      expect(pageRun).toEqual(JSON.parse(JSON.stringify({ ...run, cluster })));
+      expect(pageRun).toMatchObject(JSON.parse(JSON.stringify({ ...run, cluster })));
       const { base, nodes } = pageResult.config!;
       for (const [node, settings] of Object.entries(effectiveConfig)) {
         expect(withoutNulls({ ...data.configs[base], ...nodes[node] })).toEqual(withoutNulls(settings));

@@ -10,7 +10,7 @@ describe('a sweep in summary.md', () => {
       '## Outage vs. false failovers',
       '| ● | 6000 | 5.5 s (5.2 to 5.9 s) | 2 (1.4 to 2.6) | 10 | valid trade-off |',
       "Recommended: zookeeper.session.timeout.ms=18000 (Kafka's default).",
-      'server.properties of the brokers:\n\n    zookeeper.session.timeout.ms=18000\n',
+      'server.properties of the brokers:\n\n```\nzookeeper.session.timeout.ms=18000\n',
       '| 6000 | controller-broker-pauses | 5 | 2 | 4 | 0 | 450 | 1.8 s | 48 ms |',
       '## Runs',
       '|  | Experiment | Cluster |',

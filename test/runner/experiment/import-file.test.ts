@@ -8,6 +8,7 @@ const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-import-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const experiment = `import { defineExperiment, intact } from 'kafka-chaos';
+import { durationMs } from './helper.ts';
 export default defineExperiment({
   name: 'mine',
   shows: 'Nothing happens.',

@@ -1,3 +1,4 @@
+import '../../with-extensions.ts';
 import '../../faults/mocks.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';

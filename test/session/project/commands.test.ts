@@ -225,7 +225,7 @@ test('a watch lists the parts of the project that it does not check', async () =
   const { request, terminal } = await intercept('watch a:1 --client kafkajs');
   const { equip } = await resolveSetup(getUse('watch'), request, terminal);
   const { notChecked } = equip(await loadExperiment('none')).objectives!;
-  expect(notChecked!.map(({ subject }) => subject)).toEqual(['your service', 'your client settings']);
+  expect(notChecked!.map(({ subject }) => subject)).toEqual(['your client settings', 'your service']);
 });
 
 test('an acceptance reaches the plan with the parties that it names', async () => {

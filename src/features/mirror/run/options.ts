@@ -2,8 +2,8 @@
 
 import { z } from 'zod';
 import { compareVersions } from '../../../model/cluster/mode.ts';
-import { defaultMirrorVersion } from '../index.ts';
 import { fileFormats, laggingByMs, recordsPerSecond } from '../model.ts';
+import { defaultMirrorVersion } from '../options.ts';
 
 /** The first with `IdentityReplicationPolicy` and `offset-syncs.topic.location`. */
 const oldestVersion = '3.0.0';

@@ -53,7 +53,7 @@ export const run: SessionExtension = {
   ...{ readFlags, findService, explainUnsuitable, listGaps, extendCluster },
   listVariants: attackEachService,
   diagnose: aboutCompose,
-  addAbilities,
+  abilities: { addAbilities, missing: { compose: 'it needs a run with --compose and --store' } },
 };
 
 function addAbilities(parts: RunningParts): Partial<AddedAbilities> {

@@ -1,5 +1,6 @@
 /**
- * The document for the people who have to approve the real upgrade, who do not know kafka-chaos, and the short
+ * The document for the people who have to approve the real upgrade, who do not know kafka-chaos, and the
+ * short
  * form of it for the terminal.
  */
 

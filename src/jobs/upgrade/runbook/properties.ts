@@ -1,4 +1,6 @@
-/** The user's settings as the rehearsal has stored them, and as the lines of a properties file or its diff. */
+/**
+ * The user's settings as the rehearsal has stored them, and as the lines of a properties file or its diff.
+ */
 
 import { stringify } from 'dot-properties';
 import { placeholder } from '../../../base/secrets/names.ts';

@@ -1,3 +1,4 @@
+import '../../../with-extensions.ts';
 import { ResponseError } from '@platformatic/kafka';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../../src/base/errors.ts';

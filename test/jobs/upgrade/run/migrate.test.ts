@@ -1,3 +1,4 @@
+import '../../../with-extensions.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../../src/base/errors.ts';
 import type { Event } from '../../../../src/model/history/entry.ts';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { getNaturalSpreadMs } from '../../../../src/judge/analysis/compare/natural-spread.ts';
+import { shopRun } from '../../../features/service/shop-runs.ts';
 import { literalRun } from '../../literal-results.ts';
 
 test('a slower start of the controllers excuses only the outage that waited for it', () => {
@@ -14,9 +15,10 @@ test('a slower start of the controllers excuses only the outage that waited for 
 });
 
 test('the polling error of an output command excuses only the stalls of the service', () => {
+  const stored = shopRun('disk-is-slow');
   const run = (resolutionMs: number) => ({
     ...literalRun(),
-    service: { queries: { resolutionMs } } as never,
+    service: { ...stored.service!, queries: { resolutionMs } } as never,
   });
   const sides = { base: [run(1_050)], head: [run(1_000), run(1_150)], hasChanged: false };
   const stall = { measure: 'service.silenceMs', label: '', unit: 'ms', party: 'service' } as const;
