@@ -33,7 +33,7 @@ const entryModules = [
   'entry/worker-program',
   'kafka/clients/librdkafka-program',
   // For test/live/engines.
-  'drivers/docker/images/metrics-agent',
+  'features/alerts/run/metrics-agent',
 ];
 /** Names stay, and lines are short, so that a stack trace remains readable. */
 const compact = { charset: 'utf8', minifyWhitespace: true, minifySyntax: true, lineLimit: 110 } as const;
@@ -193,11 +193,11 @@ function inlineAddedTypes(): void {
     };
     const path = join(dist, 'src', file);
     const code = readFileSync(path, 'utf8');
-    if (!code.match(addition)) continue;
-    writeFileSync(
-      path,
-      code.replaceAll(addition, (_, body: string) => body.replaceAll(/interface (\w+)/g, exportInterface)),
+    const inlined = code.replaceAll(addition, (_, body: string) =>
+      body.replaceAll(/interface (\w+)/g, exportInterface),
     );
+    // The other additions are hooks of the engine, which no user sees.
+    writeFileSync(path, inlined.replaceAll(/^declare module '\.\S*' \{\n.*?^\}/gms, ''));
   }
 }
 

@@ -54,7 +54,7 @@ function describeMembers(symbol: ts.Symbol): string {
   if (type.isUnion()) return '';
   // Of an interface, only its own members and those of features: its comment explains what it inherits.
   const isAdded = ({ declarations }: ts.Symbol): boolean =>
-    declarations![0]!.getSourceFile().fileName.includes('/features/');
+    declarations?.[0]?.getSourceFile().fileName.includes('/features/') ?? false;
   const members = type
     .getProperties()
     .filter((each) => isAdded(each) || (symbol.members?.has(each.escapedName) ?? true));

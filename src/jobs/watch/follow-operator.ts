@@ -77,7 +77,7 @@ export function followOperator(
       await unlessAborted(polling, signal).catch((error: Error) => {
         if (!signal.aborted) throw error;
       });
-      for (const quote of compareWarnings(first, latest()).others) note(`Strimzi's operator warns: ${quote}`);
+      for (const quote of compareWarnings(first, latest()).others) note(quote);
       const problem = progress.findProblem();
       if (problem === undefined && !signal.aborted) mark("Strimzi's operator has finished");
       else doubt(problem ?? "the watch ended while it was waiting for Strimzi's operator");

@@ -1,4 +1,5 @@
 /** A change that somebody else made while `watch` measured, and what Kafka showed of it. */
+
 import { z } from 'zod';
 import { gapSchema } from '../../base/gap.ts';
 import { brokerEvents, changeEndings, type EventOf } from '../../model/history/entry.ts';
@@ -6,7 +7,9 @@ import type { Fold } from '../../model/history/measures/fold.ts';
 import { trackLeaders } from '../../model/history/measures/leaders.ts';
 import { count, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { ceilMs } from '../../model/history/measures/time.ts';
+import type { WatchFacts } from './events.ts';
 import { findingStates, statementNames } from './evidence/finding.ts';
+import { type Evidence, trackEvidence } from './evidence/index.ts';
 
 const happening = z.object({
   atMs: ms('When the event was seen, counted from the start of the run'),
@@ -134,6 +137,8 @@ export function measureChange(): Fold<MeasuredChange | null> {
   const unwritable = new Set<string>();
   const leaders = trackLeaders();
   const outOfSync = new Set<number>();
+  let facts: WatchFacts | undefined;
+  let evidence: Evidence | undefined;
 
   function addLeadership(event: EventOf<'leadership'>, atMs: number): void {
     const { partition, isr, replicas = isr } = event;
@@ -153,7 +158,10 @@ export function measureChange(): Fold<MeasuredChange | null> {
 
   return {
     add(entry) {
+      evidence?.add(entry);
       if (entry.type !== 'event') return;
+      if (entry.kind === 'watch-began') facts = entry;
+      if (entry.kind === 'cluster-state' && facts) evidence ??= trackEvidence(facts, entry);
       const atMs = ceilMs(entry.timeNs);
       if (entry.kind === 'leadership') addLeadership(entry, atMs);
       if (entry.kind === 'other-topic' && found === null) unwritable.add(entry.topic);
@@ -161,7 +169,7 @@ export function measureChange(): Fold<MeasuredChange | null> {
         const { command, maxOutageMs, allowed } = entry;
         const notEnded = { endedAtMs: null, endedBy: null, exitStatus: null };
         const lists = { happenings, unwritableBefore: [...unwritable], changed: [], notCompared: [] };
-        const evidence = {
+        const observed = {
           incidental: [],
           findings: [],
           resolutionMs: null,
@@ -169,7 +177,7 @@ export function measureChange(): Fold<MeasuredChange | null> {
           movedLeaders: 0,
           emptyStops: [],
         };
-        found = { command, beganAtMs: atMs, ...notEnded, maxOutageMs, allowed, ...lists, ...evidence };
+        found = { command, beganAtMs: atMs, ...notEnded, maxOutageMs, allowed, ...lists, ...observed };
         if (entry.isRequired) found.isRequired = true;
       }
       if (found === null) return;
@@ -204,11 +212,27 @@ export function measureChange(): Fold<MeasuredChange | null> {
         const spot = { reason: entry.reason, fromMs: ceilMs(entry.fromNs), toMs: ceilMs(entry.toNs) };
         found.blindSpots = [...(found.blindSpots ?? []), spot];
       }
-      if (entry.kind === 'empty-broker-stopped') {
-        const { broker, partitions, fromNs, toNs } = entry;
-        found.emptyStops.push({ broker, partitions, fromMs: ceilMs(fromNs), toMs: toNs && ceilMs(toNs) });
-      }
+      if (entry.kind === 'empty-broker-stopped') found.emptyStops.push(toEmptyStop(entry));
     },
-    result: () => found,
+    result: () =>
+      found && evidence
+        ? {
+            ...found,
+            findings: evidence.listFindings().map((each) => finding.parse(each)),
+            emptyStops: evidence.listEmptyStops().map(toEmptyStop),
+          }
+        : found,
   };
 }
+
+const toEmptyStop = ({
+  broker,
+  partitions,
+  fromNs,
+  toNs,
+}: ReturnType<Evidence['listEmptyStops']>[number]): z.output<typeof emptyStop> => ({
+  broker,
+  partitions,
+  fromMs: ceilMs(fromNs),
+  toMs: toNs && ceilMs(toNs),
+});

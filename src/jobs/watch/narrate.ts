@@ -5,7 +5,7 @@ import { describeEvent } from '../../reports/terminal.ts';
 import type { RunReporter } from '../../runner/run.ts';
 
 /** The answer has these. */
-const untold = ['change-ended', 'inventory'];
+const untold = ['change-ended', 'inventory', 'operator-warning'];
 
 /** Times count from the start of the change. */
 export function narrate(say: Say): RunReporter {

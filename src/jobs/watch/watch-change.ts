@@ -86,7 +86,7 @@ export async function watchChange(
         ...(isChangeRequired && { isRequired: true }),
       });
       const doubt = (what: string) => emit({ kind: 'trouble', what });
-      const note = (text: string) => emit({ kind: 'finding', statement: 'operator', state: 'noted', text });
+      const note = (quote: string) => emit({ kind: 'operator-warning', quote });
       using operator = waitForOperator ? followOperator(plan.operator!, { mark, note, doubt }) : undefined;
       emit({ kind: 'change-ended', ...(await unlessAborted(act({ marksFile, mark, operator }), disturbed)) });
       // The clock of the run does not advance while the machine is suspended.

@@ -4,6 +4,7 @@ import type { AddedEvents } from '../../base/extension-types.ts';
 import type { Gap } from '../../base/gap.ts';
 import type { BudgetUsage } from '../cluster/budget.ts';
 import type { MigrationPhase } from '../cluster/migration.ts';
+import type { ClusterStateEvent } from './cluster-state.ts';
 
 export const outcomes = ['ok', 'fail', 'unknown'] as const;
 export type OperationOutcome = (typeof outcomes)[number];
@@ -289,6 +290,7 @@ export type EventBody =
   | { kind: 'heap'; node: string; liveBytes: number }
   /** A sample of a ZooKeeper ensemble: writes in its epoch, and processor time since the servers started. */
   | { kind: 'ensemble'; epoch: number; writes: number; processorMs: number }
+  | ClusterStateEvent
   | AddedEvents[keyof AddedEvents]
   /** This program could not run, or its relay did not respond. The time does not count against Kafka. */
   | { kind: 'harness-stall'; fromNs: number; toNs: number; ofRelay?: true }

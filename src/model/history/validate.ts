@@ -69,6 +69,7 @@ const eventFields: EventFields<Exclude<EventBody, AddedEvents[keyof AddedEvents]
   'app-wait': { cause: ['answer', 'retries'], setting: 'string' },
   'foreign-requests': { fromNs: 'time', toNs: 'time' },
   process: { node: 'string', running: 'boolean', exitCode: 'number or null' },
+  'cluster-state': { askedNs: 'time', brokers: 'array', topics: 'object', partitions: 'object' },
   'other-topics': {
     partitions: 'number',
     offline: 'number',

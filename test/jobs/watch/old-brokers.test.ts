@@ -6,8 +6,8 @@
 import { describe, expect, test } from 'vitest';
 import { findCommonGround } from '../../../src/jobs/watch/common-ground.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
-import type { Snapshot } from '../../../src/jobs/watch/evidence/scene.ts';
 import { trackTruncation } from '../../../src/jobs/watch/evidence/truncation.ts';
+import type { Snapshot } from '../../../src/jobs/watch/observers/scene.ts';
 import { merge } from '../../../src/jobs/watch/observers/snapshots.ts';
 import { mergeLeadership } from '../../../src/kafka/requests/merge-leadership.ts';
 import { explainUnsupported } from '../../../src/kafka/requests/needed-requests.ts';
@@ -16,7 +16,7 @@ import { fullOffer } from '../../kafka/requests/fake-connection.ts';
 import type { WrittenInventory } from '../../kafka/requests/written-inventory.ts';
 import { toInventory } from '../../kafka/requests/written-inventory.ts';
 import { type Log, leadersOf } from './evidence/logs.ts';
-import { createScene, partition, snapshot } from './evidence/scene.ts';
+import { createScene, partition, sampleEnds, say, snapshot } from './evidence/scene.ts';
 
 const noId = '00000000-0000-0000-0000-000000000000';
 
@@ -103,10 +103,10 @@ describe('the records of a topic', () => {
     const truncation = trackTruncation(scene, whyNoEpochs);
     for (const [topicId, log] of states) {
       logs['orders-0'] = log;
-      await truncation.sample(snapshot(0, [partition('orders-0', { topicId })]));
+      await sampleEnds(scene, truncation, snapshot(0, [partition('orders-0', { topicId })]));
     }
     truncation.conclude(snapshot(0, [partition('orders-0')]), []);
-    return said();
+    return [...say(truncation.listLosses()), ...said()];
   }
   const loss = 'broken: topic orders lost at least 60 records: the log of orders-0 was truncated';
 

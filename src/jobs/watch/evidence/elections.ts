@@ -6,9 +6,10 @@
 import type { Partition } from '../../../model/cluster/partitions.ts';
 import { isOwn, isSameTopic } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import type { Silence } from '../observers/heartbeats.ts';
+import type { PolledState } from '../../../model/history/cluster-state.ts';
+import type { Silence } from '../events.ts';
 import type { Finding } from './finding.ts';
-import { listNames, type Snapshot } from './scene.ts';
+import { listNames } from './scene.ts';
 
 export interface DoubtfulElection {
   /** False if metadata does not show whether the election was clean. */
@@ -20,7 +21,11 @@ export interface Elections {
   /** By partition name. */
   doubtful: ReadonlyMap<string, DoubtfulElection>;
   /** @param getMinIsr how many in-sync replicas a write with acks=all needs */
-  add(snapshot: Snapshot, silent: ReadonlyMap<number, Silence>, getMinIsr?: (of: Partition) => number): void;
+  add(
+    snapshot: PolledState,
+    silent: ReadonlyMap<number, Silence>,
+    getMinIsr?: (of: Partition) => number,
+  ): void;
 }
 
 interface Seen {

@@ -3,45 +3,36 @@
  * as for a changelog.
  */
 
-import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
 import type { Offsets, Retention } from '../../../model/cluster/partitions.ts';
-import { isOwn } from '../../../model/cluster/partitions.ts';
-import type { Finding } from './finding.ts';
-import { type ConnectedScene, isRepartitionTopic, listNames, type Snapshot } from './scene.ts';
+import { getTopic } from '../../../model/cluster/partitions.ts';
+import type { Scene } from './scene.ts';
+import { listNames } from './scene.ts';
 
-/** @returns a function that finds the emptied topics at the end */
-export async function rememberContents(
-  { connections, clock, isAllowed }: ConnectedScene,
-  first: Snapshot,
+/**
+ * @param starts the log start offsets before the change, by partition name
+ * @returns a function that takes those at the end, and returns the emptied topics
+ */
+export function rememberContents(
+  { clock, report }: Scene,
+  starts: ReadonlyMap<string, number>,
   ends: Offsets,
   retention: ReadonlyMap<string, Retention>,
-): Promise<(last: Snapshot) => Promise<{ topics: string[]; findings: Finding[] }>> {
-  const readStarts = ({ brokers, partitions }: Snapshot) => {
-    const wanted = partitions
-      .values()
-      .filter(({ topic }) => !isOwn(topic) && !isAllowed(topic) && !isRepartitionTopic(topic));
-    return listOffsets({ connections, brokers }, wanted, () => logPositions.logStart);
-  };
-  const starts = await readStarts(first);
-  const filled = [...first.partitions.values()]
-    .map(({ name, topic }) => ({ name, topic, end: ends.get(name)?.offset ?? 0 }))
-    .filter(({ name, end }) => end > (starts.get(name)?.offset ?? Infinity));
-  return async (last) => {
-    const now = await readStarts(last);
+): (now: ReadonlyMap<string, number>) => string[] {
+  const filled = [...starts]
+    .map(([name, start]) => ({ name, start, end: ends.get(name)?.offset ?? 0 }))
+    .filter(({ start, end }) => end > start);
+  return (now) => {
     // Within a long watch, a short retention replaces all records by itself.
     const outlivesWatch = (topic: string) =>
       (retention.get(topic)?.ms ?? Infinity) > (2 * clock.now()) / 1e6 + 60_000;
-    const topics = [...Map.groupBy(filled, ({ topic }) => topic)]
+    const topics = [...Map.groupBy(filled, ({ name }) => getTopic(name))]
       .filter(
-        ([topic, all]) =>
-          outlivesWatch(topic) && all.every(({ name, end }) => (now.get(name)?.offset ?? 0) >= end),
+        ([topic, all]) => outlivesWatch(topic) && all.every(({ name, end }) => (now.get(name) ?? 0) >= end),
       )
       .map(([topic]) => topic);
     // The last records of a quiet topic can expire at any time, so this does not decide.
     const text = `all records that were in ${listNames(topics)} before the change were deleted, either by the change or by retention`;
-    return {
-      topics,
-      findings: topics.length === 0 ? [] : [{ statement: 'topic-records', state: 'noted', text }],
-    };
+    if (topics.length > 0) report({ statement: 'topic-records', state: 'noted', text });
+    return topics;
   };
 }

@@ -33,6 +33,4 @@ export interface Finding {
   partitions?: string[] | undefined;
   /** Why it was not checked. */
   reason?: string | undefined;
-  /** The text of an earlier finding that this one includes. */
-  replaces?: string | undefined;
 }

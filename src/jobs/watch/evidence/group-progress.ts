@@ -3,9 +3,9 @@
 import type { GroupState, Offsets } from '../../../model/cluster/partitions.ts';
 import { getTopic } from '../../../model/cluster/partitions.ts';
 import { blameRestriction, judgeCommits, judgeLostMembers } from './judge-group.ts';
-import type { Backlog } from './open-transactions.ts';
-import type { Restrictions } from './restrictions.ts';
+import type { Restrictions, Traffic } from './restrictions.ts';
 import type { Scene } from './scene.ts';
+import type { Backlog } from './tracked-group.ts';
 import { TrackedGroup } from './tracked-group.ts';
 
 export interface GroupProgress {
@@ -15,6 +15,8 @@ export interface GroupProgress {
   findAwaited(sinceNs: number, backlog: Backlog): string[];
   /** @param sinceNs when the change ended */
   conclude(sinceNs: number, backlog: Backlog): void;
+  /** Each group with each topic that it reads. */
+  listTraffic(): Traffic[];
 }
 
 /**
@@ -24,7 +26,7 @@ export interface GroupProgress {
 export function trackGroupProgress(
   { clock, report, isAllowed }: Scene,
   ends: Offsets,
-  recent: Offsets,
+  recent: ReadonlyMap<string, number>,
   restrictions: Restrictions,
 ): GroupProgress {
   const tracked = new Map<string, TrackedGroup>();
@@ -48,6 +50,10 @@ export function trackGroupProgress(
           tracked.set(name, new TrackedGroup(name, first, askedNs, { ends, recent }));
       }
     },
+    listTraffic: () =>
+      [...tracked.values()].flatMap(({ name, last }) =>
+        Array.from(new Set(last.offsets.keys().map(getTopic)), (topic) => ({ topic, group: name })),
+      ),
     findAwaited: (sinceNs, backlog) =>
       listExisting()
         .filter((group) => group.hasLostMembers || group.findStuck(sinceNs, backlog).length > 0)

@@ -4,9 +4,9 @@ import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { getTopic } from '../../../model/cluster/partitions.ts';
 import type { Finding } from './finding.ts';
-import type { Backlog } from './open-transactions.ts';
 import type { Restrictions } from './restrictions.ts';
 import { listNames } from './scene.ts';
+import type { Backlog } from './tracked-group.ts';
 import { fewOffsets, type Position, type TrackedGroup } from './tracked-group.ts';
 
 type Judgement = Omit<Finding, 'statement'>;

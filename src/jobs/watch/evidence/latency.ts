@@ -4,7 +4,8 @@ import { formatDuration } from '../../../base/text/words.ts';
 import { computeMedianInterval } from '../../../judge/numbers/median.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Operation } from '../../../model/history/entry.ts';
-import { listNames, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
+import { listNames } from './scene.ts';
 
 /** Brokers that have just started are somewhat slower, until they have compiled their code. */
 const tooSlow = { factor: 3, ms: 100 };
@@ -13,9 +14,11 @@ const recentWrites = 20;
 /** A broker without a write in this time leads no probed partition. */
 const leadingWithinNs = 5e9;
 
+type TimedWrite = Pick<Operation, 'broker' | 'invokedNs' | 'completedNs'>;
+
 export interface Latency {
   /** @param write an acknowledged write of the probe */
-  add(write: Operation): void;
+  add(write: TimedWrite): void;
   /** Takes the latest writes as those before the change. */
   rememberBaseline(): void;
   isTooSlow(): boolean;
@@ -23,7 +26,7 @@ export interface Latency {
 }
 
 export function trackLatency({ clock, report, isWaived }: Scene): Latency {
-  const recent = new Map<number, Operation[]>();
+  const recent = new Map<number, TimedWrite[]>();
   let before = new Map<number, number>();
 
   /** By broker, in ms. */

@@ -3,15 +3,16 @@
  * back within five minutes.
  */
 
-import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import { isOwn } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
+import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Finding } from './finding.ts';
 import { listNames } from './scene.ts';
 
 export function compareLeaders(
-  before: ClusterState,
-  after: ClusterState,
+  before: PolledState,
+  after: PolledState,
   isAllowed: (topic: string) => boolean,
 ): Finding[] {
   const [was, is] = [before, after].map(({ partitions }) =>
@@ -51,17 +52,4 @@ export function compareLeaders(
       text: `${texts.join('; ')} (a preferred leader election moves the leaders back)`,
     },
   ];
-}
-
-/** Counts the partitions that have another leader on the same replicas. */
-export function countElections(
-  before: ClusterState,
-  after: ClusterState,
-  counts: (partition: Partition) => boolean,
-): number {
-  const isElected = ({ name, leader, replicas }: Partition) => {
-    const was = before.partitions.get(name);
-    return was !== undefined && was.leader !== leader && was.replicas.join() === replicas.join();
-  };
-  return [...after.partitions.values()].filter((each) => counts(each) && isElected(each)).length;
 }

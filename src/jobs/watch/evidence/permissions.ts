@@ -5,104 +5,49 @@
  */
 
 import { formatDuration } from '../../../base/text/words.ts';
-import { fetchAcls } from '../../../kafka/requests/acls.ts';
-import { ifAvailable } from '../../../kafka/requests/request.ts';
-import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
-import { compareAcls } from './restriction-rules.ts';
-import type { Restrictions } from './restrictions.ts';
-import type { ConnectedScene } from './scene.ts';
+import type { Changes } from '../../../model/history/changes.ts';
+import type { WithdrawnAcl } from '../events.ts';
+import type { Scene } from './scene.ts';
 
-/** An ACL has about 50 bytes, so this keeps the responses below 5 KB/s. */
-const pausesMs = { shortest: 1_000, perAcl: 10 };
-
-export interface PermissionObserver {
-  /** Returns when the scene has ended. */
-  follow(): Promise<void>;
-  sample(): Promise<void>;
-  /** @param limitMs the longest outage that the user accepts */
-  conclude(limitMs: number): void;
+export interface Withdrawals {
+  /** @param pauseMs the time between two polls */
+  add(changes: Changes<WithdrawnAcl>, pauseMs: number): void;
+  /** @param whyUnsupported if the brokers cannot list ACLs */
+  conclude(limitMs: number, whyUnsupported?: string): void;
 }
 
-/** @param whyUnsupported if the brokers cannot list ACLs */
-export async function observePermissions(
-  scene: ConnectedScene,
-  restrictions: Restrictions,
-  whyUnsupported?: string,
-): Promise<PermissionObserver> {
-  const { connections, clock, report, signal, isAllowed } = scene;
+export function trackWithdrawals({ clock, report, isAllowed }: Scene): Withdrawals {
   const statement = 'permissions-kept';
-  const read = () => connections.sendToAny(fetchAcls);
-  const first = await ifAvailable(read());
-  const withdrawals = trackWithdrawals(first ?? []);
-  const calmPauseMs = Math.max(pausesMs.shortest, pausesMs.perAcl * (first?.length ?? 0));
-  const sample = async (): Promise<void> => {
-    if (first == null || signal.aborted) return;
-    const askedNs = clock.now();
-    const acls = await read().catch(() => null);
-    if (acls === null) return;
-    withdrawals.add(acls, clock.now() / 1e6);
-    restrictions.add('ACLs', compareAcls(first, acls), askedNs, clock.now());
-  };
+  const ongoing = new Map<string, WithdrawnAcl & { sinceNs: number }>();
+  /** It has only the times that have ended. */
+  const longest = new Map<string, WithdrawnAcl & { ms: number }>();
+  let pauseMs: number | undefined;
   return {
-    sample,
-    async follow() {
-      // Without an authorizer, or the permission to read its rules, there is nothing to follow.
-      while (first != null && !signal.aborted) {
-        await pause(
-          withdrawals.isOngoing() ? Math.max(pausesMs.shortest, calmPauseMs / 10) : calmPauseMs,
-          signal,
-        );
-        await sample();
+    add({ set, removed }, pollMs) {
+      pauseMs = pollMs;
+      for (const [name, acl] of set) ongoing.set(name, { ...acl, sinceNs: clock.now() });
+      for (const name of removed) {
+        const { sinceNs, ...acl } = ongoing.get(name)!;
+        longest.set(name, {
+          ...acl,
+          ms: Math.max(longest.get(name)?.ms ?? 0, (clock.now() - sinceNs) / 1e6),
+        });
       }
     },
-    conclude(limitMs) {
-      if (first === undefined)
-        return report({
-          statement,
-          state: 'not-checked',
-          text: 'ACLs',
-          reason: whyUnsupported ?? 'the Kafka user has no Describe permission',
-        });
-      for (const { acl, ms } of withdrawals.longest.values()) {
-        const text = `ACL ${formatAcl(acl)} was ${acl.permission === 'DENY' ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
-        if (!isAllowed(acl.resourceName))
-          report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
+    conclude(limitMs, reason = 'the Kafka user has no Describe permission') {
+      if (pauseMs === undefined) return report({ statement, state: 'not-checked', text: 'ACLs', reason });
+      for (const [name, { permission, resourceName, ms }] of longest) {
+        const text = `ACL ${name} was ${permission === 'DENY' ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
+        if (!isAllowed(resourceName)) report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
       }
-      if (calmPauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
-      const text = `whether any ACL was missing for less than ${formatDuration(calmPauseMs)}`;
+      if (pauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
+      const text = `whether any ACL was missing for less than ${formatDuration(pauseMs)}`;
       report({
         statement,
         state: 'not-checked',
         text,
         reason: 'the cluster has too many ACLs to poll them often enough',
       });
-    },
-  };
-}
-
-/**
- * `longest` has, by ACL, the longest time in which an ALLOW was missing or a new DENY existed. It has only
- * times that have ended.
- */
-export function trackWithdrawals(first: readonly AclRule[]) {
-  const ongoing = new Map<string, { acl: AclRule; sinceMs: number }>();
-  const longest = new Map<string, { acl: AclRule; ms: number }>();
-  return {
-    longest,
-    isOngoing: (): boolean => ongoing.size > 0,
-    add(acls: readonly AclRule[], nowMs: number): void {
-      const withdrawn = [
-        ...subtractAcls(first, acls).filter(({ permission }) => permission === 'ALLOW'),
-        ...subtractAcls(acls, first).filter(({ permission }) => permission === 'DENY'),
-      ];
-      const harmful = new Map(withdrawn.map((acl) => [formatAcl(acl), acl]));
-      for (const [key, acl] of harmful) if (!ongoing.has(key)) ongoing.set(key, { acl, sinceMs: nowMs });
-      for (const [key, { acl, sinceMs }] of ongoing) {
-        if (harmful.has(key)) continue;
-        longest.set(key, { acl, ms: Math.max(longest.get(key)?.ms ?? 0, nowMs - sinceMs) });
-        ongoing.delete(key);
-      }
     },
   };
 }

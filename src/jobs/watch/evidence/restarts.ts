@@ -6,9 +6,10 @@
 
 import type { Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
+import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import type { Silence } from '../observers/heartbeats.ts';
-import type { Scene, Snapshot } from './scene.ts';
+import type { Silence } from '../events.ts';
+import type { Scene } from './scene.ts';
 
 /** A time in which a broker was down, or had replicas out of sync. Times are in ns since the run began. */
 export interface Absence {
@@ -28,7 +29,7 @@ export interface Absence {
 
 export interface Restarts {
   absences: readonly Absence[];
-  add(snapshot: Snapshot, silent: ReadonlyMap<number, Silence>): void;
+  add(snapshot: PolledState, silent: ReadonlyMap<number, Silence>): void;
   notice(entry: Entry): void;
   conclude(): void;
 }
@@ -53,7 +54,7 @@ export function trackRestarts(
         left.add(entry.broker!);
     },
     add({ askedNs, brokers, partitions }, silent) {
-      for (const id of brokers.keys()) seen.add(id);
+      for (const id of Iterator.from(brokers.keys())) seen.add(id);
       // A snapshot from before a broker's silence may show its predecessor out of sync, although the script
       // has waited.
       const isDown = (id: number) => {

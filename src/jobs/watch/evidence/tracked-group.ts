@@ -2,7 +2,6 @@
 
 import type { GroupState, Offsets } from '../../../model/cluster/partitions.ts';
 import { type OffsetResets, trackOffsetResets } from './offset-resets.ts';
-import type { Backlog } from './open-transactions.ts';
 
 export interface Position {
   partition: string;
@@ -42,14 +41,19 @@ export class TrackedGroup {
   readonly hadMembers: boolean;
   last: GroupState;
 
-  readonly #logs: { ends: Offsets; recent: Offsets };
+  readonly #logs: { ends: Offsets; recent: ReadonlyMap<string, number> };
   readonly #positions = new Map<string, Position>();
   #lastNs: number;
   #missedSamples = 0;
   /** Whether members came only later, like those of a scheduled job. */
   #isVisited = false;
 
-  constructor(name: string, first: GroupState, askedNs: number, logs: { ends: Offsets; recent: Offsets }) {
+  constructor(
+    name: string,
+    first: GroupState,
+    askedNs: number,
+    logs: { ends: Offsets; recent: ReadonlyMap<string, number> },
+  ) {
     this.name = name;
     this.resets = trackOffsetResets(name, first, askedNs);
     this.last = first;
@@ -123,7 +127,7 @@ export class TrackedGroup {
 
   #begin(partition: string, offset: number): Position {
     const firstEnd = this.#logs.ends.get(partition)?.offset ?? 0;
-    const firstRecent = this.#logs.recent.get(partition)?.offset ?? -1;
+    const firstRecent = this.#logs.recent.get(partition) ?? -1;
     const wasCurrent =
       firstEnd - offset <= markerOffsets ||
       this.last.caughtUp?.has(partition) ||
@@ -142,4 +146,11 @@ export class TrackedGroup {
     this.#positions.set(partition, position);
     return position;
   }
+}
+
+export interface Backlog {
+  /** The high watermarks after the change. Groups are not expected to read later records. */
+  ends: Offsets;
+  /** By partition name, where a transaction begins that has been open since then. */
+  openTransactions: ReadonlyMap<string, number>;
 }

@@ -6,11 +6,19 @@
 
 import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
-import { findEpochEnds, listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
 import type { EpochOffset } from '../../../model/cluster/partitions.ts';
-import { getTopic, isOwn, isSameTopic, type Partition } from '../../../model/cluster/partitions.ts';
+import {
+  getTopic,
+  isOwn,
+  isSameTopic,
+  type Offsets,
+  type Partition,
+} from '../../../model/cluster/partitions.ts';
+import type { PolledState } from '../../../model/history/cluster-state.ts';
 import { describeElections, type Elections, trackElections } from './elections.ts';
-import { type ConnectedScene, listNames, type Snapshot } from './scene.ts';
+import type { Finding } from './finding.ts';
+import type { Scene } from './scene.ts';
+import { listNames } from './scene.ts';
 
 interface Mark extends EpochOffset {
   topicId: string;
@@ -27,6 +35,8 @@ interface Loss {
   count: number;
 }
 
+type ClusterPartitions = Pick<PolledState, 'partitions'>;
+
 export interface Truncation {
   /** The latest high watermarks, by partition name. */
   ends: ReadonlyMap<string, EpochOffset>;
@@ -35,15 +45,22 @@ export interface Truncation {
   /** Looks for unclean elections. */
   add: Elections['add'];
   /**
-   * Reads all high watermarks, and compares them with the last ones.
+   * @returns the partitions with these high watermarks that may have been truncated, and their last epochs
+   */
+  findSuspects(state: ClusterPartitions, ends: Offsets): Map<Partition, number>;
+  /**
+   * Compares the high watermarks with the last ones.
+   * @param epochEnds for the suspects
    * @returns the partitions whose leader did not answer
    */
-  sample(snapshot: Snapshot): Promise<Partition[]>;
+  addEnds(state: ClusterPartitions, ends: Offsets, epochEnds: Offsets): Partition[];
+  /** The losses so far. They count even if the watch is interrupted. */
+  listLosses(): Finding[];
   /**
    * @param unanswered what the last sample returned
    * @param emptied topics for which nothing may be claimed
    */
-  conclude(snapshot: Snapshot, unanswered: readonly Partition[], emptied?: readonly string[]): void;
+  conclude(state: ClusterPartitions, unanswered: readonly Partition[], emptied?: readonly string[]): void;
 }
 
 const busySamples = 6;
@@ -55,7 +72,7 @@ const unknownEpochEnd: EpochOffset = { offset: -1, leaderEpoch: -1 };
  *   before shows a loss.
  */
 export function trackTruncation(
-  { connections, clock, report, isAllowed, isWaived }: ConnectedScene,
+  { clock, report, isAllowed, isWaived }: Scene,
   whyNoEpochs?: string,
 ): Truncation {
   const marks = new Map<string, Mark>();
@@ -69,50 +86,43 @@ export function trackTruncation(
     return isSameTopic(mark?.topicId, topicId) ? mark : undefined;
   };
 
-  // A loss is reported at once, because the watch may be interrupted. Later samples can add to it.
-  const reportLosses = (losses: readonly Loss[]): void => {
-    for (const [topic, same] of Map.groupBy(losses, ({ partition }) => partition.topic)) {
-      const earlier = truncated.get(topic);
-      const all = [...(earlier ?? []), ...same];
-      truncated.set(topic, all);
-      report({
+  const findSuspects: Truncation['findSuspects'] = ({ partitions }, ends) =>
+    new Map(
+      partitions.values().flatMap((each) => {
+        const [mark, end] = [getMark(each), ends.get(each.name)];
+        const isSuspect = mark && end && (end.leaderEpoch !== mark.leaderEpoch || end.offset < mark.offset);
+        return isSuspect ? [[each, mark.leaderEpoch] as const] : [];
+      }),
+    );
+
+  return {
+    findSuspects,
+    listLosses: () =>
+      Array.from(truncated, ([topic, all]) => ({
         statement: 'topic-records',
         state: mayLose(topic) ? 'noted' : 'broken',
         text: describeLosses(topic, all),
         partitions: [...new Set(all.map(({ partition }) => partition.name))],
-        ...(earlier && { replaces: describeLosses(topic, earlier) }),
-      });
-    }
-  };
-
-  return {
+      })),
     ends: marks,
     isBusy(name) {
       const growth = marks.get(name)?.growth ?? [];
       return growth.filter(Boolean).length >= Math.max(2, growth.length - 2);
     },
     add: elections.add,
-    async sample({ brokers, partitions }) {
-      const leaders = { connections, brokers };
+    addEnds({ partitions }, ends, epochEnds) {
       const wanted = [...partitions.values()].filter(({ topic }) => !isOwn(topic));
-      const ends = await listOffsets(leaders, wanted, () => logPositions.highWatermark);
-      const answered = wanted.filter(({ name }) => ends.has(name));
-      const suspects = new Set(
-        answered.filter((each) => {
-          const [mark, end] = [getMark(each), ends.get(each.name)!];
-          return mark !== undefined && (end.leaderEpoch !== mark.leaderEpoch || end.offset < mark.offset);
-        }),
+      const suspects = findSuspects({ partitions }, ends);
+      const getEpochEnd = (name: string) =>
+        whyNoEpochs === undefined ? epochEnds.get(name) : unknownEpochEnd;
+      const checked = new Set(
+        wanted.filter((each) => ends.has(each.name) && (!suspects.has(each) || getEpochEnd(each.name))),
       );
-      const epochEnds =
-        whyNoEpochs === undefined
-          ? await findEpochEnds(leaders, suspects, (each) => getMark(each)!.leaderEpoch)
-          : new Map(suspects.values().map(({ name }) => [name, unknownEpochEnd]));
-      const checked = new Set(answered.filter((each) => !suspects.has(each) || epochEnds.has(each.name)));
-      const losses = [...suspects.intersection(checked)].map((partition) => ({
-        partition,
-        count: countLost(getMark(partition)!, epochEnds.get(partition.name)!, ends.get(partition.name)!),
-      }));
-      reportLosses(losses.filter(({ count }) => count > 0));
+      for (const partition of checked.intersection(suspects)) {
+        const { name, topic } = partition;
+        const count = countLost(getMark(partition)!, getEpochEnd(name)!, ends.get(name)!);
+        if (count > 0) truncated.set(topic, [...(truncated.get(topic) ?? []), { partition, count }]);
+      }
       const isClose = clock.now() - lastSampleNs < 1e9;
       lastSampleNs = clock.now();
       for (const partition of checked) {

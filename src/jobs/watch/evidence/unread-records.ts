@@ -5,12 +5,11 @@
 
 import { sum } from 'd3-array';
 import { pluralize, shortenList } from '../../../base/text/words.ts';
-import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
-import type { GroupState, Offsets } from '../../../model/cluster/partitions.ts';
+import type { GroupState, Offsets, Retention } from '../../../model/cluster/partitions.ts';
 import { getTopic } from '../../../model/cluster/partitions.ts';
 import type { Finding } from './finding.ts';
-import type { Expiry } from './retention.ts';
-import { type ConnectedScene, isRepartitionTopic, type Snapshot } from './scene.ts';
+import type { Scene } from './scene.ts';
+import { isRepartitionTopic } from './scene.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;
 
@@ -41,23 +40,26 @@ interface Loss {
 }
 
 export interface UnreadRecords {
-  /**
-   * @param fetchGroups is called after the log start offsets were read, so that a group behind one of them
-   *   was really overtaken
-   */
-  sample(snapshot: Snapshot, fetchGroups: () => Promise<Groups>): Promise<void>;
-  conclude(snapshot: Snapshot): Promise<void>;
+  /** The partitions for which a group has committed. */
+  consumed: ReadonlySet<string>;
+  /** @param starts were read before the groups, so that a group behind one of them was really overtaken */
+  add(groups: Groups, starts: ReadonlyMap<string, number>): void;
+  /** The partitions of the last sample in which retention could overtake a group. */
+  listAtRisk(): string[];
+  /** @param boundaries see the event `expiry`; a partition is missing if its boundary is unknown */
+  addExpiry(boundaries: ReadonlyMap<string, number>): void;
+  conclude(lowered: LoweredRetention): void;
 }
 
 export function trackUnreadRecords(
-  { connections, report, isAllowed }: ConnectedScene,
-  expiry: Expiry,
+  { report, isAllowed }: Scene,
+  retention: ReadonlyMap<string, Retention>,
   ends: Offsets,
 ): UnreadRecords {
   /** By group, and by partition name. */
   const positions = new Map<string, Map<string, Position>>();
-  /** The partitions for which a group has committed. */
   const consumed = new Set<string>();
+  let updated: [string, Position][] = [];
   const losses: Loss[] = [];
   const getEnd = (name: string) => ends.get(name)?.offset ?? 0;
   /** How many records below `boundary` a group at `offset` has not read, and would have been able to. */
@@ -69,7 +71,8 @@ export function trackUnreadRecords(
 
   const findLoss = (name: string, before: Position, offset: number, logStart: number) => {
     // A limit on the size never empties a log.
-    const maySizeExplain = expiry.isLimitedBySize(getTopic(name)) && logStart < getEnd(name);
+    const maySizeExplain =
+      (retention.get(getTopic(name))?.bytes ?? Infinity) < Infinity && logStart < getEnd(name);
     const isUnexplained = maySizeExplain || before.expiresBelow === undefined;
     const count = countUnread(before, offset, logStart);
     if (count > 0) return { kind: isUnexplained ? 'unexplained' : 'deleted', count } as const;
@@ -86,18 +89,16 @@ export function trackUnreadRecords(
     !isAbandoned && offset < getEnd(name) && (longestStep === 0 || offset - logStart < getEnd(name) - offset);
 
   return {
-    async sample(snapshot, fetchGroups) {
-      const wanted = [...consumed].flatMap((name) => snapshot.partitions.get(name) ?? []);
-      const leaders = { connections, brokers: snapshot.brokers };
-      const starts = await listOffsets(leaders, wanted, () => logPositions.logStart);
-      const updated: [string, Position][] = [];
-      for (const [group, { offsets, caughtUp }] of await fetchGroups()) {
+    consumed,
+    add(groups, starts) {
+      updated = [];
+      for (const [group, { offsets, caughtUp }] of groups) {
         const known = positions.get(group) ?? new Map<string, Position>();
         positions.set(group, known);
         for (const [name, stored] of offsets) {
           const offset = caughtUp?.has(name) ? Math.max(stored, getEnd(name)) : stored;
           if (!isRepartitionTopic(getTopic(name))) consumed.add(name);
-          const [before, logStart] = [known.get(name), starts.get(name)?.offset];
+          const [before, logStart] = [known.get(name), starts.get(name)];
           if (logStart === undefined) continue;
           const loss = before && findLoss(name, before, offset, logStart);
           if (loss !== undefined) losses.push({ ...loss, group, topic: getTopic(name) });
@@ -107,11 +108,12 @@ export function trackUnreadRecords(
           updated.push([name, known.get(name)!]);
         }
       }
-      await expiry.refresh(snapshot, new Set(updated.filter(isAtRisk).map(([name]) => name)));
-      for (const [name, position] of updated) position.expiresBelow = expiry.findBoundary(name);
     },
-    async conclude(snapshot) {
-      const lowered = await expiry.findLowered(snapshot, consumed);
+    listAtRisk: () => [...new Set(updated.filter(isAtRisk).map(([name]) => name))],
+    addExpiry(boundaries) {
+      for (const [name, position] of updated) position.expiresBelow = boundaries.get(name);
+    },
+    conclude(lowered) {
       const deleted = new Set(
         losses.flatMap(({ kind, group, topic }) => (kind === 'deleted' ? `${topic} ${group}` : [])),
       );
@@ -170,4 +172,11 @@ function describeLosses(losses: readonly Loss[]): Finding {
     ...(byGroup.size === 1 && { group: losses[0]!.group }),
     ...findings[kind],
   };
+}
+
+export interface LoweredRetention {
+  /** By partition name, the offset below which Kafka will delete at its next check, because of their age. */
+  boundaries: Map<string, number>;
+  /** The topics with a lower retention.bytes. Offsets do not show which records exceed it. */
+  bySize: Set<string>;
 }

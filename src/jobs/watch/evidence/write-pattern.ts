@@ -3,9 +3,7 @@
  * began.
  */
 
-import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
-import type { EpochOffset, Partition } from '../../../model/cluster/partitions.ts';
-import type { ConnectedScene, Snapshot } from './scene.ts';
+import type { EpochOffset } from '../../../model/cluster/partitions.ts';
 
 /** The first record at or after a time before the watch. */
 export interface Lookup {
@@ -15,8 +13,8 @@ export interface Lookup {
 }
 
 /** The steps are uneven, so that they do not all fall into the bursts of a periodic job. */
-const recentAgesS = [300, 227, 163, 109, 79, 53, 37, 23, 13, 7, 3];
-const oldAgesS = [3_500, 2_300, 1_100];
+export const recentAgesS = [300, 227, 163, 109, 79, 53, 37, 23, 13, 7, 3];
+export const oldAgesS = [3_500, 2_300, 1_100];
 /** A log with longer pauses is not written steadily. */
 const longestSteadyPauseNs = 30e9;
 /** A shorter burst of records is no pattern. */
@@ -25,32 +23,6 @@ const fewestWrites = 3;
 const jitterNs = 1e9;
 /** Producers need this long to find a new leader. */
 const shortestStopNs = 5e9;
-
-/**
- * @returns by partition name, the lookups from the oldest to the newest; only for partitions with recent
- *   records
- */
-export async function lookUpPastWrites(
-  { connections, clock }: ConnectedScene,
-  { brokers }: Snapshot,
-  partitions: readonly Partition[],
-): Promise<Map<string, Lookup[]>> {
-  const [nowMs, nowNs] = [Date.now(), clock.now()];
-  const lookUp = (wanted: readonly Partition[], ageS: number) =>
-    listOffsets({ connections, brokers }, wanted, () => nowMs - ageS * 1_000);
-  const recent = await lookUp(partitions, recentAgesS[0]!);
-  const active = partitions.filter(({ name }) => (recent.get(name)?.offset ?? -1) >= 0);
-  const past = new Map<string, Lookup[]>(active.map(({ name }) => [name, []]));
-  for (const ageS of [...oldAgesS, ...recentAgesS]) {
-    const found = await lookUp(active, ageS);
-    for (const [name, lookups] of past) {
-      const timestampMs = found.get(name)?.timestampMs;
-      const foundNs = timestampMs === undefined ? Infinity : nowNs + Math.min(0, timestampMs - nowMs) * 1e6;
-      lookups.push({ askedNs: nowNs - ageS * 1e9, foundNs });
-    }
-  }
-  return past;
-}
 
 export class WritePattern {
   /** When the last new record was seen. */

@@ -2,14 +2,16 @@
 
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Offsets, Partition } from '../../../model/cluster/partitions.ts';
+import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Finding } from './finding.ts';
 import type { Restrictions, TimedRestriction } from './restrictions.ts';
-import { type ChangeTimes, listNames, type Scene, type Snapshot } from './scene.ts';
+import type { ChangeTimes, Scene } from './scene.ts';
+import { listNames } from './scene.ts';
 import { type Lookup, WritePattern } from './write-pattern.ts';
 
 export interface WriteProgress {
   /** Is called after each sample of the high watermarks. @param unanswered the partitions that it lacks */
-  add(snapshot: Snapshot, unanswered: readonly Partition[]): void;
+  add(snapshot: Pick<PolledState, 'partitions'>, unanswered: readonly Partition[]): void;
   /** The steadily written topics and partitions that have got no record since the change. */
   findAwaited(change: ChangeTimes): string[];
   conclude(change: ChangeTimes): void;

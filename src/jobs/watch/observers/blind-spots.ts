@@ -3,8 +3,8 @@
  * credentials or in another network may have been served. Times are in ns since the run began.
  */
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import type { Scene, Snapshot } from '../evidence/scene.ts';
-import type { Silence } from './heartbeats.ts';
+import type { Silence } from '../events.ts';
+import type { Snapshot, WatchScene } from './scene.ts';
 import type { Probed } from './stalls.ts';
 
 export interface BlindSpots {
@@ -24,7 +24,7 @@ const shortestNs = 3e9;
 /** After a real outage of all brokers, the metadata shows elections within this time. */
 const electedWithinNs = 10e9;
 
-export function trackBlindSpots({ clock, emit }: Scene): BlindSpots {
+export function trackBlindSpots({ clock, emit }: WatchScene): BlindSpots {
   const spots: BlindSpot[] = [];
   /** By reason. */
   let open = new Map<string, BlindSpot>();

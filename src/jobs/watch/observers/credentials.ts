@@ -5,7 +5,7 @@ import { platformaticError } from '../../../kafka/requests/client-errors.ts';
 import { explainRefusal } from '../../../kafka/requests/explain-refusal.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { renewTls } from '../../../model/cluster/tls-options.ts';
-import type { Scene } from '../evidence/scene.ts';
+import type { WatchScene } from './scene.ts';
 
 const pauseNs = 5e9;
 
@@ -17,7 +17,7 @@ const listCertificates = (pem: string): string[] =>
  * @returns a function to call with the error of each failed connection. It never throws.
  */
 export function followCredentials(
-  { clock, report, signal }: Scene,
+  { clock, emit, signal }: WatchScene,
   sources: Sources,
   access: Access,
 ): (error: Error) => Promise<void> {
@@ -32,15 +32,7 @@ export function followCredentials(
     if (added.length === 0 && tls.certificate === access.tls.certificate) return;
     // The brokers that have not restarted yet still need the old CA.
     renewTls(access.tls, { ...tls, ca: [...added, known].join('\n') });
-    if (added.length === 0) return;
-    const reason =
-      'kafka-chaos loaded it during the change, and clients with only the old CA cannot reconnect';
-    report({
-      statement: 'new-clients',
-      state: 'not-checked',
-      text: 'whether your clients trust the new CA',
-      reason,
-    });
+    if (added.length > 0) emit({ kind: 'ca-renewed' });
   };
   let dueNs = 0;
   return async (error) => {

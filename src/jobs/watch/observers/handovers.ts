@@ -10,8 +10,8 @@
 import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Partition } from '../../../model/cluster/partitions.ts';
-import type { ConnectedScene, Snapshot } from '../evidence/scene.ts';
 import { tickMs } from './heartbeats.ts';
+import type { ConnectedScene, Snapshot } from './scene.ts';
 
 const followForNs = 3e9;
 /** A shorter time without records is normal for a busy partition. */

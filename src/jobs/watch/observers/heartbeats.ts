@@ -8,23 +8,8 @@ import { getBudget } from '../../../kafka/requests/budget/broker-budget.ts';
 import { platformaticError } from '../../../kafka/requests/client-errors.ts';
 import { sendHeartbeat } from '../../../kafka/requests/partition-offsets.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
-import type { Snapshot } from '../evidence/scene.ts';
-
-export interface Silence {
-  /** When the broker last answered, in ns since the run began. */
-  sinceNs: number;
-  /** When that was noticed. */
-  noticedNs: number;
-  /** Whether its port was closed, as that of a stopped process is. */
-  isClosed: boolean;
-  /**
-   * Whether it has joined an ISR since. Then it runs, but cannot be reached from here, like a pod that is not
-   * ready yet.
-   */
-  hasJoinedIsr: boolean;
-  /** Why the certificates or the login of the watch do not fit. Other clients may still be served. */
-  refusal?: string | undefined;
-}
+import type { Silence } from '../events.ts';
+import type { Snapshot } from './scene.ts';
 
 export interface Heartbeats {
   /** Sends the requests that are due. It is called every `tickMs`. */

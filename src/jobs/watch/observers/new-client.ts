@@ -2,6 +2,7 @@
  * Checks that an application that starts after the change gets in. Open connections survive a changed
  * password or a dead load balancer.
  */
+
 import { statSync } from 'node:fs';
 import pRetry from 'p-retry';
 import { UsageError } from '../../../base/errors.ts';
@@ -12,7 +13,7 @@ import { fetchMetadata, formatServer } from '../../../kafka/requests/request.ts'
 import { type Access, accessThrough, hasLogin } from '../../../model/cluster/access.ts';
 import { TokenError, TokenRefusedError } from '../../../model/cluster/token-login.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
-import type { Finding } from '../evidence/finding.ts';
+import type { NewClient } from '../events.ts';
 import type { WatchPlan } from '../plan.ts';
 
 /** A load balancer may still send some connections to a broker that has just restarted. */
@@ -44,17 +45,16 @@ export async function readAccessAgain(
   return { ...security, bootstrapServers: cluster.addresses };
 }
 
-/** @param isHealthy if not, a broker that does not answer says nothing new */
+/** @param isHealthy if not, it tries only once */
 export async function tryNewClient(
   readAccess: () => Promise<Access>,
   isHealthy: boolean,
   signal: AbortSignal,
-): Promise<Finding> {
-  const statement = 'new-clients';
-  let verb = 'log in';
+): Promise<NewClient> {
+  let isWithLogin = true;
   const connect = async () => {
     const access = await readAccess();
-    if (!hasLogin(access)) verb = 'connect';
+    isWithLogin = hasLogin(access);
     await connectToAllBrokers(access);
   };
   try {
@@ -63,16 +63,13 @@ export async function tryNewClient(
       ...(!isHealthy && { retries: 0 }),
       signal,
     });
-    return { statement, state: 'proved', text: `new clients can ${verb}` };
+    return { result: 'connected', hasLogin: isWithLogin };
   } catch (error) {
     signal.throwIfAborted();
-    const { message } = error as Error;
-    if (error instanceof RefusalError || error instanceof TokenRefusedError)
-      return { statement, state: 'broken', text: `a new client cannot ${verb}: ${message}` };
-    if (error instanceof TokenError || error instanceof UsageError)
-      return { statement, state: 'unknown', text: `a new client could not be tested, because ${message}` };
-    if (isHealthy) return { statement, state: 'broken', text: `a new client cannot connect: ${message}` };
-    return { statement, state: 'not-checked', text: 'new clients', reason: message };
+    const isRefused = error instanceof RefusalError || error instanceof TokenRefusedError;
+    const isUntested = error instanceof TokenError || error instanceof UsageError;
+    const result = isRefused ? 'refused' : isUntested ? 'untested' : 'unreachable';
+    return { result, hasLogin: isWithLogin, error: (error as Error).message };
   }
 }
 

@@ -1,4 +1,4 @@
-/** Follows the brokers and partitions of a watched cluster, and feeds the checks that depend on them. */
+/** Follows the brokers and partitions of a watched cluster. */
 
 import { fetchOffer } from '../../../kafka/requests/apis.ts';
 import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
@@ -6,22 +6,20 @@ import { fetchMinIsr } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { inspectPartitions, isWritable } from '../../../kafka/workloads/observers/topic-states.ts';
 import type { Access } from '../../../model/cluster/access.ts';
-import { isOwn, namePartition, type Partition } from '../../../model/cluster/partitions.ts';
+import type { ClusterState } from '../../../model/cluster/partitions.ts';
+import { getTopic, isOwn, namePartition, type Partition } from '../../../model/cluster/partitions.ts';
+import { trackChanges } from '../../../model/history/changes.ts';
 import type { Entry, Operation } from '../../../model/history/entry.ts';
 import { isThrottled } from '../../../model/history/measures/outcomes.ts';
 import { getThresholdNs } from '../../../model/history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
-import { coverBrokers } from '../evidence/coverage.ts';
-import type { Latency } from '../evidence/latency.ts';
-import { compareLeaders, countElections } from '../evidence/leader-spread.ts';
-import { trackRestarts } from '../evidence/restarts.ts';
-import { type ConnectedScene, listTopics, type Snapshot } from '../evidence/scene.ts';
-import type { Truncation } from '../evidence/truncation.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackBlindSpots } from './blind-spots.ts';
+import { coverBrokers } from './coverage.ts';
 import { explainOwnRefusal, followCredentials } from './credentials.ts';
 import { trackHandovers } from './handovers.ts';
 import { tickMs, trackHeartbeats } from './heartbeats.ts';
+import { type ConnectedScene, listTopics, type Snapshot } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
 import { type Probed, trackStalls } from './stalls.ts';
 import { trackTopicOutages } from './topic-outages.ts';
@@ -32,8 +30,10 @@ interface Parts {
   plan: WatchPlan;
   access: Access;
   snapshots: Snapshots;
-  truncation: Truncation;
-  latency: Latency;
+  /** Whether a partition has got records all the time until now. */
+  isBusy(partition: string): boolean;
+  /** Records the brokers and partitions. */
+  record(snapshot: Snapshot): void;
   /** Of the probe; Infinity during the warm-up. */
   getIntervalMs(): number;
 }
@@ -46,16 +46,16 @@ export interface PartitionObserver {
 }
 
 export async function observePartitions(scene: ConnectedScene, parts: Parts): Promise<PartitionObserver> {
-  const { clock, emit, report, signal, isAllowed } = scene;
-  const { plan, access, snapshots, truncation, latency, getIntervalMs } = parts;
+  const { clock, emit, signal, isAllowed } = scene;
+  const { plan, access, snapshots, isBusy, record, getIntervalMs } = parts;
   const first = snapshots.latest();
   const topics = listTopics(first);
   const minIsr = await fetchMinIsr(scene, topics);
+  const findNewMinIsr = trackChanges<number>();
+  const recordMinIsr = () => emit({ kind: 'min-isr', topics: findNewMinIsr(minIsr) });
+  recordMinIsr();
   const inspect = inspectPartitions(minIsr, plan.cluster.release);
   const isOfUser = ({ topic }: Partition) => !isOwn(topic) && !isAllowed(topic);
-  // The test topic stands in for topics that cannot be seen.
-  const needsStandIn = !plan.visible.allTopics || !first.partitions.values().some(isOfUser);
-  const counts = (each: Partition) => isOfUser(each) || (needsStandIn && each.topic === plan.topic.name);
 
   /**
    * By probed partition, its last acknowledged write. Stalls are counted in ticks, as the silence of a broker
@@ -68,7 +68,9 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
       writes.set(partition, { ...last, throttledNs: write.completedNs, ticks: 0 });
     if (write.outcome !== 'ok') return;
     writes.set(partition, { acknowledgedNs: write.completedNs, ticks: 0 });
-    latency.add(write);
+    const { broker, invokedNs, completedNs } = write;
+    if (getTopic(partition) !== plan.topic.name && broker !== undefined)
+      emit({ kind: 'extra-write', broker, invokedNs, completedNs });
   };
   // A little longer than a silence takes to notice, which explains most stalls.
   const isStalled = (ticks: number) => ticks >= getThresholdNs(getIntervalMs()) / 1e6 / tickMs + 3;
@@ -93,7 +95,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     return explainOwnRefusal(error, access);
   });
   const blindSpots = trackBlindSpots(scene);
-  const handovers = trackHandovers({ ...scene, connections: forHeartbeats }, first, truncation.isBusy);
+  const handovers = trackHandovers({ ...scene, connections: forHeartbeats }, first, isBusy);
   const findStalls = trackStalls(handovers.watermarks);
   // A leader learns that its ISR has grown up to half a second before the metadata shows it.
   const outages = trackTopicOutages(
@@ -101,7 +103,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     first,
     inspectPartitions(minIsr, plan.cluster.release, handovers.isAdvancing),
   );
-  const restarts = trackRestarts(scene, counts);
+
   const coverage = coverBrokers(scene, {
     plan,
     access,
@@ -121,12 +123,15 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     if (outages.add(snapshot, stalls) || stalls.key !== lastStalls) snapshots.hurry();
     lastStalls = stalls.key;
   };
+  let lastSilence = '[]';
   const onSnapshot = (snapshot: Snapshot) => {
     heartbeats.add(snapshot);
     handovers.add(snapshot);
     lookForOutages(true);
-    restarts.add(snapshot, heartbeats.silent);
-    truncation.add(snapshot, heartbeats.silent, (partition) => inspect(partition).needed);
+    const silence = JSON.stringify([...heartbeats.silent]);
+    if (silence !== lastSilence) emit({ kind: 'silent-brokers', brokers: JSON.parse(silence) });
+    lastSilence = silence;
+    record(snapshot);
     if (getIntervalMs() < Infinity) coverage.add(snapshot);
   };
   onSnapshot(first);
@@ -144,6 +149,7 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
       await pause(Math.max(2_000, 20 * topics.length), signal);
       if (signal.aborted) return;
       for (const [topic, value] of await fetchMinIsr(scene, topics).catch(() => [])) minIsr.set(topic, value);
+      recordMinIsr();
     }
   };
 
@@ -159,22 +165,15 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
       ]).finally(forHeartbeats.close);
     },
     notice(entry) {
-      restarts.notice(entry);
       if (entry.type === 'operation' && entry.kind === 'produce' && getWorkload(entry) === probeWorkload)
         onWrite(namePartition(plan.topic.name, entry.partition), entry);
     },
     conclude() {
       const last = snapshots.latest();
-      restarts.conclude();
+
       coverage.conclude();
       blindSpots.conclude();
-      for (const finding of compareLeaders(first, last, isAllowed)) report(finding);
-      const own = [...first.partitions.values()].filter(({ topic }) => topic === plan.topic.name);
-      for (const { broker, fromNs, toNs = null, wasStopped, hadReplicas } of restarts.absences) {
-        const partitions = own.filter(({ replicas }) => replicas.includes(broker)).map(({ index }) => index);
-        if (wasStopped && !hadReplicas)
-          emit({ kind: 'empty-broker-stopped', broker, partitions, fromNs, toNs });
-      }
+
       const resolutionMs = Math.ceil(snapshots.getResolutionMs());
       emit({
         kind: 'topics-observed',
@@ -184,4 +183,17 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
       });
     },
   };
+}
+
+/** Counts the partitions that have another leader on the same replicas. */
+function countElections(
+  before: ClusterState,
+  after: ClusterState,
+  counts: (partition: Partition) => boolean,
+): number {
+  const isElected = ({ name, leader, replicas }: Partition) => {
+    const was = before.partitions.get(name);
+    return was !== undefined && was.leader !== leader && was.replicas.join() === replicas.join();
+  };
+  return [...after.partitions.values()].filter((each) => counts(each) && isElected(each)).length;
 }

@@ -8,7 +8,7 @@ import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { ClusterState } from '../../../model/cluster/partitions.ts';
 import { hasTopicId, isSameTopic } from '../../../model/cluster/partitions.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import type { ConnectedScene, SeenPartition, Snapshot } from '../evidence/scene.ts';
+import type { ConnectedScene, SeenPartition, Snapshot } from './scene.ts';
 
 const shortestPauseMs = 200;
 /** Other partitions follow the first one that changes. */

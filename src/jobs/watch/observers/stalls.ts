@@ -3,9 +3,9 @@
  * to the user's partitions, so it concludes this from the brokers that they share with the probed ones.
  */
 
-import type { SeenPartition } from '../evidence/scene.ts';
+import type { Silence } from '../events.ts';
 import type { Handovers } from './handovers.ts';
-import type { Silence } from './heartbeats.ts';
+import type { SeenPartition } from './scene.ts';
 
 export interface Probed {
   partition: SeenPartition;

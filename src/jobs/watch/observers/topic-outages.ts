@@ -11,7 +11,7 @@ import {
 } from '../../../kafka/workloads/observers/topic-states.ts';
 import type { Partition } from '../../../model/cluster/partitions.ts';
 import { isOwn, isSameTopic } from '../../../model/cluster/partitions.ts';
-import type { Scene, SeenPartition, Snapshot } from '../evidence/scene.ts';
+import type { SeenPartition, Snapshot, WatchScene } from './scene.ts';
 import type { Stalls } from './stalls.ts';
 
 export interface TopicOutages {
@@ -22,7 +22,7 @@ export interface TopicOutages {
 }
 
 export function trackTopicOutages(
-  { emit }: Scene,
+  { emit }: WatchScene,
   first: Snapshot,
   inspect: (partition: Partition) => PartitionState,
 ): TopicOutages {

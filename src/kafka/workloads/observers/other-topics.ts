@@ -1,10 +1,11 @@
 /**
- * Observes how a fault affects the topics and consumer groups of the user. It reads metadata and offsets, and
- * no record. A watch has more thorough observers of its own, in watch/evidence/.
+ * Observes all partitions, and the consumer groups of the user. It reads metadata and offsets, and no record.
  */
+
 import type { Cluster } from '../../../model/cluster/cluster.ts';
-import type { Partition } from '../../../model/cluster/partitions.ts';
+import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
 import { isOwn } from '../../../model/cluster/partitions.ts';
+import { encodeClusterStates, hasNewPartitions } from '../../../model/history/cluster-state.ts';
 import { type Admin, openAdmin } from '../../requests/admin.ts';
 import { readLags } from '../../requests/lag.ts';
 import { fetchClusterState } from '../../requests/partitions.ts';
@@ -35,22 +36,40 @@ export async function observeOtherTopics(
   observation: Observation,
 ): Promise<void> {
   await using admin = openAdmin(access, 'kafka-chaos-topics-observer', { requestTimeoutMs });
-  const existing = [...(await fetchTopics(admin)).keys()].filter(
+  const poll = recordClusterStates(admin, observation);
+  const existing = [...groupByTopic(await poll()).keys()].filter(
     (name) => name !== topic && !seeded.includes(name),
   );
-  // A cluster that kafka-chaos has booted has none.
-  if (existing.length + seeded.length === 0) return;
   await Promise.all([
-    observePartitions(admin, { existing, seeded, followsNew, kafkaVersion }, observation),
-    observeLags(admin, observation),
+    observePartitions(admin, poll, { existing, seeded, followsNew, kafkaVersion }, observation),
+    // A cluster that kafka-chaos has booted has no groups of the user.
+    existing.length + seeded.length > 0 && observeLags(admin, observation),
   ]);
 }
 
-async function fetchTopics(
+/** @returns a function that polls the metadata, and records it if it has changed */
+function recordClusterStates(
   { connections }: Admin,
+  { clock, emit, signal }: Observation,
+): () => Promise<ClusterState> {
+  const encode = encodeClusterStates();
+  let brokers = '';
+  return async () => {
+    const askedNs = clock.now();
+    const state = await connections.sendToAny(fetchClusterState);
+    // With ZooKeeper, a broker that has just started knows no brokers and no topics.
+    if (state.brokers.size === 0 || signal.aborted) return state;
+    const event = encode(state, askedNs);
+    if (hasNewPartitions(event) || event.brokers.toSorted().join() !== brokers) emit(event);
+    brokers = event.brokers.toSorted().join();
+    return state;
+  };
+}
+
+function groupByTopic(
+  { partitions }: ClusterState,
   wanted: readonly string[] = [],
-): Promise<Map<string, Partition[]>> {
-  const { partitions } = await connections.sendToAny(fetchClusterState);
+): Map<string, Partition[]> {
   const ofUser = partitions
     .values()
     .filter(({ topic, isInternal }) => wanted.includes(topic) || (!isInternal && !isOwn(topic)));
@@ -64,6 +83,7 @@ interface Watched extends Omit<Others, 'topic'> {
 
 async function observePartitions(
   admin: Admin,
+  poll: () => Promise<ClusterState>,
   { existing, seeded, followsNew, kafkaVersion }: Watched,
   { emit, signal }: Observation,
 ): Promise<void> {
@@ -83,7 +103,10 @@ async function observePartitions(
   const inspect = inspectPartitions(minIsr, kafkaVersion);
   const emitStates = emitTopicStates(emit);
   while (!signal.aborted) {
-    const topics = await fetchTopics(admin, seeded).catch(() => undefined);
+    const topics = await poll().then(
+      (state) => groupByTopic(state, seeded),
+      () => undefined,
+    );
     if (topics !== undefined) await addNewTopics(topics).catch(() => {});
     if (topics !== undefined && minIsr.size > 0 && !signal.aborted)
       emitStates([...minIsr.keys()].flatMap((name) => topics.get(name) ?? []).map(inspect));

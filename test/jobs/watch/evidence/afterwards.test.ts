@@ -3,7 +3,6 @@ import { rememberContents } from '../../../../src/jobs/watch/evidence/emptied-to
 import { trackLatency } from '../../../../src/jobs/watch/evidence/latency.ts';
 import { compareLeaders } from '../../../../src/jobs/watch/evidence/leader-spread.ts';
 import type { Operation } from '../../../../src/model/history/entry.ts';
-import { leadersOf } from './logs.ts';
 import { createScene, partition, snapshot } from './scene.ts';
 
 /** @param afterMs the latency of each broker after the change; it was 8 ms before */
@@ -50,14 +49,12 @@ test('names leaders that have gathered on one broker', () => {
 });
 
 test('names a topic that was emptied, but not one that only lost its oldest records', async () => {
-  const logs = { 'changelog-0': { start: 0, end: 50 }, 'orders-0': { start: 0, end: 50 } };
-  const { scene } = createScene([], leadersOf(logs));
-  const cluster = snapshot(
-    0,
-    Object.keys(logs).map((name) => partition(name)),
-  );
-  const ends = new Map(Object.keys(logs).map((name) => [name, { offset: 50, leaderEpoch: 0 }]));
-  const findEmptied = await rememberContents(scene, cluster, ends, new Map());
-  Object.assign(logs, { 'changelog-0': { start: 50, end: 60 }, 'orders-0': { start: 20, end: 60 } });
-  expect((await findEmptied(cluster)).topics).toEqual(['changelog']);
+  const byName = (changelog: number, orders: number) =>
+    new Map([
+      ['changelog-0', changelog],
+      ['orders-0', orders],
+    ]);
+  const ends = new Map(['changelog-0', 'orders-0'].map((name) => [name, { offset: 50, leaderEpoch: 0 }]));
+  const findEmptied = rememberContents(createScene().scene, byName(0, 0), ends, new Map());
+  expect(findEmptied(byName(50, 20))).toEqual(['changelog']);
 });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { trackGroupProgress } from '../../../../src/jobs/watch/evidence/group-progress.ts';
-import { compareAcls } from '../../../../src/jobs/watch/evidence/restriction-rules.ts';
 import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
+import { compareAcls } from '../../../../src/jobs/watch/observers/restriction-rules.ts';
 import type { GroupState } from '../../../../src/model/cluster/partitions.ts';
 import { toAcl } from '../../../kafka/requests/written-inventory.ts';
-import { createScene } from './scene.ts';
+import { createScene, recordInto } from './scene.ts';
 
 /**
  * The topic gets 10 records a second, and the change ends at second 10.
@@ -25,12 +25,7 @@ function follow(
     ]);
   };
   // The records from offset 50 on were written in the last minutes.
-  const progress = trackGroupProgress(
-    scene,
-    ends,
-    new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]),
-    restrictions,
-  );
+  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', 50]]), restrictions);
   progress.add(read(), 0, true);
   while (time.second++ < 69) {
     ends.set('orders-0', { offset: 100 + perSecond * time.second, leaderEpoch: 0 });
@@ -120,12 +115,7 @@ function followPartitions(
 ) {
   const { scene, time, said } = createScene();
   const ends = new Map<string, { offset: number; leaderEpoch: number }>();
-  const progress = trackGroupProgress(
-    scene,
-    ends,
-    new Map([['orders-0', { offset: 50, leaderEpoch: 0 }]]),
-    new Restrictions(),
-  );
+  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', 50]]), new Restrictions());
   for (; time.second < 70; time.second++) {
     const [end, offset] = getState(time.second);
     ends.set('orders-0', { offset: end, leaderEpoch: 0 });
@@ -196,8 +186,11 @@ test.each([
 ])('%s is removed at second %i; it is blamed for a stop at second 5: %s', (right, second, isBlamed) => {
   const acl = `User:a from host * ALLOW ${right} (LITERAL)`;
   const restrictions = new Restrictions();
-  restrictions.add('ACLs', [], second * 1e9, second * 1e9);
-  restrictions.add('ACLs', compareAcls([toAcl(acl)], []), (second + 1) * 1e9, (second + 1) * 1e9);
+  const { scene, time } = createScene();
+  const record = recordInto(restrictions, scene, [{ topic: 'orders', group: 'billing' }]);
+  record('ACLs', [], second * 1e9);
+  time.second = second + 1;
+  record('ACLs', compareAcls([toAcl(acl)], []), (second + 1) * 1e9);
   const [said] = follow((now) => [upTo(Math.min(now, 5)), true], 'billing', 10, restrictions).said;
   expect(said).toMatch(/^broken: group billing has not committed/);
   expect(said!.endsWith(`(likely cause: ACL ${acl} was removed)`)).toBe(isBlamed);

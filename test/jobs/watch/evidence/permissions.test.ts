@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
+import type { WithdrawnAcl } from '../../../../src/jobs/watch/events.ts';
 import { trackWithdrawals } from '../../../../src/jobs/watch/evidence/permissions.ts';
+import { listWithdrawn } from '../../../../src/jobs/watch/observers/permissions.ts';
+import { formatAcl } from '../../../../src/model/cluster/description.ts';
+import { trackChanges } from '../../../../src/model/history/changes.ts';
 import { toAcl, writeAcl } from '../../../kafka/requests/written-inventory.ts';
+import { createScene } from './scene.ts';
 
 const rule = (user: string, right: string) => toAcl(writeAcl(user, right));
 
@@ -11,12 +16,20 @@ test('measures how long an ALLOW was missing or a DENY existed, and ignores new 
     rule('a', 'DENY READ'),
     rule('b', 'DENY READ'),
   ];
-  const withdrawals = trackWithdrawals([write, oldDeny]);
-  withdrawals.add([read], 1_000);
-  withdrawals.add([read, deny], 10_000);
-  withdrawals.add([write, oldDeny], 13_000);
-  expect([...withdrawals.longest.values()]).toEqual([
-    { acl: write, ms: 12_000 },
-    { acl: deny, ms: 3_000 },
+  const { scene, time, said } = createScene();
+  const withdrawals = trackWithdrawals(scene);
+  const findChanges = trackChanges<WithdrawnAcl>();
+  for (const [second, acls] of [
+    [1, [read]],
+    [10, [read, deny]],
+    [13, [write, oldDeny]],
+  ] as const) {
+    time.second = second;
+    withdrawals.add(findChanges(listWithdrawn([write, oldDeny], acls)), 1_000);
+  }
+  withdrawals.conclude(10_000);
+  expect(said()).toEqual([
+    `broken: ACL ${formatAcl(write)} was missing for 12.0 s during the change`,
+    `noted: ACL ${formatAcl(deny)} was in force for 3.0 s during the change`,
   ]);
 });

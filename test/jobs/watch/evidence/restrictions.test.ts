@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
-import { observePermissions } from '../../../../src/jobs/watch/evidence/permissions.ts';
-import { compareSettings } from '../../../../src/jobs/watch/evidence/restriction-rules.ts';
-import { observeSettings, Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
+import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
 import { trackWriteProgress } from '../../../../src/jobs/watch/evidence/write-progress.ts';
+import { observePermissions } from '../../../../src/jobs/watch/observers/permissions.ts';
+import { compareSettings } from '../../../../src/jobs/watch/observers/restriction-rules.ts';
+import { observeSettings } from '../../../../src/jobs/watch/observers/settings.ts';
 import { acl } from '../../../../src/kafka/requests/acls.ts';
 import { type Contents, clusterOf, emptyCluster } from '../../../kafka/requests/fake-cluster.ts';
-import { createScene, partition, snapshot } from './scene.ts';
+import { createScene, partition, recordInto, snapshot } from './scene.ts';
 
 type Edit = (contents: Contents) => unknown;
 
@@ -44,9 +45,10 @@ async function follow(
   const { scene, time, said } = createScene([], admin.connections);
   const cluster = snapshot(0, [partition('orders-0'), partition('logs-0')], [1]);
   const restrictions = new Restrictions();
+  const record = recordInto(restrictions, scene, [{ topic: 'orders' }, { topic: 'logs' }]);
   const observers = [
-    await observeSettings(scene, () => cluster, restrictions),
-    await observePermissions(scene, restrictions),
+    await observeSettings(scene, () => cluster, record),
+    await observePermissions(scene, record),
   ];
   const end = { offset: 0, leaderEpoch: 0 };
   const writes = trackWriteProgress(

@@ -1,10 +1,20 @@
 /** A cluster as plain data, for the observers of a watch. */
 
 import { matchAllowed } from '../../../../src/jobs/watch/allowed.ts';
+import type { StoredOffset, WatchFacts } from '../../../../src/jobs/watch/events.ts';
 import type { Finding } from '../../../../src/jobs/watch/evidence/finding.ts';
-import type { SeenPartition, Snapshot } from '../../../../src/jobs/watch/evidence/scene.ts';
+import { trackEvidence } from '../../../../src/jobs/watch/evidence/index.ts';
+import { readRemark } from '../../../../src/jobs/watch/evidence/remarks.ts';
+import type { Restrictions, Traffic } from '../../../../src/jobs/watch/evidence/restrictions.ts';
+import type { Truncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
+import { observeOffsets } from '../../../../src/jobs/watch/observers/offsets.ts';
+import { recordEnds } from '../../../../src/jobs/watch/observers/samples.ts';
+import type { SeenPartition, Snapshot } from '../../../../src/jobs/watch/observers/scene.ts';
+import { recordRestrictions } from '../../../../src/jobs/watch/observers/settings.ts';
+import type { Snapshots } from '../../../../src/jobs/watch/observers/snapshots.ts';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';
-import { getTopic } from '../../../../src/model/cluster/partitions.ts';
+import { getTopic, type Partition } from '../../../../src/model/cluster/partitions.ts';
+import { encodeClusterStates } from '../../../../src/model/history/cluster-state.ts';
 import type { EventBody } from '../../../../src/model/history/entry.ts';
 
 export function createScene(allowed: string[] = [], connections = {} as BrokerConnections) {
@@ -20,8 +30,8 @@ export function createScene(allowed: string[] = [], connections = {} as BrokerCo
     isWaived: (word: string) => allowed.includes(word),
     report: (finding: Finding) => void findings.push(finding),
   };
-  /** The findings that have a text, each after its state. */
-  const said = () => findings.filter(({ text }) => text !== '').map(({ state, text }) => `${state}: ${text}`);
+  const said = () => say([...findings, ...events.flatMap(readRemark)]);
+
   return { scene, time, events, said };
 }
 
@@ -46,4 +56,72 @@ export const silence = (second: number, ...brokers: number[]) =>
       id,
       { sinceNs: second * 1e9, noticedNs: (second + 0.5) * 1e9, isClosed: true, hasJoinedIsr: false },
     ]),
+  );
+
+/** Records the offsets of a cluster, and judges the events after a round trip through JSON. */
+export function observeLogs(
+  connections: BrokerConnections,
+  getSnapshot: () => Snapshot,
+  facts: Partial<WatchFacts> = {},
+) {
+  const { scene, events } = createScene([...(facts.allowed ?? [])], connections);
+  const all = {
+    topic: 'kafka-chaos',
+    kafkaVersion: '4.0',
+    allowed: [],
+    limitMs: null,
+    visible: { allTopics: true, allGroups: true },
+    unsupported: {},
+    ...facts,
+  };
+  const encode = encodeClusterStates();
+  const evidence = trackEvidence(all, { type: 'event', timeNs: 0, ...encode(getSnapshot(), 0) });
+  scene.emit = (body) => {
+    events.push(body);
+    evidence.add(JSON.parse(JSON.stringify({ type: 'event', timeNs: 0, ...body })));
+  };
+  const snapshots = { latest: getSnapshot, hurry() {} } as Snapshots;
+  return {
+    scene,
+    events,
+    start: () => observeOffsets(scene, snapshots, evidence, true),
+    said: (statement?: string) =>
+      say(evidence.listFindings().filter((each) => each.statement === (statement ?? each.statement))),
+  };
+}
+
+/** The findings that have a text, each after its state. */
+export const say = (findings: Finding[]) =>
+  findings.filter(({ text }) => text !== '').map(({ state, text }) => `${state}: ${text}`);
+
+/** One sample of the high watermarks. @returns the partitions without an answer */
+export async function sampleEnds(
+  scene: ReturnType<typeof createScene>['scene'],
+  truncation: Truncation,
+  cluster: Snapshot,
+) {
+  let unanswered: Partition[] = [];
+  const toOffsets = (stored: [string, StoredOffset][]) =>
+    new Map(stored.map(([name, [offset, leaderEpoch]]) => [name, { offset, leaderEpoch }]));
+  const emit = (event: EventBody) => {
+    if (event.kind === 'log-ends')
+      unanswered = truncation.addEnds(cluster, toOffsets(event.ends.set), toOffsets(event.epochEnds));
+  };
+  await recordEnds({ ...scene, emit }, () => cluster, truncation.findSuspects)();
+  return unanswered;
+}
+
+export const recordInto = (
+  restrictions: Restrictions,
+  scene: ReturnType<typeof createScene>['scene'],
+  traffic: Traffic[],
+) =>
+  recordRestrictions(
+    {
+      ...scene,
+      emit: (event) =>
+        event.kind === 'restrictions' &&
+        restrictions.add(event.source, event.found, event.askedNs, scene.clock.now()),
+    },
+    () => traffic,
   );

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
-import { measureChange } from '../../../../src/jobs/watch/measure.ts';
 import { type Log, leadersOf } from './logs.ts';
-import { createScene, partition, silence, snapshot } from './scene.ts';
+import { createScene, partition, sampleEnds, say, silence, snapshot } from './scene.ts';
 
 async function follow(states: Log[], allowed: string[] = []) {
   const logs: Record<string, Log> = {};
@@ -11,10 +10,10 @@ async function follow(states: Log[], allowed: string[] = []) {
   const cluster = snapshot(0, [partition('payments-0')]);
   for (const state of states) {
     logs['payments-0'] = state;
-    await truncation.sample(cluster);
+    await sampleEnds(scene, truncation, cluster);
   }
   truncation.conclude(cluster, []);
-  return said();
+  return [...say(truncation.listLosses()), ...said()];
 }
 
 const lost = (count: string) =>
@@ -35,19 +34,16 @@ test('finds a truncation although the log has grown again', async () => {
 });
 
 test('a loss that two samples find is one finding', async () => {
-  const change = measureChange();
-  const add = (event: object) => change.add({ type: 'event', timeNs: 0, ...event } as never);
-  add({ kind: 'change-began' });
   const logs: Record<string, Log> = { 'payments-0': { end: 70 }, 'payments-1': { end: 30 } };
   const { scene } = createScene([], leadersOf(logs));
-  const truncation = trackTruncation({ ...scene, report: (finding) => add({ kind: 'finding', ...finding }) });
+  const truncation = trackTruncation(scene);
   const cluster = snapshot(0, [partition('payments-0'), partition('payments-1')]);
-  await truncation.sample(cluster);
+  await sampleEnds(scene, truncation, cluster);
   for (const name of Object.keys(logs)) {
     logs[name] = { end: 0, epochs: [[2, 0]] };
-    await truncation.sample(cluster);
+    await sampleEnds(scene, truncation, cluster);
   }
-  expect(change.result()!.findings).toMatchObject([
+  expect(truncation.listLosses()).toMatchObject([
     { text: 'topic payments lost at least 100 records: the log of payments-0, payments-1 was truncated' },
   ]);
 });
@@ -124,6 +120,6 @@ test('a partition without a leader is not checked', async () => {
   const { scene, said } = createScene([], leadersOf({ 'ledger-1': { end: 5 } }));
   const truncation = trackTruncation(scene);
   const cluster = snapshot(0, [partition('ledger-0', { leader: null }), partition('ledger-1')]);
-  truncation.conclude(cluster, await truncation.sample(cluster));
+  truncation.conclude(cluster, await sampleEnds(scene, truncation, cluster));
   expect(said()).toEqual(['not-checked: the records of ledger-0', 'proved: no records lost in 1 topic']);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { trackExpiry } from '../../../../src/jobs/watch/evidence/retention.ts';
 import { trackUnreadRecords } from '../../../../src/jobs/watch/evidence/unread-records.ts';
+import { trackExpiry } from '../../../../src/jobs/watch/observers/retention.ts';
 import type { Retention } from '../../../../src/model/cluster/partitions.ts';
 import { type Log, leadersOf } from './logs.ts';
 import { createScene, partition, snapshot } from './scene.ts';
@@ -27,25 +27,26 @@ async function follow(
 ) {
   const name = `${topic}-0`;
   const logs: Record<string, Log> = {};
-  const { scene, said } = createScene(
-    allowed,
-    leadersOf(logs, { 'retention.ms': String(newRetentionMs), 'retention.bytes': String(newBytes) }),
-  );
+  const connections = leadersOf(logs, {
+    'retention.ms': String(newRetentionMs),
+    'retention.bytes': String(newBytes),
+  });
+  const { scene, said } = createScene(allowed, connections);
   const retention = new Map([[topic, { ms: hour, bytes: Infinity, ...limits }]]);
   const ends = new Map([[name, { offset: 5_000, leaderEpoch: 0 }]]);
-  const unread = trackUnreadRecords(
-    scene,
+  const [unread, expiry] = [
+    trackUnreadRecords(scene, retention, ends),
     trackExpiry(scene, retention, ends, () => 500),
-    ends,
-  );
+  ];
+  const cluster = snapshot(0, [partition(name)]);
   for (const [start, committed] of [steps[0]!, ...steps]) {
     logs[name] = { start, end: 5_000, ageMs };
-    const groups = new Map([
-      ['billing', { hasMembers: true, isSubscriber: true, offsets: new Map([[name, committed]]) }],
-    ]);
-    await unread.sample(snapshot(0, [partition(name)]), async () => groups);
+    const group = { hasMembers: true, isSubscriber: true, offsets: new Map([[name, committed]]) };
+    unread.add(new Map([['billing', group]]), new Map(unread.consumed.has(name) ? [[name, start]] : []));
+    await expiry.refresh(cluster, unread.listAtRisk());
+    unread.addExpiry(new Map([[name, expiry.findBoundary(name)!]]));
   }
-  await unread.conclude(snapshot(0, [partition(name)]));
+  unread.conclude(await expiry.findLowered(cluster, unread.consumed));
   return said();
 }
 

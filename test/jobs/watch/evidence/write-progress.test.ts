@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
-import { lookUpPastWrites } from '../../../../src/jobs/watch/evidence/write-pattern.ts';
+import { toLookups } from '../../../../src/jobs/watch/evidence/traffic.ts';
 import { trackWriteProgress } from '../../../../src/jobs/watch/evidence/write-progress.ts';
+import { lookUpPastWrites } from '../../../../src/jobs/watch/observers/samples.ts';
 import { leadersOf } from './logs.ts';
 import { createScene, partition, snapshot } from './scene.ts';
 
@@ -34,7 +35,7 @@ async function follow(...producers: Producer[]) {
     scene,
     partitions,
     ends,
-    await lookUpPastWrites(scene, cluster, partitions),
+    toLookups(await lookUpPastWrites(scene, cluster)),
     new Restrictions(),
   );
   for (; time.second < 130; time.second++) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Silence } from '../../../../src/jobs/watch/events.ts';
 import { trackBlindSpots } from '../../../../src/jobs/watch/observers/blind-spots.ts';
-import type { Silence } from '../../../../src/jobs/watch/observers/heartbeats.ts';
 import { type Probed, trackStalls } from '../../../../src/jobs/watch/observers/stalls.ts';
 import { createScene, partition, silence, snapshot } from '../evidence/scene.ts';
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { judgeNewClient } from '../../../../src/jobs/watch/evidence/remarks.ts';
 import { readAccessAgain, tryNewClient } from '../../../../src/jobs/watch/observers/new-client.ts';
 import type { WatchPlan } from '../../../../src/jobs/watch/plan.ts';
 import { TokenError, TokenRefusedError } from '../../../../src/model/cluster/token-login.ts';
@@ -13,7 +14,10 @@ test.each([
   ],
   [new TokenRefusedError('the secret is wrong'), 'broken', 'a new client cannot log in: the secret is wrong'],
 ])('a new client without a token: %s', async (error, state, text) => {
-  const finding = await tryNewClient(() => Promise.reject(error), false, new AbortController().signal);
+  const finding = judgeNewClient(
+    await tryNewClient(() => Promise.reject(error), false, new AbortController().signal),
+    false,
+  );
   expect(finding).toEqual({ statement: 'new-clients', state, text });
 });
 
@@ -21,7 +25,7 @@ describe('a client file that the change', () => {
   const tryWith = async (clientConfig: string) => {
     const plan = { clientConfig, cluster: { addresses: ['127.0.0.1:1'] } } as unknown as WatchPlan;
     const readAccess = () => readAccessAgain(plan, { bootstrapServers: [] });
-    return await tryNewClient(readAccess, false, new AbortController().signal);
+    return judgeNewClient(await tryNewClient(readAccess, false, new AbortController().signal), false);
   };
 
   test('has made unusable proves nothing', async () => {

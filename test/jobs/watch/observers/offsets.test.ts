@@ -1,11 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.ts';
-import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
-import { observeOffsets } from '../../../../src/jobs/watch/observers/offsets.ts';
-import type { Snapshots } from '../../../../src/jobs/watch/observers/snapshots.ts';
 import { fetchGroupStates } from '../../../../src/kafka/requests/group-states.ts';
 import type { GroupState } from '../../../../src/model/cluster/partitions.ts';
-import { createScene, partition, snapshot } from '../evidence/scene.ts';
+import { observeLogs, partition, snapshot } from '../evidence/scene.ts';
 
 vi.mock('../../../../src/kafka/requests/group-states.ts', () => ({ fetchGroupStates: vi.fn() }));
 vi.mock('../../../../src/kafka/requests/topic-limits.ts', () => ({
@@ -13,7 +9,8 @@ vi.mock('../../../../src/kafka/requests/topic-limits.ts', () => ({
 }));
 vi.mock('../../../../src/kafka/requests/partition-offsets.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
-  listOffsets: async () => new Map([['orders-0', { offset: 1, leaderEpoch: 0 }]]),
+  listOffsets: async (_: unknown, wanted: Iterable<{ name: string }>) =>
+    new Map(Array.from(wanted, ({ name }) => [name, { offset: 1, leaderEpoch: 0 }])),
 }));
 
 /** How often the first samples look at the offsets of a group. */
@@ -30,9 +27,7 @@ async function countLooks(groups: number): Promise<number> {
   vi.mocked(fetchGroupStates).mockResolvedValue(
     new Map(Array.from({ length: groups }, (_, n) => [`group-${n}`, state])),
   );
-  const { scene } = createScene();
-  const snapshots = { latest: () => snapshot(0, [partition('orders-0')]) } as Snapshots;
-  await observeOffsets(scene, snapshots, trackTruncation(scene), new Restrictions());
+  await observeLogs({} as never, () => snapshot(0, [partition('orders-0')])).start();
   return looks;
 }
 
@@ -48,9 +43,34 @@ test.each([
   vi.mocked(fetchGroupStates).mockResolvedValue(
     new Map(Array.from({ length: count }, (_, n) => [`group-${n}`, state])),
   );
-  const { scene, said } = createScene();
-  const snapshots = { latest: () => snapshot(0, [partition('orders-0')]), hurry() {} } as Snapshots;
-  const observer = await observeOffsets(scene, snapshots, trackTruncation(scene), new Restrictions());
-  await observer.conclude({ beganNs: 0, endedNs: 0 }, 1_000, () => {});
+  const { scene, start, said } = observeLogs({} as never, () => snapshot(0, [partition('orders-0')]));
+  const groupPauseMs = (await start()).getGroupPauseMs();
+  scene.emit({ kind: 'awaited', what: 'all', isHealthy: true, groupPauseMs });
   expect(said().filter((line) => line.includes('reset'))).toEqual(expected);
+});
+
+test('a history has only the offsets that changed, and they are enough to find a rewind', async () => {
+  const commit = (offset: number) =>
+    vi
+      .mocked(fetchGroupStates)
+      .mockResolvedValue(
+        new Map(
+          Array.from({ length: 100 }, (_, n) => [
+            `group ${n}`,
+            { hasMembers: false, isSubscriber: true, offsets: new Map([['orders-0', n === 7 ? offset : 1]]) },
+          ]),
+        ),
+      );
+  commit(1);
+  const { scene, start, events, said } = observeLogs({} as never, () => snapshot(0, [partition('orders-0')]));
+  const observer = await start();
+  scene.emit({ kind: 'change-began', command: null, maxOutageMs: null, allowed: [] });
+  vi.mocked(fetchGroupStates).mockResolvedValueOnce(new Map(await commit(0)({} as never, [])));
+  commit(1);
+  await observer.conclude(1, () => {});
+  const changed = events.flatMap((each) => (each.kind === 'group-states' ? each.commits.set.length : []));
+  expect(changed.filter(Boolean)).toEqual([100, 1, 1]);
+  expect(said('groups-resume')).toContain(
+    'broken: group group 7 is reading records again: its offset for orders-0 moved back from 1 to 0',
+  );
 });

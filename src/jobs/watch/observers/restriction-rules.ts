@@ -6,20 +6,12 @@
 import type { Config } from '../../../kafka/requests/configuration.ts';
 import type { Inventory } from '../../../model/cluster/description.ts';
 import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
+import type { StoredRestriction } from '../events.ts';
+import type { Traffic } from '../evidence/restrictions.ts';
 
-/** The producers of a topic, or a group that reads it. */
-export interface Traffic {
-  topic: string;
-  group?: string;
-}
-
-export interface Restriction {
-  kind: 'setting' | 'acl' | 'quota';
-  /** Such as "message.max.bytes of broker-1 changed from 1048588 to 500". */
+export interface Restriction extends Omit<StoredRestriction, 'stops'> {
   text: string;
   canStop(traffic: Traffic): boolean;
-  /** False if it may be meant for other clients: Kafka does not say who uses a topic. */
-  isTargeted: boolean;
 }
 
 const isLower = (was: string, is: string): boolean => Number(is) < Number(was);

@@ -1,18 +1,13 @@
 /** Tells which records the retention of their topic deletes anyway. */
+
 import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
 import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
 import type { Offsets, Retention } from '../../../model/cluster/partitions.ts';
 import { getTopic, type Partition } from '../../../model/cluster/partitions.ts';
+import type { LoweredRetention } from '../evidence/unread-records.ts';
 import type { ConnectedScene, Snapshot } from './scene.ts';
 
 const lookUpEveryMs = 30_000;
-
-interface LoweredRetention {
-  /** By partition name, the offset below which Kafka will delete at its next check, because of their age. */
-  boundaries: Map<string, number>;
-  /** The topics with a lower retention.bytes. Offsets do not show which records exceed it. */
-  bySize: Set<string>;
-}
 
 export interface Expiry {
   /**
@@ -25,7 +20,7 @@ export interface Expiry {
    * unknown.
    */
   findBoundary(partition: string): number | undefined;
-  isLimitedBySize(topic: string): boolean;
+
   findLowered(snapshot: Snapshot, partitions: Iterable<string>): Promise<LoweredRetention>;
 }
 
@@ -70,10 +65,10 @@ export function trackExpiry(
     },
     findBoundary(name) {
       if (!retention.has(getTopic(name))) return undefined;
-      if (getRetentionMs(getTopic(name)) <= getMarginMs()) return Infinity;
+      if (getRetentionMs(getTopic(name)) <= getMarginMs()) return Number.MAX_SAFE_INTEGER;
       return lookups.has(name) ? lookups.get(name)!.offset : 0;
     },
-    isLimitedBySize: (topic) => (retention.get(topic)?.bytes ?? Infinity) < Infinity,
+
     async findLowered(snapshot, names) {
       const partitions = [...names].flatMap((name) => snapshot.partitions.get(name) ?? []);
       const topics = [...new Set(partitions.map(({ topic }) => topic))].filter((topic) =>

@@ -9,12 +9,11 @@ import { fetchMetadata } from '../../../kafka/requests/request.ts';
 import { type Probe, startProbe } from '../../../kafka/workloads/probe.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { namePartition, type Partition } from '../../../model/cluster/partitions.ts';
-import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Operation } from '../../../model/history/entry.ts';
 import { defaultProbeTimeoutMs } from '../../../model/history/measures/workload.ts';
 import { countPlacedByKafka, createSpreadTopic } from '../placement.ts';
 import type { WatchPlan } from '../plan.ts';
-import { listNames, type Scene, type Snapshot } from './scene.ts';
+import type { Snapshot, WatchScene } from './scene.ts';
 
 /** Brokers usually join together, and then share a topic. */
 const mostExtraTopics = 5;
@@ -38,10 +37,10 @@ export interface Coverage extends AsyncDisposable {
 }
 
 export function coverBrokers(
-  scene: Scene,
+  scene: WatchScene,
   { plan, access, counts, listProbed, onWrite, getIntervalMs }: Surroundings,
 ): Coverage {
-  const { clock, report, signal } = scene;
+  const { clock, emit, signal } = scene;
   const probes: Probe[] = [];
   /** The brokers for which a topic was created. */
   const served = new Set(plan.cluster.brokers.map(({ id }) => id));
@@ -113,11 +112,12 @@ export function coverBrokers(
         });
     },
     conclude() {
-      const statement = 'brokers-measured';
       const uncovered = [...uncoveredNs].filter(([, ns]) => ns > toleratedNs).map(([id]) => id);
-      if (uncovered.length === 0) return report({ statement, state: 'proved', text: '' });
-      const text = `writes to ${listNames(uncovered.sort((a, b) => a - b).map(nameBroker))}`;
-      report({ statement, state: 'not-checked', text, reason: failure ?? explainUncovered(plan) });
+      emit({
+        kind: 'unprobed-brokers',
+        brokers: uncovered.sort((a, b) => a - b),
+        reason: failure ?? explainUncovered(plan),
+      });
     },
     async [Symbol.asyncDispose]() {
       await extending;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { coverBrokers } from '../../../../src/jobs/watch/evidence/coverage.ts';
-import { createScene, partition, snapshot } from './scene.ts';
+import { coverBrokers } from '../../../../src/jobs/watch/observers/coverage.ts';
+import { createScene, partition, snapshot } from '../evidence/scene.ts';
 
 /** The warm-up takes 20 s, and the test partition is written from this second on. */
 function follow(probedFrom: number) {

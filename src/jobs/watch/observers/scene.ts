@@ -1,0 +1,31 @@
+/** What all observers of a watch share. */
+
+import type { BrokerConnections } from '../../../kafka/requests/broker-connections.ts';
+import type { Observation } from '../../../kafka/workloads/observers/observation.ts';
+import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
+
+export interface WatchScene extends Observation {
+  /** Whether `--allow` covers this topic or group. */
+  isAllowed(name: string): boolean;
+}
+
+export interface ConnectedScene extends WatchScene {
+  connections: BrokerConnections;
+}
+
+export interface SeenPartition extends Partition {
+  /** When its leader last changed, in ns since the run began. */
+  movedNs: number;
+  /** Since when brokers report an older leader epoch than this one. */
+  olderSinceNs?: number;
+}
+
+export interface Snapshot extends ClusterState {
+  /** When the metadata was requested, in ns since the run began. */
+  askedNs: number;
+  partitions: ReadonlyMap<string, SeenPartition>;
+}
+
+export const listTopics = ({ partitions }: Snapshot): string[] => [
+  ...new Set(partitions.values().map(({ topic }) => topic)),
+];
