@@ -1,4 +1,3 @@
-/** Reads files that may be missing. */
 import { readFileSync } from 'node:fs';
 
 export function readIfExists(path: string): string | undefined {

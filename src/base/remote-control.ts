@@ -1,4 +1,3 @@
-/** Commands such as `docker run` only control an application that runs elsewhere. */
 import { basename } from 'node:path';
 
 export const remoteControl = /^(?:(?:docker|podman)(?:-compose)?|nerdctl|kubectl|oc|ssh|sshpass|systemctl)$/;

@@ -1,4 +1,3 @@
-/** Limits the bandwidth of links: followers fall behind, and fetches and large batches become slow. */
 import { z } from 'zod';
 import { bulkRequest, type PingResult } from '../model/cluster/ping.ts';
 import { direction, linkFault } from './link-damage.ts';
@@ -9,6 +8,7 @@ const maximumBytes = 200_000;
 /** How far the measured bandwidth may exceed the limit. */
 const tolerance = 1.5;
 
+/** Limits the bandwidth of links: followers fall behind, and fetches and large batches become slow. */
 export const bandwidth = linkFault({
   kind: 'bandwidth',
   summary: 'limits the bandwidth of network links; healed by removing the limit',

@@ -1,5 +1,3 @@
-/** What the faults of certificates share: a running broker gets another certificate, and later a good one. */
-
 import { UsageError } from '../base/errors.ts';
 import { waitUntil } from '../base/promises.ts';
 import { errorNamesOf } from '../kafka/requests/request.ts';
@@ -29,6 +27,7 @@ interface Wanted {
   certificate: { expiresInMs?: number; isTrusted?: boolean };
 }
 
+/** What the faults of certificates share: a running broker gets another certificate, and later a good one. */
 export async function damageCertificate(
   cluster: ClusterWith<'certificates' | 'processes'>,
   node: Node,

@@ -1,8 +1,8 @@
-/** Closes each connection after a number of bytes, so that requests and answers are cut off in the middle. */
 import { z } from 'zod';
 import { bulkRequest } from '../model/cluster/ping.ts';
 import { linkFault } from './link-damage.ts';
 
+/** Closes each connection after a number of bytes, so that requests and answers are cut off in the middle. */
 export const limitData = linkFault({
   kind: 'limit-data',
   summary: 'closes each connection after a given number of bytes; healed by removing the limit',

@@ -1,5 +1,3 @@
-/** The parameters of the fault `request`, and the rule that a proxy makes of them. */
-
 import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { fetchMetadata } from '../kafka/requests/request.ts';

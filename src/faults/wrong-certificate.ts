@@ -1,8 +1,8 @@
-/** Gives a broker a certificate of an authority that nobody trusts, like one for another environment. */
 import { z } from 'zod';
 import { damageCertificate } from './certificate-damage.ts';
 import { nodeFault } from './damage.ts';
 
+/** Gives a broker a certificate of an authority that nobody trusts, like one for another environment. */
 export const wrongCertificate = nodeFault({
   kind: 'wrong-certificate',
   summary:

@@ -1,5 +1,3 @@
-/** The figures of features in tables of several runs. */
-
 import { formatBytes, formatRate } from '../base/text/bytes.ts';
 import { formatCount } from '../base/text/words.ts';
 import { listFeatures } from '../judge/extensions/installed.ts';

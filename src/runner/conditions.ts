@@ -1,5 +1,3 @@
-/** Conditions that a run waits for. */
-
 import { unlessAborted, waitUntil } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import { pluralize } from '../base/text/words.ts';

@@ -1,5 +1,3 @@
-/** A fault as an experiment uses it: its kind, its target and its parameters. */
-
 import { z } from 'zod';
 import { programName } from '../base/program-name.ts';
 import { suggestNames } from '../base/text/suggest.ts';

@@ -1,4 +1,3 @@
-/** Random choices that a seed reproduces. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 

@@ -1,4 +1,3 @@
-/** Asks the engine what it can do, and Kafka's images which settings they have, before any cluster boots. */
 import { EnvironmentError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import type { DockerDriver } from '../drivers/docker/driver.ts';

@@ -1,5 +1,3 @@
-/** What features and jobs have added to the planning of runs. */
-
 import type { AddedClusterMethods, AddedFlags } from '../base/extension-types.ts';
 import type { Gap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';

@@ -1,5 +1,3 @@
-/** `run --last-failed`: what was red or did not run in the newest results. */
-
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { mergeExperiment } from '../base/compatibility/names.ts';

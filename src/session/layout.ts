@@ -1,5 +1,3 @@
-/** Fits help texts and lists into the terminal. */
-
 import { programName } from '../base/program-name.ts';
 import { maskText } from '../base/secrets/mask-text.ts';
 import { wrapText } from '../base/text/words.ts';

@@ -1,5 +1,3 @@
-/** The folder of a suite's results. */
-
 import { createHash } from 'node:crypto';
 import {
   accessSync,

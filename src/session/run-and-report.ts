@@ -1,4 +1,3 @@
-/** Executes the runs of a session, and writes their reports. */
 import { availableParallelism } from 'node:os';
 import { sum } from 'd3-array';
 import { exitStatus } from '../base/errors.ts';

@@ -1,5 +1,3 @@
-/** `run --cluster FILE`: experiments on a cluster that runs already, and the consent to break it. */
-
 import { createInterface } from 'node:readline/promises';
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';

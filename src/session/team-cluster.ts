@@ -1,4 +1,3 @@
-/** The mode and the version of a team's cluster, as far as its files and options tell them. */
 import { findMode, findTestVersion, type SetupFiles } from '../kafka/setup/read-setup.ts';
 import { chooseKafkaVersion, explainUnsupported, type Mode } from '../model/cluster/mode.ts';
 import { parseSettings } from '../model/cluster/settings.ts';

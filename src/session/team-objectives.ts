@@ -1,5 +1,3 @@
-/** Which of a team's objectives and accepted weaknesses apply to an experiment. */
-
 import type { Gap } from '../base/gap.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import type { Objectives } from '../judge/formats/objectives.ts';
@@ -22,6 +20,7 @@ export interface TeamObjectives {
   notChecked: Gap[];
 }
 
+/** Which of a team's objectives and accepted weaknesses apply to an experiment. */
 export function addObjectives(
   experiment: Experiment,
   use: CommandUse,

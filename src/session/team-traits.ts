@@ -1,5 +1,3 @@
-/** Reads what advice on timeouts needs to know about a team, for `recommend` and for the runs alike. */
-
 import type { TeamTraits } from '../judge/formats/team-traits.ts';
 import { readClientFile } from '../kafka/access/client-settings.ts';
 import { findOrigin } from '../kafka/setup/origin.ts';
@@ -24,6 +22,7 @@ export interface TraitOptions extends ZoneOptions {
   outputCommand?: string | undefined;
 }
 
+/** Reads what advice on timeouts needs to know about a team, for `recommend` and for the runs alike. */
 export function readTeamTraits(options: TraitOptions, files: SetupFiles, project?: Project): TeamTraits {
   const { adviceFor, serviceClient, clientConfig, expect } = options;
   const hasService =

@@ -1,4 +1,3 @@
-/** The test cluster of a command: what its options say, on top of the team's setup. */
 import { wrapParagraph } from '../base/text/words.ts';
 import { listDifferences } from '../kafka/setup/describe-setup.ts';
 import { copyInternalReplicas, fitSetup, keepMinIsr, listLeftOut } from '../kafka/setup/fit-setup.ts';

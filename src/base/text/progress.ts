@@ -1,4 +1,3 @@
-/** Shows the progress of slow steps that run at the same time, such as downloads and builds. */
 import type { Say } from '../say.ts';
 import { joinWithAnd } from './words.ts';
 

@@ -1,5 +1,4 @@
 /** Tab-separated values that are safe to open in a spreadsheet, a terminal or a browser. */
-
 export const formatTsvRow = (cells: readonly (string | number | null | undefined)[]): string =>
   `${cells.map((cell) => (typeof cell === 'string' ? escapeCell(cell) : cell)).join('\t')}\n`;
 

@@ -1,4 +1,3 @@
-/** Numbers and sentences as text. */
 import { keepUnitsTogether } from './markup.ts';
 
 /** "9.2 s", "48 ms": three digits at most, because no run can repeat more. */

@@ -1,5 +1,3 @@
-/** The networks of nodes that run in containers or pods, and how their packets are damaged. */
-
 import type { RemoteProgram } from '../../base/remote-program.ts';
 import type { Abilities } from '../../model/cluster/abilities/index.ts';
 import type { Direction, Lookup, Network } from '../../model/cluster/abilities/network.ts';

@@ -1,5 +1,3 @@
-/** The abilities of a cluster that was booted in containers. */
-
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
 import type { AddedAbilities } from '../../base/extension-types.ts';
@@ -67,6 +65,7 @@ const missing: MissingAbilities = {
   slowDisks: 'the nodes were started without support for slow disks; start the cluster with --slow-disks',
 };
 
+/** The abilities of a cluster that was booted in containers. */
 export function createCluster(docker: Docker, parts: BootedParts): Cluster {
   const { id, topology, image, images = [], toxiproxyImage, proxies, hosts, processes } = parts;
   const { slowDisks = [], addOns = [], protection, bootMs, missingOnEngine } = parts;

@@ -1,5 +1,3 @@
-/** Says in a compose file how it was generated, and how to use it. */
-
 import { placeholder } from '../../base/secrets/names.ts';
 import { defaultSizes, type Mode, type Sizes } from '../../model/cluster/mode.ts';
 import { formatSettings, type Settings } from '../../model/cluster/settings.ts';

@@ -1,5 +1,3 @@
-/** Boots the clusters of runs in containers. */
-
 import type Docker from 'dockerode';
 import { pluralize } from '../../base/text/words.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
@@ -26,6 +24,7 @@ export interface DockerDriver extends Driver {
   addOns: ClusterAddOn[];
 }
 
+/** Boots the clusters of runs in containers. */
 export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: string): DockerDriver {
   const images = new Map([[image.kafkaVersion, image]]);
   const addOns: ClusterAddOn[] = [];

@@ -1,8 +1,8 @@
-/** Runs commands in running containers. */
 import { PassThrough, type Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 
+/** Runs commands in running containers. */
 export async function executeIn(
   container: Docker.Container,
   command: readonly string[],

@@ -1,4 +1,3 @@
-/** Watches Toxiproxy, the host containers of the nodes, and the Docker engine. */
 import { createInterface } from 'node:readline';
 import { PassThrough, type Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,6 +10,7 @@ import { exitEvents } from './engine/traits.ts';
 
 const engineStopsWithinMs = 1_500;
 
+/** Watches Toxiproxy, the host containers of the nodes, and the Docker engine. */
 export function helpersOf(docker: Docker, cluster: string, topology: Topology): Helpers {
   const names = new Map([
     [containerName(cluster, 'toxiproxy'), 'Toxiproxy'],

@@ -1,4 +1,3 @@
-/** The output of containers, and the logging configuration that sends all logs of a node there. */
 import { createInterface } from 'node:readline';
 import { PassThrough, type Readable } from 'node:stream';
 import type { Container } from 'dockerode';

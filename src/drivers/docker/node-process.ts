@@ -1,4 +1,3 @@
-/** Starts the process of a node: one JVM in a container that joins the network of the node's host. */
 import type Docker from 'dockerode';
 import { jmxOptions } from '../../model/cluster/jmx.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';

@@ -1,4 +1,3 @@
-/** Runs a Java program of kafka-chaos in containers, for a machine without Java. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -21,6 +20,7 @@ const propertiesPath = '/tmp/client.properties';
 /** As in Kubernetes. */
 const graceSeconds = 30;
 
+/** Runs a Java program of kafka-chaos in containers, for a machine without Java. */
 export const openProgramContainers = (image: ToolImage): ProgramContainers => ({
   startInstance: (request) => startInstance(image, request),
   launch: async (command, environment) => await launch(await create(image, command, environment)),

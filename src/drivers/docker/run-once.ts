@@ -1,4 +1,3 @@
-/** Runs one program of an image to its end. */
 import type Docker from 'dockerode';
 import { ownerLabels } from './engine/ownership.ts';
 import { followLog, readableLog } from './logs.ts';

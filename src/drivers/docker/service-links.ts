@@ -1,4 +1,3 @@
-/** Makes the links of a service refuse connections while they are cut, or while their broker is dead. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Abilities } from '../../model/cluster/abilities/index.ts';
 import { composeProject, type Link } from '../../model/cluster/topology.ts';
@@ -14,6 +13,7 @@ export interface ServiceLinks {
 
 const pollMs = 100;
 
+/** Makes the links of a service refuse connections while they are cut, or while their broker is dead. */
 export function controlServiceLinks(
   links: readonly Link[],
   callTap: (body: object) => Promise<unknown>,

@@ -1,4 +1,3 @@
-/** The API of the tap on the links of a service (compose/fault-tools/toxiproxy/tap.go). */
 import { nameErrorCode } from '../../kafka/requests/client-errors.ts';
 import type { Wire } from '../../model/cluster/abilities/network.ts';
 import { nameApi } from '../../model/cluster/requests.ts';
@@ -16,6 +15,7 @@ interface NumberedEvent {
 /** No fault can select it, so `nameApi` does not know it. */
 const saslHandshake = 17;
 
+/** The API of the tap on the links of a service (compose/fault-tools/toxiproxy/tap.go). */
 export function readTap(topology: Topology, { callTap }: Pick<Proxies, 'callTap'>): Wire['take'] {
   const addNames = (event: NumberedEvent): WireEventBody => {
     const { api, outcome, broker } = event;

@@ -1,4 +1,3 @@
-/** Tar archives, the format in which Docker copies files into containers and out of them. */
 import { Readable } from 'node:stream';
 import { extract, pack } from 'tar-stream';
 import type { FileEntry } from '../../model/cluster/abilities/storage.ts';

@@ -1,4 +1,3 @@
-/** Tries what a run needs from an engine, without Kafka. */
 import type Docker from 'dockerode';
 import { measureOffset, type Offset } from '../../model/cluster/clock-offset.ts';
 import { newClusterId } from './boot.ts';

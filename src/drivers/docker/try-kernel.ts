@@ -1,7 +1,3 @@
-/**
- * Tries features of the engine's kernel in short-lived containers, which have the permissions of the faults
- * and no network.
- */
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';

@@ -1,5 +1,3 @@
-/** `clients`: the same failures with every client library. */
-
 import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
 import { formatClients } from '../../reports/clients.ts';
 import { intact } from '../../runner/experiment/expectation.ts';
@@ -12,6 +10,7 @@ import type { Command } from './definitions/index.ts';
 const probeIntervalMs = 100;
 const warmUpAtMostMs = 45_000;
 
+/** `clients`: the same failures with every client library. */
 export const clients: Command<'clients'> = async (flags, terminal) => {
   // The clients of a run are many, and what they leave in a cluster could delay those of the next run.
   const defaults = {

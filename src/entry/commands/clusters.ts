@@ -1,5 +1,3 @@
-/** `up`, `down` and `clean`: clusters that keep running, and leftovers of interrupted runs. */
-
 import { resolve } from 'node:path';
 import { sum } from 'd3-array';
 import { exitStatus, UsageError } from '../../base/errors.ts';

@@ -1,9 +1,9 @@
-/** What `inject` and `heal` print. */
 import type { FaultStatus } from '../library/background.ts';
 import { summarizeFault } from '../library/select-faults.ts';
 
 const maxLinks = 3;
 
+/** What `inject` and `heal` print. */
 export const formatFaults = (faults: readonly FaultStatus[], done: 'injected' | 'healed'): string =>
   faults.map((fault) => `${done}: ${describeFault(fault).join('\n  ')}\n`).join('');
 

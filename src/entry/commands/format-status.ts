@@ -1,5 +1,3 @@
-/** A cluster of `up` as `status` prints it. */
-
 import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, pluralize, shortenList, wrapText } from '../../base/text/words.ts';
 import type { ClusterStatus } from '../library/background.ts';
@@ -9,6 +7,7 @@ import { summarizeFault } from '../library/select-faults.ts';
 /** As in the output of `up`. */
 const labelWidth = 19;
 
+/** A cluster of `up` as `status` prints it. */
 export function formatStatus(status: ClusterStatus): string {
   const { cluster, mode, kafkaVersion, bootstrapServers, clientProperties, nodes, faults, health } = status;
   const rows: Row[] = [

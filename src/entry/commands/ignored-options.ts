@@ -1,9 +1,9 @@
-/** Refuses the parts of a command line that would be ignored without a word. */
 import type { Command } from 'commander';
 import { UsageError } from '../../base/errors.ts';
 import type { CommandDefinition, TypedCommand } from '../../session/options/command.ts';
 import { listOptions } from '../../session/options/option.ts';
 
+/** Refuses the parts of a command line that would be ignored without a word. */
 export function refuseIgnoredOptions(
   command: Command,
   definition: CommandDefinition,

@@ -1,5 +1,3 @@
-/** `run`: experiments in one or several modes. */
-
 import { UsageError } from '../../base/errors.ts';
 import { findService } from '../../session/installed.ts';
 import { findLastFailed } from '../../session/last-failed.ts';
@@ -8,6 +6,7 @@ import { runSelected } from '../../session/run-selected.ts';
 import type { Command, Request } from './definitions/index.ts';
 import { explain } from './explain.ts';
 
+/** `run`: experiments in one or several modes. */
 export const run: Command<'run'> = async (flags, terminal) => {
   if (flags.lastFailed || flags.lastFailedIn !== undefined) return await repeatLastFailed(flags, terminal);
   const isBare = terminal.project !== undefined && flags.experiment.length === 0;

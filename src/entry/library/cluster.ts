@@ -1,5 +1,3 @@
-/** A running cluster for the tests of other programs, which break it and remove it by a few calls. */
-
 import { EnvironmentError } from '../../base/errors.ts';
 import type { AddedClusterMethods } from '../../base/extension-types.ts';
 import { waitUntil } from '../../base/promises.ts';

@@ -1,5 +1,3 @@
-/** `alerts`: runs a suite, and lets Prometheus evaluate the user's rules. */
-
 import { exitStatus } from '../../base/errors.ts';
 import type { CommandOf } from '../../session/options/command.ts';
 import { runSelected } from '../../session/run-selected.ts';
@@ -7,6 +5,7 @@ import { alertsCommand } from './definition.ts';
 import { decideAlertGate } from './gate.ts';
 import { explainInconclusiveGate } from './pages.ts';
 
+/** `alerts`: runs a suite, and lets Prometheus evaluate the user's rules. */
 export const alerts: CommandOf<typeof alertsCommand> = async (
   { file, suite = 'smoke', gate, ...flags },
   terminal,

@@ -1,4 +1,3 @@
-/** What Prometheus saw during a run. */
 import type { EventFields } from '../../model/history/validate.ts';
 
 export type AlertEventBody =
@@ -27,6 +26,7 @@ declare module '../../base/extension-types.ts' {
   }
 }
 
+/** What Prometheus saw during a run. */
 export const events: EventFields<AlertEventBody> = {
   alert: { alert: 'string', forMs: 'number', active: 'array', missing: 'array' },
   metric: { name: 'string', values: 'array' },

@@ -1,5 +1,3 @@
-/** Whether the cluster carried the load of an upgrade, and whether it is as fast as before. */
-
 import { formatRate } from '../../base/text/bytes.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
 import type { CheckResult } from '../../judge/extensions/check.ts';
@@ -11,6 +9,7 @@ import { findLongerLoadOutage } from './outage.ts';
 import { checkSpeed } from './speed.ts';
 import { getStrain } from './strain.ts';
 
+/** Whether the cluster carried the load of an upgrade, and whether it is as fast as before. */
 export function listLoadStatements(
   load: Load,
   run: RunContext,

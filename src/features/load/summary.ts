@@ -1,5 +1,3 @@
-/** What happened to the background load, as rows of a summary. */
-
 import { formatBytes, formatRate } from '../../base/text/bytes.ts';
 import { hasMinimum } from '../../base/text/quantity.ts';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
@@ -16,6 +14,7 @@ import { getStrain } from './strain.ts';
 const mostCatchUps = 3;
 const limitedByMachine = "limited by the test machine's CPUs";
 
+/** What happened to the background load, as rows of a summary. */
 export function summarizeLoad(load: Load, run: JudgedContext): SummaryParts {
   const longest = load.catchUps.toSorted(
     (a, b) => Number(a.isFinished) - Number(b.isFinished) || b.forMs - a.forMs,

@@ -1,4 +1,3 @@
-/** The background load in a table of several runs. */
 import type { Figure, FigureTable } from '../../judge/extensions/view.ts';
 import type { CatchUp } from './measure/catch-up.ts';
 import type { Load } from './measure/index.ts';
@@ -8,6 +7,7 @@ const phases = ['before', 'during', 'after'] as const;
 const findLongest = ({ catchUps }: Load): CatchUp | undefined =>
   catchUps.toSorted((a, b) => b.forMs - a.forMs)[0];
 
+/** The background load in a table of several runs. */
 export const table: FigureTable<Load> = {
   title: 'Load',
   figures: [

@@ -1,4 +1,3 @@
-/** The background load over time. */
 import { sum } from 'd3-array';
 import { combineFolds, type Fold, listEvents, mapResult } from '../../model/history/measures/fold.ts';
 import { nsPerMs } from '../../model/history/measures/time.ts';

@@ -1,4 +1,3 @@
-/** What happened to the records of the mirrored topic, in both regions. */
 import type { EventFields } from '../../model/history/validate.ts';
 import {
   type EffectiveSettings,
@@ -57,6 +56,7 @@ declare module '../../base/extension-types.ts' {
   }
 }
 
+/** What happened to the records of the mirrored topic, in both regions. */
 export const events: EventFields<MirrorEventBody> = {
   'mirror-began': {
     version: 'string',

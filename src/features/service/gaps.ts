@@ -1,5 +1,3 @@
-/** What a run could not show about a service, although its verdict suggests it. */
-
 import type { Gap } from '../../base/gap.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
 import { hasInputCommand } from './endpoint.ts';
@@ -44,6 +42,7 @@ const obstacles: Record<GrowthObstacle, string> = {
   'other-reader': 'kafka-chaos did not see the tested service read the input topic',
 };
 
+/** What a run could not show about a service, although its verdict suggests it. */
 export const listServiceGaps = (service: MeasuredService, run: RunContext): Gap[] => [
   ...listProxyGaps(service, run),
   ...listChainGaps(service, run),

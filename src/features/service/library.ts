@@ -1,5 +1,3 @@
-/** A service in the test of another program, with the same records and the same verdict as in a run. */
-
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import type { AddedClusterMethods } from '../../base/extension-types.ts';
@@ -89,6 +87,7 @@ declare module '../../base/extension-types.ts' {
   }
 }
 
+/** A service in the test of another program, with the same records and the same verdict as in a run. */
 export const extendCluster = (host: ClusterHost): Pick<AddedClusterMethods, 'service'> => ({
   async service(options) {
     const service = await guardCall(options, () => startServiceTest(host, options));

@@ -1,4 +1,3 @@
-/** The options that describe a service. */
 import {
   commaSeparated,
   type FlagsOf,

@@ -1,5 +1,3 @@
-/** The rows of a run's summary about its service. */
-
 import { formatCount, formatDuration, formatRange, pluralize } from '../../base/text/words.ts';
 import type { Circumstances, RunContext } from '../../judge/extensions/context.ts';
 import { row, type SummaryRow } from '../../judge/extensions/view.ts';
@@ -26,6 +24,7 @@ import { listRises } from './measure/resources.ts';
 import type { Oddity } from './oddities.ts';
 import { describeService } from './statements.ts';
 
+/** The rows of a run's summary about its service. */
 export function summarizeService(
   service: MeasuredService,
   { faults, actions, objectives }: RunContext,

@@ -1,4 +1,3 @@
-/** What a bisection measures: releases, or configurations between a good and a bad one. */
 import { basename } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { fitBrokerConfig } from '../../kafka/setup/broker-config.ts';

@@ -1,5 +1,3 @@
-/** Turns a schedule into an experiment. */
-
 import { defineEssential } from '../../runner/experiment/essential.ts';
 import { intact } from '../../runner/experiment/expectation.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -8,6 +6,7 @@ import type { ScheduledFault } from '../../runner/steps/schedule.ts';
 import { backWithinMs, type ClientActivity, observeMs } from './missing-client.ts';
 import { listRoundSteps, splitRounds } from './rounds.ts';
 
+/** Turns a schedule into an experiment. */
 export function createExperiment(
   name: string,
   shows: string,

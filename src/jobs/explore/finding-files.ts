@@ -1,4 +1,3 @@
-/** A finding as files: an experiment that repeats it, and a text for a bug report. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { inspect } from 'node:util';

@@ -1,5 +1,3 @@
-/** The guarantees that hold whatever breaks, as long as every fault heals completely. */
-
 import type { Run } from '../../judge/formats/run-json.ts';
 import { isDuration } from '../../judge/numbers/measures.ts';
 import { explainUnmet } from '../../judge/verdicts/checks/experiment.ts';
@@ -23,6 +21,7 @@ export interface Judged extends Pick<Counterexample, 'cause' | 'suspect'> {
   client?: ClientActivity;
 }
 
+/** The guarantees that hold whatever breaks, as long as every fault heals completely. */
 export function judge(run: Run): Judged {
   const { harness, healed } = run;
   // The length of an outage does not tell whether a client came back.

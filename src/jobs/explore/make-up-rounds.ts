@@ -1,4 +1,3 @@
-/** Makes up the rounds for a service, and prefers faults that have not overlapped yet. */
 import { sum } from 'd3-array';
 import { findFault } from '../../faults/index.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
@@ -19,6 +18,7 @@ const restartWeight = 3;
 /** Longer than the interval of automatic commits, and than the session of a broker. */
 const durationsMs = { service: 6_000, kafka: 12_000 };
 
+/** Makes up the rounds for a service, and prefers faults that have not overlapped yet. */
 export function makeUpRounds(
   choices: readonly CheckedUse[],
   random: Random,

@@ -1,4 +1,3 @@
-/** Makes up schedules of faults, and prefers those that show something new. */
 import type { CheckedUse } from '../../runner/fault-use.ts';
 import type { Random } from '../../runner/random.ts';
 import type { ScheduledFault } from '../../runner/steps/schedule.ts';

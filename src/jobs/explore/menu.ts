@@ -1,6 +1,3 @@
-/**
- * What schedules are made of: few faults that differ in kind, and targets that have a role in the cluster.
- */
 import type { LinkTarget } from '../../model/cluster/link-targets.ts';
 import type { Api } from '../../model/cluster/requests.ts';
 import type { NodeTarget } from '../../model/cluster/targets.ts';

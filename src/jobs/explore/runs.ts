@@ -1,5 +1,3 @@
-/** The runs of a search: one of each schedule, and the repetitions of a finding with its files. */
-
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';

@@ -1,5 +1,3 @@
-/** Combines the settings of all brokers into those of one server.properties. */
-
 import { shortenList } from '../../base/text/words.ts';
 import type { DescribedTopic } from '../../model/cluster/description.ts';
 import { countReplicas } from '../../model/cluster/description.ts';
@@ -16,6 +14,7 @@ interface CombinedSettings {
 
 const listKeys = (all: readonly Properties[]): string[] => [...new Set(all.flatMap(Object.keys))].sort();
 
+/** Combines the settings of all brokers into those of one server.properties. */
 export function combineBrokerSettings({ brokerSettings, topics }: ClusterContents): CombinedSettings {
   const portable = brokerSettings.map(selectPortable);
   const keys = listKeys(portable);

@@ -1,5 +1,3 @@
-/** `init`: starts a project in the current folder, from a running cluster or from the team's files. */
-
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { formatRows } from '../../base/document/terminal.ts';
@@ -21,6 +19,7 @@ import { referToFiles } from './refer-to-files.ts';
 import { formatNote, formatProjectRisks, readProjectSetup, refreshProject } from './refresh.ts';
 import { draftWorkflow, type JobOptions, jobOptionNames, type Workflow } from './workflow.ts';
 
+/** `init`: starts a project in the current folder, from a running cluster or from the team's files. */
 export const init: CommandOf<typeof initCommand> = async (request, { say }) => {
   const { refresh, ci, brokerConfig, topics } = request;
   if (refresh && (ci ?? brokerConfig ?? topics) !== undefined)

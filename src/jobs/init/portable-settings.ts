@@ -1,5 +1,3 @@
-/** The settings that can be committed to a repository, and that mean the same in a test cluster. */
-
 import { maskSetting } from '../../base/secrets/mask-settings.ts';
 import { securitySettings } from '../../kafka/setup/broker-security.ts';
 import { reservedKafkaKeys } from '../../model/cluster/settings.ts';
@@ -21,5 +19,6 @@ function isPortable([key, value]: [string, string]): boolean {
   return !addressOrPath.test(value) && maskSetting(key, value) === value;
 }
 
+/** The settings that can be committed to a repository, and that mean the same in a test cluster. */
 export const selectPortable = (settings: Properties): Properties =>
   Object.fromEntries(Object.entries(settings).filter(isPortable));

@@ -1,5 +1,3 @@
-/** Proposes objectives that the team's present timeouts can meet. */
-
 import { wrapText } from '../../base/text/words.ts';
 import type { CurrentOutage } from '../../judge/analysis/timeouts/current-outages.ts';
 import { isHang } from '../../judge/analysis/timeouts/failures.ts';
@@ -17,6 +15,7 @@ export interface ProposedObjectives {
 const exampleAccept =
   '# accept: { broker-hangs: { max-outage: 70s, of: [clients, service], why: we keep a timeout of 60 s } }';
 
+/** Proposes objectives that the team's present timeouts can meet. */
 export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluster): ProposedObjectives {
   const { brokerSettings: settings = {}, clientFile, client } = found;
   const defaults: TimeoutSources = {

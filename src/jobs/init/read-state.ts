@@ -1,5 +1,3 @@
-/** Reads what the history of a cluster has left behind, for the checks before an upgrade. */
-
 import { sendRequest } from '../../kafka/requests/apis.ts';
 import type { BrokerConnections } from '../../kafka/requests/broker-connections.ts';
 import type { Reassignment } from '../../kafka/requests/describe-cluster.ts';
@@ -16,6 +14,7 @@ const migrationKey = 'zookeeper.metadata.migration.enable';
 /** A project works without these answers, and `upgrade` lists the missing ones as not checked. */
 const ifAnswered = <T>(request: Promise<T>): Promise<T | undefined> => request.catch(() => undefined);
 
+/** Reads what the history of a cluster has left behind, for the checks before an upgrade. */
 export async function readState(
   connections: BrokerConnections,
   brokerSettings: readonly Properties[],

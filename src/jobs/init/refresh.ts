@@ -1,5 +1,3 @@
-/** `init --refresh`: reads the cluster of a project again. */
-
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { formatRows } from '../../base/document/terminal.ts';

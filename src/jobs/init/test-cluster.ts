@@ -1,5 +1,3 @@
-/** Chooses a test cluster that runs on two CPU cores, and still has the weaknesses of the team's cluster. */
-
 import { pluralize } from '../../base/text/words.ts';
 import { mechanisms } from '../../model/cluster/access.ts';
 import {
@@ -42,6 +40,7 @@ export interface Hints {
   explainConflict?(mode: StandingMode, version: string): string | undefined;
 }
 
+/** Chooses a test cluster that runs on two CPU cores, and still has the weaknesses of the team's cluster. */
 export function chooseTestCluster(original: Original, hints: Hints = {}): TestCluster {
   if (original.otherService !== undefined) return chooseStandIn(original);
   const mode = chooseMode(original, hints);

@@ -1,5 +1,3 @@
-/** What the newest run of a service shows of its clients. */
-
 import type { Say } from '../../base/say.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { findServiceFacts } from '../../judge/extensions/installed.ts';

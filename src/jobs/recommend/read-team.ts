@@ -1,5 +1,3 @@
-/** Reads the team's mode, libraries and timeouts for `recommend`. */
-
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';

@@ -1,5 +1,3 @@
-/** The points of a sweep: combinations of values for several settings. */
-
 import { UsageError } from '../../base/errors.ts';
 import type { Sweep } from '../../judge/formats/suite-json.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';

@@ -1,4 +1,3 @@
-/** What `trend` shows for a team by default: the longest of the outages that its objectives judge. */
 import type { Measure } from '../../judge/numbers/measures.ts';
 import { readRun } from '../../judge/storage/read-results.ts';
 import { unlessDamaged } from '../../judge/storage/stored-file.ts';

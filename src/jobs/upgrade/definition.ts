@@ -1,5 +1,3 @@
-/** The command `upgrade` as data. */
-
 import { UsageError } from '../../base/errors.ts';
 import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
 import type { CommandDefinition, RequestOf } from '../../session/options/command.ts';
@@ -19,6 +17,7 @@ import {
 } from '../../session/options/shared-options.ts';
 import { duration, listOfModes, versions } from '../../session/options/values.ts';
 
+/** The command `upgrade` as data. */
 export const upgradeCommand = {
   summary: 'Rehearse an upgrade or a KRaft migration, and get a Go or No-go.',
   details:

@@ -1,7 +1,3 @@
-/**
- * Checks the user's broker configuration and topics against an upgrade, and fits them to the test cluster.
- */
-
 import { basename } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';

@@ -1,4 +1,3 @@
-/** What `--allow` says. */
 import { matchPatterns } from '../../base/text/patterns.ts';
 
 /**

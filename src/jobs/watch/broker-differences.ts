@@ -1,7 +1,3 @@
-/**
- * Compares the brokers of a cluster before and after a change: their versions, features and static settings.
- */
-
 import { shortenList } from '../../base/text/words.ts';
 import { compareProperties, type Difference } from '../../kafka/requests/compare-inventory.ts';
 import type { ClusterDescription } from '../../model/cluster/description.ts';

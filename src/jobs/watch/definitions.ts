@@ -1,5 +1,3 @@
-/** Commands that measure a change of somebody else. */
-
 import { clusterCommands } from '../../session/options/cluster-commands.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { commaSeparated, list, option, text, yes } from '../../session/options/option.ts';
@@ -9,6 +7,7 @@ import { atMostOneDay, duration, rate } from '../../session/options/values.ts';
 const { attach } = clusterCommands;
 const { namespace, context, kafkaUser } = attach.options;
 
+/** Commands that measure a change of somebody else. */
 export const watchCommands = {
   watch: {
     summary: 'Measure how your own change to an existing cluster affects clients.',

@@ -1,5 +1,3 @@
-/** `mark`: adds a line to the timeline of a watch. */
-
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import type { CommandOf } from '../../session/options/command.ts';
 import type { watchCommands } from './definitions.ts';

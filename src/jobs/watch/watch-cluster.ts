@@ -1,5 +1,3 @@
-/** `watch` for programs: measures how clients are affected while the program changes a cluster. */
-
 import { join } from 'node:path';
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';

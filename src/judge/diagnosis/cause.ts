@@ -1,5 +1,3 @@
-/** A cause, as the diagnosis lists it. */
-
 import type { Remark } from '../analysis/timeouts/remarks.ts';
 import type { Party } from '../extensions/feature.ts';
 import type { EvidenceByKind } from './causes/index.ts';

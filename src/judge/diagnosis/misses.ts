@@ -1,5 +1,3 @@
-/** What a failed run missed, and how a rule explains it. */
-
 import type { Failure } from '../analysis/timeouts/failures.ts';
 import type { Remark } from '../analysis/timeouts/remarks.ts';
 import type { CauseRule } from '../extensions/cause.ts';

@@ -1,5 +1,3 @@
-/** What features and jobs have added to the results. */
-
 import type { z } from 'zod';
 import type { AddedFacts, AddedResults, AddedTimelines } from '../../base/extension-types.ts';
 import { once } from '../../base/memoize.ts';

@@ -1,4 +1,3 @@
-/** What a measurement needs to know of a run besides its history. */
 import type { AvailabilityOptions } from '../../model/history/measures/availability.ts';
 import type { TimeoutsByClient } from '../../model/history/measures/delays/outage.ts';
 import type { NamedNode } from '../../model/history/measures/recovery.ts';

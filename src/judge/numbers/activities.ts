@@ -1,4 +1,3 @@
-/** The activities that a run measured, and its applications. */
 import type { Run } from '../formats/run-json.ts';
 
 /**

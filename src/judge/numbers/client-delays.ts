@@ -1,4 +1,3 @@
-/** Explains the outages of all clients of a run that lasted longer than those of the cluster. */
 import type { DelayEvidence, Timeouts } from '../../model/history/measures/delays/evidence.ts';
 import { explainDelay } from '../../model/history/measures/delays/explain.ts';
 import type { ClientOutages, TimeoutsByClient } from '../../model/history/measures/delays/outage.ts';
@@ -8,6 +7,7 @@ import type { Run } from '../formats/run-json.ts';
 
 type Measured = Pick<Run, 'produce' | 'consume' | 'serviceHealth' | 'groups' | 'clients'>;
 
+/** Explains the outages of all clients of a run that lasted longer than those of the cluster. */
 export function explainDelays(
   { produce, consume, serviceHealth, groups, clients }: Measured,
   timeouts: TimeoutsByClient,

@@ -1,4 +1,3 @@
-/** Client libraries (`--client`): their producers, and their consumer groups. */
 import { z } from 'zod';
 import { pluralize } from '../../base/text/words.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';

@@ -1,5 +1,3 @@
-/** Measures that count an error in any of its spellings, such as `errors.NOT_ENOUGH_REPLICAS`. */
-
 import { docsPath } from '../../base/installation.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import {

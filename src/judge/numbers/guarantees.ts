@@ -1,5 +1,3 @@
-/** What the checkers of a run guarantee, and how all reports name a violation. */
-
 import { boundOf } from '../../base/text/quantity.ts';
 import { pluralize } from '../../base/text/words.ts';
 import type { JudgedExpectation, Run } from '../formats/run-json.ts';

@@ -1,7 +1,3 @@
-/**
- * Measures everything in run.json that follows from the history, in one pass over the file.
- */
-
 import { checkers } from '../../model/history/checkers/index.ts';
 import type { Entry } from '../../model/history/entry.ts';
 import { sortByTime } from '../../model/history/in-order.ts';

@@ -1,4 +1,3 @@
-/** Which fault or healing each outage followed, and the recovery after each fault. */
 import type { FaultRecovery } from '../../model/history/measures/fault-recoveries.ts';
 import type { Recovery } from '../../model/history/measures/recovery.ts';
 import type { Window } from '../../model/history/measures/windows.ts';

@@ -1,4 +1,3 @@
-/** Copies the folder of a run without the secrets that an earlier version has stored in it. */
 import { cpSync, readFileSync, statSync } from 'node:fs';
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import type { Say } from '../../base/say.ts';
@@ -7,6 +6,7 @@ import { maskText } from '../../base/secrets/mask-text.ts';
 import { placeholder } from '../../base/secrets/names.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 
+/** Copies the folder of a run without the secrets that an earlier version has stored in it. */
 export function copyMasked(from: string, to: string, say: Say): void {
   const isCopiedUnchanged = (source: string, target: string): boolean => {
     if (!statSync(source).isFile()) return true;

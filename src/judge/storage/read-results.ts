@@ -1,5 +1,3 @@
-/** Reads the results that suites have written, and merges those of several machines. */
-
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

@@ -1,4 +1,3 @@
-/** Reads a JSON file that kafka-chaos has written, of this version or an earlier one. */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { z } from 'zod';

@@ -1,5 +1,3 @@
-/** Outcomes of the runs of a suite, for all reports. */
-
 import type { Gap } from '../../base/gap.ts';
 import type { Decision, Run } from '../formats/run-json.ts';
 import type { Result } from '../formats/suite-json.ts';

@@ -1,5 +1,3 @@
-/** Why a run has its outcome, for all reports. */
-
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import { runChecks } from '../extensions/check.ts';
 import type { Run } from '../formats/run-json.ts';

@@ -1,5 +1,3 @@
-/** `client.properties`: how clients get in, as people have it for Java clients, or for librdkafka. */
-
 import { dirname, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';

@@ -1,7 +1,3 @@
-/**
- * The way into a cluster, as other programs read it: `client.properties`, certificates in files, and
- * environment variables.
- */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,3 @@
-/** Parses the properties files of Java clients, Kafka Connect and librdkafka. */
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { parseProperties } from './property-lines.ts';

@@ -1,4 +1,3 @@
-/** Reads Java's key stores and trust stores: JKS, PKCS12 and PEM. */
 import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';

@@ -1,5 +1,3 @@
-/** The settings of a client's configuration file, and the files that they name. */
-
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, win32 } from 'node:path';
 import { nameInErrors, UsageError } from '../../base/errors.ts';

@@ -1,4 +1,3 @@
-/** Refuses settings that no client of a run has. */
 import { UsageError } from '../../base/errors.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { hasSetting, isTranslated, listOwnNames } from './library-settings.ts';

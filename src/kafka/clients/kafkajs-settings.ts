@@ -1,5 +1,3 @@
-/** The options of kafkajs, by the names of Kafka's Java client. */
-
 import type { ConsumerConfig, KafkaConfig, ProducerConfig, RequestTimeoutEvent, RetryOptions } from 'kafkajs';
 import { kafkajs as described, kafkajsOptions } from '../../model/cluster/libraries/kafkajs.ts';
 import type { ClientSettings, LibrarySettings } from './library.ts';

@@ -1,4 +1,3 @@
-/** kafkajs: the group of every run, and an application with its own retries. */
 import { createCrashGuard } from './crash-guard.ts';
 import { kafkajsConsumer } from './kafkajs-consumer.ts';
 import { kafkajsApplication } from './kafkajs-producers.ts';
@@ -6,6 +5,7 @@ import { kafkajsConsumerSettings, kafkajsProducerSettings, requestTimeout } from
 import type { ClientLibrary } from './library.ts';
 import { openRestartingProducer } from './restarting-producer.ts';
 
+/** kafkajs: the group of every run, and an application with its own retries. */
 export const kafkajs: ClientLibrary = {
   name: 'kafkajs',
   summary: 'kafkajs 2.2, for Node.js; no longer maintained',

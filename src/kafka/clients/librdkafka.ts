@@ -1,5 +1,3 @@
-/** librdkafka, which the clients of Confluent for Python, Go, .NET, JavaScript and C++ are built on. */
-
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../base/errors.ts';

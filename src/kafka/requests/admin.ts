@@ -1,5 +1,3 @@
-/** The state of the cluster as its brokers report it: partitions, leaders, ISR, configuration. */
-
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import { type BrokerConnections, brokerConnections } from './broker-connections.ts';
@@ -36,6 +34,7 @@ export interface Admin extends AsyncDisposable {
   close(): Promise<void>;
 }
 
+/** The state of the cluster as its brokers report it: partitions, leaders, ISR, configuration. */
 export function openAdmin(
   access: Access,
   clientId: string,

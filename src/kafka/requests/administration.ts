@@ -1,7 +1,3 @@
-/**
- * Admin requests with retries: coordinators and controllers, reassignments, elections, the registry of
- * brokers.
- */
 import { type Connection, ResponseError } from '@platformatic/kafka';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Mode } from '../../model/cluster/mode.ts';

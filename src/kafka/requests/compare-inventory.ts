@@ -1,4 +1,3 @@
-/** Compares two inventories of a cluster item by item. */
 import { isDeepStrictEqual } from 'node:util';
 import {
   type AclRule,

@@ -1,4 +1,3 @@
-/** The configuration of topics and brokers, as they report it and change it at run time. */
 import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { createUnsupportedError, type ResponseOf, sendRequest } from './apis.ts';

@@ -1,5 +1,3 @@
-/** Asks the brokers of a running cluster for its description. */
-
 import { isDeepStrictEqual } from 'node:util';
 import { type Connection, ScramMechanisms } from '@platformatic/kafka';
 import {

@@ -1,5 +1,3 @@
-/** The voters of a KRaft quorum. */
-
 import { sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 

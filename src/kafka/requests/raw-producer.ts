@@ -1,5 +1,3 @@
-/** The probe's producer: each record is one request to the leader of its partition, sent once. */
-
 import { sendRequest } from './apis.ts';
 import type { Acks, Producer } from './attempt.ts';
 import { connectToLeaders, type LeaderOptions } from './leaders.ts';

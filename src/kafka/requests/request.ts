@@ -1,4 +1,3 @@
-/** Sends single requests to the broker that serves them, and retries while there is no controller. */
 import { type Connection, ResponseError } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';

@@ -1,4 +1,3 @@
-/** SCRAM users: who can log in. */
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import { ScramMechanisms } from '@platformatic/kafka';
 import type { Access, Login } from '../../model/cluster/access.ts';

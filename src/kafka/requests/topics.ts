@@ -1,4 +1,3 @@
-/** Creates and deletes topics: one, hundreds at once, or as single attempts whose outcome is measured. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { TimeoutError } from '@platformatic/kafka';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';

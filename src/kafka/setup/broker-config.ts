@@ -1,7 +1,3 @@
-/**
- * Fits the user's broker configuration to the test cluster, and compares it with the defaults of another
- * Kafka version.
- */
 import { UsageError } from '../../base/errors.ts';
 import { listMaskedSettings, maskSetting } from '../../base/secrets/mask-settings.ts';
 import { defaultSizes } from '../../model/cluster/mode.ts';

@@ -1,4 +1,3 @@
-/** Reads server.properties, and refuses the values that no broker could use as they are written. */
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';

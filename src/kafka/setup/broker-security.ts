@@ -1,4 +1,3 @@
-/** The security of the user's brokers, so that the test cluster has the same protocol and login. */
 import { mechanisms } from '../../model/cluster/access.ts';
 import { findListenerProtocol, splitNames } from '../../model/cluster/listeners.ts';
 

@@ -1,4 +1,3 @@
-/** Which of the team's brokers were running when its files were made. */
 import { listHosts, listLagging } from '../../model/cluster/description.ts';
 import type { SetupFiles } from './read-setup.ts';
 
@@ -9,6 +8,7 @@ export interface BrokerStates {
   down: ReadonlySet<string>;
 }
 
+/** Which of the team's brokers were running when its files were made. */
 export function findBrokerStates({ brokerConfig, partitions = [], origin }: SetupFiles): BrokerStates {
   const hosts = new Set<string>();
   const inSync = new Set<string>();

@@ -1,5 +1,3 @@
-/** Reads the state of each partition from the output of `kafka-topics.sh --describe`. */
-
 import { sum } from 'd3-array';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';

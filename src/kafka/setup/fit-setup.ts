@@ -1,4 +1,3 @@
-/** Fits a team's broker settings and topics to a test cluster. */
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';

@@ -1,5 +1,3 @@
-/** Reads the files of `--broker-config` and `--topics`. */
-
 import { nameInErrors } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { explainOtherFormatInErrors } from '../../base/text/other-formats.ts';

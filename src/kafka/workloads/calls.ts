@@ -1,5 +1,3 @@
-/** Calls a function at a fixed interval, such as a request to an application that uses Kafka. */
-
 import { formatDuration } from '../../base/text/words.ts';
 import type { RunClock } from '../../model/history/clock.ts';
 import type { Operation } from '../../model/history/entry.ts';
@@ -16,6 +14,7 @@ interface CallOptions {
   onResult?(result: unknown): void;
 }
 
+/** Calls a function at a fixed interval, such as a request to an application that uses Kafka. */
 export function startCalls(clock: RunClock, options: CallOptions): RunningWorkload {
   const { name, call, intervalMs, timeoutMs, record, onResult } = options;
   const end = new AbortController();

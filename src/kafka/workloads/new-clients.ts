@@ -1,5 +1,3 @@
-/** Connects new clients at a fixed interval: a cluster may serve known clients, and still reject new ones. */
-
 import type { RunClock } from '../../model/history/clock.ts';
 import type { Operation } from '../../model/history/entry.ts';
 import { type Attempt, unanswered } from '../requests/attempt.ts';
@@ -16,6 +14,7 @@ interface NewClientsOptions {
   record(operation: Operation): void;
 }
 
+/** Connects new clients at a fixed interval: a cluster may serve known clients, and still reject new ones. */
 export function startNewClients(clock: RunClock, options: NewClientsOptions): RunningWorkload {
   const { intervalMs, maxInFlight = 20, timeoutMs = 10_000, connect, record } = options;
   return startOpenLoop(clock, {

@@ -1,4 +1,3 @@
-/** Which of a team's client settings belong to producers, and which to consumers. */
 import type { ClientRole } from './libraries/library.ts';
 import type { Settings } from './settings.ts';
 

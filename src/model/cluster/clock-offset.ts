@@ -1,4 +1,3 @@
-/** Reads other clocks, and decides which offsets and steps a run can tolerate. */
 import type { EngineSensor } from './abilities/surroundings.ts';
 import { WallClock } from './wall-clock.ts';
 

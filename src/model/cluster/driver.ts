@@ -1,4 +1,3 @@
-/** Provides the clusters of runs. */
 import type { BuiltProgram } from './built-program.ts';
 import type { Cluster } from './cluster.ts';
 import type { DocumentedSettings, Settings, SettingsOwner } from './settings.ts';

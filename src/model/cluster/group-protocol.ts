@@ -1,4 +1,3 @@
-/** Which clusters have the consumer group protocol of KIP-848. */
 import { compareVersions, type Mode } from './mode.ts';
 import type { Settings } from './settings.ts';
 import type { WantedCluster } from './wanted-cluster.ts';

@@ -1,4 +1,3 @@
-/** Reads metrics of a node over JMX. */
 import { EnvironmentError } from '../../base/errors.ts';
 import type { ClusterWith } from './cluster.ts';
 import type { Node } from './topology.ts';

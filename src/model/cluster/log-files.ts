@@ -1,4 +1,3 @@
-/** Finds the newest data in files of Kafka and ZooKeeper, and reads the metadata log of KRaft nodes. */
 import { posix } from 'node:path';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';

@@ -1,4 +1,3 @@
-/** The phases of a migration from ZooKeeper to KRaft, as an operator sees them. */
 import type { Node, Topology } from './topology.ts';
 
 /** What coordinates a Kafka node: ZooKeeper, the KRaft quorum, or both during a migration. */

@@ -1,5 +1,3 @@
-/** The modes of a Kafka cluster, and the Kafka versions that support them. */
-
 import { UsageError } from '../../base/errors.ts';
 import type { Zones } from './zones.ts';
 

@@ -1,4 +1,3 @@
-/** Waits for the start of a node. */
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Node } from './topology.ts';
 

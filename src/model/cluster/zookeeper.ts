@@ -1,4 +1,3 @@
-/** Reads and writes the data of a ZooKeeper ensemble, and measures its load. */
 import { sum } from 'd3-array';
 import { EnvironmentError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';

@@ -1,4 +1,3 @@
-/** Bundles the script and the style sheet of report.html, with everything that page/main.ts imports. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,3 @@
-/** The lines that the nodes logged around the faults. */
 import { maskText } from '../../base/secrets/mask-text.ts';
 
 /** Lines of one node's log, in order; a line in between says how many records are omitted. */

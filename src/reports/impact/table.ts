@@ -1,5 +1,3 @@
-/** Several experiments on one screen: what was unavailable, the recovery, the latency and the errors. */
-
 import { aside, group, mark } from '../../base/document/blocks.ts';
 import { renderTable, renderTerminal } from '../../base/document/terminal.ts';
 import { formatCount, formatDuration, formatKnown, indent, wrapText } from '../../base/text/words.ts';
@@ -15,6 +13,7 @@ import { formatErrorTable } from './error-table.ts';
 import { aboutRecovery, describeLatency, formatRecovery } from './figures.ts';
 import { listVariants, selectProbed, type Variant } from './variants.ts';
 
+/** Several experiments on one screen: what was unavailable, the recovery, the latency and the errors. */
 export function formatImpact(results: readonly Result[]): string {
   const variants = listVariants(getFinalResults(results).toSorted((a, b) => a.index - b.index));
   const blocks = [formatOutages(variants), formatLatencies(variants), formatErrorTable(variants)];

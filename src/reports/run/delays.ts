@@ -1,8 +1,3 @@
-/**
- * Why was my client slower than Kafka? The outages that lasted longer for a client than for the cluster, in
- * words.
- */
-
 import type { Row } from '../../base/document/blocks.ts';
 import { formatRows } from '../../base/document/terminal.ts';
 import { formatDuration, wrapParagraph } from '../../base/text/words.ts';

@@ -1,5 +1,3 @@
-/** The details of a run, as labelled lines of plain text. */
-
 import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatCounts, formatDuration } from '../../base/text/words.ts';
 import { getCircumstances } from '../../judge/extensions/job.ts';

@@ -1,4 +1,3 @@
-/** When each step after a single fault was reached, counted so that the times agree with the outage. */
 import type { Run } from '../../judge/formats/run-json.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../judge/numbers/repeats.ts';
 import { findWritableAtMs, listFaultStartsMs } from '../../judge/numbers/several-faults.ts';

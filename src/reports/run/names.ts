@@ -1,5 +1,3 @@
-/** How reports name the parts of a run. */
-
 import type { Party } from '../../judge/extensions/feature.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Activity } from '../../judge/numbers/activities.ts';

@@ -1,9 +1,8 @@
-/** How the test machine may have affected the numbers of a run. */
-
 import { formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { isOverloaded, isProbeSlowed } from '../../judge/verdicts/outcomes.ts';
 
+/** How the test machine may have affected the numbers of a run. */
 export const describeTestMachine = (run: Run): string[] => [
   ...describeOverload(run),
   ...describeSlowProbe(run),

@@ -1,5 +1,3 @@
-/** The word for the result of a run, as the terminal prints it. */
-
 import { getCircumstances } from '../../judge/extensions/job.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { type AnyOutcome, getFinalResults, isExperiment } from '../../judge/verdicts/outcomes.ts';

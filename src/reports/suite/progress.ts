@@ -1,5 +1,3 @@
-/** How far a suite is, as a line after each of its runs. */
-
 import { formatLongDuration } from '../../base/text/words.ts';
 import type { Party } from '../../judge/extensions/feature.ts';
 import { findServiceFacts, hasLeftCluster } from '../../judge/extensions/installed.ts';

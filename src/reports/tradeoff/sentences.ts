@@ -1,5 +1,3 @@
-/** The recommendation of a sweep in sentences, and the numbers of its points as text. */
-
 import {
   formatCount,
   formatDuration,

@@ -1,4 +1,3 @@
-/** Imports files that people wrote for kafka-chaos, from any folder. */
 import { registerHooks } from 'node:module';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';

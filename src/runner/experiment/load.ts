@@ -1,4 +1,3 @@
-/** Finds experiments: by name among the project's own, or by the path of a file. */
 import { readdirSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';

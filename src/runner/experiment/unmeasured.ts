@@ -1,4 +1,3 @@
-/** Measures that a run cannot have, because it lacks their client, consumer group, zone or feature. */
 import { UsageError } from '../../base/errors.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';

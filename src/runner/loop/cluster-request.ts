@@ -1,5 +1,3 @@
-/** What a run needs of its cluster. */
-
 import { findFault } from '../../faults/index.ts';
 import type { ClusterRequest } from '../../model/cluster/driver.ts';
 import { defaultDiskBytes } from '../../model/cluster/driver.ts';
@@ -18,6 +16,7 @@ import {
 } from '../method.ts';
 import { findBusy, listDeclarations } from '../participants/index.ts';
 
+/** What a run needs of its cluster. */
 export function requestCluster(
   experiment: Experiment,
   topology: Topology,

@@ -1,5 +1,3 @@
-/** Reads all records back at the end of a run: from the leaders like a consumer, then from each replica. */
-
 import type { FaultContext } from '../../faults/fault.ts';
 import { readAll, readReplicas } from '../../kafka/requests/final-reader.ts';
 import { toReadOperation } from '../../kafka/workloads/consumer.ts';

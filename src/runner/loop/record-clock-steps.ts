@@ -1,4 +1,3 @@
-/** Records how the wall clocks changed during a run, because some timeouts use them. */
 import { sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
 import { type ClockStep, smallestStepMs } from '../../model/cluster/wall-clock.ts';
@@ -8,6 +7,7 @@ const noticeableDriftMs = 250;
 
 type Recording = Pick<Scene, 'cluster' | 'clock' | 'emit' | 'emitQuietly'>;
 
+/** Records how the wall clocks changed during a run, because some timeouts use them. */
 export function recordClockSteps({ cluster, clock, emit, emitQuietly }: Recording): void {
   const beganMs = performance.now() - clock.now() / 1e6;
   const toNs = (ms: number) => Math.round((ms - beganMs) * 1e6);

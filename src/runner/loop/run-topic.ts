@@ -1,4 +1,3 @@
-/** The topic and the consumer group of a run. */
 import type { FaultContext } from '../../faults/fault.ts';
 import { isCoordinated } from '../../kafka/requests/group-offsets.ts';
 import { nameResources } from '../../kafka/requests/own-resources.ts';

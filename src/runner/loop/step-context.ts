@@ -1,5 +1,3 @@
-/** Gives the steps of a method, and their faults, the parts of the run that they may use. */
-
 import { getLongestAllowedMs } from '../../judge/verdicts/objectives/limits.ts';
 import { nameLibraries } from '../experiment/workload.ts';
 import { hasService } from '../participants/index.ts';
@@ -8,6 +6,7 @@ import type { StepContext } from '../steps/step.ts';
 import type { RunPlan } from './plan.ts';
 import type { Scene } from './scene.ts';
 
+/** Gives the steps of a method, and their faults, the parts of the run that they may use. */
 export function createStepContext(
   { cluster, admin, topic, signal, clock, enter, emit, emitQuietly, experiment, settings }: Scene,
   parts: Pick<StepContext, 'view' | 'probe' | 'faults' | 'participants'>,

@@ -1,4 +1,3 @@
-/** An admin client that creates, describes and deletes topics. */
 import { topicRequests } from '../../kafka/requests/topics.ts';
 import { startAdminProbe } from '../../kafka/workloads/admin-probe.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
@@ -6,6 +5,7 @@ import { asWriter, type ParticipantKind } from './participant.ts';
 /** The default of `default.api.timeout.ms` in Kafka's admin client. */
 const apiTimeoutMs = 60_000;
 
+/** An admin client that creates, describes and deletes topics. */
 export const adminProbe: ParticipantKind = {
   measures: { part: 'admin', addedBy: 'workload.administer' },
   declare: ({ workload: { administer } }) =>

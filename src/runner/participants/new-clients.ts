@@ -1,11 +1,10 @@
-/** Clients that connect for the first time during the run. */
-
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { connectNewClient } from '../../kafka/requests/new-client.ts';
 import { startNewClients } from '../../kafka/workloads/new-clients.ts';
 import { accessThrough } from '../../model/cluster/access.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 
+/** Clients that connect for the first time during the run. */
 export const newClients: ParticipantKind = {
   measures: { part: 'newClients', addedBy: 'workload.newClients' },
   declare: ({ workload: { newClients } }) =>

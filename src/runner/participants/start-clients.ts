@@ -1,5 +1,3 @@
-/** Starts the clients of every run: the probe, which writes and reads, and a consumer group. */
-
 import { isDefect } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
@@ -20,6 +18,7 @@ import { describeProbe } from './targets.ts';
 /** After this time the consumer starts anyway; its error says what is wrong. */
 const coordinatedWithinMs = 10_000;
 
+/** Starts the clients of every run: the probe, which writes and reads, and a consumer group. */
 export async function startClients(
   scene: Scene,
   join: Join,

@@ -1,4 +1,3 @@
-/** A producer that commits and aborts transactions. */
 import { UsageError } from '../../base/errors.ts';
 import { kafkajsTransactions } from '../../kafka/clients/kafkajs-producers.ts';
 import { transactionsV2 } from '../../kafka/clients/transactions-v2.ts';
@@ -8,6 +7,7 @@ import { explainMissingTransactions } from '../suite/client-protocols.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { describeTarget } from './targets.ts';
 
+/** A producer that commits and aborts transactions. */
 export const transactions: ParticipantKind = {
   declare: ({ workload: { transactions } }) =>
     transactions && { describe: () => [`begin a transaction every ${transactions.intervalMs} ms`] },

@@ -1,10 +1,10 @@
-/** A probe in each zone that can have clients. */
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { probesAt, zoneIntervalMs } from '../../kafka/workloads/probes.ts';
 import { zoneWorkloads } from '../../model/history/measures/workload.ts';
 import { asWriter, type ParticipantKind } from './participant.ts';
 import { describeProbe, findBrokerIn } from './targets.ts';
 
+/** A probe in each zone that can have clients. */
 export const zoneProbes: ParticipantKind = {
   async start(scene, join) {
     if (scene.experiment.workload.isLight) return;

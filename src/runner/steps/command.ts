@@ -1,4 +1,3 @@
-/** A change that somebody else makes: a script that reassigns partitions, or upgrades the cluster. */
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
 import { describeEnding } from '../../base/launch.ts';
@@ -8,6 +7,7 @@ import { milliseconds } from '../experiment/data-file.ts';
 import { defineStep } from './step.ts';
 import { findError } from './try-program.ts';
 
+/** A change that somebody else makes: a script that reassigns partitions, or upgrades the cluster. */
 export const command = defineStep({
   kind: 'command',
   summary: 'runs your own command, such as a script that changes the cluster, and waits until it exits',

@@ -1,4 +1,3 @@
-/** A careful rolling restart, for any number of brokers. */
 import { z } from 'zod';
 import { EnvironmentError } from '../../base/errors.ts';
 import { restart } from '../../faults/restart.ts';
@@ -18,6 +17,7 @@ const useRestart = (target: NodeTarget): CheckedUse => ({
   with: restart.parameters.parse({}),
 });
 
+/** A careful rolling restart, for any number of brokers. */
 export const restartBrokers = defineStep({
   kind: 'restart-brokers',
   // For each broker.

@@ -1,8 +1,8 @@
-/** Passes a configuration to the tool that formats storage, which is the first program to read it. */
 import { z } from 'zod';
 import { defineStep, findActiveController } from './step.ts';
 import { findError } from './try-program.ts';
 
+/** Passes a configuration to the tool that formats storage, which is the first program to read it. */
 export const tryConfiguration = defineStep({
   kind: 'try-configuration',
   summary: 'passes a configuration to kafka-storage format, and records whether it is accepted',

@@ -1,5 +1,3 @@
-/** `--dry-run`: prints all steps of a plan, without starting anything. */
-
 import { listMaskedSettings } from '../../base/secrets/mask-settings.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { indent, pluralize, wrapText } from '../../base/text/words.ts';
@@ -17,6 +15,7 @@ const mostFullDescriptions = 4;
 const ending =
   'heal the remaining faults, wait until the cluster is healthy, read all records back, and check:';
 
+/** `--dry-run`: prints all steps of a plan, without starting anything. */
 export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed: number): string {
   const descriptions = describeRuns(planned, cluster, seed);
   const findCommon = (part: keyof Common): SharedLines[] =>

@@ -1,4 +1,3 @@
-/** Spares a team the wait for a whole night in which its service never starts. */
 import { listDeclarations } from '../participants/index.ts';
 import type { Planned } from './plan.ts';
 
@@ -10,6 +9,7 @@ export interface FailedStarts {
 /** One failure can be bad luck, such as a slow registry. */
 const mostFailures = 2;
 
+/** Spares a team the wait for a whole night in which its service never starts. */
 export function trackFailedStarts(): FailedStarts {
   const starts: { key: string | undefined; hasStarted: boolean }[] = [];
   return {

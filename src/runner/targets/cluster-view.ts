@@ -1,5 +1,3 @@
-/** Finds the nodes that have a role at this moment, such as the active controller, by asking the cluster. */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntil } from '../../base/promises.ts';
 import type { Admin, PartitionState } from '../../kafka/requests/admin.ts';
@@ -15,6 +13,7 @@ export type ClusterView = ReturnType<typeof createClusterView>;
 /** Long enough for an election to complete. */
 const defaultTimeoutMs = 15_000;
 
+/** Finds the nodes that have a role at this moment, such as the active controller, by asking the cluster. */
 export function createClusterView(
   { cluster, admin, topic, signal }: { cluster: Cluster; admin: Admin; topic: string; signal: AbortSignal },
   /** The consumer group and the transactional id of the load. */

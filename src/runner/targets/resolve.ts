@@ -1,5 +1,3 @@
-/** Finds the nodes and links that a target means at the moment when its fault is injected. */
-
 import { EnvironmentError } from '../../base/errors.ts';
 import type { FaultTargets } from '../../faults/fault.ts';
 import { findFault } from '../../faults/index.ts';

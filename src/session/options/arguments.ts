@@ -1,4 +1,3 @@
-/** The experiments and files that arguments and options name. */
 import { nameInErrors, UsageError } from '../../base/errors.ts';
 import { addChecksum, refuseForeignFile } from '../../base/generated-file.ts';
 import { readTextFile as readText, type TextFileOptions } from '../../base/text/read-text-file.ts';

@@ -1,5 +1,3 @@
-/** Commands for clusters that keep running, and for this machine. */
-
 import type { CommandDefinition } from './command.ts';
 import { commaSeparated, list, option, text, yes } from './option.ts';
 import { clusterSetup, image, json, nodesOnly, security, setupHeading, zones } from './shared-options.ts';

@@ -1,5 +1,3 @@
-/** Options that describe the cluster. */
-
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { chooseKafkaVersion, explainUnsupported, type Mode } from '../../model/cluster/mode.ts';

@@ -1,5 +1,3 @@
-/** A command as data. */
-
 import type { AddedFlags } from '../../base/extension-types.ts';
 import type { Project } from '../project/project.ts';
 import type { FlagsOf, OptionGroups } from './option.ts';

@@ -1,5 +1,3 @@
-/** Options that several commands have. */
-
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { serviceLibraries } from '../../model/cluster/libraries/index.ts';

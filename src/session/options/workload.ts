@@ -1,5 +1,3 @@
-/** Options that describe the clients. */
-
 import type { Say } from '../../base/say.ts';
 import {
   type ClientChoice,

@@ -1,5 +1,3 @@
-/** Changes the file of `--broker-config`. */
-
 import { shortenPath } from '../../base/shorten-path.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';
 import { isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
@@ -15,6 +13,7 @@ import { canSpell, createPart, type SettingsFile } from './edit-settings.ts';
 import { editYaml } from './edit-yaml.ts';
 import { type FileEdit, PatchRefusal, type Values } from './file-edit.ts';
 
+/** Changes the file of `--broker-config`. */
 export function editBrokers(file: BrokerConfigFile, changes: readonly SettingChange[]): FileEdit {
   const { path, cluster } = file;
   const own = changes.filter((each) => isOfCluster(each) && each.target !== 'topic');

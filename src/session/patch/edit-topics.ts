@@ -1,5 +1,3 @@
-/** Changes the file of `--topics`, so that it has none of the risks. */
-
 import type { YAMLMap } from 'yaml';
 import { readDescribedPartitions } from '../../kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
@@ -19,6 +17,7 @@ export interface TopicSafeguard {
   topics: readonly string[];
 }
 
+/** Changes the file of `--topics`, so that it has none of the risks. */
 export function editTopics(
   path: string,
   files: SetupFiles,

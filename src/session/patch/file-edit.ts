@@ -1,4 +1,3 @@
-/** How one of the team's files is changed. */
 import type { Obstacle, PatchedFile, UnpatchedPart } from '../../judge/formats/patch.ts';
 
 export type Values = Readonly<Record<string, string>>;

@@ -1,5 +1,3 @@
-/** The experiments that a project file can refer to. */
-
 import { UsageError } from '../../base/errors.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { splitAttackName } from '../../judge/formats/attack-name.ts';

@@ -1,5 +1,3 @@
-/** The clients, groups and zones that `limits` and `accept` name. */
-
 import { UsageError } from '../../base/errors.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { zoneNames } from '../../model/cluster/zones.ts';

@@ -1,6 +1,3 @@
-/**
- * The project file has no version, so a name of an earlier release counts unless the file gives it a meaning.
- */
 import { basename, extname } from 'node:path';
 import {
   findSuccessor,

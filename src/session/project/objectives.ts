@@ -1,5 +1,3 @@
-/** The keys `limits` and `accept` of the project file. */
-
 import { UsageError } from '../../base/errors.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { parseBytes, parseRate } from '../../base/text/bytes.ts';

@@ -1,5 +1,3 @@
-/** Options as keys of the project file. */
-
 import { parseSettings } from '../../model/cluster/settings.ts';
 import { listOptions, nameOnCommandLine, type Option, type OptionGroups } from '../options/option.ts';
 import type { CommandUse } from '../options/setup-use.ts';

@@ -1,4 +1,3 @@
-/** Makes the paths and commands of the project file valid in the current folder. */
 import { homedir } from 'node:os';
 import { isAbsolute, join, relative } from 'node:path';
 import { UsageError } from '../../base/errors.ts';

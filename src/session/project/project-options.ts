@@ -1,5 +1,3 @@
-/** The option `config` of the library: a project file, read as the command line reads it. */
-
 import type { Say } from '../../base/say.ts';
 import { installedCommands, type RequestOf } from '../options/command.ts';
 import type { CommandUse, Values } from '../options/setup-use.ts';

@@ -1,5 +1,3 @@
-/** What the loss of each broker and of each rack does to each partition. */
-
 import { sum } from 'd3-array';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
 import { type DescribedPartition, listHosts } from '../../model/cluster/description.ts';

@@ -1,5 +1,3 @@
-/** Finds the objectives that a team's timeouts cannot guarantee, with the estimates of `recommend`. */
-
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { type CurrentOutage, listCurrentOutages } from '../../judge/analysis/timeouts/current-outages.ts';

@@ -1,5 +1,3 @@
-/** What a rule gets, and what it finds. */
-
 import type { AddedFlags, AddedSetup } from '../../base/extension-types.ts';
 import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';

@@ -1,5 +1,3 @@
-/** What the risks cannot cover, because the files do not tell. */
-
 import type { Gap } from '../../base/gap.ts';
 import { pluralize } from '../../base/text/words.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
@@ -12,6 +10,7 @@ import { readAcks } from './rules/durability.ts';
 import { nameVoter, weakQuorum } from './rules/quorum.ts';
 import { listCrowdedTopics } from './rules/racks.ts';
 
+/** What the risks cannot cover, because the files do not tell. */
 export function listUnknowns(setup: RealSetup): Gap[] {
   const { otherService } = setup.nodes;
   const gaps = otherService

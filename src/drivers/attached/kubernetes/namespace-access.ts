@@ -1,4 +1,3 @@
-/** Finds the address and the login of the cluster in a Kubernetes namespace. */
 import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
 import type { Access } from '../../../model/cluster/access.ts';

@@ -1,4 +1,3 @@
-/** Measures the clock of each Kubernetes node that runs a Kafka pod, because it stamps the pod's log. */
 import type { EngineSensor } from '../../../model/cluster/abilities/surroundings.ts';
 import { explainLargeStep, measureOffset } from '../../../model/cluster/clock-offset.ts';
 import { type TimeConverter, unmeasuredClock, WallClock } from '../../../model/cluster/wall-clock.ts';
@@ -16,6 +15,7 @@ export interface PodClocks extends Disposable {
 /** Each reading starts kubectl for each Kubernetes node. */
 const everyMs = 20_000;
 
+/** Measures the clock of each Kubernetes node that runs a Kafka pod, because it stamps the pod's log. */
 export function followPodClocks({ kubectl, pods, places, fail }: PodContext): PodClocks {
   const clocks = new Map<string | undefined, WallClock>();
   const getHost = ({ name }: PodContainer) => pods.get(name)?.spec.nodeName;

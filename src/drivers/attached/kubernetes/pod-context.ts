@@ -1,5 +1,3 @@
-/** What the abilities of pods share. */
-
 import type { RemoteProgram } from '../../../base/remote-program.ts';
 import type { Topology } from '../../../model/cluster/topology.ts';
 import type { PodContainer } from '../cluster-file.ts';

@@ -1,4 +1,3 @@
-/** Deletes and evicts the pods of nodes, and drains the Kubernetes nodes that they run on. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import type { RemoteProgram } from '../../../base/remote-program.ts';
@@ -17,6 +16,7 @@ const otherPods = 'app.kubernetes.io/name!=kafka-chaos';
 const isLeftToStrimzi = (message: string) => message.includes('will be rolled by the Strimzi');
 const drainRetryMs = 5_000;
 
+/** Deletes and evicts the pods of nodes, and drains the Kubernetes nodes that they run on. */
 export function controlPodRemoval(
   { kubectl, pods, places, limits, removedUids }: PodContext,
   journal: Journal,

@@ -1,5 +1,3 @@
-/** Sends signals to Kafka in a pod. */
-
 import type { RemoteProgram } from '../../../base/remote-program.ts';
 import { RefusedError } from '../../../model/cluster/abilities/processes.ts';
 import type { PodContainer } from '../cluster-file.ts';

@@ -1,5 +1,3 @@
-/** Everything that kafka-chaos can do with the pods of an attached cluster. */
-
 import { PassThrough } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pRetry from 'p-retry';
@@ -43,6 +41,7 @@ export interface ReachedPods
   onNewPod(moveProxies: () => Promise<unknown>): void;
 }
 
+/** Everything that kafka-chaos can do with the pods of an attached cluster. */
 export async function reachPods(
   kubectl: Kubectl,
   file: ClusterFile,

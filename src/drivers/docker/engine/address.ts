@@ -1,4 +1,3 @@
-/** Finds the addresses at which a Docker engine may answer. */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';

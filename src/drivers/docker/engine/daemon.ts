@@ -1,4 +1,3 @@
-/** Starts an installed Docker engine: with systemd if it runs, otherwise as a background process. */
 import { closeSync, existsSync, openSync, rmSync } from 'node:fs';
 import pRetry, { AbortError } from 'p-retry';
 import { EnvironmentError } from '../../../base/errors.ts';

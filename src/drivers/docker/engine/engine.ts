@@ -1,5 +1,3 @@
-/** Connects to a Docker engine, and starts or installs one if necessary. */
-
 import { Agent } from 'node:http';
 import { inspect } from 'node:util';
 import type Docker from 'dockerode';

@@ -1,7 +1,3 @@
-/**
- * Installs missing programs from the packages of Debian or Ubuntu: the Docker engine, and the tools that
- * build images.
- */
 import { EnvironmentError } from '../../../base/errors.ts';
 import { withLock } from '../../../base/lock.ts';
 import { readIfExists } from '../../../base/read-files.ts';

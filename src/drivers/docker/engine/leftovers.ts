@@ -1,4 +1,3 @@
-/** Finds and removes the containers, networks and volumes of clusters by their labels. */
 import type Docker from 'dockerode';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../../base/errors.ts';

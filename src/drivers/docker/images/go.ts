@@ -1,4 +1,3 @@
-/** Finds a Go that can compile compose/fault-tools: that of this machine, or one from Debian. */
 import { join } from 'node:path';
 import { cacheDirectory } from '../../../base/cache.ts';
 import { EnvironmentError } from '../../../base/errors.ts';

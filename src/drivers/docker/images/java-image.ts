@@ -1,5 +1,3 @@
-/** Finds the base of the Kafka images: the official Java image, or one that is built from Debian packages. */
-
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';

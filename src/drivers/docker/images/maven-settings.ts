@@ -1,5 +1,3 @@
-/** Gives Maven in a container the mirrors, logins and proxies of this machine. */
-
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -19,6 +17,7 @@ interface MavenSettings {
   network: string;
 }
 
+/** Gives Maven in a container the mirrors, logins and proxies of this machine. */
 export function readMavenSettings(): MavenSettings {
   const own = ['settings.xml', 'settings-security.xml']
     .filter((name) => existsSync(join(homedir(), '.m2', name)))

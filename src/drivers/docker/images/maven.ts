@@ -1,4 +1,3 @@
-/** Runs the Maven of this machine, or else the one in the official image. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EnvironmentError } from '../../../base/errors.ts';

@@ -1,4 +1,3 @@
-/** The registry of an image, and its names in a mirror of Docker Hub. */
 import { UsageError } from '../../../base/errors.ts';
 
 export const dockerHub = 'docker.io';

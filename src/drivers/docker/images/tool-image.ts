@@ -1,4 +1,3 @@
-/** Replaces a tool that this machine lacks with its official image. */
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';

@@ -1,4 +1,3 @@
-/** Ends the TLS of a service's connections in front of Toxiproxy, so that its requests can be read. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { pipeline } from 'node:stream';

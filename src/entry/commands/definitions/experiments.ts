@@ -1,5 +1,3 @@
-/** Commands that run experiments. */
-
 import type { CommandDefinition } from '../../../session/options/command.ts';
 import { commaSeparated, text } from '../../../session/options/option.ts';
 import { runCommand, verbose } from '../../../session/options/run-command.ts';
@@ -11,6 +9,7 @@ import {
   testCluster,
 } from '../../../session/options/shared-options.ts';
 
+/** Commands that run experiments. */
 export const experimentCommands = {
   run: runCommand,
   clients: {

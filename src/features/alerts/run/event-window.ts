@@ -1,4 +1,3 @@
-/** Finds out whether the condition of an alert describes an event, which passes even if the failure lasts. */
 import { parser } from '@prometheus-io/lezer-promql';
 import { listChildren, type SyntaxNode } from './selectors.ts';
 

@@ -1,4 +1,3 @@
-/** Reads alert rules as teams have them: files of Prometheus, and PrometheusRule resources of Kubernetes. */
 import { existsSync, globSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

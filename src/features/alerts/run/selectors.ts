@@ -1,4 +1,3 @@
-/** Finds the series that an alert needs: without them it can never fire. */
 import { parser } from '@prometheus-io/lezer-promql';
 
 export type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];

@@ -1,4 +1,3 @@
-/** Keeps the load from filling the disks of the brokers. */
 import { sum } from 'd3-array';
 import { formatBytes } from '../../../base/text/bytes.ts';
 

@@ -1,5 +1,3 @@
-/** A client of the load generator: it sends requests to the leader of one partition. */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openAdmin, type TopicState } from '../../../kafka/requests/admin.ts';
 import {

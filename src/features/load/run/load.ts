@@ -1,4 +1,3 @@
-/** The background load of a run, from its topic to its end. */
 import { availableParallelism } from 'node:os';
 import { StartError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';

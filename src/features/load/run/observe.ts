@@ -1,5 +1,3 @@
-/** Observes what the load does to the brokers. */
-
 import { openAdmin } from '../../../kafka/requests/admin.ts';
 import { type Observation, pause } from '../../../kafka/workloads/observers/observation.ts';
 import { type Cluster, listMembers } from '../../../model/cluster/cluster.ts';

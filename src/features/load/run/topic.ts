@@ -1,4 +1,3 @@
-/** The topic of the load. */
 import { randomInt } from 'node:crypto';
 import { waitUntil } from '../../../base/promises.ts';
 import type { Admin } from '../../../kafka/requests/admin.ts';

@@ -1,4 +1,3 @@
-/** Follows each record by its id: when it was acknowledged, where its copies are, and who has read it. */
 import type { Event, EventOf } from '../../../model/history/entry.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { type GroupName, mapGroups, mirrorPartitions, type OffsetReset, type Region } from '../model.ts';
@@ -22,6 +21,7 @@ interface Copy {
   id: number;
 }
 
+/** Follows each record by its id: when it was acknowledged, where its copies are, and who has read it. */
 export class Ledger {
   /** When each record was acknowledged, by its id. */
   readonly acknowledged: Record<Region, Map<number, number>> = { primary: new Map(), standby: new Map() };

@@ -1,4 +1,3 @@
-/** The field `mirror` of run.json. */
 import { z } from 'zod';
 import { count, findings, ms, msOrNever, msOrNull } from '../../../model/history/measures/schema.ts';
 import { fileFormats, knownSettings, mapGroups, offsetResets, type SettingName } from '../model.ts';
@@ -41,6 +40,7 @@ const worst = z.object({
 
 const settingNames = Object.keys(knownSettings) as [SettingName];
 
+/** The field `mirror` of run.json. */
 export const mirror = z
   .object({
     version: z.string().describe('The version of MirrorMaker'),

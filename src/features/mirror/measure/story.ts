@@ -1,4 +1,3 @@
-/** Reads the events of a mirror once, for its result and for its timeline. */
 import type { EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { getPartition, groupNames, mirrorPartitions } from '../model.ts';

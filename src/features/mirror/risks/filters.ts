@@ -1,5 +1,3 @@
-/** Which topics and consumer groups a flow of MirrorMaker copies. */
-
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { compareVersions } from '../../../model/cluster/mode.ts';
 import type { MirrorFile } from '../run/config-file.ts';

@@ -1,4 +1,3 @@
-/** How the mirroring of a run ends: the clients switch to the standby cluster, or they simply stop. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';

@@ -1,9 +1,9 @@
-/** Kills MirrorMaker, like a crash or the loss of its machine: it saves neither its position nor offsets. */
 import { z } from 'zod';
 import { applyDamage } from '../../../faults/damage.ts';
 import { defineFault } from '../../../faults/fault.ts';
 import { hasStandby } from '../../../model/cluster/topology.ts';
 
+/** Kills MirrorMaker, like a crash or the loss of its machine: it saves neither its position nor offsets. */
 export const killMirror = defineFault({
   kind: 'kill-mirror',
   summary: 'kills MirrorMaker with SIGKILL; healed by starting it again',

@@ -1,5 +1,3 @@
-/** The mirror of a run, as an experiment describes it. */
-
 import { z } from 'zod';
 import { compareVersions } from '../../../model/cluster/mode.ts';
 import { fileFormats, laggingByMs, recordsPerSecond } from '../model.ts';

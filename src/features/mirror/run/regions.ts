@@ -1,5 +1,3 @@
-/** Sets up both regions: the standby cluster, the mirrored topic with its clients, and MirrorMaker. */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError, StartError } from '../../../base/errors.ts';
 import { allSettledOrThrow, waitUntil } from '../../../base/promises.ts';

@@ -1,4 +1,3 @@
-/** Records the offsets of the groups in the standby cluster, from which the worst moment is computed. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Emit } from '../../../model/history/clock.ts';
 import type { Copy } from './copy.ts';
@@ -10,6 +9,7 @@ export interface Sampler extends AsyncDisposable {
 
 const sampleEveryMs = 500;
 
+/** Records the offsets of the groups in the standby cluster, from which the worst moment is computed. */
 export function startSampler(copy: Copy, emit: Emit): Sampler {
   const end = new AbortController();
   const sample = async () => {

@@ -1,4 +1,3 @@
-/** The service cannot handle its input rate, with or without a fault. */
 import { formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import type { CauseDeclarations, Finding } from './cause.ts';
@@ -10,6 +9,7 @@ const windowNs = 1_000 * windowSeconds * nsPerMs;
 /** Leaves room for the unevenness of a service that just keeps up. */
 const tooSlowBelow = 0.8;
 
+/** The service cannot handle its input rate, with or without a fault. */
 export const backlogCauses = {
   'too-slow': {
     explains: 'wait',

@@ -1,5 +1,3 @@
-/** How a cause is declared: what it explains, how it is found, and how it is worded. */
-
 import { z } from 'zod';
 import type { CauseRule } from '../../../judge/extensions/cause.ts';
 import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';

@@ -1,4 +1,3 @@
-/** An instance or its consumer dropped out: it exited, froze, or fell behind. */
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { listDepartures, observationLagNs } from '../measure/group-history.ts';
@@ -14,6 +13,7 @@ const slowFromNs = 4_000 * nsPerMs;
 /** A service that fails closes its consumer shortly before its process exits. */
 const exitWithinNs = 1_000 * nsPerMs;
 
+/** An instance or its consumer dropped out: it exited, froze, or fell behind. */
 export const dropoutCauses = {
   crashed: {
     explains: 'wait',

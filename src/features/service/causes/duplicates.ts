@@ -1,5 +1,3 @@
-/** Why inputs came out twice, or in another order. */
-
 import { formatCount } from '../../../base/text/words.ts';
 import { overlap } from '../../../model/history/measures/time.ts';
 import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from '../measure/group-history.ts';
@@ -13,6 +11,7 @@ import { listWrites } from './trace-losses.ts';
 
 const rewinds = ['rewind', 'changing-group', 'never-commits'] as const;
 
+/** Why inputs came out twice, or in another order. */
 export const duplicateCauses = {
   'not-idempotent': {
     explains: 'damage',

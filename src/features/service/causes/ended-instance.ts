@@ -1,4 +1,3 @@
-/** The service waited for a transaction or a group member of an instance that had ended or frozen. */
 import { formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { listDepartures, observationLagNs } from '../measure/group-history.ts';
@@ -17,6 +16,7 @@ const longTransactionNs = 25_000 * nsPerMs;
 /** The reader of the output notices an open transaction only when its fetch returns. */
 const noticedWithinNs = 2_000 * nsPerMs;
 
+/** The service waited for a transaction or a group member of an instance that had ended or frozen. */
 export const endedInstanceCauses = {
   'open-transaction': {
     explains: 'timeout',

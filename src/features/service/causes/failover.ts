@@ -1,4 +1,3 @@
-/** The service did not follow Kafka's failover to the new leader or coordinator. */
 import { sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
@@ -13,6 +12,7 @@ const longAbsenceNs = 20_000 * nsPerMs;
 const manyAttempts = 3;
 const lookupApis = ['Metadata', 'FindCoordinator'];
 
+/** The service did not follow Kafka's failover to the new leader or coordinator. */
 export const failoverCauses = {
   'needs-broker': {
     explains: 'standstill',

@@ -1,4 +1,3 @@
-/** Causes of losses in the code that handles a record: in its API, its parser and its store. */
 import { pluralize } from '../../../base/text/words.ts';
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { commandSource } from '../endpoint.ts';
@@ -10,6 +9,7 @@ import { findEarlyCommitInGroup, findEarlyCommitInRequests } from './losses.ts';
 import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
 import { traceLosses } from './trace-losses.ts';
 
+/** Causes of losses in the code that handles a record: in its API, its parser and its store. */
 export const handlerCauses = {
   'results-deleted': {
     explains: 'damage',

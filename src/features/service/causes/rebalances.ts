@@ -1,4 +1,3 @@
-/** Why a group never settles. */
 import { sum } from 'd3-array';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { buildProgress } from '../progress/progress.ts';
@@ -11,6 +10,7 @@ const reactionNs = 1_500 * nsPerMs;
 
 const countAll = (requests: readonly { count: number }[]): number => sum(requests, ({ count }) => count);
 
+/** Why a group never settles. */
 export const rebalanceCauses = {
   'leaves-at-rebalance': {
     explains: 'rebalances',

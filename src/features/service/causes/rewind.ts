@@ -1,4 +1,3 @@
-/** Why a service went back behind its finished work. */
 import { sum } from 'd3-array';
 import { formatCount } from '../../../base/text/words.ts';
 import { buildProgress } from '../progress/progress.ts';
@@ -31,6 +30,7 @@ const explainRewind = searchRequests(
   },
 );
 
+/** Why a service went back behind its finished work. */
 export const rewindCauses = {
   rewind: {
     explains: 'rewind',

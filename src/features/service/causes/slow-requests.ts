@@ -1,4 +1,3 @@
-/** The service waited for a response, or paused between two requests. */
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { findSessionMs, listRefusals } from '../measure/wire-history.ts';
@@ -15,6 +14,7 @@ import {
   traceStall,
 } from './trace-stall.ts';
 
+/** The service waited for a response, or paused between two requests. */
 export const slowRequestCauses = {
   'silent-broker': {
     explains: 'timeout',

@@ -1,4 +1,3 @@
-/** Finds the Kafka of a Compose project, and the addresses at which its services expect it. */
 import { isIP } from 'node:net';
 import { UsageError } from '../../../base/errors.ts';
 import { isLoopback } from '../../../base/loopback.ts';

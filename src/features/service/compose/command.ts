@@ -1,4 +1,3 @@
-/** Runs Docker Compose. */
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { EnvironmentError, StartError, UsageError } from '../../../base/errors.ts';

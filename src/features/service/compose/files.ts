@@ -1,4 +1,3 @@
-/** Finds the files of a Compose project, as Compose does. */
 import { existsSync, statSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';

@@ -1,5 +1,3 @@
-/** The silence of a service, the delay of its inputs and its health check can all measure one stall. */
-
 import type { Explained, Miss } from '../../../judge/diagnosis/misses.ts';
 import { findDamage, findWaits } from '../failure.ts';
 import { isAboutOutputDelay } from './causes.ts';

@@ -1,7 +1,6 @@
-/** Which runs the same service has lived through. */
-import type { MeasuredService } from '../measure/index.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import type { Result } from '../../../judge/formats/suite-json.ts';
+import type { MeasuredService } from '../measure/index.ts';
 
 export type ServiceRun = Run & { service: MeasuredService };
 

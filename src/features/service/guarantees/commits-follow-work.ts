@@ -1,4 +1,3 @@
-/** While a committed offset does not advance, each restart has more to repeat. */
 import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
@@ -31,6 +30,7 @@ const isOneTooLow = ({ written, readers }: PartitionProgress): boolean =>
 const oneTooLow =
   'each commit is one too low, so a restart repeats the last record of each partition. Commit the offset of the next record, which is that of the last one plus 1';
 
+/** While a committed offset does not advance, each restart has more to repeat. */
 export const commitsFollowWork = {
   id: 'commits-follow-work',
   subject: 'whether the commits of your service follow its work',

@@ -1,9 +1,9 @@
-/** Each rebalance pauses partitions and can repeat records, even if a test is too short to show that. */
 import { formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { listUnrest } from '../progress/unrest.ts';
 import { broken, held, notChecked, type ServiceGuarantee } from './guarantee.ts';
 
+/** Each rebalance pauses partitions and can repeat records, even if a test is too short to show that. */
 export const groupSettles = {
   id: 'group-settles',
   subject: 'whether the group of your service settles',

@@ -1,4 +1,3 @@
-/** What happened to the consumer group of a service, to its instances and to their transactions. */
 import { isDeepStrictEqual } from 'node:util';
 import type { EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';

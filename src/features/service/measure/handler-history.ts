@@ -1,4 +1,3 @@
-/** What the code that handles the records has met: outages of its store, odd records, new partitions. */
 import type { EventOf, Evidence } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import type { Span } from '../../../model/history/measures/time.ts';
@@ -27,6 +26,7 @@ export interface HandlerHistory {
 const isOfBackend = ({ evidence }: { evidence: Evidence }): boolean =>
   ['store', 'dependencies'].includes(`${evidence.of}`);
 
+/** What the code that handles the records has met: outages of its store, odd records, new partitions. */
 export function trackHandlerHistory(): Fold<HandlerHistory> {
   let faultPhaseNs: number | undefined;
   const found: HandlerHistory = { storeOutages: [], oddInputs: [], hasStore: false };

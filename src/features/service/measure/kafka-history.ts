@@ -1,4 +1,3 @@
-/** When Kafka could not serve the service, so that only the rest of a stall is blamed on the service. */
 import { isClients } from '../../../model/cluster/topology.ts';
 import type { Entry } from '../../../model/history/entry.ts';
 import { touchesKafka } from '../../../model/history/fault-effects.ts';
@@ -22,6 +21,7 @@ export interface KafkaHistory {
 const isFailedProbe = (entry: Entry): boolean =>
   entry.type === 'operation' && entry.outcome !== 'ok' && /^(probe|reader)-/.test(entry.process);
 
+/** When Kafka could not serve the service, so that only the rest of a stall is blamed on the service. */
 export function trackKafkaHistory(): Fold<KafkaHistory> {
   const outages: KafkaHistory['outages'] = [];
   const faults = collectFaults();

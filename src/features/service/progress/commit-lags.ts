@@ -1,4 +1,3 @@
-/** How far the commits of a service are behind the inputs that a run judges. */
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { findHighest, type PartitionProgress, type ServiceProgress } from './progress.ts';
 

@@ -1,4 +1,3 @@
-/** The groups of a service that have not settled. */
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { ServiceProgress } from './progress.ts';
 

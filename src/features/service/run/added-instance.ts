@@ -1,4 +1,3 @@
-/** Starts a further instance of a service for a while, or finds out why it cannot share the work. */
 import { waitUntil } from '../../../base/promises.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { removeMembers, sendToCoordinator } from '../../../kafka/requests/group-offsets.ts';
@@ -11,6 +10,7 @@ const joinWithinMs = 20_000;
 /** As long as Kubernetes waits. */
 const graceMs = 30_000;
 
+/** Starts a further instance of a service for a while, or finds out why it cannot share the work. */
 export async function addInstance(state: RunState): Promise<AddedInstance> {
   state.obstacle ??= findObstacle(state);
   if (state.obstacle !== undefined) return { obstacle: state.obstacle };

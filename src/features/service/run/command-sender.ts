@@ -1,4 +1,3 @@
-/** Sends each input with a command, such as an SQL insert. */
 import { describeEnding } from '../../../base/launch.ts';
 import { lastLines } from '../../../base/run-command.ts';
 import { maskText } from '../../../base/secrets/mask-text.ts';

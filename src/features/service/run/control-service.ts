@@ -1,4 +1,3 @@
-/** What faults and steps can do with a running service. */
 import { waitUntil } from '../../../base/promises.ts';
 import { addInstance } from './added-instance.ts';
 import { maxRate } from './inputs.ts';
@@ -7,6 +6,7 @@ import { getIdleMs, type RunState } from './run-state.ts';
 import type { ServiceControl, TopicChanges } from './service-control.ts';
 import { hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
 
+/** What faults and steps can do with a running service. */
 export function controlService(state: RunState, topics: TopicChanges): ServiceControl {
   const { currentRun, started, inputs, progress, wire, began, read, hasApiOrCommandInput } = state.service;
   const { group, output, nextTopic, store, rate, startMs, hasOtherClients } = state.service;

@@ -1,4 +1,3 @@
-/** Ends the judged inputs of a run, waits until each guarantee has a verdict, and records the ending. */
 import { pluralize } from '../../../base/text/words.ts';
 import type { Revise } from '../../../runner/loop/results.ts';
 import { commandSink } from '../sinks.ts';
@@ -31,6 +30,7 @@ const maxQueriedInputs = 30_000;
 /** A service that has exited so often at an invalid record, and has just done so again, is stuck. */
 const crashLoop = { exits: 5, lastWithinMs: 1_000 };
 
+/** Ends the judged inputs of a run, waits until each guarantee has a verdict, and records the ending. */
 export async function finishRun(state: RunState, options: FinishOptions): Promise<FinishedRun> {
   const { guarantees, haveTopicsChanged, revise } = options;
   const { currentRun, inputs, outputs, progress, format, began, isBrief, patienceMs } = state.service;

@@ -1,4 +1,3 @@
-/** Follows the inputs through the topics between the services of a chain. */
 import { crc32 } from 'node:zlib';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { Access } from '../../../model/cluster/access.ts';

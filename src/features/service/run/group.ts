@@ -1,4 +1,3 @@
-/** Finds the consumer group of a service, and records its members and its committed offsets. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { listForeignGroups } from '../../../kafka/requests/foreign-clients.ts';

@@ -1,5 +1,3 @@
-/** Where the inputs of a service go: to its topics, or to its HTTP API. */
-
 import type { Attempt } from '../../../kafka/requests/attempt.ts';
 import { type KeyedProducer, openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import type { Access } from '../../../model/cluster/access.ts';

@@ -1,5 +1,3 @@
-/** The instances of a service. */
-
 import { StartError } from '../../../base/errors.ts';
 import { sumUsage, type Usage } from '../../../base/process-usage.ts';
 import { waitUntil } from '../../../base/promises.ts';

@@ -1,4 +1,3 @@
-/** The keys of a service's inputs. */
 import { partitionOfKey } from '../../../kafka/requests/keyed-producer.ts';
 
 const keysPerPartition = 8;

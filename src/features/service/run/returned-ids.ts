@@ -1,4 +1,3 @@
-/** Ids that the service makes itself, and returns in its answer to an input. */
 import { EnvironmentError } from '../../../base/errors.ts';
 import { maskText } from '../../../base/secrets/mask-text.ts';
 import { shortenText } from '../../../base/text/words.ts';

@@ -1,5 +1,3 @@
-/** How a service runs: as processes of this machine, in a Compose project, or beside one. */
-
 import { StartError, UsageError } from '../../../base/errors.ts';
 import { readGroupUsage } from '../../../base/process-usage.ts';
 import type { Say } from '../../../base/say.ts';

@@ -1,5 +1,3 @@
-/** A service, as faults and steps use it. */
-
 import type { PacketSwitches } from '../../../model/cluster/abilities/network.ts';
 import type { Switches } from '../../../model/cluster/abilities/switches.ts';
 import type { ControlledProcess } from '../../../model/cluster/built-program.ts';

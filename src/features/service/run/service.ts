@@ -1,8 +1,3 @@
-/**
- * A service under test: kafka-chaos writes its input, the service does its work, and kafka-chaos reads
- * its output.
- */
-
 import { launchService } from './launch-service.ts';
 import { keepRunning, type RunningService } from './running-service.ts';
 import type { ServiceOptions, ServiceScene } from './service-options.ts';

@@ -1,5 +1,3 @@
-/** Templates for the value, the key and the headers of a service's input, such as `{"id":"{id}"}`. */
-
 const names = ['id', 'uuid', 'number', 'key', 'key:uuid', 'amount', 'time', 'timestamp'] as const;
 type Placeholder = (typeof names)[number];
 

@@ -1,4 +1,3 @@
-/** Keeps the inputs and the outputs of a service in step with the faults that change its topics. */
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import { findTopics } from '../../../kafka/requests/own-resources.ts';
@@ -12,6 +11,7 @@ import type { ServiceTopic } from './topics.ts';
 import type { WarmService } from './warm-service.ts';
 import { untilFlowing } from './warm-up.ts';
 
+/** Keeps the inputs and the outputs of a service in step with the faults that change its topics. */
 export function followTopicChanges(state: RunState): TopicChanges & { hasChanged(): boolean } {
   const { service } = state;
   const { currentRun, wire, admin, inputs, outputs, progress, format, group, patienceMs, signal } = service;

@@ -1,4 +1,3 @@
-/** Reads a topic that a service writes, with `read_committed`. */
 import { waitUntil } from '../../../base/promises.ts';
 import { followTopic } from '../../../kafka/requests/follow-topic.ts';
 import type { RawRecord } from '../../../kafka/requests/record-batches.ts';
@@ -12,6 +11,7 @@ const passTo =
   (raw: RawRecord, partition: number): void =>
     onResult(toServiceRecord(raw), { partition, offset: raw.offset });
 
+/** Reads a topic that a service writes, with `read_committed`. */
 export async function openTopicSink(
   topic: ServiceTopic,
   { access, emit }: { access: Access; emit: Emit },

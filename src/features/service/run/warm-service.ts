@@ -1,4 +1,3 @@
-/** Sends the first inputs to a service, and learns how it works. */
 import { UsageError } from '../../../base/errors.ts';
 import { unlessAborted } from '../../../base/promises.ts';
 import type { ClientSettings } from '../../../kafka/clients/library.ts';
@@ -39,6 +38,7 @@ export interface WarmService
   consumerSettings?: ClientSettings | undefined;
 }
 
+/** Sends the first inputs to a service, and learns how it works. */
 export async function warmUpService(
   launched: LaunchedService,
   scene: ServiceScene,

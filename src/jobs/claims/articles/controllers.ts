@@ -1,4 +1,3 @@
-/** Claims about the loss of controllers, the time until another takes over, and their load. */
 import type { Mode } from '../../../model/cluster/mode.ts';
 import { type Claim, negligibleMs, openReasons } from '../claim.ts';
 
@@ -19,6 +18,7 @@ const detection = (mode: Mode) =>
     open: openReasons.otherTimeouts,
   }) as const;
 
+/** Claims about the loss of controllers, the time until another takes over, and their load. */
 export const controllers: readonly Claim[] = [
   {
     id: 'controller-loss-no-data-impact',

@@ -1,4 +1,3 @@
-/** Claims about repairing, migrating and configuring a cluster. */
 import { isReversible, migrationPhases } from '../../../model/cluster/migration.ts';
 import type { Claim } from '../claim.ts';
 
@@ -7,6 +6,7 @@ const downtimeMs = 10_000;
 /** A controlled shutdown of a leader, including the election and the clients' metadata refresh. */
 const electionMs = 3_000;
 
+/** Claims about repairing, migrating and configuring a cluster. */
 export const operation: readonly Claim[] = [
   {
     id: 'metadata-corrupt-controller',

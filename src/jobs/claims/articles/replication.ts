@@ -1,6 +1,6 @@
-/** Claims about leader elections and the durability of acknowledged records. */
 import type { Claim } from '../claim.ts';
 
+/** Claims about leader elections and the durability of acknowledged records. */
 export const replication: readonly Claim[] = [
   {
     id: 'smallest-id-leads',

@@ -1,4 +1,3 @@
-/** Claims about outages of ZooKeeper servers and about its session timeouts. */
 import { type Claim, negligibleMs } from '../claim.ts';
 
 const sessionOf = (ms: number, study = 'zookeeper-session-timeout') => ({
@@ -8,6 +7,7 @@ const sessionOf = (ms: number, study = 'zookeeper-session-timeout') => ({
 const pausesAt = (ms: number) => ({ experiment: 'controller-broker-pauses', at: sessionOf(ms) });
 const withoutMajority = { experiment: 'drop-quorum', modes: ['zk'] } as const;
 
+/** Claims about outages of ZooKeeper servers and about its session timeouts. */
 export const zookeeper: readonly Claim[] = [
   {
     id: 'quorum-size',

@@ -1,4 +1,3 @@
-/** Finds the configurations of connectors, and proposes the step that registers one. */
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { formatCommand } from '../../../base/format-command.ts';

@@ -1,4 +1,3 @@
-/** Proposes where the inputs go, and where the results appear. */
 import { shortenList } from '../../../base/text/words.ts';
 import { type Client, listTopics, type Topic } from '../../../features/service/compose/clients.ts';
 import {

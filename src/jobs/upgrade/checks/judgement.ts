@@ -1,5 +1,3 @@
-/** Judges a rehearsal: all checks, and the verdict that follows from them. */
-
 import { formatDuration } from '../../../base/text/words.ts';
 import {
   amend,

@@ -1,5 +1,3 @@
-/** Compares the steps that were executed with the plan. */
-
 import type { Run } from '../../../judge/formats/run-json.ts';
 import {
   listSteps,

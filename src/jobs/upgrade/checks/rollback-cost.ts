@@ -1,5 +1,3 @@
-/** From which points of an upgrade a rollback is possible, and what it cost in the rehearsal. */
-
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import {
   getStart,

@@ -1,5 +1,3 @@
-/** Names of steps for people. */
-
 import type { MigrationPhase } from '../../../model/cluster/migration.ts';
 import type { PlannedStep } from '../model/plan.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';

@@ -1,8 +1,3 @@
-/**
- * Compares results of the same experiments before and after an upgrade or a migration, for the report of
- * `upgrade`.
- */
-
 import type { Block } from '../../../base/document/blocks.ts';
 import { tableSection } from '../../../base/document/blocks.ts';
 import { UsageError } from '../../../base/errors.ts';

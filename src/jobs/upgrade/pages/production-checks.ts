@@ -1,5 +1,3 @@
-/** What the test cluster cannot show, so that people have to check it in production. */
-
 import type { Block } from '../../../base/document/blocks.ts';
 import { tableSection } from '../../../base/document/blocks.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
@@ -8,6 +6,7 @@ import { commands } from '../model/commands.ts';
 import { findStage } from '../model/stages.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 
+/** What the test cluster cannot show, so that people have to check it in production. */
 export function writeProductionChecks(request: UpgradeRequest, steps: readonly Step[]): Block {
   const hasEligibleReplicas = steps.some(({ raised = {} }) => 'eligible.leader.replicas.version' in raised);
   const rows = [

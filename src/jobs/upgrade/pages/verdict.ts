@@ -1,5 +1,3 @@
-/** The verdict in whole sentences: what the reader may do and why, what must change, and what was checked. */
-
 import type { Block, Content, Inline, Status, Text } from '../../../base/document/blocks.ts';
 import {
   command,

@@ -1,5 +1,3 @@
-/** Finds what the controllers need from the brokers' configuration. */
-
 import { listControllerSettings } from '../../../kafka/setup/broker-config.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { addHiddenSettings, findRealState } from '../../../kafka/setup/real-state.ts';
@@ -7,6 +5,7 @@ import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
 import type { SetupProblem, Upgrade } from './finding.ts';
 
+/** Finds what the controllers need from the brokers' configuration. */
 export function checkControllerSettings(files: SetupFiles, upgrade: Upgrade): SetupProblem[] {
   // Strimzi gives its controllers the same settings.
   if (files.brokerConfig?.cluster !== undefined) return [];

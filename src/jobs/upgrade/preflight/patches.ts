@@ -1,10 +1,9 @@
-/** Finds newer patches of the chosen versions, and known bugs that the test cluster would not run into. */
-
 import { listMechanisms } from '../../../kafka/setup/broker-security.ts';
 import { compareVersions, completeVersion, getRelease } from '../../../model/cluster/mode.ts';
 import type { Properties } from '../model/edit.ts';
 import type { SetupProblem, Upgrade } from './finding.ts';
 
+/** Finds newer patches of the chosen versions, and known bugs that the test cluster would not run into. */
 export function checkPatches(settings: Properties, { from, via = from, to, mode }: Upgrade): SetupProblem[] {
   // A rolling upgrade leaves the old version, but a migration runs on it.
   const migratesOn = mode === 'zk-to-kraft' ? via : undefined;

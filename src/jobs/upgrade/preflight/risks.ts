@@ -1,7 +1,7 @@
-/** What the risks of the team's cluster mean for an upgrade, which restarts one node after the other. */
 import type { Assessment, Risk } from '../../../judge/formats/risks.ts';
 import type { Inspection, SetupProblem } from './finding.ts';
 
+/** What the risks of the team's cluster mean for an upgrade, which restarts one node after the other. */
 export function checkRisks(assessment: Assessment | undefined): Inspection {
   const { risks = [], notChecked = [] } = assessment ?? {};
   const findings = risks

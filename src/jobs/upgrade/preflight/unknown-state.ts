@@ -1,5 +1,3 @@
-/** The state of the user's cluster that can stop an upgrade, but that could not be read or rehearsed. */
-
 import type { Gap } from '../../../base/gap.ts';
 import { listMechanisms } from '../../../kafka/setup/broker-security.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
@@ -10,6 +8,7 @@ import { commands } from '../model/commands.ts';
 import { protocolKey } from '../model/stages.ts';
 import { raisesMetadataVersion, type Upgrade } from './finding.ts';
 
+/** The state of the user's cluster that can stop an upgrade, but that could not be read or rehearsed. */
 export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
   if ((files.brokerConfig ?? files.topics) === undefined) return [];
   const state = findRealState(files);

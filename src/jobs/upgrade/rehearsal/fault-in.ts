@@ -1,5 +1,3 @@
-/** The option `--fault-in`, which injects a fault during a phase: `dual-write=kill:active-controller:20s`. */
-
 import { UsageError } from '../../../base/errors.ts';
 import { docsPath } from '../../../base/installation.ts';
 import { programName } from '../../../base/program-name.ts';

@@ -1,5 +1,3 @@
-/** The method that rehearses the plan of an upgrade or a migration. */
-
 import type { StepInput } from '../../../runner/method.ts';
 import type { Part, UpgradePlan } from '../model/plan.ts';
 

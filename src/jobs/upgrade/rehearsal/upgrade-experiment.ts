@@ -1,5 +1,3 @@
-/** Makes the experiment for a rolling upgrade. */
-
 import { UsageError } from '../../../base/errors.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import { compareVersions, explainUnsupported, getRelease, type Mode } from '../../../model/cluster/mode.ts';

@@ -1,7 +1,3 @@
-/**
- * How to see that a migration makes progress: log lines and metrics of the controllers, and writes that
- * arrive in ZooKeeper.
- */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';

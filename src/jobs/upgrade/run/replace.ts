@@ -1,4 +1,3 @@
-/** Replaces a dead node for good by a new machine, which `sizes.spares` keeps ready. */
 import { z } from 'zod';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { listMembers } from '../../../model/cluster/cluster.ts';
@@ -8,6 +7,7 @@ import { defineStep } from '../../../runner/steps/step.ts';
 import { replaceNode } from './replace-node.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 
+/** Replaces a dead node for good by a new machine, which `sizes.spares` keeps ready. */
 export const replace = defineStep({
   kind: 'replace',
   usualMs: 25_000,

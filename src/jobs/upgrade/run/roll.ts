@@ -1,4 +1,3 @@
-/** Restarts the nodes of a role as another version, one at a time: a rolling upgrade, or its rollback. */
 import { z } from 'zod';
 import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
 import { explainUnsupported } from '../../../model/cluster/mode.ts';

@@ -1,5 +1,3 @@
-/** Restarts nodes one by one, as an operator does. */
-
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';

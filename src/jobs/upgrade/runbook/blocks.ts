@@ -1,5 +1,3 @@
-/** What the steps of a runbook are written from, and with. */
-
 import type { Block, Content } from '../../../base/document/blocks.ts';
 import { bold, code, command, paragraph, styled } from '../../../base/document/blocks.ts';
 import type { Properties } from '../model/edit.ts';

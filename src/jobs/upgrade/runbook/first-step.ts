@@ -1,5 +1,3 @@
-/** What must be true before anything is changed. */
-
 import type { Content } from '../../../base/document/blocks.ts';
 import { list } from '../../../base/document/blocks.ts';
 import { capitalize } from '../../../reports/risks.ts';
@@ -58,6 +56,7 @@ function checkAssumedListener(brokers: Properties): Content {
   ];
 }
 
+/** What must be true before anything is changed. */
 export function checkCluster({ request }: StepContext): Instructions {
   const isMigration = request.mode === 'zk-to-kraft';
   const items = listFindings(request)

@@ -1,5 +1,3 @@
-/** How the brokers' configuration file changes from step to step, and the file of new controllers. */
-
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { kraftAuthorizer, zooKeeperAuthorizer, zooKeeperKeys } from '../../../model/cluster/migration.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';

@@ -1,7 +1,3 @@
-/**
- * The user's settings as the rehearsal has stored them, and as the lines of a properties file or its diff.
- */
-
 import { stringify } from 'dot-properties';
 import { placeholder } from '../../../base/secrets/names.ts';
 import type { Edit, Properties } from '../model/edit.ts';

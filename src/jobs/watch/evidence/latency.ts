@@ -1,5 +1,3 @@
-/** Checks that writes are as fast after the change as before it, on every broker. */
-
 import { formatDuration } from '../../../base/text/words.ts';
 import { computeMedianInterval } from '../../../judge/numbers/median.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
@@ -25,6 +23,7 @@ export interface Latency {
   conclude(): void;
 }
 
+/** Checks that writes are as fast after the change as before it, on every broker. */
 export function trackLatency({ clock, report, isWaived }: Scene): Latency {
   const recent = new Map<number, TimedWrite[]>();
   let before = new Map<number, number>();

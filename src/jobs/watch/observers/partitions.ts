@@ -1,5 +1,3 @@
-/** Follows the brokers and partitions of a watched cluster. */
-
 import { fetchOffer } from '../../../kafka/requests/apis.ts';
 import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
 import { fetchMinIsr } from '../../../kafka/requests/topic-limits.ts';
@@ -45,6 +43,7 @@ export interface PartitionObserver {
   conclude(): void;
 }
 
+/** Follows the brokers and partitions of a watched cluster. */
 export async function observePartitions(scene: ConnectedScene, parts: Parts): Promise<PartitionObserver> {
   const { clock, emit, signal, isAllowed } = scene;
   const { plan, access, snapshots, isBusy, record, getIntervalMs } = parts;

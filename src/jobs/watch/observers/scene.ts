@@ -1,5 +1,3 @@
-/** What all observers of a watch share. */
-
 import type { BrokerConnections } from '../../../kafka/requests/broker-connections.ts';
 import type { Observation } from '../../../kafka/workloads/observers/observation.ts';
 import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
@@ -26,6 +24,7 @@ export interface Snapshot extends ClusterState {
   partitions: ReadonlyMap<string, SeenPartition>;
 }
 
+/** What all observers of a watch share. */
 export const listTopics = ({ partitions }: Snapshot): string[] => [
   ...new Set(partitions.values().map(({ topic }) => topic)),
 ];

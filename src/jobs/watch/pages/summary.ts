@@ -1,5 +1,3 @@
-/** The rows of a run's summary that only a watch has. */
-
 import { labelRows, type Row } from '../../../base/document/blocks.ts';
 import { formatLongDuration, pluralize } from '../../../base/text/words.ts';
 import type { SummaryRow } from '../../../judge/extensions/view.ts';

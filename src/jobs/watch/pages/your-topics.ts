@@ -1,11 +1,10 @@
-/** What happened to the user's own topics and consumer groups during a change. */
-
 import { labelRows, type Row } from '../../../base/document/blocks.ts';
 import { formatDuration, pluralize, shortenList } from '../../../base/text/words.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { exactResolutionMs, getOutageMs } from '../../../judge/numbers/fragile-topics.ts';
 import { describeLags } from '../../../reports/run/other-topics.ts';
 
+/** What happened to the user's own topics and consumer groups during a change. */
 export function describeYourTopics({ otherTopics, change }: Pick<Run, 'otherTopics' | 'change'>): Row[] {
   const { resolutionMs, brokenBefore, findings, blindSpots } = change!;
   // Earlier versions observed them as in an experiment.

@@ -1,5 +1,3 @@
-/** Compares two folders of results: the metrics of each common cell, the guarantees, and the statements. */
-
 import { allParties } from '../../extensions/feature.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import type { Run } from '../../formats/run-json.ts';

@@ -1,5 +1,3 @@
-/** The metrics that a comparison tests, and their values in runs. */
-
 import type { Run } from '../../formats/run-json.ts';
 import {
   getComparableValue,

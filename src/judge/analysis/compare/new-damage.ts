@@ -1,5 +1,3 @@
-/** Guarantees and statements that HEAD breaks and BASE did not. */
-
 import { sum } from 'd3-array';
 import { hasMinimum } from '../../../base/text/quantity.ts';
 import type { Run } from '../../formats/run-json.ts';

@@ -1,5 +1,3 @@
-/** Builds the baseline from a folder that holds one night or many. */
-
 import { resolve } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
 import type { Results } from '../../formats/suite-json.ts';

@@ -1,4 +1,3 @@
-/** Whether a difference between two samples is more than chance. */
 import { sum } from 'd3-array';
 
 /** Limit of the exact test, which needs time and memory for each pair of values. A suite has far fewer. */

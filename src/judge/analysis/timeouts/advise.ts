@@ -1,4 +1,3 @@
-/** The advice for a team: what to change, what it keeps, and which outages result. */
 import { mergeSettings } from '../../../model/cluster/settings.ts';
 import type { Change } from './change.ts';
 import { refuseMissingProtocol } from './cluster-rules.ts';

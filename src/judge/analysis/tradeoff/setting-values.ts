@@ -1,5 +1,3 @@
-/** The settings of a point of a sweep. */
-
 import type { Run } from '../../formats/run-json.ts';
 import type { Sweep } from '../../formats/suite-json.ts';
 

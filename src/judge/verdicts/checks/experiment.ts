@@ -1,5 +1,3 @@
-/** The checks of an experiment: nothing disturbed it, and it met each expectation. */
-
 import { pluralize } from '../../../base/text/words.ts';
 import { merge, toSpan } from '../../../model/history/measures/time.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';

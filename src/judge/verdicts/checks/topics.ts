@@ -1,5 +1,3 @@
-/** Checks that every topic can be written while a single broker restarts. */
-
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
 import type { Check } from '../../extensions/check.ts';

@@ -1,4 +1,3 @@
-/** Names the weakness of a cluster that is behind a count. */
 import { shortenList } from '../../../base/text/words.ts';
 import { describeReplication } from '../../../model/cluster/min-isr.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
@@ -11,6 +10,7 @@ import {
   type Unavailable,
 } from '../../numbers/until-healed.ts';
 
+/** Names the weakness of a cluster that is behind a count. */
 export const weaknesses: Partial<Record<Measure, (run: MeasuredRun) => string>> = {
   'topics.unwritable': (run) =>
     Array.from(

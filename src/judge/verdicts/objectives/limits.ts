@@ -1,5 +1,3 @@
-/** The measures of a run that have a limit. */
-
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { askFeatures, splitMeasure } from '../../extensions/installed.ts';

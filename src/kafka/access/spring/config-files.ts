@@ -1,4 +1,3 @@
-/** Parses Spring Boot's application.yml and application.properties into the same documents. */
 import { parse } from 'dot-properties';
 import { isMap, isYaml, parseYaml } from '../../../base/text/parse-yaml.ts';
 

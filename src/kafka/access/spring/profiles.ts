@@ -1,4 +1,3 @@
-/** Merges the documents and files of a Spring Boot application for its active profiles. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';

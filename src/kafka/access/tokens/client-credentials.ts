@@ -1,4 +1,3 @@
-/** Tokens from an OAuth 2.0 login service, for a client id and its secret (RFC 6749, section 4.4). */
 import { once } from 'node:events';
 import * as http from 'node:http';
 import * as https from 'node:https';
@@ -30,6 +29,7 @@ const connectionProblems: readonly [RegExp, string][] = [
   ],
 ];
 
+/** Tokens from an OAuth 2.0 login service, for a client id and its secret (RFC 6749, section 4.4). */
 export function clientCredentialsSource(credentials: ClientCredentials): TokenSource {
   // The other parts of a URL can contain secrets.
   const name = `the login service at ${credentials.endpoint.origin}`;

@@ -1,9 +1,8 @@
-/** Tokens from a file that another program keeps up to date, as Kubernetes does for a service account. */
-
 import { readTextFile } from '../../../base/text/read-text-file.ts';
 import { TokenError } from '../../../model/cluster/token-login.ts';
 import { parseToken, type TokenSource } from './token.ts';
 
+/** Tokens from a file that another program keeps up to date, as Kubernetes does for a service account. */
 export function fileSource(path: string): TokenSource {
   const name = `the token file ${path}`;
   const read = () => {

@@ -1,4 +1,3 @@
-/** Reads Strimzi's KafkaTopic resources. */
 import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';

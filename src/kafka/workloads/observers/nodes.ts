@@ -1,4 +1,3 @@
-/** Observes the nodes' processes and logs. */
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { maskText } from '../../../base/secrets/mask-text.ts';

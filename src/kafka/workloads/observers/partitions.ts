@@ -1,4 +1,3 @@
-/** Polls brokers for leaders and ISR of a topic, and for the committed offsets of a consumer group. */
 import { type Access, accessThrough } from '../../../model/cluster/access.ts';
 import { type Admin, openAdmin } from '../../requests/admin.ts';
 import { brokerConnections } from '../../requests/broker-connections.ts';

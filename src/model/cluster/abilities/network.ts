@@ -1,5 +1,3 @@
-/** The links between nodes and clients, and DNS. */
-
 import type { Access } from '../access.ts';
 import type { PingOptions, PingResult } from '../ping.ts';
 import type { RequestReport, RequestRule } from '../requests.ts';
@@ -95,6 +93,7 @@ export interface Network {
   connect(node: Node): Promise<void>;
 }
 
+/** The links between nodes and clients, and DNS. */
 export const dnsFailures = ['time-out', 'fail', 'slow'] as const;
 
 export interface DnsDamage {

@@ -1,5 +1,3 @@
-/** The processes of nodes: their life, logs and resources. */
-
 import { EnvironmentError } from '../../../base/errors.ts';
 import type { Coordination } from '../migration.ts';
 import type { Node } from '../topology.ts';

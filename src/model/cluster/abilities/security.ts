@@ -1,5 +1,3 @@
-/** What clients may do: permissions, certificates, logins and quotas. */
-
 import type { Access, Login } from '../access.ts';
 import type { Node } from '../topology.ts';
 

@@ -1,5 +1,3 @@
-/** The disks of nodes, and the files on them. */
-
 import type { Header } from 'tar-stream';
 import type { Node } from '../topology.ts';
 import type { Switches } from './switches.ts';

@@ -1,5 +1,3 @@
-/** What a cluster runs on, and what runs beside it. */
-
 import type { Access } from '../access.ts';
 import type { Topology } from '../topology.ts';
 

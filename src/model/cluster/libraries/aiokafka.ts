@@ -1,4 +1,3 @@
-/** aiokafka 0.15. */
 import { formatPythonValue, type Library } from './library.ts';
 
 export const aiokafka: Library = {

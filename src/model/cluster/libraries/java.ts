@@ -1,4 +1,3 @@
-/** Kafka's own client. */
 import type { Library } from './library.ts';
 
 const common = {
@@ -20,6 +19,7 @@ const consumerOfVersion2 = {
   'session.timeout.ms': ['session.timeout.ms', 10_000],
 } as const;
 
+/** Kafka's own client. */
 export const java: Library = {
   title: 'the Java client',
   software: /^apache-kafka-java$/,

@@ -1,4 +1,3 @@
-/** kafka-python 2.0 to 3.0. */
 import { formatPythonValue, type Library, type Recovery } from './library.ts';
 
 const common = {

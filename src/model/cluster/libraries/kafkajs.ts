@@ -1,4 +1,3 @@
-/** kafkajs 2.2. */
 import type { Library } from './library.ts';
 
 /** By the place that takes them. */

@@ -1,4 +1,3 @@
-/** @platformatic/kafka 2.15. */
 import type { Library } from './library.ts';
 
 const common = {

@@ -1,11 +1,10 @@
-/** Spring Kafka uses the Java client, so requests do not tell the two apart. */
-
 import { java } from './java.ts';
 import type { Library } from './library.ts';
 
 const retryForEver =
   'check that the DefaultErrorHandler has a BackOff without a limit, because by default it skips a record after ten attempts';
 
+/** Spring Kafka uses the Java client, so requests do not tell the two apart. */
 export const spring: Library = {
   title: 'Spring Kafka',
   settings: java.settings,

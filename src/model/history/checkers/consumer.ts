@@ -1,4 +1,3 @@
-/** Guarantees about what the running consumer receives and commits. */
 import { createColumn } from '../write-ledger.ts';
 import { defineChecker } from './checker.ts';
 

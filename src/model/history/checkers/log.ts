@@ -1,4 +1,3 @@
-/** Guarantees about the records that the final read finds in the log. */
 import type { Operation } from '../entry.ts';
 import { createColumn } from '../write-ledger.ts';
 import { defineChecker, witnessLimit } from './checker.ts';

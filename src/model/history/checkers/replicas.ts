@@ -1,4 +1,3 @@
-/** The guarantee that all replicas of a partition are identical. */
 import type { Operation } from '../entry.ts';
 import { createColumn, createOffsetIndex, type ValueIndex } from '../write-ledger.ts';
 import { defineChecker } from './checker.ts';

@@ -1,4 +1,3 @@
-/** The names under which the probe and the built-in clients can record an error. */
 import { getSystemErrorMap } from 'node:util';
 import { kafkaErrors, splitNames } from './kafka-errors.ts';
 

@@ -1,4 +1,3 @@
-/** One error has many spellings: NOT_ENOUGH_REPLICAS, NotEnoughReplicas, NotEnoughReplicasException. */
 import { errorsByException } from './kafka-errors.ts';
 import { recordedNames } from './recorded-names.ts';
 

@@ -1,4 +1,3 @@
-/** Measures an application that uses a client library with its built-in retries, and checks its records. */
 import { z } from 'zod';
 import { checkers } from '../checkers/index.ts';
 import { createColumn, type WriteLedger } from '../write-ledger.ts';

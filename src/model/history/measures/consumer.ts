@@ -1,4 +1,3 @@
-/** What the running consumer received: read availability, and repeated deliveries. */
 import type { Operation } from '../entry.ts';
 import { type Column, createColumn, type ValueIndex } from '../write-ledger.ts';
 import type { Fold } from './fold.ts';

@@ -1,4 +1,3 @@
-/** Changes of the active controller, of partition leaders and of the ISR. */
 import { z } from 'zod';
 import { getMsSinceEffect, trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';

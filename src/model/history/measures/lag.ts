@@ -1,4 +1,3 @@
-/** When the running consumer was behind. */
 import { build } from 'hdr-histogram-js';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';

@@ -1,4 +1,3 @@
-/** Counts how operations ended: by outcome, and by error. */
 import { z } from 'zod';
 import type { Operation } from '../entry.ts';
 import type { Fold } from './fold.ts';

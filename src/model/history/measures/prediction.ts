@@ -1,4 +1,3 @@
-/** Predicts from the effective configuration how long an outage can last. */
 import { getDetectionMs } from '../../cluster/failover.ts';
 import type { Mode } from '../../cluster/mode.ts';
 

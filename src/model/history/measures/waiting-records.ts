@@ -1,4 +1,3 @@
-/** Records that wait for a consumer. */
 import type { Operation } from '../entry.ts';
 import { nsPerMs } from './time.ts';
 

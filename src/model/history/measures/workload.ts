@@ -1,4 +1,3 @@
-/** Selects the entries of one workload, so that each client is measured by its own operations only. */
 import type { Operation } from '../entry.ts';
 import { type Fold, filterEntries } from './fold.ts';
 

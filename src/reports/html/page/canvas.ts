@@ -1,4 +1,3 @@
-/** Drawing in the canvas of a chart: colours of the style sheet, states, dots and small text. */
 import type { LaneState } from '../../../judge/numbers/timeline.ts';
 import { h } from './dom.ts';
 

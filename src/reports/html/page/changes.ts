@@ -1,5 +1,3 @@
-/** What changed since an earlier suite. */
-
 import { getRepeatKey, groupRepeats } from '../../../judge/numbers/repeats.ts';
 import { countOutcomes, getFinalResults, isFinalAttempt } from '../../../judge/verdicts/outcomes.ts';
 import type { Change, PageData, PageResult } from '../page-data.ts';

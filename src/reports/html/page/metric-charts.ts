@@ -1,7 +1,3 @@
-/**
- * Charts of the metrics of a run over time: latency, errors, ISR size, consumer lag, and those of features.
- */
-
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import type { StepChart } from '../../../judge/extensions/view.ts';
 import type { Timeline } from '../../../judge/formats/timeline-json.ts';

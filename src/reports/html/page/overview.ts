@@ -1,5 +1,3 @@
-/** The first page: all runs of a suite, the worst first. */
-
 import { sum } from 'd3-array';
 import { statusClass } from '../../../base/document/html.ts';
 import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../base/text/words.ts';
@@ -21,6 +19,7 @@ import { objectivesSection } from './objectives.ts';
 import { experimentAddress, outcomeMark, tallyResults } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
+/** The first page: all runs of a suite, the worst first. */
 export function overview(data: PageData): HTMLElement {
   const { tradeoff, objectives, risks } = data;
   return h(

@@ -1,5 +1,3 @@
-/** The picture of what happened to a service: the offsets of a partition, and one record step by step. */
-
 import { sum } from 'd3-array';
 import { formatCount } from '../../../base/text/words.ts';
 import type { OffsetChart, OffsetLine, Picture } from '../../../judge/extensions/view.ts';
@@ -14,6 +12,7 @@ import { findingRow } from './own-rows.ts';
 import { originMs } from './run-text.ts';
 import { backdropOf, bandsOf } from './timeline.ts';
 
+/** The picture of what happened to a service: the offsets of a partition, and one record step by step. */
 export function pictureSection(run: PageRun, timeline: DrawnTimeline, signal: AbortSignal): Child {
   const picture = timeline.drawings?.find((drawing) => drawing.picture)?.picture;
   if (picture === undefined) return undefined;

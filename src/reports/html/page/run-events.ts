@@ -1,7 +1,3 @@
-/**
- * Lists of what happened in a run: outages, events, stalls of the test machine, node logs and configurations.
- */
-
 import { collapsed, command, styled } from '../../../base/document/blocks.ts';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { getAvailability, isPerPartition, listActivities } from '../../../judge/numbers/activities.ts';

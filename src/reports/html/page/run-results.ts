@@ -1,5 +1,3 @@
-/** The results of a run as tables: faults, expectations, guarantees and clients. */
-
 import { formatCount, formatCounts, formatDuration } from '../../../base/text/words.ts';
 import { guarantees } from '../../../judge/numbers/guarantees.ts';
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';

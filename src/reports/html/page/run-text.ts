@@ -1,5 +1,3 @@
-/** Texts about runs that several pages show: outcomes, outages, findings, addresses and commands. */
-
 import { mark, type Shape } from '../../../base/document/blocks.ts';
 import { renderHtmlText } from '../../../base/document/html.ts';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';

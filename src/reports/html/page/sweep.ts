@@ -1,9 +1,8 @@
-/** The recommendation of a sweep, at the top of the overview. */
-
 import type { HeatMap } from '../../tradeoff/tables.ts';
 import type { PageTradeoff } from '../page-data.ts';
 import { aside, collapsible, h, list, section, table, toElement } from './dom.ts';
 
+/** The recommendation of a sweep, at the top of the overview. */
 export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
   const { extent, recommendation, lines, losses, trade, details, undecided, charts, heatMaps } = tradeoff;
   return h(

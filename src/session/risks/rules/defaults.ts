@@ -1,11 +1,10 @@
-/** The brokers' defaults, which every topic gets that is created without settings of its own. */
-
 import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import type { TopicDefaults } from '../real-topics.ts';
 import { formatTopics, type RealSetup, type Rule } from '../rule.ts';
 import { listPreconditions } from './durability.ts';
 import { selectWeakPartitions } from './replicas.ts';
 
+/** The brokers' defaults, which every topic gets that is created without settings of its own. */
 export const unsafeDefaults: Rule = {
   isAboutBrokers: true,
   find(setup) {

@@ -1,5 +1,3 @@
-/** Settings with which Kafka can lose records that it has acknowledged. */
-
 import type { ClientFile } from '../../../kafka/access/client-settings.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import { listConcerned, listImpacts, mapRacks, namePartition } from '../impacts.ts';

@@ -1,5 +1,3 @@
-/** Partitions that can spare a broker, but have too many of their replicas in one rack. */
-
 import { sum } from 'd3-array';
 import { formatCount, pluralize } from '../../../base/text/words.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';

@@ -1,4 +1,3 @@
-/** How a Job logs in to a Kafka of Strimzi. */
 import { UsageError } from '../../../../base/errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { WantedCluster } from '../namespace-access.ts';

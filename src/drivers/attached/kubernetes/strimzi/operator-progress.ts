@@ -1,4 +1,3 @@
-/** Decides from a series of states whether Strimzi's operator has begun, finished or failed. */
 import { formatDuration } from '../../../../base/text/words.ts';
 import { compareWarnings } from './operator-warnings.ts';
 import {
@@ -33,6 +32,7 @@ export interface OperatorProgress {
   findProblem(): string | undefined;
 }
 
+/** Decides from a series of states whether Strimzi's operator has begun, finished or failed. */
 export function trackOperator(first: OperatorState): OperatorProgress {
   let last = first;
   let hasBegun = listRequests(first).length > 0;

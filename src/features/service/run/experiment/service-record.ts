@@ -1,4 +1,3 @@
-/** The `record` of a service: a template, a file with a template, or a file with functions. */
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';

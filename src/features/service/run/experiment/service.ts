@@ -1,5 +1,3 @@
-/** The service of an experiment: a built-in one, or the user's own. */
-
 import { z } from 'zod';
 import { isLoopback } from '../../../../base/loopback.ts';
 import type { Say } from '../../../../base/say.ts';

@@ -1,11 +1,10 @@
-/** Lets a service start before its topic exists, as in a new environment. */
-
 import { EnvironmentError } from '../../../../base/errors.ts';
 import { describeConfig } from '../../../../kafka/requests/configuration.ts';
 import { deleteTopics } from '../../../../kafka/requests/own-resources.ts';
 import { addPartitions } from '../../../../kafka/requests/topics.ts';
 import { topicFault } from './topic-damage.ts';
 
+/** Lets a service start before its topic exists, as in a new environment. */
 export const deleteInputTopic = topicFault({
   kind: 'delete-input-topic',
   summary: 'deletes the first input topic of an idle service; healed by creating it again',

@@ -1,5 +1,3 @@
-/** The faults of a service's instances. */
-
 import { z } from 'zod';
 import { EnvironmentError, UsageError } from '../../../../base/errors.ts';
 import { waitUntil } from '../../../../base/promises.ts';

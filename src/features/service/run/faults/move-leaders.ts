@@ -1,4 +1,3 @@
-/** Gives each partition of a service another leader, as a tool that balances the cluster does. */
 import type { Admin } from '../../../../kafka/requests/admin.ts';
 import { electPreferred, reassign } from '../../../../kafka/requests/administration.ts';
 import { cannotBeUndone, topicFault } from './topic-damage.ts';
@@ -10,6 +9,7 @@ interface Move {
   replicas: number[];
 }
 
+/** Gives each partition of a service another leader, as a tool that balances the cluster does. */
 export const moveLeaders = topicFault({
   kind: 'move-leaders',
   summary: 'makes the next replica the leader of each partition of the service; needs no healing',

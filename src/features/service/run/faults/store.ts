@@ -1,4 +1,3 @@
-/** The faults of a service's store. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../../../../base/errors.ts';

@@ -1,4 +1,3 @@
-/** What the faults of a service's topics have in common. */
 import { z } from 'zod';
 import { UsageError } from '../../../../base/errors.ts';
 import { applyDamage, type Damage, skipFault } from '../../../../faults/damage.ts';

@@ -1,4 +1,3 @@
-/** Disturbs the store or the dependencies of a service, without ending their processes. */
 import type Docker from 'dockerode';
 import { controlPackets, type HoldRules } from '../../../../drivers/docker/packets.ts';
 import { setPaused } from '../../../../drivers/docker/supervised-container.ts';
@@ -14,6 +13,7 @@ export interface BackendContext {
   findGateways(): Promise<string[]>;
 }
 
+/** Disturbs the store or the dependencies of a service, without ending their processes. */
 export function controlBackend(names: readonly string[], context: BackendContext): Backend {
   const { docker, project, holdRules, findGateways } = context;
   const packets = controlPackets(holdRules);

@@ -1,4 +1,3 @@
-/** Fills the volumes that take the place of the team's mounted folders. */
 import { lstat, readFile, readlink } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type Docker from 'dockerode';
@@ -10,6 +9,7 @@ import { unescapeDollars } from '../../compose/model.ts';
 import type { Folders } from '../../compose/mounts.ts';
 import type { GatewayTarget } from './gateway.ts';
 
+/** Fills the volumes that take the place of the team's mounted folders. */
 export async function copyFolders(
   docker: Docker,
   { id, toxiproxyImage }: Pick<GatewayTarget, 'id' | 'toxiproxyImage'>,

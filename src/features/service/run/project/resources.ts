@@ -1,4 +1,3 @@
-/** Finds, follows and removes what Compose has created for a project. */
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import type Docker from 'dockerode';

@@ -1,4 +1,3 @@
-/** Reads the last value, the count or the sum of each key. */
 import { sum } from 'd3-array';
 import { UsageError } from '../../../../base/errors.ts';
 import { shortenText } from '../../../../base/text/words.ts';

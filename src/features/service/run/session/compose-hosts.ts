@@ -1,5 +1,3 @@
-/** A service of a Compose project has several host names, but plans and results know it by one. */
-
 import { EnvironmentError, UsageError } from '../../../../base/errors.ts';
 import type { Flags } from '../../../../session/installed.ts';
 import { listServiceAddresses, parseCommand } from '../../command.ts';

@@ -1,5 +1,3 @@
-/** Options that describe a service. */
-
 import { UsageError } from '../../../../base/errors.ts';
 import { describeIssue } from '../../../../base/text/parse-data.ts';
 import { defaultSizes } from '../../../../model/cluster/mode.ts';

@@ -1,5 +1,3 @@
-/** The outages of a client, and the durations that matter in explaining them. */
-
 import { nsPerMs, type Span } from '../time.ts';
 import type { Availability } from '../windows.ts';
 import type { Timeouts } from './evidence.ts';

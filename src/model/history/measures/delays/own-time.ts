@@ -1,4 +1,3 @@
-/** The parts of a client's outage in which the cluster was available. */
 import { sum } from 'd3-array';
 import type { Delay, DelayCause, DelayPart } from './schema.ts';
 

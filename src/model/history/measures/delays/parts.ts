@@ -1,5 +1,3 @@
-/** Collects the parts of an outage from its start on, and inserts the cluster's own outages between them. */
-
 import { ceilMs, nsPerMs } from '../time.ts';
 import type { DelayEvidence } from './evidence.ts';
 import { type Outage, shortestPartNs } from './outage.ts';
@@ -24,6 +22,7 @@ export interface Parts {
 
 const unnamed = { setting: null, value: null };
 
+/** Collects the parts of an outage from its start on, and inserts the cluster's own outages between them. */
 export function collectParts(outage: Outage, evidence: DelayEvidence): Parts {
   const parts: DelayPart[] = [];
   let atNs = outage.fromNs;

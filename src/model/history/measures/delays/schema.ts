@@ -1,4 +1,3 @@
-/** A client's outage and its parts, as run.json has them. */
 import { z } from 'zod';
 import { ms, msOrNull } from '../schema.ts';
 
@@ -55,6 +54,7 @@ const delay = z.object({
   parts: z.array(part).describe("The client's outage, divided into parts by cause, in chronological order"),
 });
 export type Delay = z.output<typeof delay>;
+/** A client's outage and its parts, as run.json has them. */
 export const delays = z
   .array(delay)
   .describe('Client outages that lasted noticeably longer than the outage of the cluster');

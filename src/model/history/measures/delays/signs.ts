@@ -1,5 +1,3 @@
-/** What the logs and the timing show about the cause of a client's pause. */
-
 import { nsPerMs, type Span } from '../time.ts';
 import type { DelayEvidence } from './evidence.ts';
 import { noticeableNs, type Outage, shortestPartNs } from './outage.ts';
@@ -19,6 +17,7 @@ export interface Signs {
   hasWaitedForPaused(fromNs: number, toNs: number): boolean;
 }
 
+/** What the logs and the timing show about the cause of a client's pause. */
 export function readSigns(outage: Outage, evidence: DelayEvidence): Signs {
   const { client, does, isOwn, timeouts } = outage;
   const loggedWaits = evidence.waits.filter((each) => each.client === client && each.does === does);
