@@ -12,7 +12,7 @@ import { failed } from '../../src/kafka/requests/attempt.ts';
 import { encodeMetadata } from '../../src/kafka/requests/stored-metadata.ts';
 import { errorCodes, errorsByApi } from '../../src/model/cluster/broker-errors.ts';
 import { apiKeys } from '../../src/model/cluster/requests.ts';
-import { describeRequestFault } from '../../src/reports/run/request-fault.ts';
+import { describeRequestFault } from '../../src/reports/run/fault-rows.ts';
 import { useSchema } from '../../src/runner/fault-use.ts';
 
 test("the numbers of APIs and errors are Kafka's", () => {

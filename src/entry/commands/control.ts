@@ -9,10 +9,11 @@ import { maskData } from '../../base/secrets/mask-data.ts';
 import { repairInterrupted } from '../../drivers/attached/repair.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { findClusterResources } from '../../drivers/docker/engine/leftovers.ts';
+import type { FaultStatus } from '../library/background.ts';
 import { ask, socketPath } from '../library/background.ts';
+import { summarizeFault } from '../library/select-faults.ts';
 import { describeNoCluster } from './clusters.ts';
 import type { Command, Request } from './definitions/index.ts';
-import { formatFaults } from './format-faults.ts';
 import { formatStatus } from './format-status.ts';
 import { readInjection } from './read-injection.ts';
 
@@ -89,4 +90,23 @@ async function chooseCluster(wanted: string | undefined, say: Say): Promise<stri
   throw new UsageError(
     `these clusters are running: ${[cluster, ...others].join(', ')}; choose one with --cluster`,
   );
+}
+
+const maxLinks = 3;
+
+/** What `inject` and `heal` print. */
+export const formatFaults = (faults: readonly FaultStatus[], done: 'injected' | 'healed'): string =>
+  faults.map((fault) => `${done}: ${describeFault(fault).join('\n  ')}\n`).join('');
+
+/** @returns the headline, and a line for each fact of the evidence */
+function describeFault(status: FaultStatus): string[] {
+  const { fault, nodes, links, evidence } = status;
+  const hidden = links.filter((link) => link in evidence).slice(maxLinks);
+  // The evidence says which node each target was. That is no news if the target was the node's name.
+  const facts = Object.entries(evidence).filter(([fact, value]) => fact !== value && !hidden.includes(fact));
+  return [
+    links.length > maxLinks ? summarizeFault(status) : [fault, ...nodes, ...links].join(' '),
+    ...facts.map(([fact, value]) => `${fact}: ${value}`),
+    ...(hidden.length > 0 ? [`and ${hidden.length} more (--json lists all links)`] : []),
+  ];
 }

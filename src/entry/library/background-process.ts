@@ -10,6 +10,11 @@ import { json } from 'node:stream/consumers';
 import { causes, UsageError } from '../../base/errors.ts';
 import type { FaultKind } from '../../faults/index.ts';
 import { type ClientFiles, writeClientFiles } from '../../kafka/access/client-files.ts';
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
+import { fetchMinIsr } from '../../kafka/requests/topic-limits.ts';
+import type { Cluster } from '../../model/cluster/cluster.ts';
+import { getTopic } from '../../model/cluster/partitions.ts';
+import { findNodes, type Node } from '../../model/cluster/topology.ts';
 import { type FaultScene, healAll, type InjectedFault } from '../../session/library/inject.ts';
 import type { FaultArguments } from '../../session/library/target.ts';
 import { loadExtensions } from '../extensions.ts';
@@ -22,9 +27,10 @@ import {
   socketPath,
 } from './background.ts';
 import { type ChaosCluster, operateCluster } from './cluster.ts';
+import { assessHealth, type Health } from './health.ts';
 import { requireQuorumToStart, selectFaults } from './select-faults.ts';
 import { provideCluster } from './start-cluster.ts';
-import { trackHealth } from './track-health.ts';
+import { askBroker, surveyNodes } from './survey-nodes.ts';
 
 type Handlers = {
   [Command in keyof Requests]: (body: Requests[Command]['arguments']) => Promise<Requests[Command]['result']>;
@@ -148,4 +154,46 @@ function describeFault({ fault, nodes, links, evidence }: InjectedFault): FaultS
 function failureOf(error: unknown): Failure {
   const [cause] = causes(error);
   return { error: cause.message, isUsageError: cause instanceof UsageError };
+}
+
+/**
+ * The health of a cluster of `up`. A broker reads the configuration of a topic from ZooKeeper. Without
+ * ZooKeeper, that request would block one of its request handler threads until the fault is healed. So
+ * min.insync.replicas is read only when that is safe, and is remembered.
+ */
+const configTimeoutMs = 2_000;
+
+interface HealthTracker {
+  checkHealth(): Promise<Health>;
+  /** Call it only while the brokers can reach ZooKeeper. */
+  rememberMinIsr(): Promise<void>;
+}
+
+function trackHealth(cluster: Cluster): HealthTracker {
+  const { topology } = cluster;
+  const brokers = findNodes(topology, 'broker');
+  let minIsr = new Map<string, number>();
+  const readMinIsr = async (broker: Node) => {
+    const read = await askBroker(
+      cluster,
+      broker,
+      AbortSignal.timeout(configTimeoutMs),
+      async (connections) => {
+        const { partitions } = await connections.sendToAny(fetchClusterState);
+        return await fetchMinIsr({ connections }, [...new Set(partitions.keys().map(getTopic))]);
+      },
+    );
+    minIsr = read ?? minIsr;
+  };
+  return {
+    rememberMinIsr: () => readMinIsr(brokers[0]!),
+    async checkHealth() {
+      const survey = await surveyNodes(cluster);
+      const { nodes, quorum } = assessHealth(survey, minIsr, cluster);
+      const broker = brokers.find(({ name }) => nodes[name] === 'answers');
+      if (broker !== undefined && (topology.mode !== 'zk' || quorum.leader !== null))
+        await readMinIsr(broker);
+      return assessHealth(survey, minIsr, cluster);
+    },
+  };
 }

@@ -1,5 +1,7 @@
 /** Alert rules that Prometheus evaluates during a run. */
 
+import { formatLongDuration, pluralize } from '../../base/text/words.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
 import type { StepChart } from '../../judge/extensions/view.ts';
@@ -7,9 +9,9 @@ import { row } from '../../judge/extensions/view.ts';
 import { listEvents, mapResult } from '../../model/history/measures/fold.ts';
 import { nsPerMs } from '../../model/history/measures/time.ts';
 import { events } from './events.ts';
+import type { Alert } from './measure.ts';
 import { type Alerts, measureAlerts, alerts as schema } from './measure.ts';
 import { showRun, showSuite } from './pages.ts';
-import { describeAlerts } from './summary.ts';
 
 type MetricOverTime = Omit<StepChart, 'note'>;
 
@@ -46,4 +48,33 @@ declare module '../../base/extension-types.ts' {
     /** As Prometheus saw them. Missing in older timelines. */
     metrics?: MetricOverTime[];
   }
+}
+
+const formatAfter = ({ name, afterMs }: Alert) => `${name} after ${formatLongDuration(afterMs ?? 0)}`;
+
+/** "fired: KafkaBrokerDown after 4 s; would fire: KafkaUnderReplicated after 5 min 2 s". */
+function describeAlerts(alerts: Alerts, { faults }: Pick<RunContext, 'faults'>): string {
+  const select = (state: Alert['state']) =>
+    alerts.rules
+      .filter((rule) => rule.state === state)
+      .toSorted((a, b) => (a.afterMs ?? 0) - (b.afterMs ?? 0));
+  const parts = [
+    ['fired', select('fired').map(formatAfter)],
+    ['would fire if the fault lasted', select('pending').map(formatAfter)],
+    [
+      'may never fire, because "for" outlasts the range of the query',
+      select('uncertain').map(({ name }) => name),
+    ],
+    ['false alarm', select('false alarm').map(({ name }) => name)],
+  ] as const;
+  const texts = parts
+    .filter(([, names]) => names.length > 0)
+    .map(([what, names]) => `${what}: ${names.join(', ')}`);
+  const { withoutData } = alerts;
+  const hasTimes = select('fired').length + select('pending').length > 0;
+  return [
+    ...(texts.length === 0 ? [`none of ${pluralize(alerts.rules.length, 'alert')} fired`] : texts),
+    ...(hasTimes && faults.length > 1 ? ['times are measured from fault 1'] : []),
+    ...(withoutData === 0 ? [] : [`${pluralize(withoutData, 'alert')} without data`]),
+  ].join('; ');
 }

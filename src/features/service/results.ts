@@ -6,11 +6,17 @@
  * `diagnosis/` turns that into the causes and notes of a night.
  */
 
+import { rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { formatTsvRow } from '../../base/text/tsv.ts';
 import { pluralize } from '../../base/text/words.ts';
+import { writeWholeFile } from '../../base/write-files.ts';
 import type { Check } from '../../judge/extensions/check.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
 import { getCircumstances } from '../../judge/extensions/job.ts';
+import { readHistory } from '../../judge/formats/read-history.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
 import type { Measure } from '../../judge/numbers/measures.ts';
 import { serviceHealth } from '../../judge/numbers/service-health.ts';
 import { listLimits } from '../../judge/verdicts/objectives/limits.ts';
@@ -25,12 +31,12 @@ import { events } from './events.ts';
 import { describeServiceFailure } from './failure.ts';
 import { listServiceGaps } from './gaps.ts';
 import { ownNumbers } from './guarantees/index.ts';
+import { affectedFileName, readAffected } from './measure/affected-inputs.ts';
 import { checkService, type MeasuredService, service as schema } from './measure/index.ts';
 import { hidesDuplicates } from './result-kinds.ts';
 import { listServiceStatements, stateService } from './statements.ts';
 import { summarizeService } from './summary.ts';
 import { type ServiceOverTime, trackService } from './timeline.ts';
-import { writeAffectedInputs } from './write-affected.ts';
 
 const guarantee = <Field extends string>(field: Field, label: string) =>
   ({ field, label, role: 'guarantee', owner: 'service' }) as const;
@@ -161,4 +167,17 @@ declare module '../../base/extension-types.ts' {
   interface AddedTimelines {
     service?: ServiceOverTime;
   }
+}
+
+/** Lists every input that was lost, duplicated or stuck. */
+async function writeAffectedInputs(history: string, { service }: Run): Promise<void> {
+  const path = join(dirname(history), affectedFileName);
+  // A revision can find the last missing input.
+  if (service?.firstAffected === undefined) return rmSync(path, { force: true });
+  const inputs = await readAffected(readHistory(history));
+  const rows = [
+    ['result', 'id', 'partition', 'offset', 'copies'],
+    ...inputs.map(({ result, id, source, offset, copies }) => [result, id, source, offset, copies]),
+  ];
+  writeWholeFile(path, rows.map(formatTsvRow).join(''));
 }

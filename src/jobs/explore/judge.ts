@@ -1,7 +1,7 @@
+import { explainDamage, findDamage } from '../../features/service/failure.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { isDuration } from '../../judge/numbers/measures.ts';
 import { explainUnmet } from '../../judge/verdicts/checks/experiment.ts';
-import { explainViolation } from './judge-service.ts';
 import { type ClientActivity, findMissingClient } from './missing-client.ts';
 import type { Counterexample, Judgement } from './search-file.ts';
 
@@ -49,4 +49,19 @@ export function judge(run: Run): Judged {
   if (doubt === 'none')
     return { judgement: 'broken', guarantee: client.name, id: client.measure, what, client };
   return { judgement: 'unknown', what, ...(doubt === 'early' && { client }) };
+}
+
+/** Says which guarantee the service violated and why, in the words of `run`. */
+function explainViolation({ service, faults }: Run): Pick<Counterexample, 'id' | 'cause' | 'suspect'> {
+  if (service === null) return {};
+  const damage = findDamage(service);
+  const { action, evidence, advice } = explainDamage(damage);
+  const lostAtMs = service.lostSent?.fromMs ?? Infinity;
+  const suspect = faults.findIndex(({ healedAtMs }) => (healedAtMs ?? 0) >= lostAtMs);
+  return {
+    // Otherwise a loss could be reduced to faults that only cause duplicates.
+    id: `service.${damage.worst[0] ?? 'violations'}`,
+    cause: [...(action === undefined ? [] : [action]), ...evidence, ...advice],
+    ...(suspect >= 0 && { suspect }),
+  };
 }

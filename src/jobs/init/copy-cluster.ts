@@ -28,7 +28,6 @@ import type { FoundSetup, Original, Properties } from './original.ts';
 import { selectPortable } from './portable-settings.ts';
 import type { ReadCluster } from './read-cluster.ts';
 import { omitHidden } from './read-cluster.ts';
-import { formatStandInTopic, standInSettings } from './stand-in.ts';
 
 export const copiesFolder = 'kafka-chaos';
 
@@ -207,4 +206,20 @@ function listUnread({ release, topics, brokerSettings, canSeeAllTopics, strimzi 
       },
   ];
   return gaps.filter((gap) => gap !== false);
+}
+
+/**
+ * The settings with which Apache Kafka stands in for another service. That service replicates in its own
+ * way, so its replicas and min.insync.replicas would give the test cluster false weaknesses.
+ */
+const standInSettings: Properties = { 'default.replication.factor': '3', 'min.insync.replicas': '2' };
+
+/** Kafka would refuse the topic settings that only the service has. */
+const commonKeys = /^(cleanup\.policy|max\.message\.bytes|message\.timestamp\.type|retention\.(ms|bytes))$/;
+
+function formatStandInTopic({ name, partitions, config, effective }: DescribedTopic): string {
+  const configs = Object.entries(omitHidden({ ...effective, ...config }))
+    .filter(([key]) => commonKeys.test(key))
+    .map((entry) => entry.join('='));
+  return `Topic: ${name}\tPartitionCount: ${partitions.length}\tReplicationFactor: 3\tConfigs: ${configs.sort().join()}\n`;
 }

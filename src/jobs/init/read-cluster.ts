@@ -10,8 +10,17 @@ import {
 } from '../../drivers/attached/kubernetes/namespace-access.ts';
 import { findKafka, listParts } from '../../drivers/attached/kubernetes/strimzi/resources.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
+import { sendRequest } from '../../kafka/requests/apis.ts';
+import type { BrokerConnections } from '../../kafka/requests/broker-connections.ts';
 import { describeConfig } from '../../kafka/requests/configuration.ts';
-import { addReassignments, fetchTopics, selectValues } from '../../kafka/requests/describe-cluster.ts';
+import type { Reassignment } from '../../kafka/requests/describe-cluster.ts';
+import {
+  addReassignments,
+  fetchReassignments,
+  fetchTopics,
+  selectValues,
+} from '../../kafka/requests/describe-cluster.ts';
+import { fetchFeatures } from '../../kafka/requests/features.ts';
 import { hasKafkaController } from '../../kafka/requests/kafka-version.ts';
 import { ifAvailable, sendWithRetries } from '../../kafka/requests/request.ts';
 import { findVisibility } from '../../kafka/requests/visibility.ts';
@@ -20,7 +29,6 @@ import type { ClusterState } from '../../kafka/setup/cluster-state.ts';
 import type { StrimziCluster } from '../../kafka/setup/strimzi/kafka.ts';
 import type { ByName, DescribedTopic } from '../../model/cluster/description.ts';
 import type { Properties } from './original.ts';
-import { readState } from './read-state.ts';
 
 export interface ClusterContents {
   /** What is configured on each broker, statically or dynamically; empty if the login may not read it. */
@@ -116,3 +124,34 @@ async function readBrokerSettings(admin: Admin, brokers: readonly number[]): Pro
 /** Kafka returns no value for a secret, or for a setting of a plug-in. */
 export const omitHidden = (values: ByName<string | null> = {}): Properties =>
   Object.fromEntries(Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== null));
+
+/** None of these has a secret, a user, an address or a path. */
+const checkedKeys =
+  /^(authorizer\.class\.name|control\.plane\.listener\.name|controller\.listener\.names|listener\.security\.protocol\.map|zookeeper\.set\.acl)$|^sasl\.mechanism\.|sasl\.enabled\.mechanisms$/;
+const migrationKey = 'zookeeper.metadata.migration.enable';
+
+/** A project works without these answers, and `upgrade` lists the missing ones as not checked. */
+const ifAnswered = <T>(request: Promise<T>): Promise<T | undefined> => request.catch(() => undefined);
+
+/** Reads what the history of a cluster has left behind, for the checks before an upgrade. */
+export async function readState(
+  connections: BrokerConnections,
+  brokerSettings: readonly Properties[],
+): Promise<ClusterState & { reassignments: Reassignment[] | undefined }> {
+  const features = await ifAnswered(fetchFeatures(connections));
+  const fencedBrokers = await ifAnswered(
+    connections.sendToAny((connection) => sendRequest(connection, 'ListFencedBrokers')),
+  );
+  const reassignments = await fetchReassignments(connections);
+  // A migration has begun as soon as one broker is in migration mode.
+  const checked = brokerSettings
+    .flatMap((settings) => Object.entries(settings))
+    .filter(([key, value]) => checkedKeys.test(key) || (key === migrationKey && value === 'true'));
+  return {
+    features: features && Object.fromEntries(features),
+    fencedBrokers,
+    reassignedTopics: reassignments && [...new Set(reassignments.map(({ topic }) => topic))].sort(),
+    reassignments,
+    settings: Object.fromEntries(checked),
+  };
+}

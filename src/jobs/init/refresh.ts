@@ -1,12 +1,14 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { formatRows } from '../../base/document/terminal.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { wrapListItem } from '../../base/text/words.ts';
+import { writeFiles } from '../../base/write-files.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
-import { originName, readOrigin } from '../../kafka/setup/origin.ts';
+import type { CopyOrigin } from '../../kafka/setup/origin.ts';
+import { computeChecksum, originName, readChecksum, readOrigin } from '../../kafka/setup/origin.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
@@ -22,10 +24,10 @@ import type { Reading } from './changes.ts';
 import { listChanges } from './changes.ts';
 import { copiedPaths, copiesFolder, copyCluster } from './copy-cluster.ts';
 import type { initCommand } from './definition.ts';
+import { type NewFile, toFileToWrite } from './draft.ts';
 import { draftOrigin } from './origin-file.ts';
 import { projectPath } from './project-file.ts';
 import { readCluster } from './read-cluster.ts';
-import { replaceCopies } from './replace-copies.ts';
 
 /** Reads the project in this folder as `run` does. */
 export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
@@ -122,4 +124,40 @@ export async function refreshProject(source: RequestOf<typeof initCommand>, say:
     remarks.map(formatNote).join('\n'),
     formatProjectRisks(after),
   ];
+}
+
+/** Replaces the copies of a cluster, so that no interruption leaves half a file, and no edit is lost. */
+
+/**
+ * @param origin is written last. If the process dies before that, the new copies count as edited.
+ * @param known the copies as `init` last wrote them
+ * @returns a sentence for each edited copy
+ * @throws EnvironmentError if a file cannot be written
+ */
+function replaceCopies(
+  copies: readonly NewFile[],
+  origin: NewFile,
+  known: CopyOrigin['copies'] = {},
+): string[] {
+  const edited = copies.filter(
+    ({ path, text }) =>
+      existsSync(path) &&
+      ![known[basename(path)]?.checksum, computeChecksum(text)].includes(readChecksum(path)),
+  );
+  const kept = edited.map(({ path }) => ({
+    path: nameKeptVersion(path),
+    content: readFileSync(path),
+    original: path,
+  }));
+  writeFiles([...kept, ...[...copies, origin].map(toFileToWrite)], { createsFolders: true, flush: true });
+  return kept.map(
+    ({ path, original }) =>
+      `${original} ${basename(original) in known ? 'had' : 'may have had'} edits that your cluster does not have. That version is now ${path}.`,
+  );
+}
+
+function nameKeptVersion(path: string): string {
+  let kept = `${path}.edited`;
+  for (let number = 2; existsSync(kept); number++) kept = `${path}.edited-${number}`;
+  return kept;
 }

@@ -1,15 +1,20 @@
+import { distance as editDistance } from 'fastest-levenshtein';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
-import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
+import { findAdvisedLibrary, listSituations } from '../../judge/analysis/timeouts/team.ts';
+import { timeouts } from '../../judge/analysis/timeouts/timeouts.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readSetup } from '../../kafka/setup/read-setup.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
-import { serviceLibraries } from '../../model/cluster/libraries/index.ts';
+import { checkClusterSettings } from '../../model/cluster/cluster-settings.ts';
+import { getLibrary, serviceLibraries } from '../../model/cluster/libraries/index.ts';
 import { brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
 import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
+import { isZooKeeperKey } from '../../model/cluster/zookeeper-settings.ts';
 import { chooseLibrary } from '../../session/options/client-config.ts';
 import type { RequestOf } from '../../session/options/command.ts';
 import type { Project } from '../../session/project/project.ts';
@@ -17,7 +22,6 @@ import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
 import type { recommendCommand } from './definition.ts';
 import { findServiceClients } from './find-service-clients.ts';
-import { refuseMisspeltSettings } from './misspelt-settings.ts';
 import type { Syntax } from './pages/lines.ts';
 import { plainSyntax } from './pages/lines.ts';
 
@@ -76,4 +80,32 @@ export function readTeam(
       isStrimzi: brokerConfig?.cluster !== undefined,
     },
   };
+}
+
+/**
+ * `recommend` boots no Kafka that could refuse an unknown key, and would advise for the default in its place.
+ */
+
+const maxTypos = 2;
+
+/** @throws UsageError for a key that is nearly the name of a setting that the advice reads */
+function refuseMisspeltSettings(typed: Settings, team: Team): void {
+  checkClusterSettings(typed);
+  const unknown = Object.keys(typed.zookeeper ?? {}).find((key) => !isZooKeeperKey(key));
+  if (unknown !== undefined)
+    throw new UsageError(`--set zookeeper:${unknown}: ZooKeeper has no such setting`);
+  const ofCluster = listSituations(team)
+    .flatMap((situation) => timeouts.flatMap(({ find }) => find(situation) ?? []))
+    .flatMap(({ library, key }) => (library === undefined ? key : []));
+  const ofClients = serviceLibraries
+    .flatMap((name) => Object.values(getLibrary(name).settings).flatMap(Object.entries))
+    .flatMap(([key, [ownName]]): string[] => [key, ownName]);
+  const known = { broker: ofCluster, controller: ofCluster, producer: ofClients, consumer: ofClients };
+  for (const role of ['broker', 'controller', 'producer', 'consumer'] as const) {
+    for (const key of Object.keys(typed[role] ?? {}).filter((each) => !known[role].includes(each))) {
+      const meant = known[role].find((name) => editDistance(key, name) <= maxTypos);
+      if (meant !== undefined)
+        throw new UsageError(`--set ${role}:${key}: there is no such setting; did you mean ${meant}?`);
+    }
+  }
 }

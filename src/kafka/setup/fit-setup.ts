@@ -1,6 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
-import { shortenList } from '../../base/text/words.ts';
+import { pluralize, shortenList } from '../../base/text/words.ts';
 import { defaultSizes, type Mode } from '../../model/cluster/mode.ts';
 import {
   type DocumentedSettings,
@@ -12,7 +12,6 @@ import { type BrokerConfig, findRefusedValues, fitBrokerConfig } from './broker-
 import type { TestCluster } from './own-settings.ts';
 import type { SetupFiles } from './read-setup.ts';
 import { fitTopicReplicas } from './representative-topics.ts';
-import { findRefusedTopicSettings, selectTopicSettings } from './topic-settings.ts';
 
 /** The settings that a Kafka version has. Only its image knows them. */
 export interface KnownSettings {
@@ -99,3 +98,34 @@ export const fitReplicasOfTopics = (files: SetupFiles, brokers = defaultSizes.br
     fitTopicReplicas(topic, { brokers, brokerSettings: files.brokerConfig?.settings ?? {} }),
   ),
 });
+
+/** The test cluster has no storage for tiers, and small disks. */
+const unavailable = /^(remote|local\.retention)\.|^preallocate$/;
+
+/** @param known the settings of topics in the version of the test cluster */
+export function selectTopicSettings(topics: readonly TopicSpec[], known: DocumentedSettings) {
+  const isKept = (key: string) => known.has(key) && !unavailable.test(key);
+  const keys = new Set(topics.flatMap(({ config }) => Object.keys(config)));
+  return {
+    topics: topics.map((topic) => ({
+      ...topic,
+      config: Object.fromEntries(Object.entries(topic.config).filter(([key]) => isKept(key))),
+    })),
+    leftOut: [...keys].filter((key) => !isKept(key)),
+  };
+}
+
+/**
+ * The settings that the version refuses: "segment.bytes=524288 is less than 1048576 (orders, payments and 3
+ * more topics)".
+ */
+export function findRefusedTopicSettings(topics: readonly TopicSpec[], known: DocumentedSettings): string[] {
+  const found = topics.flatMap(({ name, config }) =>
+    findRefusedValues(config, known).map((problem) => ({ name, problem })),
+  );
+  return [...Map.groupBy(found, ({ problem }) => problem)].map(([problem, same]) => {
+    const names = same.map(({ name }) => name);
+    const others = names.length > 3 ? ` and ${pluralize(names.length - 3, 'more topic')}` : '';
+    return `${problem} (${names.slice(0, 3).join(', ')}${others})`;
+  });
+}

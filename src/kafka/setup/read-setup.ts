@@ -1,9 +1,11 @@
 import { nameInErrors } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { explainOtherFormatInErrors } from '../../base/text/other-formats.ts';
+import { lineError } from '../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
 import { completeVersion, explainUnsupported, type StandingMode } from '../../model/cluster/mode.ts';
 import { brokerRiskForms, brokerTimeoutForms } from '../../model/cluster/setting-forms.ts';
+import { findLine } from '../access/property-lines.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { fitBrokerConfig } from './broker-config.ts';
 import { describeCommand } from './broker-description.ts';
@@ -11,7 +13,6 @@ import { type BrokerFile, parseBrokerFile } from './broker-file.ts';
 import { refuseOtherOwner } from './broker-properties.ts';
 import { checkValues } from './check-values.ts';
 import { readDescribedPartitions, refuseIncompleteListing } from './described-partitions.ts';
-import { refuseFailedCommand } from './failed-command.ts';
 import { findOrigin } from './origin.ts';
 import { findProvider } from './provider.ts';
 import { findCoordination } from './real-nodes.ts';
@@ -90,3 +91,19 @@ export function findTestVersion({ cluster, managed }: BrokerFile): string | unde
 /** @returns undefined if the file does not say */
 export const findMode = ({ settings, cluster, managed }: BrokerFile): StandingMode | undefined =>
   cluster?.mode ?? managed?.mode ?? findCoordination(settings).mode;
+
+/** Kafka's tools print their errors after the part of the answer that they already have. */
+
+/** Log4j also reports errors of its own, such as a log file that it cannot write. They do not stop a tool. */
+const failure =
+  /^[ \t]*(Error while executing |Error from server|Exception in thread |command terminated with exit code |(\[[^\]\n]{1,40}\] )?ERROR (org\.apache\.kafka|java)\.[\w.]+(Exception|Error)\b)/m;
+
+/** @throws UsageError if the text has the error message of the command that printed it */
+function refuseFailedCommand(text: string): void {
+  const offset = text.search(failure);
+  if (offset !== -1)
+    throw lineError(
+      findLine(text, offset),
+      'the command that wrote this file failed here, so its output is incomplete; fix that error, and run the command again',
+    );
+}

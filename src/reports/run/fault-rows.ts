@@ -7,11 +7,12 @@ import type { Row } from '../../base/document/blocks.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
 import { listResultsExtensions } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
+import type { RequestRule } from '../../model/cluster/requests.ts';
+import type { Evidence } from '../../model/history/entry.ts';
 import { type FailedDirectory, listFailedDirectories } from '../../model/history/failed-directories.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import type { DescribedFault } from '../sections.ts';
 import { nameFaults, nameTargets } from './names.ts';
-import { describeRequestFault } from './request-fault.ts';
 
 /** What was done to the nodes or links, as a verb. A fault without an entry is shown by its name. */
 const faultVerbs: Record<string, string> = {
@@ -113,4 +114,22 @@ const describeDirectory = ({ node, folder, offline, online }: FailedDirectory): 
 export function nameFault(fault: DescribedFault): string {
   const isDescribed = ['request', 'instance', 'allInstances'].some((key) => key in fault.evidence);
   return isDescribed ? describeFault(fault) : `${fault.kind} ${nameTargets(fault)}`.trim();
+}
+
+const verbs: Partial<Record<string, string>> = {
+  'lose-request': 'dropped',
+  'lose-answer': 'dropped the responses to',
+  'delay-request': 'delayed',
+  'delay-answer': 'delayed the responses to',
+  'repeat-request': 'duplicated',
+  'old-answer': 'sent outdated responses to',
+} satisfies Record<Exclude<RequestRule['do'], 'error'>, string>;
+
+/** "dropped the service's Produce requests"; undefined for other faults than `request`. */
+export function describeRequestFault({ request, of }: Evidence): string | undefined {
+  if (request === undefined) return undefined;
+  // Histories store "lose-request for Produce", or an error in place of the action.
+  const [action = '', apis] = String(request).split(' for ');
+  const requests = `${of === 'service' ? "the service's " : ''}${apis} requests`;
+  return action in verbs ? `${verbs[action]} ${requests}` : `rejected ${requests} with ${action}`;
 }

@@ -10,13 +10,23 @@ import { readTextFile } from '../../base/text/read-text-file.ts';
 import { isPath, kebabCase, UnknownExperimentError } from '../../runner/experiment/data-file.ts';
 import { suitePurposes } from '../../runner/experiment/suites.ts';
 import { listExperimentNames } from '../options/experiment-names.ts';
+import type { Option } from '../options/option.ts';
 import { duration } from '../options/values.ts';
-import { type Field, parseFields, readMap, readNames, readValue, refuse, refuseUnknown } from './field.ts';
+import {
+  type Field,
+  parseFields,
+  readItems,
+  readMap,
+  readNames,
+  readProse,
+  readValue,
+  refuse,
+  refuseUnknown,
+} from './field.ts';
 import { migrateProject } from './migrate.ts';
 import { readAcceptance, readLimits } from './objectives.ts';
 import { type Commands, listKeys, listSections, readOption, typedOnly } from './option-keys.ts';
-import { relocateNameOrPath } from './paths.ts';
-import { readPlacedCommands } from './placed-commands.ts';
+import { relocateCommand, relocateNameOrPath } from './paths.ts';
 import type { Project } from './project.ts';
 import { topLevelCommand } from './project.ts';
 
@@ -137,4 +147,27 @@ function refuseKey(field: Field, section: string | undefined, commands: Commands
   if (Object.hasOwn(commands, key))
     return refuse(field, 'takes no options from this file; pass them on the command line');
   return refuseUnknown(field, [...known, ...ownKeys, ...sections], seeDocs);
+}
+
+/** The keys whose commands can name the place where they run. */
+
+/** @param keys those of the file that can decide the place */
+function readPlacedCommands(
+  field: Field,
+  { place, isList }: Option,
+  folder: string,
+  keys: readonly string[],
+): string | string[] | undefined {
+  const relocate = (text: string): string =>
+    place!.mapLocal(text, (each) => relocateCommand(each, folder), keys);
+  const read = (item: Field): string => readValue(joinPlace(item, place!.prefix), relocate);
+  if (!isList) return read(field);
+  return readItems(field).length === 0 ? undefined : readItems(field).map(read);
+}
+
+/** Without quotes, YAML reads `db: psql` as a map. */
+function joinPlace(field: Field, prefix: RegExp): Field {
+  const [only, second] = isMap(field.data) ? field.listChildren() : [];
+  if (only === undefined || second !== undefined || !prefix.test(`${only.key}: `)) return field;
+  return { ...field, data: `${only.key}: ${readProse(only)}` };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatFaults } from '../../../src/entry/commands/format-faults.ts';
+import { formatFaults } from '../../../src/entry/commands/control.ts';
 
 test('a fault on many links takes a few lines, and says how its targets were resolved', () => {
   const links = [2, 3, 4, 5, 6].map((id) => `broker-1->broker-${id}`);

@@ -1,6 +1,6 @@
 /** Ids that the service returns, and keys that are numbers. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { watchKeyMismatch } from '../../../src/features/service/run/key-mismatch.ts';
+import { watchKeyMismatch } from '../../../src/features/service/run/launch-service.ts';
 import { createRecordFormat, toLineRecord } from '../../../src/features/service/run/records.ts';
 import { trackReturnedIds } from '../../../src/features/service/run/returned-ids.ts';
 import { partitionOfKey } from '../../../src/kafka/requests/keyed-producer.ts';

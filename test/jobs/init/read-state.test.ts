@@ -1,6 +1,6 @@
 import { Reader, Writer } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
-import { readState } from '../../../src/jobs/init/read-state.ts';
+import { readState } from '../../../src/jobs/init/read-cluster.ts';
 import type { BrokerConnections } from '../../../src/kafka/requests/broker-connections.ts';
 import { fakeConnection, fullOffer } from '../../kafka/requests/fake-connection.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findRefusedTopicSettings, selectTopicSettings } from '../../../src/kafka/setup/topic-settings.ts';
+import { findRefusedTopicSettings, selectTopicSettings } from '../../../src/kafka/setup/fit-setup.ts';
 
 const topic = (name: string, config: Record<string, string>) => ({
   name,

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { type Command, commands } from '../../../src/jobs/upgrade/model/commands.ts';
 import { parseDefaultLevels } from '../../../src/jobs/upgrade/run/finalize.ts';
-import { replaceNode } from '../../../src/jobs/upgrade/run/replace-node.ts';
+import { replaceNode } from '../../../src/jobs/upgrade/run/replace.ts';
 import { findAddress } from '../../../src/jobs/upgrade/run/replacement/parts.ts';
 import { restartOneByOne } from '../../../src/jobs/upgrade/run/rolling-restart.ts';
 import { runCommand } from '../../../src/jobs/upgrade/run/tools.ts';

@@ -1,7 +1,7 @@
 /** Kafka fails as the checks before a rehearsal predict, and works after their remedy. */
 import { expect, onTestFinished, test } from 'vitest';
 import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
-import { readState } from '../../../src/jobs/init/read-state.ts';
+import { readState } from '../../../src/jobs/init/read-cluster.ts';
 import { checkControllerLogin } from '../../../src/jobs/upgrade/preflight/controller-login.ts';
 import { unregisterBroker } from '../../../src/kafka/requests/administration.ts';
 import { upgradeFeatures } from '../../../src/kafka/requests/features.ts';

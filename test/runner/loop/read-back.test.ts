@@ -4,7 +4,7 @@ import type { PartitionRead } from '../../../src/kafka/requests/final-reader.ts'
 import { startClock } from '../../../src/model/history/clock.ts';
 import type { EventBody } from '../../../src/model/history/entry.ts';
 import { workloadSchema } from '../../../src/runner/experiment/workload.ts';
-import { readBack } from '../../../src/runner/loop/read-back.ts';
+import { readBack } from '../../../src/runner/loop/drain.ts';
 
 const found = vi.hoisted(() => ({ partitions: [] as PartitionRead[], replicas: 0 }));
 vi.mock('../../../src/kafka/requests/final-reader.ts', () => ({

@@ -1,6 +1,6 @@
 /** Opens the ways into and out of a service, and starts its first instance. No input is sent yet. */
 
-import { StartError } from '../../../base/errors.ts';
+import { StartError, UsageError } from '../../../base/errors.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
 import { findEndpoint } from '../endpoint.ts';
 import { minStepLimitMs, prepareRenewal, runStep } from './after-start.ts';
@@ -10,9 +10,9 @@ import { expectGroups, type NewGroups } from './group.ts';
 import { type InputSender, openHttpSender, openTopicSender } from './input-sender.ts';
 import { openInputs } from './inputs.ts';
 import { type Instances, startInstances } from './instances.ts';
-import { watchKeyMismatch } from './key-mismatch.ts';
 import { followOutputs } from './outputs.ts';
 import type { ServiceParts } from './parts.ts';
+import type { PendingInputs } from './pending-inputs.ts';
 import { trackPendingInputs } from './pending-inputs.ts';
 import { recordWire, type WireRecorder } from './record-wire.ts';
 import { createRecordFormat, type RecordFormat } from './records.ts';
@@ -154,4 +154,32 @@ async function openRuntime(
   const onOtherCluster = isExisting(cluster) ? undefined : scene.fail;
   const processes = runAsProcesses(command, access, variables, { ...scene, onOtherCluster }, containers);
   return containersOfProject ? runBesideProject(processes, containersOfProject) : processes;
+}
+
+/** Ends the start early if the service says that it reads numbers, and processes nothing. */
+
+const complaint = /Size of data received by (?:Long|Integer)Deserializer is not ([48])/;
+/** The complaint can be about another topic. The inputs then still come out. */
+const outputWithinMs = 10_000;
+
+/** @returns a function for each line that the service prints */
+export function watchKeyMismatch(
+  format: RecordFormat,
+  progress: Pick<PendingInputs, 'hasAny'>,
+  fail: (error: Error) => void,
+): (line: string) => void {
+  let isDecided = format.check !== undefined;
+  return (line) => {
+    isDecided ||= progress.hasAny();
+    const [quote, size] = (!isDecided && complaint.exec(line)) || [];
+    if (quote === undefined) return;
+    isDecided = true;
+    const ofValue = 'write a "create" function (--record) that returns the value as bytes';
+    const advice =
+      format.keyBytes === Number(size)
+        ? `The keys have that size already. If its values are numbers, ${ofValue}`
+        : `If its keys are numbers, set --record-key '{key:${size === '8' ? 'long' : 'int'}}'. If its values are, ${ofValue}`;
+    const error = new UsageError(`the service processes no input, and printed "${quote}". ${advice}`);
+    setTimeout(() => progress.hasAny() || fail(error), outputWithinMs).unref();
+  };
 }

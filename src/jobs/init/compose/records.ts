@@ -3,13 +3,13 @@ import { type Client, listTopics, type Topic } from '../../../features/service/c
 import {
   type ComposeModel,
   type ComposeService,
+  getImageName,
   listHostNames,
 } from '../../../features/service/compose/model.ts';
 import { listPublishedPorts } from '../../../features/service/compose/published-ports.ts';
-import { classifyService } from '../../../features/service/compose/roles.ts';
+import { classifyService, findStoreKind } from '../../../features/service/compose/roles.ts';
 import type { Flow } from './chain.ts';
 import type { Line } from './line.ts';
-import { findQuery, isCache } from './stores.ts';
 
 const httpPorts = [80, 3000, 5000, 8000, 8080, 8888];
 
@@ -102,3 +102,29 @@ export function proposeResults({ model, clients, chain }: Flow): Line[] {
   if (deadLetters.length === 1) lines.push(proposeTopic('dead-letters', deadLetters[0]!));
   return lines;
 }
+
+/** Proposes a query for a database. It names variables, so no login gets into the project file. */
+
+/** @returns a command with placeholders */
+function findQuery(service: ComposeService): string {
+  const { environment = {}, volumes = [] } = service;
+  const kind = findStoreKind(service) ?? '';
+  const pass = (option: string, ...variables: string[]): string => {
+    const name = variables.find((each) => environment[each]);
+    return name === undefined ? '' : ` ${option}"$${name}"`;
+  };
+  const select = "'select COLUMN from TABLE'";
+  // Scripts can create further databases.
+  const hasScripts = volumes.some(({ target }) => target.includes('initdb.d'));
+  const database = pass('-d ', 'POSTGRES_DB') || (hasScripts ? ' -d DATABASE' : '');
+  if (/postgres|postgis|timescale|pgvector/.test(kind))
+    return `psql${pass('-U ', 'POSTGRES_USER') || ' -U postgres'}${database} -Atc ${select}`;
+  const program = /mysql|mariadb/.exec(kind)?.[0];
+  if (program !== undefined)
+    return `${program} -uroot${pass('-p', 'MYSQL_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD')} -Ne 'select COLUMN from DATABASE.TABLE'`;
+  if (kind.includes('clickhouse'))
+    return `clickhouse-client${pass('-u ', 'CLICKHOUSE_USER')}${pass('--password ', 'CLICKHOUSE_PASSWORD')}${pass('-d ', 'CLICKHOUSE_DB')} -q ${select}`;
+  return 'COMMAND';
+}
+
+const isCache = (service: ComposeService): boolean => /^(redis|valkey)/.test(getImageName(service));

@@ -1,11 +1,17 @@
 import { z } from 'zod';
 import { EnvironmentError } from '../../../base/errors.ts';
+import { fetchFeatures } from '../../../kafka/requests/features.ts';
 import { listMembers } from '../../../model/cluster/cluster.ts';
 import { spareRoles } from '../../../model/cluster/mode.ts';
+import type { Role } from '../../../model/cluster/topology.ts';
 import { findSpare } from '../../../model/cluster/topology.ts';
 import { defineStep } from '../../../runner/steps/step.ts';
-import { replaceNode } from './replace-node.ts';
+import { replaceBroker } from './replacement/broker.ts';
+import type { Replacement } from './replacement/parts.ts';
+import { replaceVoter } from './replacement/voter.ts';
+import { changeVoterLists } from './replacement/voter-lists.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
+import type { UpgradeContext } from './upgrade-context.ts';
 
 /** Replaces a dead node for good by a new machine, which `sizes.spares` keeps ready. */
 export const replace = defineStep({
@@ -39,3 +45,24 @@ export const replace = defineStep({
     await replaceNode(upgradeContext(context), role, replacement);
   },
 });
+
+/**
+ * Replaces a machine that never comes back by a new one, as an administrator does it, with Kafka's own
+ * commands.
+ */
+
+/** @throws EnvironmentError if a command fails, or the new node does not catch up */
+export async function replaceNode(
+  context: UpgradeContext,
+  role: Role,
+  replacement: Replacement,
+): Promise<void> {
+  await context.cluster.replacement.end(replacement.dead);
+  if (role === 'broker') await replaceBroker(context, replacement);
+  else if (role === 'controller' && (await hasDynamicQuorum(context)))
+    await replaceVoter(context, replacement);
+  else await changeVoterLists(context, role, replacement);
+}
+
+const hasDynamicQuorum = async ({ admin }: UpgradeContext) =>
+  (await fetchFeatures(admin.connections)).get('kraft.version') === 1;

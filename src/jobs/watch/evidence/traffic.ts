@@ -1,16 +1,23 @@
 /** Feeds the checks of the user's records, producers and consumer groups with the offsets in a history. */
 
-import { type GroupState, isOwn, type Offsets, type Partition } from '../../../model/cluster/partitions.ts';
+import type { Retention } from '../../../model/cluster/partitions.ts';
+import {
+  type GroupState,
+  getTopic,
+  isOwn,
+  type Offsets,
+  type Partition,
+} from '../../../model/cluster/partitions.ts';
 import { applyChanges } from '../../../model/history/changes.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { BodyOf, Event, EventOf } from '../../../model/history/entry.ts';
 import type { StoredGroup, StoredOffset } from '../events.ts';
-import { rememberContents } from './emptied-topics.ts';
 import type { GroupProgress } from './group-progress.ts';
 import { trackGroupProgress } from './group-progress.ts';
 import type { Traffic } from './restrictions.ts';
 import { Restrictions } from './restrictions.ts';
 import type { Scene } from './scene.ts';
+import { listNames } from './scene.ts';
 import type { Backlog } from './tracked-group.ts';
 import type { Truncation } from './truncation.ts';
 import type { UnreadRecords } from './unread-records.ts';
@@ -160,5 +167,39 @@ function decodeGroupStates(): (event: EventOf<'group-states'>) => Map<string, Gr
       states.get(name.slice(space + 1))?.offsets.set(name.slice(0, space), offset);
     }
     return states;
+  };
+}
+
+/**
+ * Names topics whose records were all deleted during the change. That matters also without a consumer group,
+ * as for a changelog.
+ */
+
+/**
+ * @param starts the log start offsets before the change, by partition name
+ * @returns a function that takes those at the end, and returns the emptied topics
+ */
+export function rememberContents(
+  { clock, report }: Scene,
+  starts: ReadonlyMap<string, number>,
+  ends: Offsets,
+  retention: ReadonlyMap<string, Retention>,
+): (now: ReadonlyMap<string, number>) => string[] {
+  const filled = [...starts]
+    .map(([name, start]) => ({ name, start, end: ends.get(name)?.offset ?? 0 }))
+    .filter(({ start, end }) => end > start);
+  return (now) => {
+    // Within a long watch, a short retention replaces all records by itself.
+    const outlivesWatch = (topic: string) =>
+      (retention.get(topic)?.ms ?? Infinity) > (2 * clock.now()) / 1e6 + 60_000;
+    const topics = [...Map.groupBy(filled, ({ name }) => getTopic(name))]
+      .filter(
+        ([topic, all]) => outlivesWatch(topic) && all.every(({ name, end }) => (now.get(name) ?? 0) >= end),
+      )
+      .map(([topic]) => topic);
+    // The last records of a quiet topic can expire at any time, so this does not decide.
+    const text = `all records that were in ${listNames(topics)} before the change were deleted, either by the change or by retention`;
+    if (topics.length > 0) report({ statement: 'topic-records', state: 'noted', text });
+    return topics;
   };
 }

@@ -1,20 +1,27 @@
-import { pluralize } from '../../../base/text/words.ts';
+import { pluralize, shortenList } from '../../../base/text/words.ts';
+import { describeReplication } from '../../../model/cluster/min-isr.ts';
 import { merge, toSpan } from '../../../model/history/measures/time.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import type { Check, CheckResult, Judgement } from '../../extensions/check.ts';
 import { weighEvidence } from '../../extensions/check.ts';
 import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
-import type { JudgedExpectation, Run, UndecidedRun } from '../../formats/run-json.ts';
+import type { JudgedExpectation, MeasuredRun, Run, UndecidedRun } from '../../formats/run-json.ts';
 import { formatBound, formatMeasure } from '../../numbers/format-measure.ts';
+import { listFragileTopics, nameTopics } from '../../numbers/fragile-topics.ts';
 import { describeLoss, isLoss, repeatsLossOfClients } from '../../numbers/guarantees.ts';
 import type { Measure } from '../../numbers/measures.ts';
 import { isDuration } from '../../numbers/measures.ts';
 import { listMetrics } from '../../numbers/metrics.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
 import { nameExpectation } from '../../numbers/test-records.ts';
+import {
+  findShortage,
+  listUnavailableUntilHealed,
+  type Shortage,
+  type Unavailable,
+} from '../../numbers/until-healed.ts';
 import { identifyExpectation } from '../expectations.ts';
 import { explainInexactness } from './inexactness.ts';
-import { weaknesses } from './weaknesses.ts';
 
 export const experimentChecks: readonly Check[] = [
   { id: 'undisturbed', title: 'Nothing disturbed the run', judge: checkUndisturbed },
@@ -100,4 +107,29 @@ export function describeExpectation(
   const instead =
     measured === 0 && closed > 0 ? `; ${closed} failed because the broker closed the connection` : '';
   return `${name}: ${pluralize(measured, 'write')} failed with ${error}, ${expected}${instead}`;
+}
+
+/** Names the weakness of a cluster that is behind a count. */
+export const weaknesses: Partial<Record<Measure, (run: MeasuredRun) => string>> = {
+  'topics.unwritable': (run) =>
+    Array.from(
+      Map.groupBy(listFragileTopics(run), describeReplication),
+      ([cause, same]) => `${nameTopics(same, run)} cannot be written to while a broker is down (${cause})`,
+    ).join('; '),
+  'risks.triggered': ({ objectives }) =>
+    `your own cluster does not survive this failure (${objectives?.risks?.triggered.join(', ')})`,
+  'outages.untilHealed': (run) =>
+    `${shortenList(listUnavailableUntilHealed(run).map(nameUnavailable).join(', '))} stayed unavailable until the fault was healed${explainShortage(findShortage(run))}`,
+};
+
+const nameUnavailable = ({ kind, topic }: Unavailable): string =>
+  ({ writes: 'writes', reads: 'reads', admin: 'admin requests', topic: `topic ${topic}` })[kind];
+
+function explainShortage(shortage: Shortage | undefined): string {
+  if (shortage === undefined) return '';
+  if (shortage.of === 'replicas') return ` (${describeReplication(shortage)})`;
+  const { of, lost, all } = shortage;
+  return of === 'voters'
+    ? `, because the quorum has no majority without ${lost} of its ${all} members`
+    : `; ${lost} of ${all} brokers were down`;
 }

@@ -2,16 +2,19 @@
  * Reads the settings of an OAuth client as Kafka's Java client, Strimzi's OAuth client and librdkafka spell
  * them.
  */
+
 import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
+import { readTextFile } from '../../../base/text/read-text-file.ts';
 import type { Tls } from '../../../model/cluster/access.ts';
+import { TokenError } from '../../../model/cluster/token-login.ts';
 import { formatJaas, type JaasOptions } from '../jaas.ts';
 import type { PropertiesFile } from '../properties-file.ts';
 import { readTls } from '../tls.ts';
 import { type ClientCredentials, clientCredentialsSource } from './client-credentials.ts';
 import { commandSetting } from './command.ts';
-import { fileSource } from './file.ts';
 import type { TokenSource } from './token.ts';
+import { parseToken } from './token.ts';
 
 /**
  * The names of each value in the order of precedence: Java since 4.1, Java's JAAS option, Strimzi's JAAS
@@ -199,4 +202,17 @@ function translate(
       }),
     },
   };
+}
+
+/** Tokens from a file that another program keeps up to date, as Kubernetes does for a service account. */
+function fileSource(path: string): TokenSource {
+  const name = `the token file ${path}`;
+  const read = () => {
+    try {
+      return readTextFile(path);
+    } catch {
+      throw new TokenError(`${name} cannot be read`);
+    }
+  };
+  return { name, fetchToken: async () => parseToken(read(), name) };
 }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { replaceNode } from '../../../../src/jobs/upgrade/run/replace-node.ts';
+import { replaceNode } from '../../../../src/jobs/upgrade/run/replace.ts';
 import { defaultSizes, type Mode, type SpareRole } from '../../../../src/model/cluster/mode.ts';
 import { findNode, findSpare } from '../../../../src/model/cluster/topology.ts';
 import { useSimulatedTime } from '../../../faults/simulated-cluster.ts';

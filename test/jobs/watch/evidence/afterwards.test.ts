@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { rememberContents } from '../../../../src/jobs/watch/evidence/emptied-topics.ts';
 import { trackLatency } from '../../../../src/jobs/watch/evidence/latency.ts';
 import { compareLeaders } from '../../../../src/jobs/watch/evidence/leader-spread.ts';
+import { rememberContents } from '../../../../src/jobs/watch/evidence/traffic.ts';
 import type { Operation } from '../../../../src/model/history/entry.ts';
 import { createScene, partition, snapshot } from './scene.ts';
 

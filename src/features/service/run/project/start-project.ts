@@ -2,9 +2,13 @@
 
 import type Docker from 'dockerode';
 import { isLoopback } from '../../../../base/loopback.ts';
+import type { Usage } from '../../../../base/process-usage.ts';
+import { unlessAborted } from '../../../../base/promises.ts';
 import { containerName } from '../../../../drivers/docker/container.ts';
 import { ownerLabels } from '../../../../drivers/docker/engine/ownership.ts';
 import { isPodman, requireClosedNetworks } from '../../../../drivers/docker/engine/traits.ts';
+import { executeIn } from '../../../../drivers/docker/execute.ts';
+import { readMemoryUse } from '../../../../drivers/docker/memory.ts';
 import { holdRulesInContainers } from '../../../../drivers/docker/packets.ts';
 import { controlContainer } from '../../../../drivers/docker/supervised-container.ts';
 import { runCompose } from '../../compose/command.ts';
@@ -22,7 +26,6 @@ import { imitateLifecycle } from './lifecycle.ts';
 import { listPortUrls, serveLocalPorts, waitForService } from './local-ports.ts';
 import { followProject, listContainers, listNetworks, removeProject, removeVolumes } from './resources.ts';
 import { startUrlGateway } from './url-gateway.ts';
-import { readContainerUsage } from './usage.ts';
 
 /** All runs of a command test the same images. */
 const builtFiles = new Set<string>();
@@ -148,4 +151,25 @@ export async function startProject(
     },
     [Symbol.asyncDispose]: () => running.disposeAsync(),
   };
+}
+
+/** The memory and the file descriptors of a container. Its engine can be on another machine. */
+
+const readWithinMs = 3_000;
+
+async function readContainerUsage(container: Docker.Container): Promise<Usage> {
+  const attempt = <T>(work: Promise<T>): Promise<T | undefined> =>
+    unlessAborted(work, AbortSignal.timeout(readWithinMs)).catch(() => undefined);
+  const [memory, descriptors] = await Promise.all([
+    attempt(readMemoryUse(container)),
+    attempt(countDescriptors(container)),
+  ]);
+  return { memoryBytes: memory?.usedBytes || undefined, descriptors: descriptors || undefined };
+}
+
+/** @returns 0 if the image has no shell */
+async function countDescriptors(container: Docker.Container): Promise<number> {
+  const { exitCode, stdout } = await executeIn(container, ['sh', '-c', 'echo $$ /proc/[0-9]*/fd/*']);
+  const [shell, ...paths] = stdout.split(' ');
+  return exitCode ? 0 : paths.filter((path) => !path.startsWith(`/proc/${shell}/`)).length;
 }
