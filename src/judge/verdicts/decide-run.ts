@@ -24,7 +24,8 @@ export function decideRun(checked: CheckedRun): Run {
 export function makeDecision(run: CheckedRun): Decision {
   const job = findJob(run);
   const ofExperiment = runChecks(experimentChecks, run);
-  const results = runChecks([...(job?.checks ?? []), ...commonChecks, ...listFeatureChecks('always')], run);
+  const common = runChecks([...commonChecks, ...listFeatureChecks('always')], run).map(showAsGap);
+  const results = [...runChecks(job?.checks ?? [], run), ...common];
   // The expectations mostly repeat the checks of a job in other words, so they appear only if they stop a go.
   const decision = decide(
     job === undefined
@@ -36,6 +37,12 @@ export function makeDecision(run: CheckedRun): Decision {
   decision.notChecked.unshift(...listUncheckedObjectives(run));
   return { job: job?.name ?? 'run', ...(job?.conclude?.(decision, run) ?? decision) };
 }
+
+/** An experiment shows no checklist beside its verdict, so its ✓ would seem to cover the check. */
+const showAsGap = (result: CheckResult): CheckResult =>
+  result.state === 'not-checked'
+    ? { gaps: [{ subject: `"${result.title}"`, reason: result.finding }], ...result }
+    : result;
 
 const describeAcceptances = (run: CheckedRun): string[] =>
   listUsedAcceptances(run).map(({ why }) => `your project file accepts an exception: ${why}`);

@@ -145,6 +145,7 @@ const qualifyOutcome = (run: Run): SummaryRow[] =>
       ),
     ),
     row('notices', 'Notice', run.decision?.notes),
+    row('advice', 'What to do', run.decision?.advice),
   ].map((each) => ({ ...each, isEssential: true }));
 
 function describeRecovery(run: Run): string | undefined {

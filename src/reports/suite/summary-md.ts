@@ -150,7 +150,11 @@ function showRuns(suite: Results): Content {
     runs.some(({ faults }) => faults.length > 1) && aboutSeveralFaults,
   ];
   return [
-    [...new Set(runs.flatMap(listBlindSpots).map(describeGap))],
+    [
+      ...new Set(
+        runs.flatMap((run) => [...listBlindSpots(run), ...(run.decision?.notChecked ?? [])]).map(describeGap),
+      ),
+    ],
     section('Runs that did not pass', list(problems)),
     sweep && showTradeoff(analyzeTradeoff(suite, sweep)),
     problems.length > 0 || sweep ? section('Runs', content) : content,
