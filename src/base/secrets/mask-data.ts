@@ -48,11 +48,21 @@ const freeTexts = new Set(['text', 'command', 'detail', 'line', 'found', 'proble
 /** A plain name, such as `broker-1`, has no other characters, and no digit within a word. */
 const notPlainName = /[^\w./-]|\d[A-Za-z]/;
 /** Ids that need not be plain names. */
-const ids = new Set(['folder', 'group', 'topic', 'source']);
+const ids = new Set(['folder', 'group', 'topic', 'source', 'allowed', 'bySize']);
+
+/**
+ * A history stores maps as pairs of a name and its numbers, and their changes as `{ set, removed }`. The
+ * verdict joins them by these names, so they stay, as the names of fields do.
+ */
+const isStoredMap = (data: object): boolean =>
+  Array.isArray(data)
+    ? data.length === 2 && typeof data[0] === 'string' && [data[1]].flat().every(isNumberOrNull)
+    : 'set' in data && 'removed' in data;
+const isNumberOrNull = (value: unknown): boolean => typeof value === 'number' || value === null;
 
 function visit(data: unknown, field: string, visitor: Visitor): unknown {
   if (typeof data === 'string') return visitString(data, field, visitor);
-  if (typeof data !== 'object' || data === null) return data;
+  if (typeof data !== 'object' || data === null || isStoredMap(data)) return data;
   if (Array.isArray(data)) return data.map((item) => visit(item, field, visitor));
   // Instances of classes, such as an AbortSignal among the options of a call, are no data.
   if (![Object.prototype, null].includes(Object.getPrototypeOf(data))) return data;

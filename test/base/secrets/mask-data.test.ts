@@ -51,3 +51,17 @@ test('reports that a hidden setting has changed, without its values', () => {
   expect(maskData(differences)).toMatchObject([{ text: 'topic a: vendor.x is ***, was ***' }]);
   expect(maskData({ 'brokers vendor.x before': 'one' })).toEqual({ 'brokers vendor.x before': '***' });
 });
+
+test('the names that join the events of a watch stay, even if they look like settings or equal a password', () => {
+  rememberSecret('order-service');
+  const acl = 'ACL User:CN=analyst,O=acme from host * DENY WRITE on TOPIC orders (LITERAL) was added';
+  const observed = {
+    allowed: ['order-service*'],
+    commits: { set: [['orders-0 order-service', 7]], removed: [] },
+    found: { set: [[acl, { stops: ['orders order-service'] }]], removed: [acl] },
+    starts: [['k8s.order-service-0', 3]],
+    retention: [['k8s.order-service', [null, 5]]],
+  };
+  expect(maskData(observed)).toEqual(observed);
+  expect(maskData({ command: ['./roll.sh', 'order-service'] })).toEqual({ command: ['./roll.sh', '***'] });
+});
