@@ -111,7 +111,7 @@ export async function measureHistory(
   const { troubles, notes, healed, isComplete } = measured.remarks;
   const results = checks.map(({ finding, checker }) => ({ finding, verdict: checker.result() }));
   const unread = results.find(({ finding }) => finding === 'undelivered')!.verdict.count;
-  const stop = unread ? findStopOfKafkajs(measured.consumption, notes, options) : undefined;
+  const stop = consumer && unread ? findStopOfKafkajs(measured.consumption, notes, options) : undefined;
   const hasGroup = consumer && stop === undefined;
   const checked = results.filter(({ finding }) => hasGroup || finding !== 'undelivered');
   const counts = Object.fromEntries(checked.map(({ finding, verdict }) => [finding, verdict.count]));

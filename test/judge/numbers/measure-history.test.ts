@@ -117,6 +117,12 @@ describe('measureHistory', () => {
       expect(harness.notes).toMatchObject([{ what: expect.stringContaining('kafkajs consumer stopped') }]);
     });
 
+    test('is not reported if no consumer ran', async () => {
+      const withoutConsumer = history.filter((entry) => entry.kind !== 'consume');
+      const { harness } = await measureHistory(withoutConsumer, { intervalMs: 20, consumer: false });
+      expect(harness.notes).toEqual([]);
+    });
+
     test('counts if a second group could not read them either', async () => {
       const note = event(4050, { kind: 'note', what: 'neither', confirmsUndelivered: true });
       const { safety } = await measureHistory(inTime(stopped, note), { intervalMs: 20 });
