@@ -56,7 +56,7 @@ export const resultCommands = {
     readsResults: true,
     summary: 'Recompute the results of stored runs from their history files.',
     details:
-      'It compares the recomputed results with run.json, and exits with status 1 if they differ, and with 2 if a history is missing.',
+      'It compares the recomputed results with run.json. It exits with status 1 if they differ, with 2 if a history is missing, and otherwise as the runs did.',
     arguments: { '<dir>': 'folder that contains one or more runs' },
     examples: ['check results/nightly', 'check results/nightly/kill-leader'],
   },
