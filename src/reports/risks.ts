@@ -15,8 +15,13 @@ import { formatBlocks } from '../base/document/terminal.ts';
 import { describeGap } from '../base/gap.ts';
 import { programName } from '../base/program-name.ts';
 import { formatCount, pluralize } from '../base/text/words.ts';
-import type { Assessment, Risk } from '../judge/formats/risks.ts';
-import { isOpenRisk, listMissedRisks, stepsName } from '../judge/formats/risks.ts';
+import {
+  type Assessment,
+  isOpenRisk,
+  listMissedRisks,
+  type Risk,
+  stepsName,
+} from '../judge/formats/risks.ts';
 import { summarizeGaps } from './gap-summary.ts';
 import { createOutageHeadline, describeOutageRisks } from './outage-risks.ts';
 

@@ -6,8 +6,7 @@ import type { ResultsExtension } from '../judge/extensions/installed.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import type { SessionExtension } from './installed.ts';
 import type { CommandDefinition, Terminal } from './options/command.ts';
-import type { OptionGroups } from './options/option.ts';
-import { listOptions } from './options/option.ts';
+import { listOptions, type OptionGroups } from './options/option.ts';
 import type { Project } from './project/project.ts';
 
 /** The `index.ts` of its folder. `--help` reads it, so it imports only options, and loads the rest. */

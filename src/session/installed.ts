@@ -1,8 +1,7 @@
 import type { AddedClusterMethods, AddedFlags } from '../base/extension-types.ts';
 import type { Gap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
-import type { AddedAbility, ClusterAddOn } from '../drivers/docker/boot-options.ts';
-import { installedAddOns } from '../drivers/docker/boot-options.ts';
+import { type AddedAbility, type ClusterAddOn, installedAddOns } from '../drivers/docker/boot-options.ts';
 import type { DockerDriver } from '../drivers/docker/driver.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { SetupFiles } from '../kafka/setup/read-setup.ts';

@@ -19,8 +19,7 @@ import {
   mirrorMaker,
   type Node,
 } from '../../model/cluster/topology.ts';
-import type { BootOptions } from './boot-options.ts';
-import { installedAddOns } from './boot-options.ts';
+import { type BootOptions, installedAddOns } from './boot-options.ts';
 import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';

@@ -4,13 +4,11 @@ import { formatLongDuration, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
-import type { StepChart } from '../../judge/extensions/view.ts';
-import { row } from '../../judge/extensions/view.ts';
+import { row, type StepChart } from '../../judge/extensions/view.ts';
 import { listEvents, mapResult } from '../../model/history/measures/fold.ts';
 import { nsPerMs } from '../../model/history/measures/time.ts';
 import { events } from './events.ts';
-import type { Alert } from './measure.ts';
-import { type Alerts, measureAlerts, alerts as schema } from './measure.ts';
+import { type Alert, type Alerts, measureAlerts, alerts as schema } from './measure.ts';
 import { showRun, showSuite } from './pages.ts';
 
 type MetricOverTime = Omit<StepChart, 'note'>;

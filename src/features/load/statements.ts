@@ -1,7 +1,6 @@
 import { formatRate } from '../../base/text/bytes.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
-import type { CheckResult } from '../../judge/extensions/check.ts';
-import { weighEvidence } from '../../judge/extensions/check.ts';
+import { type CheckResult, weighEvidence } from '../../judge/extensions/check.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Load } from './measure/index.ts';
 import { whyUnchecked } from './measure/loss.ts';

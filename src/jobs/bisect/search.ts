@@ -11,8 +11,7 @@ import {
 import { findBrokenGuarantees } from '../../judge/analysis/compare/new-damage.ts';
 import { findLongerOutage } from '../../judge/analysis/compare/usual-range.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
-import type { Measure } from '../../judge/numbers/measures.ts';
-import { isDuration } from '../../judge/numbers/measures.ts';
+import { isDuration, type Measure } from '../../judge/numbers/measures.ts';
 
 /** One comparison at a time needs four runs on each side. */
 export const firstRuns = runsNeeded(1);

@@ -1,6 +1,5 @@
 import { shortenList } from '../../base/text/words.ts';
-import type { DescribedTopic } from '../../model/cluster/description.ts';
-import { countReplicas } from '../../model/cluster/description.ts';
+import { countReplicas, type DescribedTopic } from '../../model/cluster/description.ts';
 import type { Properties } from './original.ts';
 import { selectPortable } from './portable-settings.ts';
 import type { ClusterContents } from './read-cluster.ts';

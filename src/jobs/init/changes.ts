@@ -4,8 +4,7 @@ import { shortenList } from '../../base/text/words.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import type { FullAssessment } from '../../session/risks/assess.ts';
 import { namePartition } from '../../session/risks/impacts.ts';
-import type { FoundRisk } from '../../session/risks/rule.ts';
-import { formatSome } from '../../session/risks/rule.ts';
+import { type FoundRisk, formatSome } from '../../session/risks/rule.ts';
 
 export interface Reading {
   files: SetupFiles;

@@ -13,10 +13,10 @@ import {
   listVoterIds,
 } from '../../kafka/setup/real-nodes.ts';
 import { getMechanism, getProtocol } from '../../model/cluster/access.ts';
-import type { DescribedTopic } from '../../model/cluster/description.ts';
 import {
   countReplicas,
   type DescribedPartition,
+  type DescribedTopic,
   decisiveSettings,
   listHosts,
 } from '../../model/cluster/description.ts';
@@ -26,8 +26,7 @@ import { findNodes } from '../../model/cluster/topology.ts';
 import { combineBrokerSettings } from './broker-settings.ts';
 import type { FoundSetup, Original, Properties } from './original.ts';
 import { selectPortable } from './portable-settings.ts';
-import type { ReadCluster } from './read-cluster.ts';
-import { omitHidden } from './read-cluster.ts';
+import { omitHidden, type ReadCluster } from './read-cluster.ts';
 
 export const copiesFolder = 'kafka-chaos';
 

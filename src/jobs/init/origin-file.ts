@@ -1,7 +1,6 @@
 /** Writes origin.json, by which later commands know the racks, the age of the copies, and their edits. */
 import { basename, join } from 'node:path';
-import type { CopyOrigin } from '../../kafka/setup/origin.ts';
-import { computeChecksum, originName, originVersion } from '../../kafka/setup/origin.ts';
+import { type CopyOrigin, computeChecksum, originName, originVersion } from '../../kafka/setup/origin.ts';
 import { copiesFolder, describeCopiedCluster } from './copy-cluster.ts';
 import type { NewFile } from './draft.ts';
 import type { ReadCluster } from './read-cluster.ts';

@@ -13,11 +13,11 @@ import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
 import { sendRequest } from '../../kafka/requests/apis.ts';
 import type { BrokerConnections } from '../../kafka/requests/broker-connections.ts';
 import { describeConfig } from '../../kafka/requests/configuration.ts';
-import type { Reassignment } from '../../kafka/requests/describe-cluster.ts';
 import {
   addReassignments,
   fetchReassignments,
   fetchTopics,
+  type Reassignment,
   selectValues,
 } from '../../kafka/requests/describe-cluster.ts';
 import { fetchFeatures } from '../../kafka/requests/features.ts';

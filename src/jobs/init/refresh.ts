@@ -7,8 +7,13 @@ import { maskText } from '../../base/secrets/mask-text.ts';
 import { wrapListItem } from '../../base/text/words.ts';
 import { writeFiles } from '../../base/write-files.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
-import type { CopyOrigin } from '../../kafka/setup/origin.ts';
-import { computeChecksum, originName, readChecksum, readOrigin } from '../../kafka/setup/origin.ts';
+import {
+  type CopyOrigin,
+  computeChecksum,
+  originName,
+  readChecksum,
+  readOrigin,
+} from '../../kafka/setup/origin.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
@@ -20,8 +25,7 @@ import { findOutageRisks } from '../../session/risks/outage-risks.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
-import type { Reading } from './changes.ts';
-import { listChanges } from './changes.ts';
+import { listChanges, type Reading } from './changes.ts';
 import { copiedPaths, copiesFolder, copyCluster } from './copy-cluster.ts';
 import type { initCommand } from './definition.ts';
 import { type NewFile, toFileToWrite } from './draft.ts';

@@ -1,19 +1,21 @@
 import { distance as editDistance } from 'fastest-levenshtein';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import type { Team } from '../../judge/analysis/timeouts/team.ts';
-import { findAdvisedLibrary, listSituations } from '../../judge/analysis/timeouts/team.ts';
+import { findAdvisedLibrary, listSituations, type Team } from '../../judge/analysis/timeouts/team.ts';
 import { timeouts } from '../../judge/analysis/timeouts/timeouts.ts';
 import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
-import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
-import { readSetup } from '../../kafka/setup/read-setup.ts';
+import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import { checkClusterSettings } from '../../model/cluster/cluster-settings.ts';
 import { getLibrary, serviceLibraries } from '../../model/cluster/libraries/index.ts';
 import { brokerTimeoutForms, findForm } from '../../model/cluster/setting-forms.ts';
-import type { Settings } from '../../model/cluster/settings.ts';
-import { mergeSettings, parseSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
+import {
+  mergeSettings,
+  parseSettings,
+  rejectUnreadSettings,
+  type Settings,
+} from '../../model/cluster/settings.ts';
 import { isZooKeeperKey } from '../../model/cluster/zookeeper-settings.ts';
 import { chooseLibrary } from '../../session/options/client-config.ts';
 import type { RequestOf } from '../../session/options/command.ts';
@@ -22,8 +24,7 @@ import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
 import type { recommendCommand } from './definition.ts';
 import { findServiceClients } from './find-service-clients.ts';
-import type { Syntax } from './pages/lines.ts';
-import { plainSyntax } from './pages/lines.ts';
+import { plainSyntax, type Syntax } from './pages/lines.ts';
 
 /** @throws UsageError if a file cannot be read, or there is no advice for the libraries or the mode */
 export function readTeam(

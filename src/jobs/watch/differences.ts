@@ -6,8 +6,12 @@
 import { pluralize } from '../../base/text/words.ts';
 import type { SettingTest } from '../../drivers/attached/kubernetes/strimzi/intentions.ts';
 import { type Difference, listDifferences } from '../../kafka/requests/compare-inventory.ts';
-import type { ClusterDescription } from '../../model/cluster/description.ts';
-import { type DescribedTopic, listHosts, type Properties } from '../../model/cluster/description.ts';
+import {
+  type ClusterDescription,
+  type DescribedTopic,
+  listHosts,
+  type Properties,
+} from '../../model/cluster/description.ts';
 import type { BodyOf } from '../../model/history/entry.ts';
 import { matchAllowed } from './allowed.ts';
 import { compareBrokers, findLoweredMinIsr, findMixedVersions } from './broker-differences.ts';

@@ -10,8 +10,7 @@ import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { fetchQuorum, trackVoters } from '../../kafka/requests/quorum.ts';
 import { fetchMetadata, ifAllowed } from '../../kafka/requests/request.ts';
 import type { Access } from '../../model/cluster/access.ts';
-import type { ClusterState, Partition } from '../../model/cluster/partitions.ts';
-import { isOwn, isSameTopic } from '../../model/cluster/partitions.ts';
+import { type ClusterState, isOwn, isSameTopic, type Partition } from '../../model/cluster/partitions.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
 import type { WatchPlan } from './plan.ts';
 

@@ -10,8 +10,7 @@ import type { BrokerConnections } from '../../kafka/requests/broker-connections.
 import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { ifAvailable, requestTimeoutMs, sendTo } from '../../kafka/requests/request.ts';
 import { pause } from '../../kafka/workloads/observers/observation.ts';
-import type { ClusterState, Partition } from '../../model/cluster/partitions.ts';
-import { isOwn } from '../../model/cluster/partitions.ts';
+import { type ClusterState, isOwn, type Partition } from '../../model/cluster/partitions.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
 import type { WatchPlan } from './plan.ts';
 

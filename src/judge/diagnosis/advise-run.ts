@@ -2,8 +2,7 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
-import type { Advice } from '../analysis/timeouts/advise.ts';
-import { advise } from '../analysis/timeouts/advise.ts';
+import { type Advice, advise } from '../analysis/timeouts/advise.ts';
 import type { Team } from '../analysis/timeouts/team.ts';
 import { findServiceFacts } from '../extensions/installed.ts';
 import type { Objectives } from '../formats/objectives.ts';

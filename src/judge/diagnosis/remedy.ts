@@ -2,19 +2,23 @@
 
 import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
-import type { Advice, Kept, Outage } from '../analysis/timeouts/advise.ts';
-import { isMissed, mergeLibraries } from '../analysis/timeouts/advise.ts';
+import {
+  type Advice,
+  isMissed,
+  type Kept,
+  mergeLibraries,
+  type Outage,
+} from '../analysis/timeouts/advise.ts';
 import type { Change } from '../analysis/timeouts/change.ts';
-import type { Failure } from '../analysis/timeouts/failures.ts';
 import {
   brokerCrash,
   brokerHang,
   consumerCrash,
+  type Failure,
   failures,
   isHang,
   slowFollower,
 } from '../analysis/timeouts/failures.ts';
-import type { Remark } from '../analysis/timeouts/remarks.ts';
 import {
   findLongest,
   findObstacle,
@@ -26,6 +30,7 @@ import {
   noteUnknownMinimums,
   noteUnknownPause,
   noteUnlimited,
+  type Remark,
 } from '../analysis/timeouts/remarks.ts';
 import { addSafeguards } from '../analysis/timeouts/safeguards.ts';
 import { selectChanges, selectServiceChanges } from '../analysis/timeouts/select-changes.ts';

@@ -5,8 +5,7 @@ import { formatDuration } from '../../base/text/words.ts';
 import { formatOutage, isOngoing } from '../../model/history/measures/outages.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
 import type { Circumstances, JudgedContext } from '../extensions/context.ts';
-import type { Answer } from '../extensions/view.ts';
-import { inTable, row, type SummaryRow } from '../extensions/view.ts';
+import { type Answer, inTable, row, type SummaryRow } from '../extensions/view.ts';
 
 type RunWithHealth = JudgedContext & { serviceHealth: Availability | null };
 

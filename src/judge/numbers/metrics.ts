@@ -5,8 +5,7 @@ import { askFeatures, splitMeasure } from '../extensions/installed.ts';
 import type { MeasuredRun } from '../formats/run-json.ts';
 import { isIdempotent } from './clients.ts';
 import { guarantees } from './guarantees.ts';
-import type { Measure } from './measures.ts';
-import { isDuration } from './measures.ts';
+import { isDuration, type Measure } from './measures.ts';
 
 export interface Metric extends MetricMeaning {
   measure: Measure;

@@ -1,11 +1,9 @@
 import { dirname, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import type { Access } from '../../model/cluster/access.ts';
-import { type Login, type Mechanism, mechanisms } from '../../model/cluster/access.ts';
+import { type Access, type Login, type Mechanism, mechanisms } from '../../model/cluster/access.ts';
 import { readJaasOptions } from './jaas.ts';
-import type { PropertiesFile } from './properties-file.ts';
-import { readPropertiesFile } from './properties-file.ts';
+import { type PropertiesFile, readPropertiesFile } from './properties-file.ts';
 import { readTls, type Trust } from './tls.ts';
 import { readTokenLogin, type TokenMechanism, tokenMechanisms } from './tokens/index.ts';
 

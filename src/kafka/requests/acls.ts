@@ -1,9 +1,9 @@
 /** Access control lists: who may do what. */
-import type { Connection } from '@platformatic/kafka';
 import {
   type Acl,
   AclOperations,
   AclPermissionTypes,
+  type Connection,
   ResourcePatternTypes,
   ResourceTypes,
 } from '@platformatic/kafka';

@@ -14,8 +14,7 @@ import {
 import { isOwn, namePartition } from '../../model/cluster/partitions.ts';
 import { fetchAcls, nameIn } from './acls.ts';
 import type { Admin } from './admin.ts';
-import type { ResponseOf } from './apis.ts';
-import { fetchOffer, sendRequest } from './apis.ts';
+import { fetchOffer, type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { listReplicas, toItems } from './compare-inventory.ts';
 import { type Config, type ConfigResource, fetchConfigs, fetchTopicConfigs } from './configuration.ts';

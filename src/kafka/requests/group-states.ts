@@ -3,8 +3,7 @@
  * broker.
  */
 import type { Connection } from '@platformatic/kafka';
-import type { GroupState } from '../../model/cluster/partitions.ts';
-import { isOwn, namePartition } from '../../model/cluster/partitions.ts';
+import { type GroupState, isOwn, namePartition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { fetchOffsetsOfGroups } from './group-offsets.ts';

@@ -4,8 +4,12 @@
  */
 
 import type { Connection } from '@platformatic/kafka';
-import type { EpochOffset } from '../../model/cluster/partitions.ts';
-import { type ClusterState, namePartition, type Partition } from '../../model/cluster/partitions.ts';
+import {
+  type ClusterState,
+  type EpochOffset,
+  namePartition,
+  type Partition,
+} from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { type Isolation, isolationLevels } from './log-requests.ts';

@@ -1,8 +1,7 @@
 /** The brokers and all partitions of a cluster over time. Every job records them in the same way. */
 
 import { type ClusterState, getTopic, type Partition } from '../cluster/partitions.ts';
-import type { Changes } from './changes.ts';
-import { applyChanges, trackChanges } from './changes.ts';
+import { applyChanges, type Changes, trackChanges } from './changes.ts';
 
 type StoredPartition = Pick<Partition, 'leader' | 'leaderEpoch' | 'replicas' | 'isr'>;
 

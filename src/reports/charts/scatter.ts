@@ -4,8 +4,7 @@
  */
 
 import { scaleLinear } from 'd3-scale';
-import type { Shape } from '../../base/document/blocks.ts';
-import { shape } from '../../base/document/blocks.ts';
+import { type Shape, shape } from '../../base/document/blocks.ts';
 import type { Interval } from '../../judge/analysis/statistics/bootstrap.ts';
 import { type Box, type Label, lineHeight, placeLabels } from './labels.ts';
 import { gridLine } from './svg.ts';

@@ -2,8 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { Shape } from '../../base/document/blocks.ts';
-import { shape } from '../../base/document/blocks.ts';
+import { type Shape, shape } from '../../base/document/blocks.ts';
 import { toMarkup } from '../../base/document/html.ts';
 import { escapeXml } from '../../base/text/markup.ts';
 

@@ -18,8 +18,7 @@ import { findOutageBar, type OutageBar } from '../objectives/rows.ts';
 import { divideDelay } from '../run/delays.ts';
 import { partyNames } from '../run/names.ts';
 import { layOutSummary, listFeatureRows, listReasonTexts, listSummaryRows } from '../run/summary.ts';
-import type { DrawnChange } from '../sections.ts';
-import { listRunSections } from '../sections.ts';
+import { type DrawnChange, listRunSections } from '../sections.ts';
 
 export interface RunView {
   answers: Answer[];

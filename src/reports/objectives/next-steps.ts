@@ -6,8 +6,7 @@ import { programName } from '../../base/program-name.ts';
 import { joinWithAnd } from '../../base/text/words.ts';
 import type { DiagnosedCause } from '../../judge/diagnosis/cause.ts';
 import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
-import type { Obstacle, PatchedFile, UnpatchedPart } from '../../judge/formats/patch.ts';
-import { patchName } from '../../judge/formats/patch.ts';
+import { type Obstacle, type PatchedFile, patchName, type UnpatchedPart } from '../../judge/formats/patch.ts';
 import { type Results, unknownFolder } from '../../judge/formats/suite-json.ts';
 import { findPatchedPath } from './setting-lines.ts';
 

@@ -17,8 +17,7 @@ import {
 import { renderMarkdown } from '../../base/document/markdown.ts';
 import { describeGap } from '../../base/gap.ts';
 import { formatUtc, pluralize, shortenList } from '../../base/text/words.ts';
-import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
-import { isRegression } from '../../judge/analysis/compare/compare.ts';
+import { type ComparedFolders, isRegression } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
 import { hasSilentLeader } from '../../judge/diagnosis/failover.ts';

@@ -4,8 +4,7 @@ import { createTopology, listZones, type Topology } from '../../model/cluster/to
 import type { CheckedUse } from '../fault-use.ts';
 import { listFaults, validateMethod } from '../method.ts';
 import { listDeclarations, participantKinds } from '../participants/index.ts';
-import type { Experiment } from './experiment.ts';
-import { parseExperiment } from './experiment.ts';
+import { type Experiment, parseExperiment } from './experiment.ts';
 import { describeTopic } from './topic.ts';
 
 /** Parses an experiment that must run without any option, in at least one of its modes. */

@@ -1,6 +1,5 @@
 import { findFault } from '../../faults/index.ts';
-import type { ClusterRequest } from '../../model/cluster/driver.ts';
-import { defaultDiskBytes } from '../../model/cluster/driver.ts';
+import { type ClusterRequest, defaultDiskBytes } from '../../model/cluster/driver.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import { findCandidates, type NodeTarget } from '../../model/cluster/targets.ts';
 import type { Topology } from '../../model/cluster/topology.ts';

@@ -1,8 +1,7 @@
 /** The facts about a run that are known before the measurement. The history begins with them. */
 
 import { version } from '../../base/version.ts';
-import type { RunFacts } from '../../judge/formats/run-facts.ts';
-import { rulesVersion } from '../../judge/formats/run-facts.ts';
+import { type RunFacts, rulesVersion } from '../../judge/formats/run-facts.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import { kafkajs } from '../../kafka/clients/kafkajs.ts';
 import { mapToOwnNames, readTimeouts } from '../../kafka/clients/library-settings.ts';

@@ -10,8 +10,7 @@ import { isPath } from '../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { fitToLimit, withApplications } from '../../runner/experiment/workload.ts';
 import { type Flags, sessionExtensions } from '../installed.ts';
-import type { TeamClients } from './client-config.ts';
-import { readTeamClients } from './client-config.ts';
+import { readTeamClients, type TeamClients } from './client-config.ts';
 import { oneOf } from './values.ts';
 
 interface TeamWorkload extends Pick<TeamClients, 'notChecked'> {

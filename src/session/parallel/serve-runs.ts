@@ -8,8 +8,7 @@ import { rememberSecret } from '../../base/secrets/known-secrets.ts';
 import { maskLines } from '../../base/secrets/mask-text.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { RunReporter } from '../../runner/run.ts';
-import type { Assignment, FromWorker, ToWorker } from './messages.ts';
-import { packErrors } from './messages.ts';
+import { type Assignment, type FromWorker, packErrors, type ToWorker } from './messages.ts';
 
 /** For lines that belong to no run. It also works when the command has ended. */
 export const sayDirectly: Say = maskLines((line) => void process.stderr.write(`${line}\n`));

@@ -16,8 +16,7 @@ import type { RunReporter } from '../../runner/run.ts';
 import type { Executor } from '../../runner/suite/run-suite.ts';
 import { installedPrograms } from '../installed.ts';
 import type { DriverRequest } from '../prepare-driver.ts';
-import type { Assignment, FromWorker, ToWorker } from './messages.ts';
-import { unpackErrors } from './messages.ts';
+import { type Assignment, type FromWorker, type ToWorker, unpackErrors } from './messages.ts';
 
 /** Connecting to the engine overwrites the variable, and a worker has to find the engine in the same way. */
 const { DOCKER_HOST } = process.env;

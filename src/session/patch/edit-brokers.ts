@@ -4,8 +4,7 @@ import { isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.t
 import { isBrokerDescription } from '../../kafka/setup/broker-description.ts';
 import { isBrokerEnvironment } from '../../kafka/setup/broker-environment.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
-import type { BrokerConfigFile } from '../../kafka/setup/read-setup.ts';
-import { findMode } from '../../kafka/setup/read-setup.ts';
+import { type BrokerConfigFile, findMode } from '../../kafka/setup/read-setup.ts';
 import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { getNames } from '../risks/rule.ts';
 import { addProperty, listProperties } from './edit-properties.ts';

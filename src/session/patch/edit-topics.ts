@@ -5,10 +5,8 @@ import { clusterLabel } from '../../kafka/setup/strimzi/resources.ts';
 import type { LocatedTopic } from '../../kafka/setup/topic-fields.ts';
 import { readTopics } from '../../kafka/setup/topics-file.ts';
 import { namePartition } from '../risks/impacts.ts';
-import type { FoundRisk, TopicChange } from '../risks/rule.ts';
-import { getNames } from '../risks/rule.ts';
-import type { YamlValue } from './edit-yaml.ts';
-import { editYaml } from './edit-yaml.ts';
+import { type FoundRisk, getNames, type TopicChange } from '../risks/rule.ts';
+import { editYaml, type YamlValue } from './edit-yaml.ts';
 import { type FileEdit, PatchRefusal, toUnixLines, type Values } from './file-edit.ts';
 
 /** The min.insync.replicas that shorter timeouts need, even if the team has accepted the risk without it. */

@@ -27,8 +27,7 @@ import { migrateProject } from './migrate.ts';
 import { readAcceptance, readLimits } from './objectives.ts';
 import { type Commands, listKeys, listSections, readOption, typedOnly } from './option-keys.ts';
 import { relocateCommand, relocateNameOrPath } from './paths.ts';
-import type { Project } from './project.ts';
-import { topLevelCommand } from './project.ts';
+import { type Project, topLevelCommand } from './project.ts';
 
 /** The value of an option in the file. */
 export interface Entry {

@@ -6,8 +6,7 @@ import { installedExtensions } from '../extension.ts';
 import type { CommandUse, Values } from '../options/setup-use.ts';
 import { isRiskName } from '../risks/rules/index.ts';
 import { fitToExistingCluster, giveWay, omit } from './conflicts.ts';
-import type { Project } from './project.ts';
-import { topLevelCommand } from './project.ts';
+import { type Project, topLevelCommand } from './project.ts';
 import type { Entry, ProjectFile } from './read-file.ts';
 
 /** Other commands have options with these names, but with another purpose. */

@@ -4,8 +4,7 @@
  */
 
 import { isMap } from '../../base/text/parse-yaml.ts';
-import type { Risk } from '../../judge/formats/risks.ts';
-import { isOpenRisk, listMissedRisks } from '../../judge/formats/risks.ts';
+import { isOpenRisk, listMissedRisks, type Risk } from '../../judge/formats/risks.ts';
 import { findCandidates, nodeTarget } from '../../model/cluster/targets.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';

@@ -2,8 +2,7 @@
 
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
-import type { DescribedPartition } from '../../model/cluster/description.ts';
-import { defaultMaxMessageBytes } from '../../model/cluster/description.ts';
+import { type DescribedPartition, defaultMaxMessageBytes } from '../../model/cluster/description.ts';
 import type { Replication } from '../../model/cluster/min-isr.ts';
 import { brokerRiskForms, explainWrongValue } from '../../model/cluster/setting-forms.ts';
 

@@ -1,7 +1,6 @@
 /** Reads the parts of a page, so that tests do not depend on a renderer. */
 
-import type { Block, Content } from '../../../src/base/document/blocks.ts';
-import { toBlocks, toPlainText } from '../../../src/base/document/blocks.ts';
+import { type Block, type Content, toBlocks, toPlainText } from '../../../src/base/document/blocks.ts';
 export const listBlocks = (content: Content): Block[] =>
   toBlocks(content).flatMap((block) => [block, ...('blocks' in block ? listBlocks(block.blocks) : [])]);
 

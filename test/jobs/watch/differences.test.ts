@@ -4,8 +4,7 @@ import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
 import { addReassignments } from '../../../src/kafka/requests/describe-cluster.ts';
 import type { ClusterDescription } from '../../../src/model/cluster/description.ts';
 import { createState } from '../../drivers/attached/kubernetes/strimzi-state.ts';
-import type { WrittenInventory } from '../../kafka/requests/written-inventory.ts';
-import { toInventory, writeAcl } from '../../kafka/requests/written-inventory.ts';
+import { toInventory, type WrittenInventory, writeAcl } from '../../kafka/requests/written-inventory.ts';
 
 const orders = { id: 'a', 'partition 0': 'on 1,2,3', 'retention.ms': '1000' };
 const inventory: WrittenInventory = {

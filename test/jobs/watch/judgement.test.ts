@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { statements } from '../../../src/jobs/watch/checks/findings.ts';
-import type { Finding } from '../../../src/jobs/watch/evidence/finding.ts';
-import { statementNames } from '../../../src/jobs/watch/evidence/finding.ts';
+import { type Finding, statementNames } from '../../../src/jobs/watch/evidence/finding.ts';
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
 import { explainLongestOutage } from '../../../src/jobs/watch/pages/happenings.ts';
 import type { Run, UndecidedRun } from '../../../src/judge/formats/run-json.ts';

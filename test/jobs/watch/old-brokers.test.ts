@@ -13,8 +13,7 @@ import { mergeLeadership } from '../../../src/kafka/requests/merge-leadership.ts
 import { explainUnsupported } from '../../../src/kafka/requests/needed-requests.ts';
 import type { ClusterDescription } from '../../../src/model/cluster/description.ts';
 import { fullOffer } from '../../kafka/requests/fake-connection.ts';
-import type { WrittenInventory } from '../../kafka/requests/written-inventory.ts';
-import { toInventory } from '../../kafka/requests/written-inventory.ts';
+import { toInventory, type WrittenInventory } from '../../kafka/requests/written-inventory.ts';
 import { type Log, leadersOf } from './evidence/logs.ts';
 import { createScene, partition, sampleEnds, say, snapshot } from './evidence/scene.ts';
 

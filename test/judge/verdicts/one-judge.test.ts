@@ -8,8 +8,7 @@ import { listFeatures, splitMeasure } from '../../../src/judge/extensions/instal
 import type { Objectives } from '../../../src/judge/formats/objectives.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { guarantees } from '../../../src/judge/numbers/guarantees.ts';
-import type { Metric } from '../../../src/judge/numbers/metrics.ts';
-import { listMetrics } from '../../../src/judge/numbers/metrics.ts';
+import { listMetrics, type Metric } from '../../../src/judge/numbers/metrics.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { decide, decideRun } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Shape } from '../../../src/base/document/blocks.ts';
-import { shape } from '../../../src/base/document/blocks.ts';
+import { type Shape, shape } from '../../../src/base/document/blocks.ts';
 import { toMarkup } from '../../../src/base/document/html.ts';
 import { type Scatter, type ScatterPoint, scatter } from '../../../src/reports/charts/scatter.ts';
 import { svgFile } from '../../../src/reports/charts/svg.ts';

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import type { Mode } from '../../../src/model/cluster/mode.ts';
-import { defaultSizes, newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
+import { defaultSizes, type Mode, newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import { checkExperiment } from '../../../src/runner/experiment/validate-mode.ts';
 import type { Planned } from '../../../src/runner/suite/plan.ts';
 import { leaveOutUnfitClients } from '../../../src/runner/suite/unfit-clients.ts';

@@ -6,8 +6,13 @@ import type { ClientFile } from '../../../kafka/access/client-settings.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { defaultMaxMessageBytes } from '../../../model/cluster/description.ts';
 import type { RealTopic } from '../../../session/risks/real-topics.ts';
-import type { RealSetup, Rule, Weakness } from '../../../session/risks/rule.ts';
-import { formatSome, getNames } from '../../../session/risks/rule.ts';
+import {
+  formatSome,
+  getNames,
+  type RealSetup,
+  type Rule,
+  type Weakness,
+} from '../../../session/risks/rule.ts';
 import type { MirrorFile } from '../run/config-file.ts';
 import { readEffectiveSettings } from '../run/properties.ts';
 import { spellSetting } from '../spelling.ts';

@@ -6,12 +6,17 @@ import { splitMeasure } from '../../../judge/extensions/installed.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { answerService, nameFirstInputs } from '../answer.ts';
 import { isStandstill, isTimeoutWait } from '../causes/index.ts';
-import type { ServiceDamage, ServiceWaits } from '../failure.ts';
-import { explainDamage, explainWaits, findDamage, findWaits } from '../failure.ts';
+import {
+  explainDamage,
+  explainWaits,
+  findDamage,
+  findWaits,
+  type ServiceDamage,
+  type ServiceWaits,
+} from '../failure.ts';
 import { growthAdvice } from '../growth.ts';
 import { affectedFileName } from '../measure/affected-inputs.ts';
-import type { Resource } from '../measure/resources.ts';
-import { resourceNames } from '../measure/resources.ts';
+import { type Resource, resourceNames } from '../measure/resources.ts';
 
 /** The silence of a service and the delay of its inputs. */
 export const isAboutOutputDelay = (measure: string | undefined): boolean =>

@@ -2,17 +2,14 @@ import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { AddedDiagnosis } from '../../../judge/diagnosis/causes/index.ts';
 import type { Explained, Occurred, Wording } from '../../../judge/diagnosis/misses.ts';
 import { isAboutWaiting } from '../causes/index.ts';
-import type { ServiceWaits } from '../failure.ts';
-import { explainWaits, findWaits, quoteErrors, selectError } from '../failure.ts';
+import { explainWaits, findWaits, quoteErrors, type ServiceWaits, selectError } from '../failure.ts';
 import type { MeasuredHop } from '../measure/chain.ts';
 import { findBlamedHop } from '../measure/clients.ts';
 import type { MeasuredService } from '../measure/index.ts';
 import { causes, isAboutOutputDelay } from './causes.ts';
-import type { Leak } from './leaks.ts';
-import { findLeaks } from './leaks.ts';
+import { findLeaks, type Leak } from './leaks.ts';
 import { unifyStalls } from './same-stall.ts';
-import type { Slowdown } from './slowdowns.ts';
-import { findSlowdowns } from './slowdowns.ts';
+import { findSlowdowns, type Slowdown } from './slowdowns.ts';
 
 export const diagnosis: AddedDiagnosis = {
   causes,

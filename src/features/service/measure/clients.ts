@@ -1,7 +1,6 @@
 /** The libraries and settings that the requests of a service show. */
 
-import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
-import { serviceClient } from '../../../model/cluster/libraries/service-client.ts';
+import { type ServiceClient, serviceClient } from '../../../model/cluster/libraries/service-client.ts';
 import { rememberClient } from '../../../model/cluster/wire.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 

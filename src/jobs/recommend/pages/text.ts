@@ -2,8 +2,7 @@
 
 import { renderTable } from '../../../base/document/terminal.ts';
 import { formatDuration, joinWithAnd, pluralize, wrapParagraph } from '../../../base/text/words.ts';
-import type { Advice } from '../../../judge/analysis/timeouts/advise.ts';
-import { isMet, isMissed, mergeLibraries } from '../../../judge/analysis/timeouts/advise.ts';
+import { type Advice, isMet, isMissed, mergeLibraries } from '../../../judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../judge/analysis/timeouts/change.ts';
 import { occursInNight } from '../../../judge/analysis/timeouts/current-outages.ts';
 import {
@@ -18,8 +17,7 @@ import {
   noteUnlimited,
   type Remark,
 } from '../../../judge/analysis/timeouts/remarks.ts';
-import type { Setting } from '../../../judge/analysis/timeouts/situation.ts';
-import { isService, isTestKafkajs } from '../../../judge/analysis/timeouts/situation.ts';
+import { isService, isTestKafkajs, type Setting } from '../../../judge/analysis/timeouts/situation.ts';
 import { noteUnknownRetries, noteVersion } from '../../../judge/analysis/timeouts/unchecked.ts';
 import { formatValue } from '../../../model/cluster/libraries/index.ts';
 import { describeObstacle, describeRemark } from '../../../reports/timeouts/sentences.ts';

@@ -1,7 +1,6 @@
 /** How the upgrade was rehearsed, so that an approver can tell whether the page is about the right files. */
 
-import type { Content } from '../../../base/document/blocks.ts';
-import { section, tableSection } from '../../../base/document/blocks.ts';
+import { type Content, section, tableSection } from '../../../base/document/blocks.ts';
 import { formatCommand } from '../../../base/format-command.ts';
 import { formatRate } from '../../../base/text/bytes.ts';
 import {

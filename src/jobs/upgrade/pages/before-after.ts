@@ -1,5 +1,4 @@
-import type { Block } from '../../../base/document/blocks.ts';
-import { tableSection } from '../../../base/document/blocks.ts';
+import { type Block, tableSection } from '../../../base/document/blocks.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { pluralize } from '../../../base/text/words.ts';
 import { cellName } from '../../../judge/analysis/compare/cells.ts';

@@ -1,7 +1,6 @@
 /** What behaves differently after the upgrade: failovers, and settings that matter for clients. */
 
-import type { Content } from '../../../base/document/blocks.ts';
-import { tableSection } from '../../../base/document/blocks.ts';
+import { type Content, tableSection } from '../../../base/document/blocks.ts';
 import { formatDuration, formatLongDuration, joinWithAnd, shortenList } from '../../../base/text/words.ts';
 import { type Session, sessionKeys } from '../../../model/cluster/session.ts';
 import {

@@ -5,9 +5,10 @@
  */
 
 import { join } from 'node:path';
-import type { Block, Content } from '../../../base/document/blocks.ts';
 import {
+  type Block,
   bold,
+  type Content,
   chart,
   group,
   link,
@@ -27,10 +28,8 @@ import { listApplications } from '../../../judge/numbers/activities.ts';
 import { addTimeline } from '../../../judge/storage/read-results.ts';
 import { summarizeGaps } from '../../../reports/gap-summary.ts';
 import { renderStaticPage } from '../../../reports/html/html-file.ts';
-import type { Rehearsal } from '../checks/rehearsal.ts';
-import { describeRehearsal } from '../checks/rehearsal.ts';
-import type { Stage } from '../model/stages.ts';
-import { listStages } from '../model/stages.ts';
+import { describeRehearsal, type Rehearsal } from '../checks/rehearsal.ts';
+import { listStages, type Stage } from '../model/stages.ts';
 import { writeUpgradeRequest } from '../model/upgrade-file.ts';
 import type { ConfigurationSummary, UpgradeRequest } from '../model/upgrade-json.ts';
 import { renderRunbookHtml, renderRunbookMarkdown, writeRunbook } from '../runbook/runbook.ts';

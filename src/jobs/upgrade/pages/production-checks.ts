@@ -1,5 +1,4 @@
-import type { Block } from '../../../base/document/blocks.ts';
-import { tableSection } from '../../../base/document/blocks.ts';
+import { type Block, tableSection } from '../../../base/document/blocks.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
 import type { Step } from '../checks/steps.ts';
 import { commands } from '../model/commands.ts';

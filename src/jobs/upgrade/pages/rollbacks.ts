@@ -1,7 +1,6 @@
 /** The point of no return of each stage, and what the way back costs before it. */
 
-import type { Content } from '../../../base/document/blocks.ts';
-import { list, section, table } from '../../../base/document/blocks.ts';
+import { type Content, list, section, table } from '../../../base/document/blocks.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { formatUnavailability } from '../../../judge/verdicts/checks/unavailability.ts';
 import type { ReversiblePhase } from '../../../model/cluster/migration.ts';

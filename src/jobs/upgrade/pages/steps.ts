@@ -1,14 +1,22 @@
 /** What happened in each step of the rehearsal, and which faults were injected. */
 
-import type { Block, Content, Shape } from '../../../base/document/blocks.ts';
-import { chart, section, shape, table, tableSection } from '../../../base/document/blocks.ts';
+import {
+  type Block,
+  type Content,
+  chart,
+  type Shape,
+  section,
+  shape,
+  table,
+  tableSection,
+} from '../../../base/document/blocks.ts';
 import { formatCount, formatDuration, formatKnown, pluralize } from '../../../base/text/words.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
-import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
 import {
   formatBounds,
   formatUnavailability,
   type Outages,
+  type Span,
 } from '../../../judge/verdicts/checks/unavailability.ts';
 import { migrationPhases } from '../../../model/cluster/migration.ts';
 import { isSameStep } from '../checks/match-steps.ts';

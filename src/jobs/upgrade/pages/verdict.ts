@@ -1,11 +1,15 @@
-import type { Block, Content, Inline, Status, Text } from '../../../base/document/blocks.ts';
 import {
+  type Block,
+  type Content,
   command,
   drawn,
+  type Inline,
   list,
   numberedList,
+  type Status,
   section,
   shape,
+  type Text,
   tableSection,
 } from '../../../base/document/blocks.ts';
 import { statusClass } from '../../../base/document/html.ts';

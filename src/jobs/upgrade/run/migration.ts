@@ -3,8 +3,7 @@
  * when a controller logs it and a metric confirms it: either alone may stem from an earlier attempt.
  */
 
-import type { Coordination, MigrationPhase } from '../../../model/cluster/migration.ts';
-import { migrationGates } from '../../../model/cluster/migration.ts';
+import { type Coordination, type MigrationPhase, migrationGates } from '../../../model/cluster/migration.ts';
 import { waitUntilServing } from '../../../model/cluster/node-start.ts';
 import { findNodes } from '../../../model/cluster/topology.ts';
 import {

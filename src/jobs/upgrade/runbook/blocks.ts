@@ -1,5 +1,12 @@
-import type { Block, Content } from '../../../base/document/blocks.ts';
-import { bold, code, command, paragraph, styled } from '../../../base/document/blocks.ts';
+import {
+  type Block,
+  bold,
+  type Content,
+  code,
+  command,
+  paragraph,
+  styled,
+} from '../../../base/document/blocks.ts';
 import type { Properties } from '../model/edit.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import type { ControllerListener } from './controller-listener.ts';

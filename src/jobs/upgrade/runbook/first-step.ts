@@ -1,9 +1,7 @@
-import type { Content } from '../../../base/document/blocks.ts';
-import { list } from '../../../base/document/blocks.ts';
+import { type Content, list } from '../../../base/document/blocks.ts';
 import { capitalize } from '../../../reports/risks.ts';
 import type { Properties } from '../model/edit.ts';
-import type { StepContext } from './blocks.ts';
-import { type Check, check, type Instructions, place, text } from './blocks.ts';
+import { type Check, check, type Instructions, place, type StepContext, text } from './blocks.ts';
 import { areReplicasInSync, canUseZooKeeper, isRunningVersion, topicsTool } from './commands.ts';
 import { findStepOfFinding, listFindings } from './outline.ts';
 import { readBrokerSettings } from './properties.ts';

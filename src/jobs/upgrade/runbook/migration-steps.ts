@@ -1,11 +1,18 @@
 /** The instructions for the migration from ZooKeeper to KRaft. */
 
-import type { Content } from '../../../base/document/blocks.ts';
-import { command } from '../../../base/document/blocks.ts';
+import { type Content, command } from '../../../base/document/blocks.ts';
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { applyEdit, type Properties } from '../model/edit.ts';
-import type { StepContext, StepWriter } from './blocks.ts';
-import { type Check, check, type Instructions, place, shell, text } from './blocks.ts';
+import {
+  type Check,
+  check,
+  type Instructions,
+  place,
+  type StepContext,
+  type StepWriter,
+  shell,
+  text,
+} from './blocks.ts';
 import {
   areReplicasInSync,
   canUseZooKeeper,

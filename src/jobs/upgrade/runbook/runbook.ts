@@ -1,7 +1,15 @@
 /** The runbook: the steps of the rehearsal, as an operator executes them on the team's own cluster. */
 
-import type { Block, Content } from '../../../base/document/blocks.ts';
-import { link, list, section, shape, styled, toBlocks } from '../../../base/document/blocks.ts';
+import {
+  type Block,
+  type Content,
+  link,
+  list,
+  section,
+  shape,
+  styled,
+  toBlocks,
+} from '../../../base/document/blocks.ts';
 import { renderHtml } from '../../../base/document/html.ts';
 import { renderMarkdown } from '../../../base/document/markdown.ts';
 import { renderStaticPage } from '../../../reports/html/html-file.ts';
@@ -9,8 +17,7 @@ import { verdictWords } from '../../../reports/run/verdict-word.ts';
 import type { Rehearsal } from '../checks/rehearsal.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { nameRehearsal } from '../pages/verdict.ts';
-import type { Instructions, StepContext, StepWriter } from './blocks.ts';
-import { shell, text } from './blocks.ts';
+import { type Instructions, type StepContext, type StepWriter, shell, text } from './blocks.ts';
 import { chooseControllerListener } from './controller-listener.ts';
 import { checkCluster } from './first-step.ts';
 import { migrationSteps } from './migration-steps.ts';

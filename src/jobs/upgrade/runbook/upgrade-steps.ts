@@ -1,13 +1,20 @@
 /** The instructions for a rolling upgrade, with ZooKeeper or in KRaft mode. */
 
-import type { Content } from '../../../base/document/blocks.ts';
-import { command } from '../../../base/document/blocks.ts';
+import { type Content, command } from '../../../base/document/blocks.ts';
 import { formatCommand } from '../../../base/format-command.ts';
 import { getRelease } from '../../../model/cluster/mode.ts';
 import { protocolKey } from '../model/stages.ts';
 import type { Finding } from '../model/upgrade-json.ts';
-import type { StepContext, StepWriter } from './blocks.ts';
-import { type Check, check, type Instructions, place, shell, text } from './blocks.ts';
+import {
+  type Check,
+  check,
+  type Instructions,
+  place,
+  type StepContext,
+  type StepWriter,
+  shell,
+  text,
+} from './blocks.ts';
 import {
   areReplicasInSync,
   configsTool,

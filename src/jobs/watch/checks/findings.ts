@@ -3,8 +3,7 @@
  * one, nothing is proved.
  */
 
-import type { CheckResult } from '../../../judge/extensions/check.ts';
-import { weighEvidence } from '../../../judge/extensions/check.ts';
+import { type CheckResult, weighEvidence } from '../../../judge/extensions/check.ts';
 import type { Finding, StatementName } from '../evidence/finding.ts';
 
 interface Wording {

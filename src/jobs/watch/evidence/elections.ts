@@ -3,8 +3,7 @@
  * after the last sample, so only a leader that is known to have been in sync proves that none were lost.
  */
 
-import type { Partition } from '../../../model/cluster/partitions.ts';
-import { isOwn, isSameTopic } from '../../../model/cluster/partitions.ts';
+import { isOwn, isSameTopic, type Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Silence } from '../events.ts';

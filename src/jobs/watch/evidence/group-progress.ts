@@ -1,12 +1,10 @@
 /** Checks that the user's consumer groups and share groups work after the change as they did before it. */
 
-import type { GroupState, Offsets } from '../../../model/cluster/partitions.ts';
-import { getTopic } from '../../../model/cluster/partitions.ts';
+import { type GroupState, getTopic, type Offsets } from '../../../model/cluster/partitions.ts';
 import { blameRestriction, judgeCommits, judgeLostMembers } from './judge-group.ts';
 import type { Restrictions, Traffic } from './restrictions.ts';
 import type { Scene } from './scene.ts';
-import type { Backlog } from './tracked-group.ts';
-import { TrackedGroup } from './tracked-group.ts';
+import { type Backlog, TrackedGroup } from './tracked-group.ts';
 
 export interface GroupProgress {
   /** @param isBeforeChange whether to follow groups that are new in this sample */

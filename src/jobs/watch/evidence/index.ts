@@ -14,17 +14,14 @@ import { getWorkload, probeWorkload } from '../../../model/history/measures/work
 import { matchAllowed } from '../allowed.ts';
 import type { NewClient, Silence, WatchFacts } from '../events.ts';
 import type { Finding } from './finding.ts';
-import type { Latency } from './latency.ts';
-import { trackLatency } from './latency.ts';
+import { type Latency, trackLatency } from './latency.ts';
 import { compareLeaders } from './leader-spread.ts';
 import { trackWithdrawals } from './permissions.ts';
 import { judgeNewClient, listUnchecked, readRemark } from './remarks.ts';
 import { trackRestarts } from './restarts.ts';
 import type { Scene } from './scene.ts';
-import type { TrafficEvidence } from './traffic.ts';
-import { trackTraffic } from './traffic.ts';
-import type { Truncation } from './truncation.ts';
-import { trackTruncation } from './truncation.ts';
+import { type TrafficEvidence, trackTraffic } from './traffic.ts';
+import { type Truncation, trackTruncation } from './truncation.ts';
 
 export interface Evidence {
   add(entry: Entry): void;

@@ -6,8 +6,7 @@ import { getTopic } from '../../../model/cluster/partitions.ts';
 import type { Finding } from './finding.ts';
 import type { Restrictions } from './restrictions.ts';
 import { listNames } from './scene.ts';
-import type { Backlog } from './tracked-group.ts';
-import { fewOffsets, type Position, type TrackedGroup } from './tracked-group.ts';
+import { type Backlog, fewOffsets, type Position, type TrackedGroup } from './tracked-group.ts';
 
 type Judgement = Omit<Finding, 'statement'>;
 

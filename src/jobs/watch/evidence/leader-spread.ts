@@ -3,8 +3,7 @@
  * back within five minutes.
  */
 
-import type { Partition } from '../../../model/cluster/partitions.ts';
-import { isOwn } from '../../../model/cluster/partitions.ts';
+import { isOwn, type Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Finding } from './finding.ts';

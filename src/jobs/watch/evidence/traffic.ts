@@ -1,30 +1,25 @@
 /** Feeds the checks of the user's records, producers and consumer groups with the offsets in a history. */
 
-import type { Retention } from '../../../model/cluster/partitions.ts';
 import {
   type GroupState,
   getTopic,
   isOwn,
   type Offsets,
   type Partition,
+  type Retention,
 } from '../../../model/cluster/partitions.ts';
 import { applyChanges } from '../../../model/history/changes.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { BodyOf, Event, EventOf } from '../../../model/history/entry.ts';
 import type { StoredGroup, StoredOffset } from '../events.ts';
-import type { GroupProgress } from './group-progress.ts';
-import { trackGroupProgress } from './group-progress.ts';
-import type { Traffic } from './restrictions.ts';
-import { Restrictions } from './restrictions.ts';
-import type { Scene } from './scene.ts';
-import { listNames } from './scene.ts';
+import { type GroupProgress, trackGroupProgress } from './group-progress.ts';
+import { Restrictions, type Traffic } from './restrictions.ts';
+import { listNames, type Scene } from './scene.ts';
 import type { Backlog } from './tracked-group.ts';
 import type { Truncation } from './truncation.ts';
-import type { UnreadRecords } from './unread-records.ts';
-import { trackUnreadRecords } from './unread-records.ts';
+import { trackUnreadRecords, type UnreadRecords } from './unread-records.ts';
 import type { Lookup } from './write-pattern.ts';
-import type { WriteProgress } from './write-progress.ts';
-import { trackWriteProgress } from './write-progress.ts';
+import { trackWriteProgress, type WriteProgress } from './write-progress.ts';
 
 export interface TrafficEvidence {
   add(event: Event): void;

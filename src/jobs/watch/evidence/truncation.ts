@@ -6,8 +6,8 @@
 
 import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
-import type { EpochOffset } from '../../../model/cluster/partitions.ts';
 import {
+  type EpochOffset,
   getTopic,
   isOwn,
   isSameTopic,
@@ -17,8 +17,7 @@ import {
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import { describeElections, type Elections, trackElections } from './elections.ts';
 import type { Finding } from './finding.ts';
-import type { Scene } from './scene.ts';
-import { listNames } from './scene.ts';
+import { listNames, type Scene } from './scene.ts';
 
 interface Mark extends EpochOffset {
   topicId: string;

@@ -5,11 +5,14 @@
 
 import { sum } from 'd3-array';
 import { pluralize, shortenList } from '../../../base/text/words.ts';
-import type { GroupState, Offsets, Retention } from '../../../model/cluster/partitions.ts';
-import { getTopic } from '../../../model/cluster/partitions.ts';
+import {
+  type GroupState,
+  getTopic,
+  type Offsets,
+  type Retention,
+} from '../../../model/cluster/partitions.ts';
 import type { Finding } from './finding.ts';
-import type { Scene } from './scene.ts';
-import { isRepartitionTopic } from './scene.ts';
+import { isRepartitionTopic, type Scene } from './scene.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;
 

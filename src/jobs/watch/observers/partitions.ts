@@ -4,8 +4,13 @@ import { fetchMinIsr } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { inspectPartitions, isWritable } from '../../../kafka/workloads/observers/topic-states.ts';
 import type { Access } from '../../../model/cluster/access.ts';
-import type { ClusterState } from '../../../model/cluster/partitions.ts';
-import { getTopic, isOwn, namePartition, type Partition } from '../../../model/cluster/partitions.ts';
+import {
+  type ClusterState,
+  getTopic,
+  isOwn,
+  namePartition,
+  type Partition,
+} from '../../../model/cluster/partitions.ts';
 import { trackChanges } from '../../../model/history/changes.ts';
 import type { Entry, Operation } from '../../../model/history/entry.ts';
 import { isThrottled } from '../../../model/history/measures/outcomes.ts';

@@ -1,8 +1,7 @@
 import { fetchAcls } from '../../../kafka/requests/acls.ts';
 import { ifAvailable } from '../../../kafka/requests/request.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import type { AclRule } from '../../../model/cluster/description.ts';
-import { formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
+import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
 import { trackChanges } from '../../../model/history/changes.ts';
 import type { WithdrawnAcl } from '../events.ts';
 import { compareAcls } from './restriction-rules.ts';

@@ -4,8 +4,7 @@
  */
 
 import type { Config } from '../../../kafka/requests/configuration.ts';
-import type { Inventory } from '../../../model/cluster/description.ts';
-import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
+import { type AclRule, formatAcl, type Inventory, subtractAcls } from '../../../model/cluster/description.ts';
 import type { StoredRestriction } from '../events.ts';
 import type { Traffic } from '../evidence/restrictions.ts';
 

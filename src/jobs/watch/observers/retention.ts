@@ -2,8 +2,7 @@
 
 import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
 import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
-import type { Offsets, Retention } from '../../../model/cluster/partitions.ts';
-import { getTopic, type Partition } from '../../../model/cluster/partitions.ts';
+import { getTopic, type Offsets, type Partition, type Retention } from '../../../model/cluster/partitions.ts';
 import type { LoweredRetention } from '../evidence/unread-records.ts';
 import type { ConnectedScene, Snapshot } from './scene.ts';
 

@@ -5,8 +5,7 @@
 import { waitUntil } from '../../../base/promises.ts';
 import { fetchClusterState } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import type { ClusterState } from '../../../model/cluster/partitions.ts';
-import { hasTopicId, isSameTopic } from '../../../model/cluster/partitions.ts';
+import { type ClusterState, hasTopicId, isSameTopic } from '../../../model/cluster/partitions.ts';
 import type { Entry } from '../../../model/history/entry.ts';
 import type { ConnectedScene, SeenPartition, Snapshot } from './scene.ts';
 

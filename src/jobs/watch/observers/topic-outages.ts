@@ -9,8 +9,7 @@ import {
   isWritable,
   type PartitionState,
 } from '../../../kafka/workloads/observers/topic-states.ts';
-import type { Partition } from '../../../model/cluster/partitions.ts';
-import { isOwn, isSameTopic } from '../../../model/cluster/partitions.ts';
+import { isOwn, isSameTopic, type Partition } from '../../../model/cluster/partitions.ts';
 import type { SeenPartition, Snapshot, WatchScene } from './scene.ts';
 import type { Stalls } from './stalls.ts';
 

@@ -1,7 +1,6 @@
 import { labelRows, type Row } from '../../../base/document/blocks.ts';
 import { formatLongDuration, pluralize } from '../../../base/text/words.ts';
-import type { SummaryRow } from '../../../judge/extensions/view.ts';
-import { addId } from '../../../judge/extensions/view.ts';
+import { addId, type SummaryRow } from '../../../judge/extensions/view.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import type { MeasuredChange } from '../measure.ts';
 import { describeYourTopics } from './your-topics.ts';

@@ -2,18 +2,14 @@ import { mergeSettings } from '../../../model/cluster/settings.ts';
 import type { Change } from './change.ts';
 import { refuseMissingProtocol } from './cluster-rules.ts';
 import { listConstraints } from './constraints.ts';
-import type { Values } from './estimates.ts';
-import { roundUp } from './estimates.ts';
-import type { Failure } from './failures.ts';
-import { isUnlimited, listFailures } from './failures.ts';
+import { roundUp, type Values } from './estimates.ts';
+import { type Failure, isUnlimited, listFailures } from './failures.ts';
 import { type Goal, listGoals } from './goals.ts';
 import { findMinimum, isPermitted } from './providers.ts';
 import { addSafeguards, type Hazard, listHazards } from './safeguards.ts';
 import { searchValues } from './search.ts';
-import type { Setting, Situation } from './situation.ts';
-import { canChange } from './situation.ts';
-import type { Team } from './team.ts';
-import { listSituations } from './team.ts';
+import { canChange, type Setting, type Situation } from './situation.ts';
+import { listSituations, type Team } from './team.ts';
 import { findLeast, getTimeout, isDeliberate, readValues, timeouts } from './timeouts.ts';
 
 export interface Outage extends Goal {

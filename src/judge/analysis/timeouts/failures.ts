@@ -1,6 +1,6 @@
 /** The failures whose outages depend on timeouts, and the experiments that cause them. */
-import type { Estimate, TimeoutId } from './estimates.ts';
 import {
+  type Estimate,
   estimateAbortMs,
   estimateCrashMs,
   estimateHangMs,
@@ -9,14 +9,15 @@ import {
   estimateTakeoverMs,
   estimateTransactionHangMs,
   estimateZoneLossMs,
+  type TimeoutId,
 } from './estimates.ts';
-import type { Situation } from './situation.ts';
 import {
   canHangInTransaction,
   findPollInterval,
   getRecovery,
   isService,
   mayHaveTransactions,
+  type Situation,
 } from './situation.ts';
 
 export type FailureId =

@@ -3,16 +3,20 @@
 import { readsClientFile } from '../../../model/cluster/libraries/index.ts';
 import { librdkafkaHomonyms } from '../../../model/cluster/libraries/librdkafka.ts';
 import { findFixedMaximumMs } from './cluster-rules.ts';
-import type { Values } from './estimates.ts';
-import { roundUp } from './estimates.ts';
+import { roundUp, type Values } from './estimates.ts';
 import { slowFollower } from './failures.ts';
 import { listGoals } from './goals.ts';
 import { isPermitted, respectMinimum } from './providers.ts';
 import { listHazards } from './safeguards.ts';
-import type { Setting, Situation } from './situation.ts';
-import { canChange, canHangInTransaction, getRecovery, isService } from './situation.ts';
-import type { Timeout } from './timeouts.ts';
-import { findLeast, isDeliberate, readValues, timeouts } from './timeouts.ts';
+import {
+  canChange,
+  canHangInTransaction,
+  getRecovery,
+  isService,
+  type Setting,
+  type Situation,
+} from './situation.ts';
+import { findLeast, isDeliberate, readValues, type Timeout, timeouts } from './timeouts.ts';
 
 /** One timeout of one library. */
 interface Slot {

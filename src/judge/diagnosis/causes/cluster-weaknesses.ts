@@ -1,15 +1,25 @@
 /** The cluster does not recover from a failure by itself. */
 
 import { shortenList } from '../../../base/text/words.ts';
-import type { FailureId } from '../../analysis/timeouts/failures.ts';
-import { getFailure } from '../../analysis/timeouts/failures.ts';
+import { type FailureId, getFailure } from '../../analysis/timeouts/failures.ts';
 import { findServiceFacts } from '../../extensions/installed.ts';
 import { listFragileTopics } from '../../numbers/fragile-topics.ts';
-import type { Shortage, Unavailable } from '../../numbers/until-healed.ts';
-import { findShortage, listUnavailableUntilHealed } from '../../numbers/until-healed.ts';
+import {
+  findShortage,
+  listUnavailableUntilHealed,
+  type Shortage,
+  type Unavailable,
+} from '../../numbers/until-healed.ts';
 import { reactionMs } from '../failover.ts';
-import type { Explained, Explanation, Miss } from '../misses.ts';
-import { describeWait, itWas, ofExpectation, ofOutage } from '../misses.ts';
+import {
+  describeWait,
+  type Explained,
+  type Explanation,
+  itWas,
+  type Miss,
+  ofExpectation,
+  ofOutage,
+} from '../misses.ts';
 import { estimateMiss, findTimeoutName } from '../remedy.ts';
 
 const askForReplicas = (topics: readonly string[]): string =>

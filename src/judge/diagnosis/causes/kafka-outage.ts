@@ -4,8 +4,7 @@ import { formatDuration } from '../../../base/text/words.ts';
 import { brokerCrash, slowFollower } from '../../analysis/timeouts/failures.ts';
 import { listJudgedOutages } from '../../verdicts/objectives/limits.ts';
 import { getKafkaOutageMs, hasWaitedForFollower, outlastsFailover, reactionMs } from '../failover.ts';
-import type { Miss } from '../misses.ts';
-import { describeWait, itWas, ofOutage } from '../misses.ts';
+import { describeWait, itWas, type Miss, ofOutage } from '../misses.ts';
 import { findTimeoutName } from '../remedy.ts';
 
 export function isKafkaOutage({ run, party, value }: Miss): boolean {

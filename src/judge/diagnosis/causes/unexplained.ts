@@ -4,8 +4,7 @@ import type { Run } from '../../formats/run-json.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
 import { findInexactness, type Inexactness } from '../../verdicts/checks/inexactness.ts';
 import { identifyExpectation } from '../../verdicts/expectations.ts';
-import type { MissRule } from '../misses.ts';
-import { ofExpectation, ofOutage } from '../misses.ts';
+import { type MissRule, ofExpectation, ofOutage } from '../misses.ts';
 import { isKafkaOutage } from './kafka-outage.ts';
 
 export const unexplainedOutage = ofOutage<null>({

@@ -2,8 +2,7 @@
 
 import { pluralize } from '../../../base/text/words.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
-import type { Check } from '../../extensions/check.ts';
-import { weighEvidence } from '../../extensions/check.ts';
+import { type Check, weighEvidence } from '../../extensions/check.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { explainInexactness } from './inexactness.ts';
 

@@ -1,8 +1,7 @@
 /** Whether the cluster was healthy, and kept its data. */
 
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
-import type { Check, CheckResult } from '../../extensions/check.ts';
-import { weighEvidence } from '../../extensions/check.ts';
+import { type Check, type CheckResult, weighEvidence } from '../../extensions/check.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { describeLoss, guarantees } from '../../numbers/guarantees.ts';
 import { addTestTopic } from '../../numbers/test-records.ts';

@@ -17,12 +17,16 @@ import { findJob, getCircumstances } from '../../extensions/job.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { formatMeasure } from '../../numbers/format-measure.ts';
 import { getOutageMs, listReplicatedTopics } from '../../numbers/fragile-topics.ts';
-import type { Measure } from '../../numbers/measures.ts';
-import { findAvailability, getThresholdMs, getValue, isOutageOngoing } from '../../numbers/measures.ts';
+import {
+  findAvailability,
+  getThresholdMs,
+  getValue,
+  isOutageOngoing,
+  type Measure,
+} from '../../numbers/measures.ts';
 import { listMetrics } from '../../numbers/metrics.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
-import type { Expectation } from '../expectations.ts';
-import { judgeExpectations } from '../expectations.ts';
+import { type Expectation, judgeExpectations } from '../expectations.ts';
 import { expectGuarantees, expectLimits } from '../objectives/expectations.ts';
 import { listJudgedOutages } from '../objectives/limits.ts';
 import { explainInexactness } from './inexactness.ts';

@@ -1,7 +1,6 @@
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
-import type { Check } from '../../extensions/check.ts';
-import { weighEvidence } from '../../extensions/check.ts';
+import { type Check, weighEvidence } from '../../extensions/check.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import {
   getOutageMs,

@@ -5,7 +5,6 @@ import { findJob, getCircumstances } from '../../extensions/job.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { getPollingErrorMs } from '../../numbers/fragile-topics.ts';
-import type { Measure } from '../../numbers/measures.ts';
 import {
   findAvailability,
   getThresholdMs,
@@ -13,9 +12,9 @@ import {
   getValue,
   isDuration,
   listNeverReached,
+  type Measure,
 } from '../../numbers/measures.ts';
-import type { Metric } from '../../numbers/metrics.ts';
-import { listMetrics } from '../../numbers/metrics.ts';
+import { listMetrics, type Metric } from '../../numbers/metrics.ts';
 import { findLimit } from './find-limit.ts';
 
 /** Earlier versions of `upgrade` and `watch` stored only their limit. */

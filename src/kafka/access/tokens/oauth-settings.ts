@@ -13,8 +13,7 @@ import type { PropertiesFile } from '../properties-file.ts';
 import { readTls } from '../tls.ts';
 import { type ClientCredentials, clientCredentialsSource } from './client-credentials.ts';
 import { commandSetting } from './command.ts';
-import type { TokenSource } from './token.ts';
-import { parseToken } from './token.ts';
+import { parseToken, type TokenSource } from './token.ts';
 
 /**
  * The names of each value in the order of precedence: Java since 4.1, Java's JAAS option, Strimzi's JAAS

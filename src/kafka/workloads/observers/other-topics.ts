@@ -3,8 +3,7 @@
  */
 
 import type { Cluster } from '../../../model/cluster/cluster.ts';
-import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
-import { isOwn } from '../../../model/cluster/partitions.ts';
+import { type ClusterState, isOwn, type Partition } from '../../../model/cluster/partitions.ts';
 import { encodeClusterStates, hasNewPartitions } from '../../../model/history/cluster-state.ts';
 import { type Admin, openAdmin } from '../../requests/admin.ts';
 import { readLags } from '../../requests/lag.ts';

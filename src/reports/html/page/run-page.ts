@@ -3,8 +3,7 @@
  * evidence, which is collapsed.
  */
 
-import type { Row } from '../../../base/document/blocks.ts';
-import { rows } from '../../../base/document/blocks.ts';
+import { type Row, rows } from '../../../base/document/blocks.ts';
 import { statusClass } from '../../../base/document/html.ts';
 import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
 import { isExperiment, listGrounds, nameVariant } from '../../../judge/verdicts/outcomes.ts';

@@ -2,8 +2,14 @@ import type { ClientFile } from '../../../kafka/access/client-settings.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import { listConcerned, listImpacts, mapRacks, namePartition } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
-import type { RealSetup, Rule } from '../rule.ts';
-import { formatSome, formatTopics, getNames, runWithSeparateQuorum } from '../rule.ts';
+import {
+  formatSome,
+  formatTopics,
+  getNames,
+  type RealSetup,
+  type Rule,
+  runWithSeparateQuorum,
+} from '../rule.ts';
 import { countRackSizes, countReplicasForRacks, listCrowdedTopics } from './racks.ts';
 import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
 

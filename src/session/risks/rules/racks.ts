@@ -1,11 +1,16 @@
 import { sum } from 'd3-array';
 import { formatCount, pluralize } from '../../../base/text/words.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
-import type { Impact } from '../impacts.ts';
-import { canSpareBroker, listConcerned, listImpacts, mapRacks, mentionReassignment } from '../impacts.ts';
+import {
+  canSpareBroker,
+  type Impact,
+  listConcerned,
+  listImpacts,
+  mapRacks,
+  mentionReassignment,
+} from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
-import type { RealSetup, Rule, Weakness } from '../rule.ts';
-import { formatSome, formatTopics, getNames } from '../rule.ts';
+import { formatSome, formatTopics, getNames, type RealSetup, type Rule, type Weakness } from '../rule.ts';
 
 export const rackPlacement: Rule = {
   isAboutBrokers: true,

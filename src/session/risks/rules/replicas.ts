@@ -11,8 +11,7 @@ import {
   namePartition,
 } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
-import type { Rule, Weakness } from '../rule.ts';
-import { formatBrokers, formatSome, getNames } from '../rule.ts';
+import { formatBrokers, formatSome, getNames, type Rule, type Weakness } from '../rule.ts';
 
 const consequences = new Map([
   ['__consumer_offsets', 'consumer groups cannot commit offsets'],

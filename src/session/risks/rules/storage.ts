@@ -2,8 +2,14 @@
 
 import type { RealNodes } from '../../../kafka/setup/real-nodes.ts';
 import type { NodePool } from '../../../kafka/setup/strimzi/kafka.ts';
-import type { RealSetup, Rule, Weakness } from '../rule.ts';
-import { formatSome, getNames, runWithSeparateQuorum } from '../rule.ts';
+import {
+  formatSome,
+  getNames,
+  type RealSetup,
+  type Rule,
+  runWithSeparateQuorum,
+  type Weakness,
+} from '../rule.ts';
 import { nameVoter } from './quorum.ts';
 import { selectWeakPartitions } from './replicas.ts';
 

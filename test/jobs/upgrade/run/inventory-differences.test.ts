@@ -5,8 +5,7 @@ import {
   countInventory,
 } from '../../../../src/jobs/upgrade/run/compare-inventory.ts';
 import type { Properties } from '../../../../src/model/cluster/description.ts';
-import type { WrittenInventory } from '../../../kafka/requests/written-inventory.ts';
-import { toInventory, writeAcl } from '../../../kafka/requests/written-inventory.ts';
+import { toInventory, type WrittenInventory, writeAcl } from '../../../kafka/requests/written-inventory.ts';
 
 const compareInventories = (before: WrittenInventory, after: WrittenInventory) =>
   compare(toInventory(before), toInventory(after));

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareInventories } from '../../../../src/jobs/upgrade/run/compare-inventory.ts';
 import { seededGroup } from '../../../../src/jobs/upgrade/run/seed-cluster.ts';
-import type { WrittenInventory } from '../../../kafka/requests/written-inventory.ts';
-import { toInventory } from '../../../kafka/requests/written-inventory.ts';
+import { toInventory, type WrittenInventory } from '../../../kafka/requests/written-inventory.ts';
 
 const before: WrittenInventory = {
   topics: { orders: { 'partition 0': '1,2,3' } },

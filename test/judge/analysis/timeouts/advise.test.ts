@@ -3,8 +3,12 @@ import { expect, test } from 'vitest';
 import { plainSyntax } from '../../../../src/jobs/recommend/pages/lines.ts';
 import { formatAdvice } from '../../../../src/jobs/recommend/pages/text.ts';
 import { readTeam } from '../../../../src/jobs/recommend/read-team.ts';
-import type { Advice } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import { advise, isMissed, listAdvisedSettings } from '../../../../src/judge/analysis/timeouts/advise.ts';
+import {
+  type Advice,
+  advise,
+  isMissed,
+  listAdvisedSettings,
+} from '../../../../src/judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
 import {
   selectChanges,
