@@ -6,18 +6,17 @@
  * Kubernetes, and of a watch. run-3-objectives has two nights of a team with objectives, their trend
  * database, and the history of a run with a mirror. run-3-compose has a night of 0.2.0 with a service in
  * Compose, and its project file. run-3-service has the trend database of 0.2.0 for the built-in services.
- * run-4 has a run of a slow service that had been through an earlier failure.
+ * run-4 has a run of a slow service that had been through an earlier failure. run-4-release is of 0.4.0:
+ * a night, an upgrade, a search, a watch, the files of `init` and a trend database; trend-2.duckdb is the
+ * second schema. run-4-observed has a history of each job with the observed state of the cluster.
  */
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { Readable } from 'node:stream';
-import { gunzipSync } from 'node:zlib';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../src/base/errors.ts';
 import { readClusterFile } from '../../src/drivers/attached/cluster-file.ts';
-import { readArchive } from '../../src/drivers/docker/tar.ts';
 import { check } from '../../src/entry/commands/check.ts';
 import { commands } from '../../src/entry/extensions.ts';
 import { expectGuarantee, type Service } from '../../src/features/service/run/experiment/service.ts';
@@ -36,11 +35,13 @@ import { listMetrics } from '../../src/judge/numbers/metrics.ts';
 import { addTimeline, readResults, readRunFile } from '../../src/judge/storage/read-results.ts';
 import { decide } from '../../src/judge/verdicts/decide-run.ts';
 import { evaluate } from '../../src/judge/verdicts/evaluate.ts';
+import { readChecksum, readOrigin } from '../../src/kafka/setup/origin.ts';
 import { healthOutage } from '../../src/runner/experiment/expectation.ts';
 import { readProjectFile } from '../../src/session/project/read-file.ts';
 import { execute } from '../entry/commands/execute.ts';
 import { terminalOf } from '../entry/commands/quiet-terminal.ts';
 import { ingestAll } from '../jobs/trend/nights.ts';
+import { unpack } from './unpack.ts';
 
 const versions = ['run-1', 'run-2'] as const;
 const allVersions = [...versions, 'run-3'] as const;
@@ -54,15 +55,10 @@ beforeAll(async () => {
     'run-3-compose',
     'run-3-service',
     'run-4',
-  ]) {
-    const archive = gunzipSync(readFileSync(join(import.meta.dirname, `${version}.tar.gz`)));
-    for (const { header, content } of await readArchive(Readable.from([archive]))) {
-      if (header.type !== 'file') continue;
-      const path = join(root, version, header.name);
-      mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, content);
-    }
-  }
+    'run-4-release',
+    'run-4-observed',
+  ])
+    await unpack(version, root);
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
@@ -101,9 +97,11 @@ test.each([
   ...['load', 'pipeline', 'pod', 'watch'].map((name) => `run-3-features/${name}`),
   ...['nights', 'mirror'].map((name) => `run-3-objectives/${name}`),
   'run-3-compose/night',
+  ...['night', 'watch'].map((name) => `run-4-release/${name}`),
+  ...['experiment', 'upgrade', 'watch'].map((name) => `run-4-observed/${name}`),
 ])('%s has a history that gives the numbers of its run.json', async (folder) => {
   const print = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const hasFailed = /watch$|mirror$/.test(folder);
+  const hasFailed = /(features|observed)\/watch$|mirror$/.test(folder);
   expect(await check({ dir: join(root, folder) }, terminalOf())).toBe(hasFailed ? 1 : 0);
   expect(print.mock.calls.join('')).toContain('run.json has the same numbers as the recomputed results');
   print.mockRestore();
@@ -131,13 +129,17 @@ describe.each(versions)('%s', (version) => {
   });
 });
 
-test('run-3 has a trend database with its run', async () => {
-  const file = join(root, 'run-3/trend.duckdb');
+test.each([
+  ['run-3/trend.duckdb', 'run-3/night'],
+  ['run-4-release/trend-2.duckdb', 'run-3/night'],
+  ['run-4-release/trend.duckdb', 'run-4-release/night'],
+])('%s has the run of %s', async (database, night) => {
+  const file = join(root, database);
   const points = await withDatabase(file, async (db) => {
     await prepareSchema(db, file);
     return await readPoints(db, 'produce.longestMs');
   });
-  const [{ experiment, run }] = readResults(join(root, 'run-3/night')).results as [Result];
+  const [{ experiment, run }] = readResults(join(root, night)).results as [Result];
   expect(points).toEqual([expect.objectContaining({ experiment, value: run!.produce!.longestMs })]);
 });
 
@@ -276,6 +278,7 @@ test.each([
   ['run-2', {}, 'go'],
   ['run-2', { maxReadOutageMs: 5_000 }, 'no-go'],
   ['run-3', {}, 'no-go'],
+  ['run-4-release', {}, 'go'],
 ])('%s has an upgrade that, with the limits %j, is still a %s', (version, limits, verdict) => {
   const folder = join(root, version, 'upgrade');
   writeUpgradeRequest(folder, { ...readUpgradeRequest(folder)!, ...limits });
@@ -288,6 +291,23 @@ test('a search can be continued', () => {
   const { runs, spentMs } = readSearch(join(root, 'run-3/search'), request);
   expect(runs).toHaveLength(1);
   expect(spentMs).toBeCloseTo(106_876.3);
+});
+
+test('a search of 0.4.0 can be continued', () => {
+  const { runs } = readSearch(join(root, 'run-4-release/search'), '{"mode":"kraft","kafka":"4.4.0"}');
+  expect(runs).toMatchObject([{ judgement: 'intact' }]);
+});
+
+test('the files that init of 0.4.0 wrote keep their values and their origin', () => {
+  const project = join(root, 'run-4-release/project');
+  const { entries } = readProjectFile(join(project, 'kafka-chaos.yaml'), commands);
+  const values = Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+  expect(values).toMatchObject({ maxOutage: 15_000, maxPlannedOutage: 5_000 });
+  const checksum = readChecksum(join(project, 'kafka-chaos/server.properties'));
+  expect(readOrigin(join(project, 'kafka-chaos'))).toMatchObject({
+    copies: { 'server.properties': { checksum } },
+    cluster: { version: '4.4', voters: 3 },
+  });
 });
 
 test('a continued search knows its finding about the service by the present name', () => {
