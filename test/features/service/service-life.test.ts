@@ -1,9 +1,9 @@
 /** What one run proves, slowdowns, and input rates. */
 import { expect, test } from 'vitest';
+import { findSlowdowns } from '../../../src/features/service/diagnosis/slowdowns.ts';
 import { compareFolders, isWorse } from '../../../src/judge/analysis/compare/compare.ts';
 import { addProvedChecks, needsFreshService } from '../../../src/judge/diagnosis/certainty.ts';
 import { findPartyOutage } from '../../../src/judge/diagnosis/party-outage.ts';
-import { findSlowdowns } from '../../../src/features/service/diagnosis/slowdowns.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { listImprovements } from '../../../src/reports/compare/worsened.ts';

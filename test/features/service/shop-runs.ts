@@ -5,8 +5,8 @@ import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
 import { addObjectives } from '../../../src/judge/verdicts/objectives/expectations.ts';
-import { readReference } from '../../reports/team-nights.ts';
 import { literalResult, literalResults } from '../../judge/literal-results.ts';
+import { readReference } from '../../reports/team-nights.ts';
 
 export const shopNight = readReference('teams/shop/red');
 

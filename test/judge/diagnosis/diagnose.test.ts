@@ -7,10 +7,10 @@ import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { answerNight } from '../../../src/reports/objectives/answer.ts';
 import { formatAnswer } from '../../../src/reports/objectives/text.ts';
+import { judgeShopRun } from '../../features/service/shop-runs.ts';
 import { reference } from '../../findings/stored-runs.ts';
 import { literalRun } from '../literal-results.ts';
 import { diagnoseRuns, dropRecords, judge, toNight, withTopics } from './diagnose-runs.ts';
-import { judgeShopRun } from '../../features/service/shop-runs.ts';
 
 const readRedNight = (team: string) => readResults(join(reference, 'teams', team, 'red'));
 const listIds = ({ causes }: Diagnosis): string[] =>

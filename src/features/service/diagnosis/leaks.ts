@@ -2,14 +2,9 @@
  * What piled up in a service, and did not recede. A run ends seconds after the recovery, so the later runs of
  * the same service have the better evidence. They also show a small leak that adds up with each failure.
  */
-import {
-  type Level,
-  listRises,
-  type Resource,
-  type Rise,
-  resourceNames,
-} from '../measure/resources.ts';
+
 import type { Result } from '../../../judge/formats/suite-json.ts';
+import { type Level, listRises, type Resource, type Rise, resourceNames } from '../measure/resources.ts';
 import { groupByService, type ServiceRun } from './service-runs.ts';
 
 export interface Leak extends Rise {

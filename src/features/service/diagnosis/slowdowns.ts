@@ -1,7 +1,8 @@
 /** A service that became slow during the night, and stayed slow until it ended or was restarted. */
-import type { MeasuredService } from '../measure/index.ts';
+
 import type { Result } from '../../../judge/formats/suite-json.ts';
 import { isTooSlowForBaseline } from '../../../judge/verdicts/outcomes.ts';
+import type { MeasuredService } from '../measure/index.ts';
 import { groupByService, type ServiceRun } from './service-runs.ts';
 
 export interface Slowdown {
