@@ -67,7 +67,8 @@ async function expectAgreement(folder: string): Promise<number> {
   expect(outcomesOfRuns.map(abbreviate)).toEqual(started.map(({ outcome }) => abbreviate(outcome)));
 
   const summary = find('summary.md', /^# .*: (.*)/);
-  if (final.length === 1 && page.results[0].run?.decision !== undefined) {
+  const decision = page.results[0].run?.decision;
+  if (final.length === 1 && decision !== undefined && decision.job !== 'run') {
     expect(summary).toMatch(headings[worst]);
     expect(find('report.html', /<title>(.*)/)).toMatch(headings[worst]);
   } else {

@@ -34,7 +34,7 @@ test('the cases cover every fault, with its kind of target', () => {
   const tested = new Map(cases.map(({ kind, target }) => [kind, target]));
   expect(Object.fromEntries(tested)).toEqual(
     // What `request` does happens inside of Toxiproxy: test/live/requests.test.ts.
-    // Those of services hit real processes: test/workloads/service.test.ts.
+    // Those of services hit real processes: test/features/service/service-faults.test.ts.
     // So does kill-mirror: test/live/regions.
     // Those of pods have pods.test.ts.
     Object.fromEntries(

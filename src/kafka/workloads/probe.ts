@@ -4,7 +4,8 @@
  *
  * Latency counts from the scheduled time, so a cluster that stops cannot slow down the measuring of its stop.
  * The probe sends single attempts without retries over connections where no other request waits
- * (kafka/leaders.ts). Applications (application.ts) use the same schedule over one ordinary client.
+ * (requests/leaders.ts). Applications (participants/application.ts) use the same schedule over one ordinary
+ * client.
  */
 
 import type { RunClock } from '../../model/history/clock.ts';

@@ -2,7 +2,7 @@
  * The schedule of an open loop: work is due at fixed times, whether or not earlier work has completed. If
  * this process was stalled, the missed work follows at once, with the times at which it was due. The
  * background load does not use this schedule: it sends too many records for one callback each, so it counts
- * how many are due (load/pace.ts).
+ * how many are due (features/load/run/pace.ts).
  */
 import type { RunClock } from '../../model/history/clock.ts';
 

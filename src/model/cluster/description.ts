@@ -1,7 +1,4 @@
-/**
- * What is known about a cluster. Its brokers (kafka/requests/describe-cluster.ts) and a team's files
- * (kafka/setup/describe-files.ts) each fill the parts that they can tell.
- */
+/** What the brokers report about their cluster (kafka/requests/describe-cluster.ts). */
 
 export type ByName<T> = Readonly<Record<string, T>>;
 

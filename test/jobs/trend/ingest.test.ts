@@ -208,9 +208,9 @@ test('changes nothing if the process is killed', async () => {
   // process.
   const script = `
     import { prepareSchema, withDatabase } from ${source('database.ts')};
-    import { findSuites } from ${source('../../storage/read-results.ts')};
+    import { findSuites } from ${source('../../judge/storage/read-results.ts')};
     import { ingestSuites } from ${source('ingest.ts')};
-    import ${source('../../with-results.ts')};
+    import ${source('../../../test/with-results.ts')};
     const [results, file] = ${JSON.stringify([results, file])};
     await withDatabase(file, async (db) => {
       await prepareSchema(db, file);

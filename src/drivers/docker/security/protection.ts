@@ -21,7 +21,7 @@ const zookeeperLoginPath = `${folder}/zookeeper-login.conf`;
  * application.
  */
 export const applicationUser = 'application';
-/** For the permissions that upgrades try (kafka/permissions.ts). */
+/** For the permissions that upgrades try (jobs/upgrade/run/permissions.ts). */
 export const triedUsers = [applicationUser, 'reader', 'writer', 'stranger'] as const;
 const users = ['kafka', 'admin', ...triedUsers] as const;
 type User = (typeof users)[number];

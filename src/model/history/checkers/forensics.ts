@@ -25,7 +25,7 @@ export interface LeaderEpochs {
   findNext(partition: number, leaderEpoch: number): Leadership | undefined;
 }
 
-/** Metadata shows a new leader within this time, if brokers answer (workloads/observers/leadership.ts). */
+/** Metadata shows a new leader within this time, if brokers answer (workloads/observers/partitions.ts). */
 const shownWithinNs = 1_000_000_000;
 
 export function trackLeaderEpochs(): LeaderEpochs {
