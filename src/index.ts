@@ -48,6 +48,8 @@ export {
   rollingUpgrade,
   /** The options of `rollingUpgrade`. */
   type UpgradeOptions,
+  /** The earlier name of `UpgradeOptions`. */
+  type UpgradeOptions as UpgradeAsked,
 } from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
 export type {
   ChangeResult,
