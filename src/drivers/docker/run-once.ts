@@ -35,6 +35,8 @@ export async function runOnce<Result>(
     Cmd: command.slice(1),
     Env: Object.entries(env).map(([name, value]) => `${name}=${value}`),
     Labels: ownerLabels('facts'),
+    // A JVM looks up its own host name. Without a network, only this name needs no name server.
+    ...(network === 'none' && { Hostname: 'localhost' }),
     HostConfig: { NetworkMode: network, ...readableLog, ...permissions },
   });
   try {
