@@ -11,9 +11,9 @@ await loadExtensions();
 const cleanUp = new AsyncDisposableStack();
 let driver: Driver | undefined;
 
-await serveRuns(async ({ plan, driver: request }, reporter, signal) => {
+await serveRuns(async ({ plan, driver: request }, reporter, signal, takeTurn) => {
   // The command has already pulled or built the images.
-  driver ??= await prepareDriver(request, cleanUp, sayDirectly, signal);
+  driver ??= await prepareDriver(request, cleanUp, sayDirectly, signal, takeTurn);
   for (const version of listOtherVersions(plan.experiment, driver.kafkaVersion))
     await driver.addVersion(version, reporter.say);
   return await runExperiment(driver, plan, reporter, signal);

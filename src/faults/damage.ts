@@ -42,6 +42,7 @@ export function nodeFault<
   summary: string;
   leavesTraces?: true;
   isMomentary?: true;
+  demands?: NonNullable<Fault['demands']>;
   needs: readonly Needs[];
   parameters: Parameters;
   validateTopology?(topology: Topology): string | undefined;

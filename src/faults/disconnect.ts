@@ -12,6 +12,7 @@ import { nodeFault } from './damage.ts';
 export const disconnect = nodeFault({
   kind: 'disconnect',
   summary: 'disconnects the running node from the network; healed by reconnecting it',
+  demands: { active: 'idle', healing: 'calm' },
   needs: ['processes', 'network', 'pings'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

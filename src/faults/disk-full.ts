@@ -13,6 +13,7 @@ export const diskFull = nodeFault({
   kind: 'disk-full',
   summary:
     'fills the disk completely; healed by freeing the space, and by restarting the process if it has exited',
+  demands: { active: 'idle', healing: 'busy' },
   needs: ['processes', 'disks'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

@@ -7,13 +7,13 @@ import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { AddedControls, AddedFaultTraits } from '../base/extension-types.ts';
 import type { OperationName } from '../kafka/past/operations.ts';
-
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
 import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
 import type { Link, Node, Topology } from '../model/cluster/topology.ts';
+import type { Demand } from '../model/cluster/turn.ts';
 import type { Evidence } from '../model/history/entry.ts';
 
 /** The targets of faults. A fault has one kind of target. */
@@ -109,6 +109,11 @@ export interface Fault<
    * nothing, so it has no duration.
    */
   isMomentary?: true;
+  /**
+   * What the cluster needs of the machine while the fault lasts, and while it heals. Without it, the run is
+   * busy from the injection to its end.
+   */
+  demands?: Record<'active' | 'healing', Demand>;
   /** What the cluster must be able to do. */
   needs: readonly AbilityName[];
   /** What it must be able to do for some parameters, in addition. */

@@ -15,6 +15,7 @@ import { nodeFault } from './damage.ts';
 export const kill = nodeFault({
   kind: 'kill',
   summary: 'kills the process with SIGKILL; healed by starting it again',
+  demands: { active: 'idle', healing: 'busy' },
   needs: ['processes', 'downtime'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

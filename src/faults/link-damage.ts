@@ -57,6 +57,8 @@ export function linkFault<const Kind extends string, Parameters extends z.ZodObj
   const fault = defineFault({
     ...rest,
     target: 'links',
+    // A cut link causes a timeout. The other damage slows a link down, and its latency is measured.
+    demands: { active: needs === 'links' ? 'idle' : 'calm', healing: 'calm' },
     needs: [needs, 'pings'],
     inject: (context, links, parameters) => damageLinks(context, links, damage(parameters)),
   });

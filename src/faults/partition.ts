@@ -25,6 +25,7 @@ export const partition = defineFault({
   kind: 'partition',
   summary: 'creates a network partition by blocking the target links; healed by reconnecting both sides',
   target: 'links',
+  demands: { active: 'idle', healing: 'calm' },
   needs: ['links', 'pings'],
   needsFor: ({ as }) =>
     (({ silence: [], refusal: ['refusedLinks'], 'lost-packets': ['packets'] }) as const)[as],

@@ -12,6 +12,7 @@ const silenceMs = 200;
 export const pause = nodeFault({
   kind: 'pause',
   summary: 'freezes the process but leaves its connections open; healed by resuming it',
+  demands: { active: 'idle', healing: 'calm' },
   needs: ['processes', 'pausing', 'pings'],
   parameters: z.strictObject({}),
   async damage({ cluster }, node) {

@@ -17,6 +17,7 @@ import { nodeFault } from './damage.ts';
 export const stop = nodeFault({
   kind: 'stop',
   summary: 'shuts the process down cleanly with SIGTERM; healed by starting it again',
+  demands: { active: 'idle', healing: 'busy' },
   needs: ['processes', 'downtime'],
   parameters: z.strictObject({
     withinMs: z.int().positive().default(180_000).describe('maximum duration of the shutdown, in ms'),

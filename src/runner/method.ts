@@ -144,8 +144,15 @@ export function describeStep(step: Step, topology: Topology): string {
  * @returns whether all succeeded
  * @throws UsageError if the experiment asks for something that Kafka refuses
  */
-export async function executeSteps(steps: readonly Step[], context: StepContext): Promise<boolean> {
-  for (const step of steps) if (!(await executeStep(step, context))) return false;
+export async function executeSteps(
+  steps: readonly Step[],
+  context: StepContext,
+  beforeStep?: (index: number) => Promise<void>,
+): Promise<boolean> {
+  for (const [index, step] of steps.entries()) {
+    await beforeStep?.(index);
+    if (!(await executeStep(step, context))) return false;
+  }
   return true;
 }
 

@@ -45,6 +45,7 @@ import { planIntervals, warmUpRun } from './loop/warm-up.ts';
 import { executeSteps, expandMethod } from './method.ts';
 import { prepareParticipants } from './participants/life-cycle.ts';
 import { createClusterView } from './targets/cluster-view.ts';
+import { planTurns } from './turns/run-turns.ts';
 
 export type { RunPlan, RunReporter };
 
@@ -77,6 +78,9 @@ export async function runExperiment(
   // 1. Boot the cluster, or attach to an existing one.
   const lease = cleanUp.use(await leaseCluster(driver, request, plan, reporter, interruption));
   const { cluster, disturbed, signal } = lease;
+  const steps = expandMethod(experiment.method, seed);
+  const turns = planTurns(driver.takeTurn, experiment, steps);
+  await turns.beforeWarmUp(cluster);
 
   // 2. Create the topics, and read the configuration that the brokers really use.
   const admin = cleanUp.use(openAdmin(cluster.access, 'kafka-chaos'));
@@ -141,6 +145,7 @@ export async function runExperiment(
   const lookForOtherClusters = observeOtherClusters(driver, note);
   await lookForOtherClusters();
   const intervalMs = await warmUpRun(scene, { probe, consumer, movedAtNs });
+  await turns.beforeMeasurement();
   const facts = runFacts(cluster, effectiveConfig, intervalMs, { ...plan, experiment }, { ...shape, minIsr });
   facts.workload.plannedIntervalMs = planIntervals(scene).firstMs;
   if (consumer === undefined) facts.workload.consumer = false;
@@ -162,10 +167,14 @@ export async function runExperiment(
     });
     const parts = { ...participants.getControls(), participants, view, probe, faults };
     const context = createStepContext(scene, parts, plan);
-    await (change?.happen(context) ?? executeSteps(expandMethod(experiment.method, seed), context));
+    await (change?.happen(context) ?? executeSteps(steps, context, turns.beforeStep));
 
     // 7. Heal the remaining faults, and wait until the cluster and its clients have recovered.
-    const { isHealthy, isTopicInSync } = await recover(scene, faults, participants, { witness, survey });
+    const { isHealthy, isTopicInSync } = await recover(scene, faults, participants, {
+      witness,
+      survey,
+      turns,
+    });
 
     // 8. Stop the load, let the consumers catch up, read all records, and look at the disks.
     await lookForOtherClusters();

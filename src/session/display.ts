@@ -2,8 +2,10 @@
  * Shows a run while it happens: on a terminal as one line that updates, with the state of each partition
  * below it, and elsewhere as a line for each event.
  */
+
 import { stderr } from 'node:process';
 import { createLogUpdate } from 'log-update';
+import type { Say } from '../base/say.ts';
 import type { PartitionStatus } from '../kafka/workloads/probe.ts';
 import { describeEvent } from '../reports/terminal.ts';
 import { isRecent } from '../runner/conditions.ts';
@@ -14,35 +16,52 @@ interface Display extends RunReporter {
   end(): void;
 }
 
+/** The live lines of each run that is shown. */
+const liveRuns = new Set<() => string[]>();
+let board: ReturnType<typeof createLogUpdate> | undefined;
+
+function draw(): void {
+  const lines = [...liveRuns].flatMap((listLines) => listLines());
+  if (lines.length === 0) board?.clear();
+  else board!(lines.join('\n'));
+}
+
+/** @returns a function that prints above the live lines, which would otherwise erase its line */
+export const aboveLiveLines =
+  (say: Say): Say =>
+  (line) => {
+    board?.clear();
+    say(line);
+    draw();
+  };
+
 /**
  * Writes to standard error: standard output is for results.
- * @param isAlone false for parallel runs, which would overwrite the lines of each other
+ * @param isAlone false for parallel runs, whose lines in a log each need their label
  */
 export function display(label: string, isAlone = true): Display {
   const began = performance.now();
   const addTime = (line: string) =>
     `${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${line}`;
-  const say = (line: string) => void stderr.write(`${label}: ${line}\n`);
-  if (!isAlone || !stderr.isTTY) {
+  const say = aboveLiveLines((line) => void stderr.write(`${label}: ${line}\n`));
+  if (!stderr.isTTY) {
     if (isAlone) stderr.write(`${label}\n`);
     const progress = (line: string) => void stderr.write(`${isAlone ? '' : label}${addTime(line)}\n`);
     return { say, progress, happened: (event) => progress(describeEvent(event)), show() {}, end() {} };
   }
 
-  const live = createLogUpdate(stderr);
+  board ??= createLogUpdate(stderr);
   let current = '';
   let partitions: string[] = [];
-  const draw = () => live([`${label} ${addTime(current)}`, ...partitions].join('\n'));
+  const listLines = (): string[] => [`${label} ${addTime(current)}`, ...partitions];
+  liveRuns.add(listLines);
   const progress = (line: string) => {
     current = line;
     draw();
   };
   const clock = setInterval(draw, 1_000);
   return {
-    say(line) {
-      live.clear();
-      say(line);
-    },
+    say,
     progress,
     happened: (event) => progress(describeEvent(event)),
     show(status, nowNs, intervalMs) {
@@ -51,7 +70,8 @@ export function display(label: string, isAlone = true): Display {
     },
     end() {
       clearInterval(clock);
-      live.clear();
+      liveRuns.delete(listLines);
+      draw();
     },
   };
 }

@@ -18,8 +18,6 @@ export interface Execution
     Omit<SuiteOptions, 'what'>,
     Omit<DriverRequest, 'sharing'> {
   planned: readonly Planned[];
-  /** Whether runs that leave no traces use the same clusters. */
-  isShared?: boolean;
   /** The user has agreed to the faults in an existing cluster. */
   yes?: boolean | undefined;
   /** Their files are written beside the results. */

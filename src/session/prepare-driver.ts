@@ -4,7 +4,9 @@ import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import { prepareEnvironment } from '../drivers/docker/environment.ts';
 import type { Driver } from '../model/cluster/driver.ts';
+import type { TakeTurn } from '../model/cluster/turn.ts';
 import { type Sharing, shareClusters } from '../runner/suite/share-clusters.ts';
+import { bootInTurns } from '../runner/turns/boot-in-turns.ts';
 import { sessionExtensions } from './installed.ts';
 import type { ChosenCluster } from './running-cluster.ts';
 
@@ -24,6 +26,7 @@ export async function prepareDriver(
   cleanUp: AsyncDisposableStack,
   say: Say,
   signal: AbortSignal,
+  takeTurn?: TakeTurn,
 ): Promise<Driver> {
   if (cluster.file !== undefined)
     return (await import('../drivers/attached/driver.ts')).attachedDriver(cluster.file, say);
@@ -31,5 +34,6 @@ export async function prepareDriver(
   for (const [index, { addOn }] of sessionExtensions.entries())
     if (addOn && addOns[index])
       driver.addOns.push(await unlessAborted(addOn.prepare(driver.docker, addOns[index], say), signal));
-  return sharing === undefined ? driver : cleanUp.use(shareClusters(driver, say, sharing));
+  const booting = takeTurn === undefined ? driver : bootInTurns(driver, takeTurn);
+  return sharing === undefined ? booting : cleanUp.use(shareClusters(booting, say, sharing));
 }

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { sum } from 'd3-array';
 import { exitStatus } from '../base/errors.ts';
 import { unlessAborted } from '../base/promises.ts';
@@ -21,7 +20,7 @@ import { loadAbout } from '../runner/experiment/load.ts';
 import { estimateMs } from '../runner/suite/estimate.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import { runSuite, type Suite, type SuiteReporter, storeResults } from '../runner/suite/run-suite.ts';
-import { display } from './display.ts';
+import { aboveLiveLines, display } from './display.ts';
 import type { Gate } from './gate-options.ts';
 import { type PatchSetup, writePatch } from './patch/write-patch.ts';
 import { writeInto } from './results-folder.ts';
@@ -58,14 +57,12 @@ export async function runAndReport(
   begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
 ): Promise<EndedSuite> {
   const { planned, about, folder, gate, patchSetup, completed = [] } = request;
-  const { parallel } = about;
   // Before the first run, so that a broken file costs no time.
   const experiments = await loadAbout(
     planned.map(({ experiment }) => experiment),
     planned.map(({ experiment, set }) => ({ experiment: experiment.name, set })),
   );
   await addVersions(request, say, signal);
-  warnIfTooParallel(parallel, say);
   await observeOtherClusters(request.driver, say)();
 
   writeInto(folder, () => {
@@ -73,7 +70,9 @@ export async function runAndReport(
     storeResults(request, completed);
     reserveSpace(folder);
   });
-  const ended = await runAndShow(request, begin, say, signal).finally(() => releaseSpace(folder));
+  const ended = await runAndShow(request, begin, aboveLiveLines(say), signal).finally(() =>
+    releaseSpace(folder),
+  );
   const results = (gate && tryToDiagnose(() => addProvedChecks({ ...about, results: ended }), say)) ?? ended;
   const patch =
     patchSetup && tryToDiagnose(() => tryToPatch(folder, { ...about, results }, patchSetup, say), say);
@@ -102,16 +101,9 @@ async function runAndShow(
     for (const finding of tryToDiagnose(() => describeFindings(result), say) ?? []) say(finding);
   };
   const endedBeforeSignal = new Set<Result>();
-  /** The display of a run removes its live lines before it prints. Otherwise, it would erase a finding. */
-  let sayDuringRun: Say | undefined;
   const reporter: SuiteReporter = {
-    begin(run) {
-      const shown = begin(run);
-      sayDuringRun = shown.say;
-      return shown;
-    },
+    begin,
     stored(newest, results) {
-      sayDuringRun = undefined;
       if (signal.aborted) return;
       endedBeforeSignal.add(newest);
       if (planned.length <= 1) return;
@@ -119,7 +111,7 @@ async function runAndShow(
       showFindings(newest);
     },
     revised(result) {
-      (sayDuringRun ?? say)(describeRevision(result));
+      say(describeRevision(result));
       showFindings(result);
     },
   };
@@ -177,18 +169,6 @@ async function addVersions({ planned, driver }: Suite, say: Say, signal: AbortSi
     await unlessAborted(driver.addVersion(version, say), signal);
     signal.throwIfAborted();
   }
-}
-
-/** A cluster under load needs two processors together with its clients. */
-const processorsPerRun = 2;
-
-function warnIfTooParallel(parallel: number, say: Say): void {
-  const processors = availableParallelism();
-  const most = Math.max(1, Math.floor(processors / processorsPerRun));
-  if (parallel <= most) return;
-  say(
-    `--parallel ${parallel} is too high for ${processors} CPUs, so runs may be inconclusive; use at most ${most}`,
-  );
 }
 
 /**

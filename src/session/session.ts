@@ -19,7 +19,6 @@ import type { Planned } from '../runner/suite/plan.ts';
 import type { Suite, SuiteReporter } from '../runner/suite/run-suite.ts';
 import { checkRuns } from './check-runs.ts';
 import type { Gate } from './gate-options.ts';
-import { prepareWorkers } from './parallel/workers.ts';
 import type { PatchSetup } from './patch/write-patch.ts';
 import { type DriverRequest, prepareDriver } from './prepare-driver.ts';
 import {
@@ -47,9 +46,7 @@ interface RequestedRuns {
   cluster: WantedCluster;
 }
 
-/**
- * By default, a suite has the name, the folder and the start of the session, and its runs are not parallel.
- */
+/** By default, a suite has the name, the folder and the start of the session. */
 export type SuiteOptions = {
   [Name in
     | 'what'
@@ -61,7 +58,7 @@ export type SuiteOptions = {
     | 'sweep'
     | 'skipped'
     | 'assessment']?: Results[Name] | undefined;
-} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
+} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary' | 'isShared'> & {
     patchSetup?: PatchSetup | undefined;
     folder?: string;
     gate?: Gate | undefined;
@@ -106,8 +103,18 @@ export async function openSession(
       options: SuiteOptions = {},
     ): Promise<EndedSuite> {
       const { what = request.what, startedAt = now.toISOString(), folder = path } = options;
-      const { parallel = 1, retry = true, skipped = [], selection, repetition, shard, sweep } = options;
+      const { retry = true, skipped = [], selection, repetition, shard, sweep } = options;
       const { assessment, gate, begin } = options;
+      const isRequest = 'cluster' in source;
+      const driver = isRequest
+        ? await prepareDriver({ ...source, runCount: planned.length }, cleanUp, say, signal)
+        : source;
+      // A dry run imports this file too, and needs neither the runner nor the reports.
+      const { runAndReport } = await import('./run-and-report.ts');
+      const { planParallelRuns } = await import('./parallel/plan-parallel.ts');
+      const { parallel, ...execution } = isRequest
+        ? await planParallelRuns(driver, source, { ...options, planned, seed }, say)
+        : { parallel: 1 };
       const about = {
         ...{ what, startedAt, seed, parallel },
         ...(selection && { selection }),
@@ -119,14 +126,7 @@ export async function openSession(
         ...(skipped.length > 0 && { skipped }),
         ...(gate && { isGated: true, accepted: gate.accepted }),
       };
-      const isRequest = 'cluster' in source;
-      const driver = isRequest
-        ? await prepareDriver({ ...source, runCount: planned.length }, cleanUp, say, signal)
-        : source;
-      const openExecutor = isRequest && parallel > 1 ? prepareWorkers(source, say) : undefined;
-      const suite = { ...options, planned, driver, about, folder, retry, openExecutor };
-      // A dry run imports this file too, and needs neither the runner nor the reports.
-      const { runAndReport } = await import('./run-and-report.ts');
+      const suite = { ...options, ...execution, planned, driver, about, folder, retry };
       return await runAndReport(suite, say, signal, begin);
     },
     [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),

@@ -16,6 +16,7 @@ import { benchNights } from './nights.ts';
 import { benchProbe } from './probe.ts';
 import { benchRelay } from './relay.ts';
 import { benchRisks } from './risks.ts';
+import { benchScheduler } from './scheduler.ts';
 import { benchWatch } from './watch.ts';
 import { benchWire } from './wire.ts';
 
@@ -34,6 +35,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   probe: benchProbe,
   relay: benchRelay,
   risks: benchRisks,
+  scheduler: benchScheduler,
   watch: benchWatch,
   wire: benchWire,
 };

@@ -12,6 +12,7 @@ import { cleanAfterThisProcess } from './clean-after-this-process.ts';
 import { composeFile } from './compose-file.ts';
 import { connectEngine } from './engine/engine.ts';
 import { findOtherClusters } from './engine/leftovers.ts';
+import { readMachineSize } from './engine/traits.ts';
 import { readDocumentedSettings } from './image-facts.ts';
 import { findKafkaImage, type KafkaImage } from './images/kafka-image.ts';
 import { findStorePlugin } from './remote-store.ts';
@@ -62,6 +63,7 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
         },
       };
     },
+    readMachineSize: () => readMachineSize(docker),
     findOtherClusters: () => findOtherClusters(docker),
     readSettings: (version, of) => readDocumentedSettings(docker, images.get(version)!, of),
     writeComposeFile({ topology, settings }) {

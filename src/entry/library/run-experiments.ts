@@ -114,6 +114,8 @@ export async function runExperiments(
     ...plan,
     // A program gets exactly the runs that it has asked for, and no patch.
     wholePlan: undefined,
+    // Its test runner decides what else runs on the machine.
+    parallel: 1,
     patchSetup: undefined,
     begin: (run) => tellProgress(run, say),
     onOpen: (_, riskFiles) => plan.assessment && say(formatRisks(plan.assessment, riskFiles).trim()),

@@ -1,6 +1,8 @@
 /** `explore`: looks for combinations of faults that break a guarantee. */
 
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { range } from 'd3-array';
 import { exitStatus } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { pluralize } from '../../base/text/words.ts';
@@ -16,6 +18,7 @@ import { plan } from '../../runner/suite/plan.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
 import type { CommandOf, RequestOf } from '../../session/options/command.ts';
 import { chooseSeed } from '../../session/options/values.ts';
+import { planParallelRuns } from '../../session/parallel/plan-parallel.ts';
 import { omit } from '../../session/project/conflicts.ts';
 import { type ChosenCluster, readRunningCluster, requireConsent } from '../../session/running-cluster.ts';
 import { describeSession, openSession } from '../../session/session.ts';
@@ -35,7 +38,7 @@ import { summarizeSearch } from './summary.ts';
 export const explore: CommandOf<typeof exploreCommand> = async (given, { say, handleSignals, project }) => {
   const signal = handleSignals();
   const flags = project === undefined ? given : fitToStoredSearch(given, say);
-  const { for: forMs = 60 * 60_000, seed, out, yes, dryRun, ...others } = flags;
+  const { for: forMs = 60 * 60_000, seed, out, yes, dryRun, parallel, ...others } = flags;
   const attached = flags.cluster === undefined ? undefined : await readRunningCluster(flags.cluster, flags);
   const setup = await resolveSetup(exploreCommand.setup, flags, { project, say });
   const { equip } = setup;
@@ -88,12 +91,23 @@ export const explore: CommandOf<typeof exploreCommand> = async (given, { say, ha
       : `to resume ${session.howToResume}`,
   );
 
-  const driver = await session.openDriver({ cluster, sharing: { forMs: clusterForMs } });
+  const source = { cluster, sharing: { forMs: clusterForMs } };
+  const driver = await session.openDriver(source);
+  // A search has no end, and its runs need about the same.
+  const alike = { planned: Array(availableParallelism()).fill(planned[0]), parallel, seed: search.seed };
+  const { parallel: clusters, openExecutor } = await planParallelRuns(driver, source, alike, say);
+  await using workers = new AsyncDisposableStack();
+  const executors = openExecutor && range(clusters).map(() => workers.use(openExecutor()));
   const saved = () =>
     writeWholeFile(join(folder, 'summary.md'), `${summarizeSearch(search, choices, service)}\n`);
-  const seeker = createSeeker({ driver, cluster, session, equip, saved, subject });
+  const seeker = createSeeker({ driver, executors, cluster, session, equip, saved, subject });
   try {
-    await continueSearch(search, { choices, forMs, folder, hasPast: subject.hasPast }, seeker, signal);
+    await continueSearch(
+      search,
+      { choices, forMs, folder, clusters, hasPast: subject.hasPast },
+      seeker,
+      signal,
+    );
   } catch (error) {
     if (!signal.aborted) throw error;
   } finally {

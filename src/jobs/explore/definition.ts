@@ -28,6 +28,7 @@ export const exploreCommand = {
     'Search:': {
       for: option('<duration>', 'how long to search, such as 2h or 30m (default: 1h)', duration),
       seed: runOptions.seed,
+      parallel: runOptions.parallel,
       out: text(
         '<dir>',
         'folder for the findings; use the same folder again to resume an interrupted search',

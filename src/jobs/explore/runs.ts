@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { EnvironmentError } from '../../base/errors.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
+import type { Run } from '../../judge/formats/run-json.ts';
 import { readRunFile } from '../../judge/storage/read-results.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
@@ -9,9 +10,10 @@ import { mergeSizes } from '../../model/cluster/mode.ts';
 import { formatSettings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { runExperiment } from '../../runner/run.ts';
+import { type RunPlan, runExperiment } from '../../runner/run.ts';
 import { applySetup } from '../../runner/suite/apply-setup.ts';
 import { plan } from '../../runner/suite/plan.ts';
+import type { Executor } from '../../runner/suite/run-suite.ts';
 import type { Session } from '../../session/session.ts';
 import type { TeamSetup } from '../../session/team-setup.ts';
 import { createExperiment, type Subject } from './create-experiment.ts';
@@ -33,6 +35,8 @@ export const clusterForMs = 30 * 60_000;
 
 interface SeekerOptions extends Pick<Seeker, 'saved'> {
   driver: Driver;
+  /** One for each schedule that runs at the same time. Without them, this process executes the runs. */
+  executors?: Executor[] | undefined;
   /** It has one mode. */
   cluster: WantedCluster;
   session: Session;
@@ -42,10 +46,15 @@ interface SeekerOptions extends Pick<Seeker, 'saved'> {
 
 /** A schedule gets a cluster that may have served others. Repetitions of a finding get new ones. */
 export function createSeeker(options: SeekerOptions): Seeker {
-  const { driver, cluster, equip, saved, session, subject } = options;
+  const { driver, executors = [], cluster, equip, saved, session, subject } = options;
   let renewedMs = performance.now();
   const { say, signal, seed } = session;
   const quiet = { progress() {}, happened() {}, show() {}, say };
+  const execute = async (plan: RunPlan): Promise<Run> => {
+    const executor = executors.pop();
+    if (executor === undefined) return await runExperiment(driver, plan, quiet, signal);
+    return await executor.run(plan, quiet, signal).finally(() => executors.push(executor));
+  };
   return {
     say,
     saved,
@@ -57,7 +66,7 @@ export function createSeeker(options: SeekerOptions): Seeker {
         renewedMs = performance.now();
       }
       const [planned] = plan([giveClientsTime(equip(made))], cluster);
-      const run = await runExperiment(driver, { ...planned!, seed, folder }, quiet, signal);
+      const run = await execute({ ...planned!, seed, folder });
       // Such a run says nothing about its schedule, and the next one would fail as well.
       const failure = run.harness.troubles.find(({ task }) => task === 'environment');
       if (failure !== undefined) throw new EnvironmentError(failure.what);

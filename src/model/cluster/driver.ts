@@ -2,6 +2,7 @@ import type { BuiltProgram } from './built-program.ts';
 import type { Cluster } from './cluster.ts';
 import type { DocumentedSettings, Settings, SettingsOwner } from './settings.ts';
 import type { Topology } from './topology.ts';
+import type { TakeTurn } from './turn.ts';
 
 /** Many times the data of a run. Only written data takes memory. */
 export const defaultDiskBytes = 512 * 1024 ** 2;
@@ -48,6 +49,12 @@ export interface Report {
   progress(line: string): void;
 }
 
+export interface MachineSize {
+  processors: number;
+  /** What clusters can use. */
+  memoryBytes: number;
+}
+
 export interface Driver {
   /** The version of the clusters. */
   kafkaVersion: string;
@@ -61,6 +68,10 @@ export interface Driver {
   removeIdle?(): Promise<void>;
   /** The topology of a cluster that runs already; a requested one is booted by default. */
   topology?: Topology;
+  /** The machine on which it boots clusters. */
+  readMachineSize?(): Promise<MachineSize>;
+  /** Missing unless its clusters share the machine with other runs of the same command. */
+  takeTurn?: TakeTurn;
   /** The names of other clusters on the machine. They disturb measurements. */
   findOtherClusters(): Promise<string[]>;
   /** Provides another Kafka version, for upgrades and for Java clients. */

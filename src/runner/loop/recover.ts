@@ -8,6 +8,7 @@ import type { ActiveFaults } from '../active-faults.ts';
 import type { Witness } from '../change.ts';
 import { confirmHealth, waitForHealth } from '../conditions.ts';
 import type { Participants } from '../participants/life-cycle.ts';
+import type { RunTurns } from '../turns/run-turns.ts';
 import type { Scene } from './scene.ts';
 import type { Survey } from './survey.ts';
 
@@ -18,9 +19,10 @@ export async function recover(
   scene: Scene,
   faults: ActiveFaults,
   participants: Participants,
-  { witness, survey }: { witness: Witness | undefined; survey: Survey | undefined },
+  { witness, survey, turns }: { witness: Witness | undefined; survey: Survey | undefined; turns: RunTurns },
 ): Promise<{ isHealthy: boolean; isTopicInSync: boolean }> {
   const { experiment, cluster, enter, emit, report, signal } = scene;
+  await turns.beforeLastHealing();
   if (faults.any()) enter('healing');
   await faults.heal();
   const { health, unrecovered, isTopicInSync } = await waitForHealth(
@@ -35,8 +37,10 @@ export async function recover(
   if (unrecovered !== undefined) scene.emitQuietly(unrecovered);
   emit(health);
 
+  await turns.afterRecovery();
   enter('recovery');
   await sleep(experiment.recoveryMs, undefined, { signal });
+  await turns.afterMeasurement();
   // Client libraries can need longer than the cluster.
   await waitUntil(async () => participants.areServed(), { atMostMs: clientsRecoverWithinMs, signal });
   if (isHealthy) participants.checkRecovery();

@@ -16,6 +16,7 @@ export const awaitClients = defineStep({
   kind: 'await-clients',
   usualMs: 16_000,
   waitsForClients: true,
+  onlyWaits: true,
   summary: 'waits until Kafka, all client libraries and the service work again',
   schema: z.strictObject({
     do: z.literal('await-clients'),

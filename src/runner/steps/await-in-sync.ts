@@ -7,6 +7,7 @@ import { defineStep } from './step.ts';
 
 export const awaitInSync = defineStep({
   kind: 'await-in-sync',
+  onlyWaits: true,
   summary: 'waits until every replica is in sync',
   schema: z.strictObject({
     do: z.literal('await-in-sync'),

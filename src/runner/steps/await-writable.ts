@@ -6,6 +6,7 @@ import { defineStep } from './step.ts';
 export const awaitWritable = defineStep({
   kind: 'await-writable',
   usualMs: 8_000,
+  onlyWaits: true,
   summary: 'waits until all partitions accept writes',
   schema: z.strictObject({
     do: z.literal('await-writable'),

@@ -92,6 +92,8 @@ export interface StepKind<
   endsNodes?: true;
   /** How long it usually takes on two CPUs, for estimates. Default: 2 s. */
   usualMs?: number;
+  /** Whether it does nothing but wait, so that other runs may use the machine. */
+  onlyWaits?: true;
   /** Whether it takes much longer if the clients recover slowly. */
   waitsForClients?: true;
   /** One line for a dry run. */

@@ -5,6 +5,7 @@ import { defineStep } from './step.ts';
 
 export const wait = defineStep({
   kind: 'wait',
+  onlyWaits: true,
   summary: 'waits for a fixed time',
   schema: z.strictObject({
     do: z.literal('wait'),

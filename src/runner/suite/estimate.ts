@@ -6,7 +6,7 @@ import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { expandMethod, findStepKind } from '../method.ts';
 import { listDeclarations } from '../participants/index.ts';
 import type { Planned } from './plan.ts';
-import { planSharing } from './share-clusters.ts';
+import { findClusterKey } from './share-clusters.ts';
 
 const bootMs = 17_000;
 /** What a run takes besides its steps: the warm-up, the recovery and the final read. */
@@ -43,12 +43,6 @@ export function estimateNight(
     (clustersMs + sum(planned, (each) => estimateOverheadMs(each) + estimateStepsMs(each, seed, isRed))) /
     Math.min(parallel, planned.length || 1);
   return { greenMs: estimateTotalMs(false), redMs: estimateTotalMs(true) };
-}
-
-/** Equal for runs that share a cluster, which repetitions do not; undefined if the run needs its own. */
-function findClusterKey(planned: Planned): string | undefined {
-  const [use] = planSharing([planned]).uses;
-  return use && `${planned.n} ${use.key}`;
 }
 
 /** What happens once on each cluster, before its first run and after its last run. */

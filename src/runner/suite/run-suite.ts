@@ -17,6 +17,7 @@ import type { Driver } from '../../model/cluster/driver.ts';
 import { toStoredMode } from '../../model/cluster/mode.ts';
 import { listDeclarations } from '../participants/index.ts';
 import { type RunPlan, type RunReporter, runExperiment } from '../run.ts';
+import { divideQueue } from './divide-queue.ts';
 import type { Planned } from './plan.ts';
 
 export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
@@ -38,6 +39,10 @@ export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
   findRepetition?: (planned: Planned, newest: Result, results: readonly Result[]) => Planned | undefined;
   /** Is called `about.parallel` times. Without it, this process executes the runs, with `driver`. */
   openExecutor?: (() => Executor) | undefined;
+  /** Such runs come last. This process executes them, one at a time. */
+  isAlone?: ((planned: Planned) => boolean) | undefined;
+  /** Whether runs that leave no traces use the same clusters. */
+  isShared?: boolean | undefined;
 }
 
 /** Executes one run at a time in another process, like `runExperiment`. */
@@ -161,9 +166,8 @@ export async function runSuite(
     if (isDisturbed && !isComplete(each, results, retry) && !queue.includes(each)) queue.push(each);
   };
 
-  const worker = async () => {
-    await using executor = suite.openExecutor?.();
-    for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+  const executeQueue = async (takeNext: () => Planned | undefined, executor?: Executor): Promise<void> => {
+    for (let next = takeNext(); next !== undefined; next = takeNext()) {
       if (signal.aborted) stopReason ??= 'kafka-chaos was interrupted before this run began';
       const reason = failedStarts.findSkipReason(next) ?? suite.findSkipReason?.(next, results);
       if (reason !== undefined && stopReason === undefined) {
@@ -182,7 +186,14 @@ export async function runSuite(
       }
     }
   };
-  await Promise.all(Array.from({ length: about.parallel }, worker));
+  const openLane = divideQueue(queue, suite);
+  await Promise.all(
+    Array.from({ length: suite.openExecutor ? about.parallel : 0 }, async () => {
+      await using executor = suite.openExecutor!();
+      await executeQueue(openLane(), executor);
+    }),
+  );
+  await executeQueue(() => queue.shift());
   // The service in such a cluster can still revise a result.
   await driver.removeIdle?.();
   const hasRun = results.some(({ run }) => run !== undefined);

@@ -148,6 +148,12 @@ export function planSharing(planned: readonly Planned[]) {
   };
 }
 
+/** Equal for runs that share a cluster, which repetitions do not; undefined if the run needs its own. */
+export function findClusterKey(planned: Planned): string | undefined {
+  const [use] = planSharing([planned]).uses;
+  return use && `${planned.n} ${use.key}`;
+}
+
 function requestFor({ experiment, mode, sizes, settings, disks }: Planned): ClusterRequest {
   return {
     ...requestCluster(changeFaults(experiment, settings), createTopology(mode, sizes), settings),

@@ -36,7 +36,11 @@ export const oneMode = {
 
 export const runOptions = {
   repeat: option('<n>', 'run each experiment n times', count),
-  parallel: option('<n>', 'run n clusters at a time; each cluster needs two CPUs', count),
+  parallel: option(
+    '<n>',
+    'run n clusters at a time, which take turns (default: as many as the CPUs and the memory allow)',
+    count,
+  ),
   retry: no('do not retry inconclusive runs, or repeat a failed run with a fresh service'),
   seed: option('<n>', 'seed for random choices; use the seed of an earlier run to repeat its choices', seed),
   dryRun: yes('print the plan without starting anything'),

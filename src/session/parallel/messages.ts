@@ -6,6 +6,7 @@
 import { causes, EnvironmentError, Interruption, StartError, UsageError } from '../../base/errors.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
+import type { Turn } from '../../model/cluster/turn.ts';
 import type { Event } from '../../model/history/entry.ts';
 import type { RunPlan } from '../../runner/run.ts';
 import type { DriverRequest } from '../prepare-driver.ts';
@@ -19,11 +20,12 @@ export interface Assignment {
   secrets: readonly string[];
 }
 
-export type ToWorker = Assignment | { kind: 'interrupt' } | { kind: 'clean-up' };
+export type ToWorker = Assignment | { kind: 'interrupt' } | { kind: 'clean-up' } | { kind: 'your-turn' };
 
 export type FromWorker =
   | { kind: 'say' | 'progress'; line: string }
   | { kind: 'happened'; event: Event }
+  | { kind: 'wants-turn'; turn: Turn }
   | { kind: 'ended'; run: Run }
   /** It can come long after the run with this folder has ended, until the worker has cleaned up. */
   | { kind: 'revised'; folder: string; run: Run }

@@ -12,6 +12,7 @@ import { listSecrets } from '../../base/secrets/known-secrets.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { removeLeftovers } from '../../drivers/docker/environment.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
+import type { TakeTurn } from '../../model/cluster/turn.ts';
 import type { RunReporter } from '../../runner/run.ts';
 import type { Executor } from '../../runner/suite/run-suite.ts';
 import { installedPrograms } from '../installed.ts';
@@ -32,9 +33,9 @@ export function prepareWorkers(
   driver: DriverRequest,
   say: Say,
   program = installedPrograms.worker!,
-): () => Executor {
+): (takeTurn: TakeTurn) => Executor {
   const suiteId = randomUUID();
-  return () => {
+  return (takeTurn) => {
     let worker: Worker | undefined;
     const stop = async () => {
       await worker?.stop();
@@ -43,7 +44,7 @@ export function prepareWorkers(
     return {
       async run(plan, reporter, signal) {
         signal.throwIfAborted();
-        worker ??= startWorker(program, say);
+        worker ??= startWorker(program, say, takeTurn);
         const assignment: Assignment = { kind: 'run', plan, driver, suiteId, secrets: listSecrets() };
         try {
           return await worker.execute(assignment, reporter, signal);
@@ -58,7 +59,7 @@ export function prepareWorkers(
   };
 }
 
-function startWorker(program: string, say: Say): Worker {
+function startWorker(program: string, say: Say, takeTurn: TakeTurn): Worker {
   const { child, exited } = launchModule(program, [], {
     env: { ...process.env, DOCKER_HOST },
     // JSON has no Infinity.
@@ -74,6 +75,7 @@ function startWorker(program: string, say: Say): Worker {
   let lastSignal: AbortSignal | undefined;
   child.on('message', (message: FromWorker) => {
     if (message.kind === 'revised') reporters.get(message.folder)?.revised?.(message.run);
+    if (message.kind === 'wants-turn') void takeTurn(message.turn).then(() => send({ kind: 'your-turn' }));
     if (message.kind === 'cleaned-up' && child.connected) child.disconnect();
   });
   return {

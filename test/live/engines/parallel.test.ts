@@ -6,17 +6,17 @@ import type { ExperimentInput } from '../../../src/runner/experiment/experiment.
 import { docker, listResources } from '../engine.ts';
 import { resultsFolder, start } from '../program.ts';
 
-/** Returns when both runs are probing. They go on until the test calls `finish`. */
-async function startTwoRuns() {
+/** Returns when both runs are probing. */
+async function startTwoRuns(durationMs: number) {
   const out = resultsFolder();
   const experiment: ExperimentInput = {
     name: 'small',
-    shows: 'Waits for the test.',
+    shows: 'Waits.',
     modes: ['kraft-combined'],
     sizes: { brokers: 1 },
     topic: { partitions: 1, replicationFactor: 1 },
     workload: { intervalMs: 200 },
-    method: [{ do: 'command', run: `until test -e '${out}.done'; do sleep 1; done`, atMostMs: 300_000 }],
+    method: [{ do: 'wait', durationMs }],
     expectations: [{ name: 'no record is lost', measure: 'safety.lost', equals: 0 }],
   };
   writeFileSync(`${out}.ts`, `export default ${JSON.stringify(experiment)}`);
@@ -32,12 +32,11 @@ async function startTwoRuns() {
     .map(({ Labels }): number => JSON.parse(Labels['kafka-chaos.owner']!).pid);
   const workers = [...new Set(pids)].filter((pid) => pid !== command.process.pid);
   expect(workers).toHaveLength(2);
-  return { command, workers, out, finish: () => writeFileSync(`${out}.done`, '') };
+  return { command, workers, out };
 }
 
 test('parallel runs have their own processes, and do not report each other as a disturbance', async () => {
-  const { command, out, finish } = await startTwoRuns();
-  finish();
+  const { command, out } = await startTwoRuns(10_000);
   const { stderr } = await command.ended;
   const runs = readResults(out).results.map(({ run }) => run);
   expect(runs, stderr).toMatchObject([{ safety: { lost: 0 } }, { safety: { lost: 0 } }]);
@@ -46,8 +45,15 @@ test('parallel runs have their own processes, and do not report each other as a 
   expect(await listResources()).toEqual([]);
 });
 
+test('nothing is left after Ctrl-C', async () => {
+  const { command, workers } = await startTwoRuns(300_000);
+  for (const pid of [command.process.pid!, ...workers]) process.kill(pid, 'SIGINT');
+  await command.ended;
+  expect(await listResources()).toEqual([]);
+});
+
 test('nothing is left after a kill -9 of one worker, and then of the command', async () => {
-  const { command, workers } = await startTwoRuns();
+  const { command, workers } = await startTwoRuns(300_000);
   process.kill(workers[0]!, 'SIGKILL');
   await command.says(/the process of this run was killed by SIGKILL/);
   expect(await listResources()).not.toEqual([]);

@@ -245,11 +245,20 @@ describe('a suite', () => {
     let now = 0;
     let most = 0;
     const names = ['a', 'b', 'c', 'd', 'e'];
-    const { inShort, made } = await suite(planned(...names), {}, { parallel: 2 }, async (name) => {
-      most = Math.max(most, ++now);
-      await new Promise((resolve) => setTimeout(resolve, name === 'a' ? 30 : 5));
-      now--;
+    const openExecutor = () => ({
+      run: runExperiment.bind(null, {} as never),
+      async [Symbol.asyncDispose]() {},
     });
+    const { inShort, made } = await suite(
+      planned(...names),
+      {},
+      { parallel: 2, openExecutor },
+      async (name) => {
+        most = Math.max(most, ++now);
+        await new Promise((resolve) => setTimeout(resolve, name === 'a' ? 30 : 5));
+        now--;
+      },
+    );
     expect(most).toBe(2);
     expect(made.toSorted()).toEqual(names.map((name) => `${name} 1`));
     expect(inShort).toEqual(names.map((name) => `${name} 1 passed`));

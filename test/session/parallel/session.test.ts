@@ -15,6 +15,7 @@ vi.mock('../../../src/drivers/docker/environment.ts', () => ({
   prepareEnvironment: async () => ({
     kafkaVersion: '3.9.2',
     readSettings() {},
+    readMachineSize: async () => ({ processors: 2, memoryBytes: 8e9 }),
     findOtherClusters: async () => [],
     provide: () => Promise.reject(new EnvironmentError('ran in the process of the command')),
   }),

@@ -8,6 +8,7 @@ import { EnvironmentError, Interruption, UsageError } from '../../../src/base/er
 import { isOwnerDead } from '../../../src/base/process-owner.ts';
 import { rememberSecret } from '../../../src/base/secrets/known-secrets.ts';
 import { removeLeftovers } from '../../../src/drivers/docker/environment.ts';
+import type { TakeTurn } from '../../../src/model/cluster/turn.ts';
 import type { Executor } from '../../../src/runner/suite/run-suite.ts';
 import { prepareWorkers } from '../../../src/session/parallel/workers.ts';
 
@@ -15,7 +16,10 @@ vi.mock('../../../src/drivers/docker/engine/engine.ts', () => ({ connectEngine: 
 vi.mock('../../../src/drivers/docker/environment.ts', () => ({ removeLeftovers: vi.fn() }));
 
 const program = join(import.meta.dirname, 'scripted-worker.ts');
-const prepareSuite = () => prepareWorkers({} as never, () => {}, program);
+function prepareSuite() {
+  const open = prepareWorkers({} as never, () => {}, program);
+  return (takeTurn: TakeTurn = async () => {}) => open(takeTurn);
+}
 const openExecutor = prepareSuite();
 
 let folder: string;

@@ -3,6 +3,7 @@ import { availableParallelism, hostname } from 'node:os';
 import type Docker from 'dockerode';
 import { UsageError } from '../../../base/errors.ts';
 import type { MissingAbilities } from '../../../model/cluster/abilities/index.ts';
+import type { MachineSize } from '../../../model/cluster/driver.ts';
 
 /** Podman sends the event `die` too, but its filters call it `died`. */
 export const exitEvents = ['die', 'died'];
@@ -50,9 +51,19 @@ export async function countProcessors(docker: Docker): Promise<number> {
   return Name === hostname() ? availableParallelism() : NCPU;
 }
 
+/** The probes run in this process's container or machine, so its limits count too. */
+export async function readMachineSize(docker: Docker): Promise<MachineSize> {
+  const { Name, MemTotal } = await readInfo(docker);
+  return {
+    processors: Math.min(await countProcessors(docker), availableParallelism()),
+    memoryBytes: Name === hostname() ? process.availableMemory() : MemTotal,
+  };
+}
+
 interface EngineInfo {
   Name: string;
   NCPU: number;
+  MemTotal: number;
   CgroupDriver: string;
   CpuCfsQuota: boolean;
   MemoryLimit: boolean;

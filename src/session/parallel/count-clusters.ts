@@ -1,0 +1,39 @@
+/** How many clusters run at a time, unless the user says so. */
+
+import { max } from 'd3-array';
+import type { MachineSize } from '../../model/cluster/driver.ts';
+import { createTopology } from '../../model/cluster/topology.ts';
+import { expandMethod, letsOthersEndNodes } from '../../runner/method.ts';
+import { findBusy, hasService } from '../../runner/participants/index.ts';
+import type { Planned } from '../../runner/suite/plan.ts';
+import { planParts } from '../../runner/turns/plan-parts.ts';
+import { processorsWhenBusy } from './timetable.ts';
+
+/** A broker takes 270 to 340 MB under the probe. The process of the probe counts as one more node. */
+const bytesPerNode = 400 * 1024 ** 2;
+/** Even a cluster that only waits is probed. */
+const clustersPerProcessor = 2 / 3;
+
+/**
+ * Services and commands may use fixed ports and shared databases, and a load measures the speed of the whole
+ * machine.
+ */
+export const needsWholeMachine = ({ experiment }: Pick<Planned, 'experiment'>): boolean =>
+  hasService(experiment) || letsOthersEndNodes(experiment.method) || findBusy(experiment) !== undefined;
+
+export function countClusters(planned: readonly Planned[], seed: number, machine: MachineSize): number {
+  const { processors, memoryBytes } = machine;
+  const runs = planned.filter((each) => !needsWholeMachine(each));
+  const nodes = max(runs, ({ mode, sizes }) => createTopology(mode, sizes).nodes.length) ?? 0;
+  const busy = runs.filter(({ experiment }) =>
+    planParts(experiment, expandMethod(experiment.method, seed)).some(
+      ({ demand, ms }) => demand === 'busy' && ms === Infinity,
+    ),
+  );
+  const most = Math.min(
+    runs.length - busy.length + Math.min(busy.length, Math.floor(processors / processorsWhenBusy)),
+    Math.ceil(processors * clustersPerProcessor),
+    Math.floor(memoryBytes / ((nodes + 1) * bytesPerNode)),
+  );
+  return Math.max(1, most);
+}

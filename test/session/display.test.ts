@@ -1,0 +1,26 @@
+import { stderr } from 'node:process';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { aboveLiveLines, display } from '../../src/session/display.ts';
+
+const screen = vi.hoisted(() => ({ live: '' }));
+vi.mock('log-update', () => ({
+  createLogUpdate: () =>
+    Object.assign((live: string) => Object.assign(screen, { live }), {
+      clear: () => Object.assign(screen, { live: '' }),
+    }),
+}));
+
+test('a terminal has one live line for each cluster, below the lines that stay', () => {
+  const { isTTY } = stderr;
+  stderr.isTTY = true;
+  onTestFinished(() => void Object.assign(stderr, { isTTY }));
+  const [first, second] = [display('first', false), display('second', false)];
+  first.progress('booting');
+  second.progress('warming up');
+  expect(screen.live).toMatch(/^first .* booting\nsecond .* warming up$/);
+  first.end();
+  aboveLiveLines(() => expect(screen.live).toBe(''))('1 of 2');
+  expect(screen.live).toMatch(/^second .* warming up$/);
+  second.end();
+  expect(screen.live).toBe('');
+});
