@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { readUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
 import { readRehearsal, renderUpgradeHtml } from '../../src/jobs/upgrade/pages/document.ts';
+import { renderRunbookHtml, writeRunbook } from '../../src/jobs/upgrade/runbook/runbook.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { evaluateRehearsal } from '../jobs/upgrade/checks/evaluate-rehearsal.ts';
 import { availability, literalUpgrade, request, window } from '../jobs/upgrade/checks/literal-upgrade.ts';
@@ -11,8 +12,9 @@ import { hostileName } from '../reports/html/night.ts';
 import { desktop, expectReadable, pages, phone } from './browser.ts';
 
 /** Real rehearsals, which have more steps and longer texts. */
-const reportAgain = (folder: string) =>
-  renderUpgradeHtml(readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results));
+const readStored = (folder: string) =>
+  readRehearsal(folder, readUpgradeRequest(folder)!, readResults(folder).results);
+const reportAgain = (folder: string) => renderUpgradeHtml(readStored(folder));
 
 /** The width of A4 without the margins, in CSS pixels. */
 const paperWidth = 703;
@@ -26,6 +28,7 @@ const open = pages(async () => {
     upgrade: reportAgain('results/reference/upgrade'),
     migration: reportAgain('results/reference/migration'),
     'whole-way': reportAgain('results/reference/teams/logistics/whole-way'),
+    runbook: renderRunbookHtml(writeRunbook(readStored('results/reference/teams/logistics/whole-way'))),
     long: renderUpgradeHtml(rehearseMigration()),
     refused: renderUpgradeHtml(refuseMigration()),
     inconclusive: renderUpgradeHtml(
@@ -105,4 +108,27 @@ describe('the report of an upgrade', () => {
       expect(missing).toEqual([]);
     }),
   );
+});
+
+describe('the runbook', () => {
+  it('copies a command, but no diff', () =>
+    open('runbook', {}, async (page) => {
+      await page.evaluate('navigator.clipboard.writeText = async (text) => { window.copied = text }; 0');
+      await page.getByRole('button', { name: 'copy' }).first().click();
+      await page.getByRole('button', { name: 'copied' }).waitFor();
+      expect(await page.evaluate('window.copied')).toBe(await page.locator('pre').first().textContent());
+      expect(await page.locator('button + pre:has(.added)').count()).toBe(0);
+      await expectReadable(page, 'runbook');
+    }));
+
+  it('links to the report, and to the steps that it names', () =>
+    open('runbook', {}, async (page) => {
+      expect(await page.locator('a[href="upgrade.html"]').count()).toBe(1);
+      const links = await page.locator('.way-back a').all();
+      expect(links.length).toBeGreaterThan(0);
+      for (const link of links) {
+        const heading = await page.locator(`${await link.getAttribute('href')} h2`).textContent();
+        expect(heading!.toLowerCase()).toContain(`${await link.textContent()}:`);
+      }
+    }));
 });

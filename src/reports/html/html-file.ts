@@ -33,7 +33,12 @@ export function readStyle(path: string): string {
 }
 
 /** @param stylePath from src/ */
-export function renderStaticPage(title: string, stylePath: string, ...elements: (Shape | false)[]): string {
+export function renderStaticPage(
+  title: string,
+  stylePath: string,
+  elements: readonly (Shape | false)[],
+  script?: string,
+): string {
   const style = ['reports/style/colours.css', 'reports/style/common.css', stylePath].map(readStyle).join('');
-  return htmlFile(title, style, toMarkup(shape('main', {}, ...elements)));
+  return htmlFile(title, style, toMarkup(shape('main', {}, ...elements)), script);
 }

@@ -124,7 +124,7 @@ export function renderUpgradeHtml(rehearsal: Rehearsal): string {
   const signature = shape('p', { class: 'signature' }, ...fields.map((field) => shape('span', {}, field)));
   const decision = group(chart(header), writeDecision(rehearsal, 'runbook.html'), chart(signature));
   const content = [styled('decision', decision), styled('details', writeDetails(rehearsal))];
-  return renderStaticPage(title, 'jobs/upgrade/pages/upgrade.css', ...renderHtml(content));
+  return renderStaticPage(title, 'jobs/upgrade/pages/upgrade.css', renderHtml(content));
 }
 
 export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): void {

@@ -5,6 +5,7 @@ import {
   type Content,
   link,
   list,
+  paragraph,
   section,
   shape,
   styled,
@@ -31,7 +32,8 @@ import { declareFunctions, declareVariables, getInstallation, isUsed } from './v
 
 interface Runbook {
   title: string;
-  introduction: Block[];
+  /** @param report the file of the rehearsal's report, in the format of the runbook */
+  introduce(report: string): Content;
   sections: Section[];
 }
 
@@ -43,19 +45,21 @@ export function writeRunbook(rehearsal: Rehearsal): Runbook {
   const { request, verdict } = rehearsal;
   const route = { ...request, rollbackAfter: undefined };
   const title = `Runbook: ${nameRehearsal({ request: route, endsOnOldVersion: false })}`;
-  const status =
+  const [before, after] =
     verdict === 'go'
-      ? 'The verdict of the rehearsal was Go. Its report is `upgrade.html`.'
-      : `Do not start yet: the verdict of the rehearsal was ${verdictWords[verdict]}. Its report, \`upgrade.html\`, says why.`;
+      ? ['The verdict of the rehearsal was Go. Its report is ', '.']
+      : [
+          `Do not start yet: the verdict of the rehearsal was ${verdictWords[verdict]}. Its report, `,
+          ', says why.',
+        ];
   const manager = findManager(request);
-  if (manager !== undefined)
-    return { title, introduction: [status, ...describeManager(manager, request)].map(text), sections: [] };
+  const introduce = (report: string): Content => [
+    paragraph(before, link(report, report), after),
+    (manager === undefined ? describeUse() : describeManager(manager, request)).map(text),
+  ];
+  if (manager !== undefined) return { title, introduce, sections: [] };
   const steps = writeSteps(rehearsal);
-  return {
-    title,
-    introduction: [status, ...describeUse()].map(text),
-    sections: [writeVariables(request, steps), ...steps],
-  };
+  return { title, introduce, sections: [writeVariables(request, steps), ...steps] };
 }
 
 function describeManager(manager: string, { mode }: UpgradeRequest): string[] {
@@ -111,7 +115,11 @@ const undoneTogether: readonly StepId[] = ['migration-mode', 'dual-write', 'cont
 const continueWayBack = (step: OutlinedStep, previous: OutlinedStep | undefined): Content =>
   previous !== undefined &&
   undoneTogether.includes(previous.id) &&
-  `${step.id === 'dual-write' ? 'Follow' : 'To go back further, follow'} the way back of step ${previous.number}.`;
+  paragraph(
+    `${step.id === 'dual-write' ? 'Follow' : 'To go back further, follow'} the way back of `,
+    link(`step ${previous.number}`, `#section-${previous.number}`),
+    '.',
+  );
 
 function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Section {
   const { from, via = from, to } = request;
@@ -142,17 +150,27 @@ function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Sec
 const toSection = ({ title, blocks, wayBack }: Section): Block =>
   section(title, blocks, styled('way-back', section('Way back', wayBack)));
 
-export const renderRunbookMarkdown = ({ title, introduction, sections }: Runbook): string =>
-  renderMarkdown(section(title, introduction, sections.map(toSection)));
+export const renderRunbookMarkdown = ({ title, introduce, sections }: Runbook): string =>
+  renderMarkdown(section(title, introduce('upgrade.md'), sections.map(toSection)));
 
-export function renderRunbookHtml({ title, introduction, sections }: Runbook): string {
+/** A diff is not for pasting. Without access to the clipboard, the reader can copy the selection. */
+const addCopyButtons = `for (const pre of document.querySelectorAll('pre:not(:has(.added, .removed))')) {
+  const button = Object.assign(document.createElement('button'), { textContent: 'copy' });
+  button.onclick = async () => {
+    getSelection().selectAllChildren(pre);
+    await navigator.clipboard?.writeText(pre.textContent).then(() => (button.textContent = 'copied'), () => {});
+  };
+  pre.before(button);
+}`;
+
+/** The variables are section 0, so each step has the section of its number. */
+export function renderRunbookHtml({ title, introduce, sections }: Runbook): string {
   const contents = list(sections.map((each, i) => link(each.title, `#section-${i}`)));
-  return renderStaticPage(
-    title,
-    'jobs/upgrade/runbook/runbook.css',
+  const elements = [
     shape('h1', {}, title),
-    ...renderHtml(introduction),
+    ...renderHtml(introduce('upgrade.html')),
     sections.length > 0 && shape('nav', {}, ...renderHtml(contents)),
     ...sections.map((each, i) => shape('div', { id: `section-${i}` }, ...renderHtml(toSection(each)))),
-  );
+  ];
+  return renderStaticPage(title, 'jobs/upgrade/runbook/runbook.css', elements, addCopyButtons);
 }
