@@ -3,7 +3,7 @@
  * its records.
  */
 
-import type { Table } from '../base/document/blocks.ts';
+import { type Block, section, type Table, table } from '../base/document/blocks.ts';
 import { renderTable } from '../base/document/terminal.ts';
 import { formatCount, formatDuration, wrapParagraph } from '../base/text/words.ts';
 import type { Run } from '../judge/formats/run-json.ts';
@@ -17,7 +17,7 @@ import type { Availability } from '../model/history/measures/windows.ts';
 import { describeDelays } from './run/delays.ts';
 import { nameCluster } from './run/names.ts';
 
-const hasClients = ({ workload }: Run) => workload.applications.length > 1;
+export const hasClients = ({ workload }: Run) => workload.applications.length > 1;
 
 const none = '–';
 
@@ -104,6 +104,9 @@ export function clientTables(results: readonly Result[]): Table<string>[] {
   const runs = filterConclusive(getFinalResults(results).flatMap(({ run }) => run ?? [])).filter(hasClients);
   return [...Map.groupBy(runs, nameCluster)].flatMap(([cluster, each]) => tablesOf(cluster, each));
 }
+
+export const showClients = (results: readonly Result[]): Block[] =>
+  clientTables(results).map((each) => section(each.title!, each.notes, table(each)));
 
 export function formatClients(results: readonly Result[]): string {
   const tables = clientTables(results).map(({ title, notes = [], heads, rows }) =>

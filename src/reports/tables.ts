@@ -59,8 +59,11 @@ export function formatSpread(spread: Spread | undefined, nothing = '0 ms'): stri
 const formatFound = (number: number | null | undefined) =>
   number === undefined ? '–' : formatKnown(number, formatCount);
 
-/** How the same faults affected each client. Empty if only the probe ran. */
-export function compareClients(run: Run): string {
+/**
+ * How the same faults affected each client. Empty if only the probe ran.
+ * @param isBrief only the outage, and the damage that a client had
+ */
+export function compareClients(run: Run, isBrief = false): string {
   if (hasLeftCluster(run)) return '';
   const clients = listClients(run);
   if (clients.length === 1) return '';
@@ -69,14 +72,15 @@ export function compareClients(run: Run): string {
     ['Found new leader', (each) => formatMs(findMilestones(run, each).clientMs)],
     ['Back to normal', (each) => formatMs(findMilestones(run, each).steadyMs)],
   ];
-  const rows: ClientRow[] = [
-    ['Writes unavailable', (each) => formatOutage(each.produce)],
+  const details: ClientRow[] = [
     ['Longest send', (each) => formatMs(each.longestSendMs)],
     // These count from the first fault, and may end after any other.
     ...(run.faults.length > 1 ? [] : recovery),
     ['Succeeded', (each) => formatCount(each.produce.ok)],
     ['Rejected', (each) => formatCount(each.produce.fail)],
     ['Outcome unknown', (each) => formatCount(each.produce.unknown)],
+  ];
+  const damage: ClientRow[] = [
     [
       'Lost',
       ({ safety }) =>
@@ -85,6 +89,11 @@ export function compareClients(run: Run): string {
     ['Dropped', ({ safety }) => formatFound(safety?.dropped)],
     ['Duplicated', ({ safety }) => formatFound(safety?.duplicates)],
     ['Out of order', ({ safety }) => formatFound(safety?.reordered)],
+  ];
+  const rows: ClientRow[] = [
+    ['Writes unavailable', (each) => formatOutage(each.produce)],
+    ...(isBrief ? [] : details),
+    ...damage.filter(([, format]) => !isBrief || clients.some((each) => !/^[0–]$/.test(format(each)))),
   ];
   return renderTable({ ...tabulateClients(clients, rows), fit: 'divide' });
 }

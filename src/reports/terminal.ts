@@ -11,7 +11,7 @@ import { hasSilentLeader } from '../judge/diagnosis/failover.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import { groupRepeats } from '../judge/numbers/repeats.ts';
-import { isSingleExperiment } from '../judge/verdicts/outcomes.ts';
+import { isExperiment, isSingleExperiment } from '../judge/verdicts/outcomes.ts';
 import type { Event } from '../model/history/entry.ts';
 import { describeLatency } from './impact/figures.ts';
 import { formatImpact } from './impact/table.ts';
@@ -60,7 +60,7 @@ function formatExperiment(results: readonly Result[], format: ResultsFormat): st
   const areAlike = runs.length === results.length && results.every(isPassed) && !hasRepeats(runs);
   if (areAlike && runs.length > 1 && !isBrief && !format.verbose) return [formatTogether(runs)];
   const summaries = isBrief
-    ? [...results.filter(isPassed).map(formatBriefly), ...formatOthers(results, format)]
+    ? [...results.filter(isPassed).map((each) => formatBriefly(each)), ...formatOthers(results, format)]
     : results.map((result) => formatSummary(result, format));
   const notes = isBrief ? formatLatency(runs) + formatSilentLeader(runs) : '';
   return runs.length > 1 ? [...summaries, `\n${compareRuns(runs)}\n${notes}`] : summaries;
@@ -73,9 +73,10 @@ function formatExperiments(results: readonly Result[], format: ResultsFormat): s
   const hasFeatures = runs.some((run) => listFeatureRows(run, 'own').length > 0);
   if (format.verbose || (hasFeatures && results.length <= maxSummaries))
     return [...results.map((result) => formatSummary(result, format)), table];
-  const qualified = results.filter((result) => isPassed(result) && listEssentialRows(result).length > 0);
+  // The notices follow the table.
+  const qualified = results.filter((each) => isPassed(each) && listEssentialRows(each, 'notices').length > 0);
   return [
-    ...qualified.map(formatBriefly),
+    ...qualified.map((each) => formatBriefly(each, 'notices')),
     table + formatSilentLeader(runs),
     ...formatOthers(results, format),
   ];
@@ -96,11 +97,13 @@ const formatOthers = (results: readonly Result[], format: ResultsFormat): string
   results.filter((result) => !isPassed(result)).map((result) => formatSummary(result, format));
 
 /** A run can pass although its service duplicated records, or was unavailable. */
-const listEssentialRows = ({ run }: Result): Row[] =>
-  run === undefined ? [] : layOutSummary(listSummaryRows(run).filter(({ isEssential }) => isEssential));
+const listEssentialRows = ({ run }: Result, omitted?: string): Row[] =>
+  layOutSummary(
+    (run ? listSummaryRows(run) : []).filter(({ id, isEssential }) => isEssential && id !== omitted),
+  );
 
-function formatBriefly(result: Result): string {
-  const rows = listEssentialRows(result);
+function formatBriefly(result: Result, omitted?: string): string {
+  const rows = listEssentialRows(result, omitted);
   return [formatHeader(result), ...(rows.length === 0 ? [] : [formatRows(rows)])].join('\n');
 }
 
@@ -138,6 +141,11 @@ function formatResult(result: Result, format: ResultsFormat): string {
   return formatRun(run, { ...format, header: formatHeader(result) });
 }
 
+/** A team asked whether its objectives hold. If they do, nothing needs an explanation. */
+const hasMetObjectives = (run: Run): boolean =>
+  run.outcome === 'passed' && run.objectives?.maxOutageMs !== undefined && isExperiment(run);
+const explainingKafka = ['recovery', 'prediction'];
+
 /** One run: its header, its summary, its clients side by side, and with `verbose` all details. */
 export function formatRun(
   run: Run,
@@ -147,10 +155,12 @@ export function formatRun(
     header = formatHeader({ ...run, tookMs: run.durationMs }),
   }: ResultsFormat & { header?: string } = {},
 ): string {
-  const clients = compareClients(run);
+  const isBrief = !verbose && hasMetObjectives(run);
+  const clients = compareClients(run, isBrief);
+  const rows = listSummaryRows(run).filter(({ id }) => !(isBrief && explainingKafka.includes(id)));
   return [
     header,
-    formatRows(layOutSummary(omitRepeatedRows(listSummaryRows(run), listReasonTexts(run), causes))),
+    formatRows(layOutSummary(omitRepeatedRows(rows, listReasonTexts(run), causes))),
 
     ...listRunSections(run, 'terminal').map((block) => renderTerminal(block)),
     ...(clients === '' ? [] : [clients]),

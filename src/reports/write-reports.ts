@@ -49,6 +49,7 @@ export function writeReports(folder: string, results: Results, { previous, exper
   const html = reportHtml(results, {
     previous,
     experiments,
+    hasFile: (path) => existsSync(join(folder, path)),
     addTimeline: (result) => addTimeline(folder, result),
     readNodeLogs: (result) => excerpts(folder, result),
   });

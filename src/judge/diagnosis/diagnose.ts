@@ -76,7 +76,7 @@ export interface DiagnosedExperiment {
   /** The accepted weaknesses that it needed, apart from those of topics. */
   accepted: Objectives['accepted'];
   outages: PartyOutage[];
-  /** The records that Kafka, the team's clients and its service lost in the worst run; null if unknown. */
+  /** The acknowledged records that Kafka and the team's service lost in the worst run; null if unknown. */
   lost: number | null;
   /** How often the service exited by itself in that run. */
   exits: number;
@@ -155,15 +155,12 @@ function combineRepeats(repeats: readonly Result[]): Omit<DiagnosedExperiment, '
   };
 }
 
+/** A record that a producer gave up on was never acknowledged, so it does not count. */
 export function countLost(run: Run): number | null {
-  const { safety, clients, objectives } = run;
   const added = askFeatures(run, ({ countLost }, result) => countLost?.(result));
-  // Where an experiment forces an outage, clients may give up.
-  const judged = objectives?.forcesOutage ? [] : (objectives?.clients ?? []);
   const counts = [
-    added.find(({ ofTestTopic }) => ofTestTopic)?.ofTestTopic ?? safety.lost,
+    added.find(({ ofTestTopic }) => ofTestTopic)?.ofTestTopic ?? run.safety.lost,
     ...added.flatMap(({ own = [] }) => own),
-    ...judged.map((name) => clients[name]?.safety.dropped),
   ];
   const total = sum(counts);
   return total === 0 && counts.includes(null) ? null : total;

@@ -4,7 +4,7 @@ import type { CauseRule } from '../extensions/cause.ts';
 import type { Party } from '../extensions/feature.ts';
 import { splitMeasure } from '../extensions/installed.ts';
 import type { JudgedExpectation, Run } from '../formats/run-json.ts';
-import { repeatsLossOfClients } from '../numbers/guarantees.ts';
+import { repeatsClients } from '../numbers/guarantees.ts';
 import { getValue } from '../numbers/measures.ts';
 import { listMetrics } from '../numbers/metrics.ts';
 import { listUnavailableUntilHealed } from '../numbers/until-healed.ts';
@@ -101,8 +101,7 @@ export const describeWait = ({ cause }: Failure, setting: string | undefined): s
 export function listMisses(run: Run): { unmet: Miss[]; outages: OutageMiss[] } {
   // The computed risks are causes by themselves.
   const failed = run.expectations.filter(
-    ({ outcome, measure }) =>
-      outcome === 'failed' && measure !== 'risks.triggered' && !repeatsLossOfClients(run, measure),
+    (each) => each.outcome === 'failed' && each.measure !== 'risks.triggered' && !repeatsClients(each, run),
   );
   const limits = listLimits(run);
   const outages = listJudgedOutages(run).flatMap(({ measure, party }) => {

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { boundOf } from '../../base/text/quantity.ts';
 import { pluralize } from '../../base/text/words.ts';
 import type { JudgedExpectation, Run } from '../formats/run-json.ts';
@@ -68,19 +69,33 @@ export const anomalies: Readonly<Record<string, Anomaly>> = {
   },
 };
 
-/** Whether the expectation allows no lost record in the test topic, and the run lost some. */
-export const isLoss = ({ measure = '', measured, bound }: JudgedExpectation): boolean =>
-  measure.endsWith('safety.lost') && Boolean(measured) && bound === boundOf({ equals: 0 });
+/** What the run found, such as "lost", if the expectation allows none of it in the test topic. */
+export const findViolation = ({ measure = '', measured, bound }: JudgedExpectation): string | undefined =>
+  measured && bound === boundOf({ equals: 0 }) ? /(?:^|\.)safety\.(\w+)$/.exec(measure)?.[1] : undefined;
 
 /** The same words for a run, a night, an upgrade and a watch. */
 export const describeLoss = (records: number, client?: string): string =>
   `the test topic lost ${pluralize(records, 'acknowledged record')}${client ? ` of ${client}` : ''}`;
 
-/** The losses in the test topic include those of the team's clients. */
-export const repeatsLossOfClients = (
-  { safety, objectives, clients }: Pick<Run, 'safety' | 'objectives' | 'clients'>,
-  measure: string | undefined,
-): boolean =>
-  measure === 'safety.lost' &&
-  safety.lost ===
-    (objectives?.clients ?? []).reduce((sum, name) => sum + (clients[name]?.safety.lost ?? 0), 0);
+/** "3 records were out of order (java)"; undefined if no guarantee of the test topic has this finding. */
+export function describeViolation(finding: string, count: number, client?: string): string | undefined {
+  if (finding === 'lost') return describeLoss(count, client);
+  const guarantee = Object.values(guarantees).find((each) => each.finding === finding);
+  if (guarantee === undefined) return undefined;
+  const [noun, rest] = guarantee.violation;
+  const predicate = guarantee.predicate ?? `${count === 1 ? 'was' : 'were'} ${rest}`;
+  return `${pluralize(count, noun)} ${predicate}${client ? ` (${client})` : ''}`;
+}
+
+/** The findings in the test topic include those of the clients, which have their own expectations. */
+export function repeatsClients(
+  { measure, measured }: JudgedExpectation,
+  { expectations }: Pick<Run, 'expectations'>,
+): boolean {
+  const ofClients = expectations.filter(
+    (each) => each.outcome === 'failed' && /^clients\.[^.]+\.(.+)/.exec(each.measure ?? '')?.[1] === measure,
+  );
+  return (
+    measure !== undefined && ofClients.length > 0 && measured === sum(ofClients, (each) => each.measured)
+  );
+}

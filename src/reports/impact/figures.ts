@@ -84,6 +84,11 @@ export function formatErrors(errors: ErrorCounts, mostNames = Infinity): string 
   return counted.map(([name, count]) => `${formatCount(count)} ${name}`).join(', ') || 'none';
 }
 
+/** What the figures of a table do not show: a higher latency, and the notices of the runs. */
+export const listRemarks = (runs: readonly MeasuredRun[], probed = runs): string[] => [
+  ...new Set([describeLatency(probed) ?? [], ...runs.map((run) => run.decision?.notes ?? [])].flat()),
+];
+
 /** "the median write took 76 ms instead of 14 ms (p99: …)"; undefined unless a fault slowed Kafka down. */
 export function describeLatency(runs: readonly MeasuredRun[]): string | undefined {
   const slowed = runs.filter(

@@ -1,25 +1,25 @@
 import { aside, group, mark } from '../../base/document/blocks.ts';
 import { renderTable, renderTerminal } from '../../base/document/terminal.ts';
 import { formatCount, formatDuration, formatKnown, indent, wrapText } from '../../base/text/words.ts';
+import { countLost } from '../../judge/diagnosis/diagnose.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getWholeWait } from '../../judge/numbers/activities.ts';
 import { computeSpread, formatSpreadParts, sumFindings } from '../../judge/numbers/repeats.ts';
-import { nameRecords } from '../../judge/numbers/test-records.ts';
-import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import { getLongestOutage, getResolutionMs } from '../../model/history/measures/outages.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
-import { formatTotal } from '../tables.ts';
+import { isLossExpected } from '../run/expected-findings.ts';
 import { formatErrorTable } from './error-table.ts';
-import { aboutRecovery, describeLatency, formatRecovery, formatStart } from './figures.ts';
+import { aboutRecovery, formatRecovery, formatStart, listRemarks } from './figures.ts';
 import { listVariants, selectProbed, type Variant } from './variants.ts';
 
 /** Several experiments on one screen: what was unavailable, the recovery, the latency and the errors. */
 export function formatImpact(results: readonly Result[]): string {
-  const variants = listVariants(getFinalResults(results).toSorted((a, b) => a.index - b.index));
+  const variants = listVariants(results);
   const isSweep = new Set(results.map(({ set = [] }) => set.join())).size > 1;
-  const blocks = [formatOutages(variants), formatLatencies(variants), formatErrorTable(variants, isSweep)];
-  return [...blocks, explainTable(variants)].filter((block) => block !== '').join('\n\n');
+  const blocks = [formatOutages(variants), formatRemarks(variants), formatErrorTable(variants, isSweep)];
+  const legend = indent(wrapText(explainTable(variants), 78).join('\n'));
+  return [...blocks, legend].filter((block) => block.trim() !== '').join('\n\n');
 }
 
 type Read = (run: Run) => Availability | null | undefined;
@@ -43,43 +43,57 @@ const readClient = (client: string): Record<string, Read> => ({
 const listClients = (run: Run | undefined): string[] =>
   run?.workload.applications.map(({ client }) => client) ?? [];
 
-function formatOutages(variants: readonly Variant[]): string {
+export interface ImpactTable {
+  heads: string[];
+  /** One for each variant. Its clients follow it, each with its name first. */
+  rows: { cells: string[]; clients: string[][] }[];
+}
+
+/** The terminal and report.html show the same figures. */
+export function tabulateImpact(variants: readonly Variant[]): ImpactTable {
   const hasAdmin = variants.some(({ runs }) => runs.some(({ admin }) => admin !== null));
   const columns = Object.keys(readProbe).filter((column) => hasAdmin || column !== 'admin');
   const hasStarts = variants.some((variant) => formatStart(selectProbed(variant)));
   const ifStarted = (cell: string): string[] => (hasStarts ? [cell] : []);
-  const rows = variants.flatMap((variant, i) => {
-    const { experiment, name, outcome, runs } = variant;
-    const probed = selectProbed(variant);
+  const rows = variants.map(({ runs }) => {
+    const probed = selectProbed({ runs });
     const listOutages = (readers: Record<string, Read>): string[] =>
       columns.map((column) => (readers[column] ? formatOutage(probed, readers[column]) : ''));
-    const label = variants[i - 1]?.experiment === experiment ? '' : experiment;
     const recovery = [formatRecovery(probed)?.median ?? '–', ...ifStarted(formatStart(probed) ?? '–')];
-    const lost = runs.length === 0 ? '–' : formatTotal(runs, 'lost');
-    return [
-      { sign: mark(outcome, ''), cells: [label, name, ...listOutages(readProbe), ...recovery, lost] },
-      ...listClients(probed[0]).map((client) => ({
-        sign: ' ',
-        cells: [
-          '',
-          `  ${client}`,
-          ...listOutages(readClient(client)),
-          '',
-          ...ifStarted(''),
-          formatLostOf(client, runs),
-        ],
-      })),
-    ];
+    return {
+      cells: [...listOutages(readProbe), ...recovery, formatLost(runs)],
+      clients: listClients(probed[0]).map((client) =>
+        [client, listOutages(readClient(client)), '', ifStarted(''), formatLostOf(client, runs)].flat(),
+      ),
+    };
   });
-  const heads = ['', '', ...columns, 'Recovery', ...ifStarted('start'), 'Lost'];
+  return { heads: [...columns, 'Recovery', ...ifStarted('start'), 'Lost'], rows };
+}
+
+function formatOutages(variants: readonly Variant[]): string {
+  const { heads, rows } = tabulateImpact(variants);
+  const lines = variants.flatMap(({ experiment, name, outcome }, i) => [
+    {
+      sign: mark(outcome, ''),
+      cells: [variants[i - 1]?.experiment === experiment ? '' : experiment, name, ...rows[i]!.cells],
+    },
+    ...rows[i]!.clients.map(([client, ...cells]) => ({ sign: ' ', cells: ['', `  ${client}`, ...cells] })),
+  ]);
   const text = renderTable({
-    heads,
-    rows: rows.map(({ cells }) => cells),
-    signs: rows.map(({ sign }) => sign),
+    heads: ['', '', ...heads],
+    rows: lines.map(({ cells }) => cells),
+    signs: lines.map(({ sign }) => sign),
     fit: 'labels',
   });
   const above = `${' '.repeat(text.indexOf('writes'))}Unavailable for`;
-  return `${hasStarts ? `${above.padEnd(text.indexOf('start'))}Node` : above}\n${text}`;
+  return `${heads.includes('start') ? `${above.padEnd(text.indexOf('start'))}Node` : above}\n${text}`;
+}
+
+/** Also what a service or a mirror lost, as in the table of a night. */
+function formatLost(runs: readonly Run[]): string {
+  if (runs.length === 0) return '–';
+  const { lost } = sumFindings(runs.map((run) => ({ lost: countLost(run) })));
+  return `${formatKnown(lost, formatCount)}${runs.some(isLossExpected) ? ' (expected)' : ''}`;
 }
 
 function formatLostOf(client: string, runs: readonly Run[]): string {
@@ -89,15 +103,16 @@ function formatLostOf(client: string, runs: readonly Run[]): string {
   return counts.length === 0 ? '–' : formatKnown(sumFindings(counts).lost, formatCount);
 }
 
-function formatLatencies(variants: readonly Variant[]): string {
-  const lines = variants.map((variant) => {
-    const latency = describeLatency(selectProbed(variant));
-    return latency && aside(`${variant.experiment}, ${variant.name}: ${latency}`);
-  });
+function formatRemarks(variants: readonly Variant[]): string {
+  const lines = variants.flatMap((variant) =>
+    listRemarks(variant.runs, selectProbed(variant)).map((remark) =>
+      aside(`${variant.experiment}, ${variant.name}: ${remark}`),
+    ),
+  );
   return renderTerminal(group(lines));
 }
 
-function explainTable(variants: readonly Variant[]): string {
+export function explainTable(variants: readonly Variant[]): string {
   const runs = variants.flatMap(selectProbed);
   if (runs.length === 0) return '';
   const calm = runs
@@ -111,9 +126,8 @@ function explainTable(variants: readonly Variant[]): string {
     aboutRecovery,
     calm.length > 0 &&
       `"none" means that no outage was longer than ${formatDuration(getResolutionMs(calm))}.`,
-    nameRecords(runs) !== 'Records' && '"Lost" counts test records.',
     variants.some(({ runs }) => runs.length > 1) &&
       'Repeated runs show the median time, and the errors per run.',
   ];
-  return indent(wrapText(sentences.filter(Boolean).join(' '), 78).join('\n'));
+  return sentences.filter(Boolean).join(' ');
 }

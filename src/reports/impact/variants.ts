@@ -3,7 +3,7 @@ import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { groupRepeats } from '../../judge/numbers/repeats.ts';
-import { sortWorstFirst } from '../../judge/verdicts/outcomes.ts';
+import { getFinalResults, sortWorstFirst } from '../../judge/verdicts/outcomes.ts';
 import { nameCluster } from '../run/names.ts';
 import { selectMeasured } from '../tables.ts';
 
@@ -14,12 +14,15 @@ export interface Variant {
   name: string;
   outcome: Result['outcome'];
   runs: readonly Run[];
+  /** The position of its worst run in the plan. */
+  index: number;
 }
 
 const bySettings = ({ set: a = [] }: Result, { set: b = [] }: Result): number =>
   a.join().localeCompare(b.join(), 'en', { numeric: true });
 
-export function listVariants(results: readonly Result[]): Variant[] {
+export function listVariants(attempts: readonly Result[]): Variant[] {
+  const results = getFinalResults(attempts).toSorted((a, b) => a.index - b.index);
   const differs = (read: (result: Result) => unknown): boolean => new Set(results.map(read)).size > 1;
   const getValues = ({ set = [] }: Result): string => set.map((each) => each.replace(/^.*?=/, '')).join(', ');
   const [hasVersions, hasSettings] = [differs(({ kafkaVersion }) => kafkaVersion), differs(getValues)];
@@ -33,6 +36,7 @@ export function listVariants(results: readonly Result[]): Variant[] {
       experiment: repeats[0]!.experiment,
       name: nameVariant(repeats[0]!),
       outcome: sortWorstFirst(repeats)[0]!.outcome,
+      index: sortWorstFirst(repeats)[0]!.index,
       runs: repeats.flatMap(({ run }) => run ?? []),
     })),
   );

@@ -83,13 +83,14 @@ export function labelRun(result: ShownRun, all: readonly ShownRun[]): string {
   return hasVariants ? `${result.experiment}, ${nameCluster(result)}` : result.experiment;
 }
 
-/** Names the setting that matters most. The advice has all settings, with their values. */
+/** Names the setting that matters most, with the team's value unless the evidence has that value. */
 function nameChange(
-  { kind, party, evidence, changes, remarks }: DiagnosedCause,
+  { kind, party, client, evidence, changes, remarks }: DiagnosedCause,
   earlier: readonly SettingChange[],
 ): string | undefined {
   if (kind === 'unexplained-outage') return undefined;
-  const blamed = evidence && 'setting' in evidence ? evidence.setting?.split('=')[0] : undefined;
+  const [blamed, value] = (evidence && 'setting' in evidence && evidence.setting?.split('=')) || [];
+  const hasValue = value !== undefined || (kind === 'client-delay' && evidence.value !== null);
   const withheld = remarks.flatMap((each) =>
     each.kind === 'withheld' && !each.failsWrites ? each.names : [],
   );
@@ -100,8 +101,12 @@ function nameChange(
   const listed = fresh.length > 0 ? fresh : changes;
   const main =
     listed.find(({ name }) => name === blamed) ?? listed.find((each) => !isOfCluster(each)) ?? listed[0]!;
-  const verb = Number(main.value) < Number(main.before) ? 'Lower' : 'Change';
-  const place = isOfCluster(main) ? 'your cluster' : partyNames[party === 'service' ? 'service' : 'clients'];
+  const verb =
+    ['Lower', 'Change', 'Raise'][1 + Math.sign(Number(main.value) - Number(main.before))] ?? 'Change';
+  const owner = client ? `your ${client} clients` : partyNames[party === 'service' ? party : 'clients'];
+  // The requests of a service do not show all its settings, so its value can be an assumed default.
+  const isValueNews = main.before && main.owner !== 'service' && !(hasValue && main.name === blamed);
+  const place = `${isOfCluster(main) ? 'your cluster' : owner}${isValueNews ? ` (now ${main.before})` : ''}`;
   const others = new Set(listed.map(({ name }) => name)).size - 1;
   return `${verb} ${main.name} in ${place}${others > 0 ? `, and adjust ${pluralize(others, 'related setting')}` : ''}`;
 }

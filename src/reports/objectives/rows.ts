@@ -14,7 +14,7 @@ import { explainInexactness } from '../../judge/verdicts/checks/inexactness.ts';
 import { isKafkaAcceptedImplicitly } from '../../judge/verdicts/objectives/acceptances.ts';
 import { expectLimits } from '../../judge/verdicts/objectives/expectations.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
-import { countErrorsPerRun, describeLatency, formatErrors, formatRecovery } from '../impact/figures.ts';
+import { countErrorsPerRun, formatErrors, formatRecovery, listRemarks } from '../impact/figures.ts';
 import { selectMeasured } from '../tables.ts';
 import { describeOutcome, labelRun } from './causes.ts';
 
@@ -76,7 +76,7 @@ export function listRows(
       bars,
       recovery: formatRecovery(probed)?.median ?? '–',
       errors: probed.length === 0 ? '–' : formatErrors(countErrorsPerRun(probed), 2),
-      remarks: [describeUnavailable(probed) ?? [], describeLatency(probed) ?? []].flat(),
+      remarks: [describeUnavailable(probed) ?? [], listRemarks(runs, probed)].flat(),
       ...(hasLosses && { lost: formatKnown(diagnosed.lost, formatCount, '?') }),
       reasons: listReasons(diagnosed, worst),
       reference: numbers.length === 0 ? '' : `see ${numbers.join(', ')}`,
@@ -117,7 +117,9 @@ function toBar(outage: PartyOutage): OutageBar {
 
 function listEarlierRuns({ run }: Result, compared: ComparedFolders): Run[] | undefined {
   const own = run && [...compared.cells, ...compared.newCells].find(({ cell }) => cell.head.includes(run));
-  return own && [...own.cell.base, ...listExcludedRuns(compared, own.cell)];
+  // Without a baseline, the gate says that it has nothing to compare with.
+  if (!own?.cell.base.length) return undefined;
+  return [...own.cell.base, ...listExcludedRuns(compared, own.cell)];
 }
 
 function listReasons(diagnosed: DiagnosedExperiment, worst: Result): string[] {

@@ -55,15 +55,15 @@ import {
 } from '../../judge/verdicts/outcomes.ts';
 import { explainOutcome } from '../../judge/verdicts/reasons.ts';
 import { formatOutageOfPartitions, groupOutages } from '../../model/history/measures/outages.ts';
-import { clientTables } from '../clients.ts';
+import { showClients } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';
 import { listLeadingColumns } from '../figures.ts';
 import {
   aboutRecovery,
   countErrorsPerRun,
-  describeLatency,
   formatErrors,
   hasKafkaFault,
+  listRemarks,
 } from '../impact/figures.ts';
 import { answerNight } from '../objectives/answer.ts';
 import { showAnswer } from '../objectives/text.ts';
@@ -101,7 +101,6 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
 
   const gate = compared ? `${nameGateOutcome(compared)}; ` : '';
   const showsRuns = answer === undefined || isSingleExperiment(suite);
-  const tables = showsRuns ? clientTables(results) : [];
   // The answer counts an experiment once, however often it was repeated.
   const counted =
     answer && answer.rows.length < last.length
@@ -119,7 +118,7 @@ export function summaryMd(suite: Results, compared?: ComparedFolders): string {
     before,
     showsRuns && showRuns(suite),
     missed === 0 && risks,
-    tables.map((each) => section(each.title!, each.notes, table(each))),
+    showsRuns && showClients(results),
     after,
   ];
   return renderMarkdown(section(title, content));
@@ -133,7 +132,7 @@ function showRuns(suite: Results): Content {
   const sweep = comparableSweep(suite);
   const content = [
     tabulateRuns(repeats),
-    repeats.map(describeLatencyOf),
+    repeats.map(describeRemarks),
     runs.some(hasKafkaFault) && aboutRecovery,
     last.some((result) => findFaultDurationMs(result) !== undefined) && aboutFaultDuration,
     last.map(
@@ -173,10 +172,11 @@ const listRuns = (results: readonly Result[]) => results.flatMap(({ run }) => ru
 
 const nameExperiment = ({ experiment, set = [] }: Result) => [experiment, ...set].join(' ');
 
-function describeLatencyOf(repeats: readonly Result[]): string | undefined {
+function describeRemarks(repeats: readonly Result[]): string[] {
   const [first] = repeats as [Result];
-  const latency = describeLatency(selectMeasured(listRuns(repeats)));
-  return latency && `${nameExperiment(first)}, ${nameCluster(first)}: ${latency}.`;
+  return listRemarks(selectMeasured(listRuns(repeats))).map(
+    (remark) => `${nameExperiment(first)}, ${nameCluster(first)}: ${remark}.`,
+  );
 }
 
 /** Marks the outages that are longer for clients with default settings. */

@@ -3,7 +3,7 @@
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { type Check, type CheckResult, weighEvidence } from '../../extensions/check.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
-import { anomalies, describeLoss, guarantees } from '../../numbers/guarantees.ts';
+import { anomalies, describeViolation, guarantees } from '../../numbers/guarantees.ts';
 import { addTestTopic } from '../../numbers/test-records.ts';
 import { listLimits } from '../objectives/limits.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
@@ -40,7 +40,7 @@ export function checkRecords(run: MeasuredRun): CheckResult {
     .filter(({ name }) => !(name in guarantees && limits.has(`safety.${guarantees[name]!.finding}`)))
     .map(describeFinding);
   const advice =
-    'Do not use this procedure in production. The report lists the affected records and when they were written.';
+    'Change the step that damaged the records. report.html lists them, with the times of their writes.';
   if (failures.length > 0)
     return { id, title, state: 'broken', finding: failures.join('; '), reasons: failures, advice };
   if (lost === null) {
@@ -57,14 +57,12 @@ export function checkRecords(run: MeasuredRun): CheckResult {
   };
 }
 
-function describeFinding({ name, count, witnesses }: MeasuredRun['verdicts'][number]): string {
+export function describeFinding({ name, count, witnesses }: MeasuredRun['verdicts'][number]): string {
   const found = count ?? witnesses.length;
-  if (name === 'no-lost-writes') return describeLoss(found);
-  const guarantee = guarantees[name];
-  if (guarantee === undefined) return `the check ${name} had ${pluralize(found, 'finding')}`;
-  const [noun, rest] = guarantee.violation;
-  const predicate = guarantee.predicate ?? `${found === 1 ? 'was' : 'were'} ${rest}`;
-  return `${pluralize(found, noun)} ${predicate}`;
+  return (
+    describeViolation(guarantees[name]?.finding ?? '', found) ??
+    `the check ${name} had ${pluralize(found, 'finding')}`
+  );
 }
 
 export const sameInventory: Check = {

@@ -7,11 +7,11 @@ import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
 import type { JudgedExpectation, MeasuredRun, Run, UndecidedRun } from '../../formats/run-json.ts';
 import { formatBound, formatMeasure } from '../../numbers/format-measure.ts';
 import { listFragileTopics, nameTopics } from '../../numbers/fragile-topics.ts';
-import { describeLoss, isLoss, repeatsLossOfClients } from '../../numbers/guarantees.ts';
-import { isDuration, type Measure } from '../../numbers/measures.ts';
+import { describeViolation, findViolation, repeatsClients } from '../../numbers/guarantees.ts';
+import type { Measure } from '../../numbers/measures.ts';
 import { listMetrics } from '../../numbers/metrics.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
-import { nameExpectation } from '../../numbers/test-records.ts';
+import { addTestTopic, nameExpectation } from '../../numbers/test-records.ts';
 import {
   findShortage,
   listUnavailableUntilHealed,
@@ -52,12 +52,14 @@ function checkExpected(expectation: JudgedExpectation, run: UndecidedRun): Check
   const id = identifyExpectation(expectation, run) ?? title;
   if (outcome === 'passed') return { id, title, state: 'held', finding: 'yes' };
   const finding = explainUnmet(expectation, run);
-  if (outcome === 'failed') {
-    const isRepeated =
-      repeatsLossOfClients(run, expectation.measure) &&
-      run.expectations.some((each) => each.measure !== expectation.measure && isLoss(each));
-    return { id, title, state: 'broken', finding, reasons: isRepeated ? [] : [finding] };
-  }
+  if (outcome === 'failed')
+    return {
+      id,
+      title,
+      state: 'broken',
+      finding,
+      reasons: repeatsClients(expectation, run) ? [] : [finding],
+    };
 
   const { troubles, noiseBeforeFault } = run.harness;
   // What broke the run off explains all that was not measured.
@@ -71,10 +73,10 @@ function checkExpected(expectation: JudgedExpectation, run: UndecidedRun): Check
 
 /** In the words of the feature that measured it, or else with its number. */
 export function explainUnmet(expectation: JudgedExpectation, run: UndecidedRun): string {
-  if (isLoss(expectation)) {
-    const metric = listMetrics(run).find(({ measure }) => measure === expectation.measure);
-    return describeLoss(expectation.measured!, metric?.owner);
-  }
+  const finding = findViolation(expectation);
+  const owner = finding && listMetrics(run).find(({ measure }) => measure === expectation.measure)?.owner;
+  const violation = finding && describeViolation(finding, expectation.measured!, owner);
+  if (violation) return finding === 'lost' ? violation : addTestTopic(violation, run);
   const explainWeakness = weaknesses[expectation.measure as Measure];
   if (explainWeakness !== undefined && expectation.measured) return explainWeakness(run);
   const { part, field } = splitMeasure(expectation.measure);
@@ -104,11 +106,7 @@ export function describeExpectation(
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}`;
   if (measured === null) return `${name}: not measured, ${expected}`;
   const { part, field: error } = splitMeasure(measure);
-  if (part !== 'errors') {
-    // A duration needs no further name.
-    const of = measure === undefined || isDuration(measure) ? '' : ` (${measure})`;
-    return `${name}: measured ${formatMeasure(measure, measured)}${of}, ${expected}`;
-  }
+  if (part !== 'errors') return `${name}: measured ${formatMeasure(measure, measured)}, ${expected}`;
   // A busy broker can close its connections before it answers with the error.
   const instead =
     measured === 0 && closed > 0 ? `; ${closed} failed because the broker closed the connection` : '';

@@ -3,12 +3,14 @@
 import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
 import type { Availability } from '../../../model/history/measures/windows.ts';
-import type { Check } from '../../extensions/check.ts';
+import type { Check, CheckResult } from '../../extensions/check.ts';
 import { findJob } from '../../extensions/job.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { isIdempotent } from '../../numbers/clients.ts';
+import { guarantees } from '../../numbers/guarantees.ts';
 import { isKafkajsWanted } from '../../numbers/test-records.ts';
-import { checkRecords } from './cluster.ts';
+import { listLimits } from '../objectives/limits.ts';
+import { checkRecords, describeFinding } from './cluster.ts';
 import { findFinalOutage } from './stopped-clients.ts';
 
 export const workingClients: Check = {
@@ -68,16 +70,27 @@ export const testRecords: Check = {
       ({ client }) => run.clients[client]?.safety.duplicates ?? 0,
     );
     const areRetries = retried > 0 && retried === run.safety.duplicates;
-    const ignored = [
-      ...(areRetries ? ['no-duplicates'] : []),
-      ...(isKafkajsWanted(run) ? [] : ofKafkajsGroup),
-    ];
+    const ignored = [...(areRetries ? ['no-duplicates'] : []), ...ofKafkajsGroup];
     const check = checkRecords({
       ...run,
       verdicts: run.verdicts.filter(({ name }) => !ignored.includes(name)),
     });
-    if (!areRetries) return check;
     const note = `producers that are not known to be idempotent wrote ${pluralize(retried, 'duplicate')}`;
-    return { ...check, finding: `${check.finding}; not counted: ${note}`, notices: [note] };
+    const noted = areRetries && { finding: `${check.finding}; not counted: ${note}`, notices: [note] };
+    return [{ ...check, ...noted }, ...checkDeliveries(run)];
   },
 };
+
+/** The log has these records, so Kafka has not lost them. */
+function checkDeliveries(run: MeasuredRun): CheckResult[] {
+  const limits = listLimits(run);
+  const reasons = run.verdicts
+    .filter(({ name, outcome }) => outcome === 'failed' && ofKafkajsGroup.includes(name))
+    .filter(({ name }) => !limits.has(`safety.${guarantees[name]!.finding}`))
+    .map(describeFinding);
+  if (reasons.length === 0 || !isKafkajsWanted(run)) return [];
+  const title = 'The kafkajs consumer group received every record';
+  const advice =
+    'If you use kafkajs, restart its consumers when they stop reading. If not, add your own library with --client, which is then judged instead.';
+  return [{ id: 'test-deliveries', title, state: 'broken', finding: reasons.join('; '), reasons, advice }];
+}

@@ -152,6 +152,17 @@ describe('no-go', () => {
     );
   });
 
+  it('if the consumer group did not receive records, which are not lost', () => {
+    const { report, advice } = evaluateRehearsal(
+      request,
+      literalUpgrade({ verdicts: [verdict('no-undelivered', 9)] }),
+    );
+    expect(report!.checklist.filter(({ passed }) => passed === false).map(({ id }) => id)).toEqual([
+      'test-deliveries',
+    ]);
+    expect(advice).toEqual([expect.stringContaining('add your own library with --client')]);
+  });
+
   it('if writes may have been unavailable for too long (wording)', () => {
     const produce = availability([], [window(55_000, 10_001, 9_600)]);
     expect(headlineOf(request, literalUpgrade({ produce }))).toBe(
