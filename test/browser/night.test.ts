@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { advanceBaseline } from '../../src/judge/analysis/gate/baseline.ts';
 import { emptyBaseline } from '../../src/judge/analysis/gate/read-baseline.ts';
 import { reportHtml } from '../../src/reports/html/report-html.ts';
+import { formatImpact } from '../../src/reports/impact/table.ts';
 import {
   changeRuns,
   greenNight,
@@ -12,10 +13,11 @@ import {
   readReference,
   redNight,
 } from '../reports/team-nights.ts';
-import { desktop, expectReadable, pages, plain } from './browser.ts';
+import { desktop, expectReadable, pages, phone, plain } from './browser.ts';
 
 const open = pages(async () => {
   const nights = [greenNight, greenNight, redNight].map((night) => structuredClone(night));
+  const night = readReference('night');
   const regions = readReference('regions/defaults');
   const { objectives } = redNight.results[0]!.run!;
   return {
@@ -23,6 +25,9 @@ const open = pages(async () => {
     green: reportHtml(greenNight, { previous: nights.reduce(advanceBaseline, emptyBaseline) }),
     inconclusive: reportHtml(interruptAfter(11, overload('disk-is-slow', greenNight))),
     regions: reportHtml(regions),
+    ...Object.fromEntries(['core', 'clients'].map((name) => [name, reportHtml(readReference(name))])),
+    shop: reportHtml(readReference('teams/shop/red')),
+    'expected-loss': reportHtml({ ...night, results: night.results.filter(({ run }) => run?.safety.lost) }),
     'judged-regions': reportHtml(changeRuns(regions, (run) => ({ ...run, objectives }))),
   };
 }, '#page > *');
@@ -32,7 +37,7 @@ const textOf = async (page: Page, selector: string): Promise<string | undefined>
 
 it.each([
   ['red', /^✗.*lost 113 of 782/, 'Commit only after Kafka has acknowledged the output'],
-  ['green', /^✓13 of 13/, 'Better: broker-hangs'],
+  ['green', /^✓13 of 13/, /Nothing (got|was proved) worse/],
   ['inconclusive', /^\?3 of 13 experiments could not be judged/, 'less busy machine'],
 ])('the first screen of a night that is %s has its answer', (name, headline, detail) =>
   open(name, {}, async (page) => {
@@ -62,6 +67,8 @@ it('shows the earlier nights, also a red one', () =>
   open('green', {}, async (page) => {
     const nights = page.locator('tr', { hasText: 'broker-hangs' }).locator('.nights').last();
     expect(await nights.getAttribute('title')).toBe('earlier runs: 10.7 s, 10.7 s, 69.3 s');
+    await page.getByText(/Nothing (got|was proved) worse/).click();
+    expect(await page.getByText('Better: broker-hangs').first().isVisible()).toBe(true);
     await expectReadable(page, 'green-night');
   }));
 
@@ -70,5 +77,41 @@ it.each(['regions', 'judged-regions'])('%s shows the standby cluster, and not th
     const row = await textOf(page, 'tr:has(a:text-is("region-lost"))');
     expect(row).toMatch(/[1-9][\d,]* acknowledged records never copied/);
     expect(row).not.toMatch(/probe|≥/);
+    expect(await textOf(page, '.loss')).toBe('1,159');
   }),
 );
+
+it.each(['core', 'red', 'green', 'shop'])('the table of %s begins on the first screen of a phone', (name) =>
+  open(name, { viewport: phone }, async (page) => {
+    const { y, height } = (await page.locator('.figures tbody tr').first().boundingBox())!;
+    expect(y + height).toBeLessThan(phone.height);
+  }),
+);
+
+it.each(['shop', 'expected-loss'])('a phone hides no figure of %s, and no loss', (name) =>
+  open(name, { viewport: phone }, async (page) => {
+    expect(await page.locator('.loss').count()).toBeGreaterThan(0);
+    const hidden = await page.evaluate(`[...document.querySelectorAll('.figures :is(td, .loss, .errors)')]
+      .filter((each) => !each.checkVisibility() || each.getBoundingClientRect().right > innerWidth)
+      .map((each) => each.textContent)`);
+    expect(hidden).toEqual([]);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(phone.width);
+  }),
+);
+
+it('has the figures of the terminal', () =>
+  open('core', {}, async (page) => {
+    const terminal = formatImpact(readReference('core').results).replaceAll(/ +/g, ' ');
+    const rows = await page.locator('.overview tbody tr').all();
+    expect(rows).toHaveLength(10);
+    for (const row of rows)
+      expect(terminal).toContain(plain((await row.locator('td').allTextContents()).slice(1, -1).join(' ')));
+  }));
+
+it('compares the client libraries first', () =>
+  open('clients', {}, async (page) => {
+    const row = page.locator('tr', { hasText: 'frozen-leader' }).first();
+    expect(plain(await row.textContent())).toMatch(/8\.5 s72\.8 s/);
+    expect((await row.boundingBox())!.y).toBeLessThan(desktop.height);
+    await expectReadable(page, 'clients');
+  }));

@@ -118,9 +118,11 @@ it('has the verdict in the title and in the overview', () =>
   open('no-go', {}, async (page) => {
     expect(await page.title()).toMatch(/^No-go: /);
     await page.getByRole('link', { name: 'all runs' }).click();
-    await page.waitForSelector('table.overview');
+    await page.waitForSelector('.overview');
     expect(await page.locator('.tally li').allTextContents()).toEqual(['1✗No-go']);
-    expect(await textOf(page, '.entry')).toMatch(/^Service health: unavailable for 16\.2 s in total✗No-go/);
+    expect(await textOf(page, '.overview tbody')).toMatch(
+      /✗No-go.*Service health: unavailable for 16\.2 s in total/,
+    );
     expect(await textOf(page, 'main')).not.toContain('failed');
   }));
 

@@ -39,7 +39,9 @@ const openPage = (
   report: 'night' | 'single' | 'repeated' = 'night',
 ) => open(report, device, use, hash);
 
-const experiments = (page: Page) => page.locator('table.overview tbody th a').allTextContents();
+const experiments = async (page: Page) => [
+  ...new Set(await page.locator('.overview tbody th a').allTextContents()),
+];
 
 describe('the overview', () => {
   it('shows all runs, worst first, and how many passed', () =>
@@ -55,36 +57,22 @@ describe('the overview', () => {
         '1retried',
         '0worse than before',
       ]);
-      expect(await page.locator('.entry').count()).toBe(9);
-      expect(await page.locator('.entry.earlier').textContent()).toContain('retried');
+      expect(await page.locator('.entry').count()).toBe(8);
+      expect(await page.getByRole('link', { name: 'retried' }).count()).toBe(1);
       expect(await page.getByText('previously failed').count()).toBe(1);
       expect(await page.locator('h1').textContent()).toBe(`suite nightly ${hostileName}`);
     }));
-
-  it('has bars of the same width on every device, also in opened repeats', () =>
-    openPage(
-      '',
-      {},
-      async (page) => {
-        await page.locator('.repeats > summary').click();
-        for (const viewport of [desktop, { width: 900, height: 1200 }, phone]) {
-          await page.setViewportSize(viewport);
-          const boxes = await Promise.all((await page.locator('.bar').all()).map((bar) => bar.boundingBox()));
-          expect(new Set(boxes.map((box) => box!.width.toFixed(1))).size).toBe(1);
-        }
-      },
-      'repeated',
-    ));
 
   it('sorts by a column, and back to the worst first', () =>
     openPage('', {}, async (page) => {
       const worstFirst = await experiments(page);
       await page.getByRole('button', { name: 'experiment' }).click();
       expect(await experiments(page)).toEqual(worstFirst.toSorted((a, b) => a.localeCompare(b)));
-      await page.getByRole('button', { name: 'kraft' }).click();
-      expect((await experiments(page))[0]).toBe('kill-leader');
-      expect(await page.locator('th[aria-sort="descending"]').textContent()).toContain('kraft');
-      await page.getByRole('button', { name: 'kraft' }).click();
+      await page.getByRole('button', { name: 'writes' }).click();
+      const outages = (await page.locator('.overview .judged b').allTextContents()).map(plain);
+      expect(outages.slice(0, 6)).toEqual(['14.2 s', '9.4 s', '6.3 s', '3.2 s', '1.4 s', '821 ms']);
+      expect(await page.locator('[aria-pressed="true"]').textContent()).toBe('writes');
+      await page.getByRole('button', { name: 'writes' }).click();
       expect(await experiments(page)).toEqual(worstFirst);
     }));
 
@@ -98,7 +86,7 @@ describe('the overview', () => {
       await page.waitForFunction('document.querySelectorAll(".entry").length > 5');
     }));
 
-  it('filters by words, outcome, mode, subject and changes', () =>
+  it('filters by words, outcome, mode and changes', () =>
     openPage('', {}, async (page) => {
       await page.fill('#search', 'kill broker-1 LEADER');
       // Every run has a killed broker; the names of the other experiments do not contain “leader”.
@@ -108,15 +96,11 @@ describe('the overview', () => {
       expect(await page.locator('.hits').textContent()).toBe('2 of 9 runs shown');
       await page.check('input[name="passed"]');
       await page.uncheck('input[name="zk"]');
-      expect(await page.locator('table.overview thead th').allTextContents()).toEqual([
-        'experiment',
-        'kraft',
-      ]);
-      await page.fill('#search', '');
-      await page.selectOption('#subject', 'replication');
-      expect(await experiments(page)).toEqual(['unclean-on']);
+      expect(await page.locator('.overview').textContent()).not.toContain('ZooKeeper');
       await page.check('input[name="zk"]');
-      await page.selectOption('#subject', '');
+      await page.fill('#search', 'replication');
+      expect(await experiments(page)).toEqual(['unclean-on']);
+      await page.fill('#search', '');
       await page.check('input[name="changed"]');
       expect(await experiments(page)).toEqual(['kill-leader']);
       await page.fill('#search', 'nothing is like this');
@@ -144,67 +128,29 @@ describe('the overview', () => {
       await page.keyboard.press('Enter');
       await page.waitForSelector('h1:has-text("unclean-on")');
       await page.goBack();
-      await page.waitForSelector('table.overview');
+      await page.waitForSelector('.overview');
       expect(await page.inputValue('#search')).toBe('unclean');
       expect(await experiments(page)).toEqual(['unclean-on']);
     }));
 });
 
 describe('repeats', () => {
-  const visible = (page: Page) => page.locator('.repeats .entry:visible').count();
-
-  it('share one entry with their median and interval', () =>
+  it('share one row with their median, their interval, and a link to each run', () =>
     openPage(
       '',
       {},
       async (page) => {
-        expect(await experiments(page)).toEqual(['kill-leader']);
-        const summary = page.locator('.repeats > summary');
-        expect(await summary.count()).toBe(1);
-        expect(await summary.locator('.outcomes').textContent()).toBe('✗failed 1✓passed 4');
-        expect(plain(await summary.locator('.outage').textContent())).toBe('6.6 s (6.3 to 14.2 s, 5 runs)');
-        const box = async (part: string) => (await summary.locator(`.bar ${part}`).boundingBox())!;
+        await page.uncheck('input[name="passed"]');
+        expect(await page.locator('.hits').textContent()).toBe('1 of 6 runs shown');
+        const row = page.locator('.overview tbody tr');
+        expect(await row.locator('.outcomes').textContent()).toBe('✗failed 1✓passed 4');
+        expect(plain(await row.textContent())).toMatch(/6\.6 s.*writes: 6\.3 to 14\.2 s, 5 runs/);
+        const box = async (part: string) => (await row.locator(`.bar ${part}`).boundingBox())!;
         const [median, spread] = [await box('.least'), await box('.spread')];
         expect(spread.x).toBeGreaterThan(median.x);
         expect(spread.x).toBeLessThan(median.x + median.width);
-        expect(spread.x + spread.width).toBeGreaterThan(median.x + median.width);
-        expect(plain(await page.locator('td[data-mode="zk"] > .entry .outage').textContent())).toBe(
-          '9.4 s (at least 8.9 s)',
-        );
-      },
-      'repeated',
-    ));
-
-  it('open to the single runs by mouse and keyboard, and stay open', () =>
-    openPage(
-      '',
-      {},
-      async (page) => {
-        expect(await visible(page)).toBe(1);
-        await page.locator('.repeats > summary').click();
-        expect(await visible(page)).toBe(6);
-        await page.locator('.repeats a.entry').nth(1).click();
+        await row.getByRole('link', { name: 'run 2' }).click();
         await page.waitForSelector('.chart-events canvas');
-        await page.goBack();
-        await page.waitForSelector('table.overview');
-        expect(await visible(page)).toBe(6);
-        await page.locator('.repeats > summary').focus();
-        await page.keyboard.press('Enter');
-        expect(await visible(page)).toBe(1);
-      },
-      'repeated',
-    ));
-
-  it('are summarized together, whatever the filter shows', () =>
-    openPage(
-      '',
-      {},
-      async (page) => {
-        await page.locator('.repeats > summary').click();
-        await page.uncheck('input[name="passed"]');
-        expect(await visible(page)).toBe(2);
-        expect(await page.locator('.repeats .outcomes').textContent()).toBe('✗failed 1✓passed 4');
-        expect(await page.locator('.hits').textContent()).toBe('1 of 6 runs shown');
       },
       'repeated',
     ));
@@ -231,7 +177,7 @@ describe('repeats', () => {
 describe('the page of a run', () => {
   it('has all sections, and shows text of brokers as text', () =>
     openPage('', {}, async (page) => {
-      await page.locator('.entry.is-passed').first().click();
+      await page.locator('.entry:has(.is-passed)').first().click();
       await page.waitForSelector('.chart-events canvas');
       expect(await page.locator('h2').allTextContents()).toEqual([
         ...['Timeline', 'After the fault', 'Expectations', 'Alerts', 'This run', 'Evidence'],
@@ -296,6 +242,22 @@ describe('the page of a run', () => {
       expect(await visible()).toEqual([-6, 28.5]);
       expect(await page.locator('.reset').isHidden()).toBe(true);
     }));
+
+  it.each(['#/run/0.1', '#/experiment/kill-leader'])('keeps its zoom in the address %s', (hash) =>
+    openPage(hash, {}, async (page) => {
+      const readEnds = () =>
+        page.locator('.charts').evaluateAll((all) => all.map(({ dataset }) => dataset.to));
+      const whole = await readEnds();
+      await page.locator('.chart-events .canvas').last().focus();
+      await page.keyboard.press('+');
+      const zoomed = await readEnds();
+      await page.reload();
+      await page.locator('.reset:visible').waitFor();
+      expect(await readEnds()).toEqual(zoomed);
+      await page.locator('.reset:visible').click();
+      expect([await readEnds(), new URL(page.url()).hash]).toEqual([whole, hash]);
+    }),
+  );
 
   it('moves the cursor and zooms with the keyboard', () =>
     openPage('#/run/0.1', {}, async (page) => {
@@ -372,7 +334,7 @@ describe('the page of an experiment', () => {
         expect([kraft!.x, kraft!.width]).toEqual([zk!.x, zk!.width]);
         expect(kraft!.y).toBeLessThan(desktop.height);
         await page.getByRole('link', { name: 'all runs' }).click();
-        await page.waitForSelector('table.overview');
+        await page.waitForSelector('.overview');
       },
       'single',
     ));
@@ -406,16 +368,8 @@ describe('every page', () => {
     openPage(hash, {}, (page) => expectReadable(page, name)),
   );
 
-  it('is readable with opened repeats', () =>
-    openPage(
-      '',
-      {},
-      async (page) => {
-        await page.locator('.repeats > summary').click();
-        await expectReadable(page, 'repeats');
-      },
-      'repeated',
-    ));
+  it('is readable with repeats', () =>
+    openPage('', {}, (page) => expectReadable(page, 'repeats'), 'repeated'));
 
   it('has a button that switches between light and dark', () =>
     openPage('#/run/0.1', { colorScheme: 'light' }, async (page) => {

@@ -16,7 +16,11 @@ import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { AboutExperiment, Result, Results } from '../../judge/formats/suite-json.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
+import { hasClients, showClients } from '../clients.ts';
 import { listWorsened } from '../compare/worsened.ts';
+import { countErrorsPerRun, formatErrors, listRemarks } from '../impact/figures.ts';
+import { explainTable, type ImpactTable, tabulateImpact } from '../impact/table.ts';
+import { listVariants, selectProbed, type Variant } from '../impact/variants.ts';
 import { answerNight, type ObjectivesAnswer } from '../objectives/answer.ts';
 import type { WordedCause } from '../objectives/causes.ts';
 import { listCausesOfRun } from '../objectives/omit-repeated.ts';
@@ -109,6 +113,10 @@ interface PreviousSuite {
   outcome: Run['outcome'];
 }
 
+/** A row of the terminal's table. */
+export type ImpactRow = ImpactTable['rows'][number] &
+  Pick<Variant, 'name' | 'index'> & { remarks: string[]; errors: string };
+
 export interface PageData extends Omit<Results, 'results'> {
   results: PageResult[];
   configs: Settings[];
@@ -117,6 +125,8 @@ export interface PageData extends Omit<Results, 'results'> {
   previous: PreviousSuite | null;
   /** How long the runs spent on each activity, in ms, and how many runs these are. */
   timeSpent: { runs: number; parts: { name: string; ms: number }[] };
+  /** `clients` compares the libraries, if that is what all runs are about. */
+  impact: { heads: string[]; rows: ImpactRow[]; legend: string; clients: Block[] };
   tradeoff?: PageTradeoff | undefined;
   objectives?: ObjectivesAnswer | undefined;
   /** Open risks come before everything else. */
@@ -136,16 +146,20 @@ export interface PageOptions {
   previous?: Results | undefined;
   /** Descriptions of the experiments, by name. */
   experiments?: ReadonlyMap<string, AboutExperiment> | undefined;
+  /** Whether a path from the folder of the report exists. The page links to no other file. */
+  hasFile?: (path: string) => boolean;
 }
 
 export function pageData(results: Results, options: PageOptions = {}): PageData {
-  const { previous, experiments = new Map<string, AboutExperiment>() } = options;
+  const { previous, experiments = new Map<string, AboutExperiment>(), hasFile = () => false } = options;
   const configs: Settings[] = [];
   const names = new Set(results.results.map(({ experiment }) => experiment));
   const known = [...experiments].filter(([name]) => names.has(name));
   const compared = previous && compareFolders(previous, results);
   const worse = mapWorseRuns(compared && selectRegressions(compared));
   const objectives = answerNight(results, compared);
+  // Packed results have no files of their runs.
+  for (const cause of objectives?.causes ?? []) if (cause.file && !hasFile(cause.file)) delete cause.file;
   const risks = objectives ? undefined : results.assessment && answerRisks(results.assessment);
   return {
     ...results,
@@ -161,6 +175,7 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     experiments: Object.fromEntries(known.map(([name, { shows }]) => [name, { shows }])),
     previous: previous === undefined ? null : describePrevious(previous, compared!),
     timeSpent: addUpTime(results.results),
+    impact: pageImpact(results.results),
     tradeoff: pageTradeoff(results),
     objectives,
     risks: risks && { isOpen: risks.state === 'open', blocks: showRisks(risks, 'html') },
@@ -168,6 +183,21 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
     verdict: findOnlyVerdict(results.results),
     program: programName,
     leftOut: [],
+  };
+}
+
+function pageImpact(results: readonly Result[]): PageData['impact'] {
+  const variants = listVariants(results);
+  const { heads, rows } = tabulateImpact(variants);
+  return {
+    heads,
+    rows: variants.map(({ name, index, runs }, i) => {
+      const probed = selectProbed({ runs });
+      const errors = formatErrors(countErrorsPerRun(probed), 2);
+      return { ...rows[i]!, name, index, remarks: listRemarks(runs, probed), errors };
+    }),
+    legend: explainTable(variants),
+    clients: results.every(({ run }) => !run || hasClients(run)) ? showClients(results) : [],
   };
 }
 

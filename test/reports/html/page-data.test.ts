@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs';
+import { inflateRawSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { pageData, pageTradeoff } from '../../../src/reports/html/page-data.ts';
 import { timeoutStudy } from '../../judge/analysis/tradeoff/literal-sweep.ts';
 import { literalResult, literalResults, literalRun } from '../../judge/literal-results.ts';
+import { readReference } from '../team-nights.ts';
 import { night } from './night.ts';
 
 describe('pageData', () => {
@@ -72,4 +75,19 @@ describe('pageTradeoff', () => {
   it('is undefined for results without a sweep', () => {
     expect(pageTradeoff(literalResults([literalResult()]))).toBeUndefined();
   });
+});
+
+it('links to the list of lost inputs only if that file exists', () => {
+  const suite = readReference('tutorial');
+  const findFile = (hasFile: boolean) =>
+    pageData(suite, { hasFile: () => hasFile }).objectives!.causes[0]!.file;
+  expect([findFile(true), findFile(false)]).toEqual([expect.any(String), undefined]);
+});
+
+it('has no such link in the example of the docs, which comes without its files', () => {
+  const html = readFileSync('results/reference/tutorial/report.html', 'utf8');
+  const { objectives } = JSON.parse(
+    `${inflateRawSync(Buffer.from(/id="data">([^<]+)/.exec(html)![1]!, 'base64'))}`,
+  );
+  expect(objectives.causes[0]).not.toHaveProperty('file');
 });

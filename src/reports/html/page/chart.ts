@@ -49,6 +49,17 @@ interface Group {
   onCursor(seconds: number | null): void;
 }
 
+/** Each group of a page has its own zoom in the address. */
+const groupsByPage = new WeakMap<AbortSignal, number>();
+const readQuery = () => new URLSearchParams(location.hash.split('?')[1]);
+
+function storeZoom(key: string, value: string | undefined): void {
+  const query = readQuery();
+  if (value === undefined) query.delete(key);
+  else query.set(key, value);
+  history.replaceState(null, '', `${location.hash.split('?')[0]}${query.size > 0 ? '?' : ''}${query}`);
+}
+
 /** Until `signal` aborts, the charts follow the width of the page and its theme. */
 export function chartGroup(
   charts: readonly Chart[],
@@ -61,11 +72,14 @@ export function chartGroup(
   const whole = { min: fromMs / 1000, max: toMs / 1000 };
   const reset = h('button', { type: 'button', class: 'quiet reset' }, 'reset zoom');
   const element = h('div', { class: 'charts' }, reset);
+  groupsByPage.set(signal, (groupsByPage.get(signal) ?? 0) + 1);
+  const zoomKey = `zoom${groupsByPage.get(signal)}`;
   const onZoom = (zoom: Zoom) => {
     reset.hidden = zoom.min === whole.min && zoom.max === whole.max;
     element.dataset.from = zoom.min.toFixed(3);
     element.dataset.to = zoom.max.toFixed(3);
     for (const plot of plots) plot.setScale('x', zoom);
+    storeZoom(zoomKey, reset.hidden ? undefined : `${element.dataset.from}_${element.dataset.to}`);
   };
   reset.addEventListener('click', () => onZoom(whole));
   const onCursor = (seconds: number | null) => {
@@ -87,7 +101,8 @@ export function chartGroup(
     followKeys(plot, canvas, reading, group);
     plots.push(plot);
   }
-  onZoom(whole);
+  const [min = Number.NaN, max = Number.NaN] = readQuery().get(zoomKey)?.split('_').map(Number) ?? [];
+  onZoom(min < max && Number.isFinite(max - min) ? { min, max } : whole);
 
   const observer = new ResizeObserver(() => {
     const width = element.clientWidth;

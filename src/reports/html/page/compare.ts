@@ -38,13 +38,13 @@ import {
   descriptionOf,
   expectedText,
   findingText,
+  listFindings,
   outageLabel,
   outageOf,
   outageText,
   outcomeTotals,
   resultMark,
   runAddress,
-  safetyText,
 } from './run-text.ts';
 import { chartHelp, frameOf, timelineCharts } from './timeline.ts';
 
@@ -188,7 +188,7 @@ function timelines(results: readonly FinishedResult[], signal: AbortSignal): HTM
     const hasOwn = hasOwnResults(run);
     const answer =
       outage?.atMostMs === 0 ? 'no write outage' : `${outageLabel('writes')} ${outageText(outage)}`;
-    const ofProbe = [answer, safetyText(run.safety, listExpectedFindings(run))];
+    const ofProbe = [answer, listFindings(run.safety, listExpectedFindings(run)).join(', ')];
     return h(
       'div',
       { class: 'variant' },

@@ -1,240 +1,113 @@
-/** The cells of the overview: one run, or several repeats of a run. */
+/** The rows of the overview: a run or its repeats, followed by their clients. */
 
-import { statusClass } from '../../../base/document/html.ts';
-import { getAvailability, listActivities } from '../../../judge/numbers/activities.ts';
-import {
-  computeSpread,
-  formatSpreadParts,
-  getRepeatKey,
-  type Spread,
-  sumFindings,
-} from '../../../judge/numbers/repeats.ts';
-import {
-  filterConclusive,
-  getFinalResults,
-  isFinalAttempt,
-  outcomeOrder,
-} from '../../../judge/verdicts/outcomes.ts';
+import { computeSpread, formatSpreadParts, sumFindings } from '../../../judge/numbers/repeats.ts';
+import { filterConclusive, getFinalResults, isFinalAttempt } from '../../../judge/verdicts/outcomes.ts';
 import { getLongestOutage, type MeasuredTime } from '../../../model/history/measures/outages.ts';
-import {
-  countErrorsPerRun,
-  describeLatency,
-  formatErrors,
-  formatRecovery,
-  hasKafkaFault,
-} from '../../impact/figures.ts';
 import { listExpectedFindings } from '../../run/expected-findings.ts';
-import type { Change, PageData, PageResult, PageRun } from '../page-data.ts';
+import type { ImpactRow, PageData, PageResult, PageRun } from '../page-data.ts';
 import { listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
 import { type Child, h } from './dom.ts';
 import { bar, percent } from './outage-bars.ts';
 import {
-  keepCountsWithNames,
-  lowerBoundText,
-  type Outage,
-  outageLabel,
-  outageOf,
-  outageText,
+  errorNote,
+  experimentAddress,
+  listFindings,
+  lossCell,
   outcomeTotals,
   resultMark,
   runAddress,
-  safetyText,
 } from './run-text.ts';
 
-/** Reads or admin requests can still have had an outage. */
-const noWriteOutage = 'no write outage';
+export interface Entry extends ImpactRow {
+  /** All repeats and attempts. */
+  all: PageResult[];
+  worst: PageResult;
+  /** The median outage of writes. */
+  outageMs: number;
+}
 
-/** The repeats that the reader has opened. They stay open while the reader looks at a run. */
-const opened = new Set<string>();
+/** The probe says nothing about clients that have left its cluster. */
+const findWriteOutage = ({ produce, view }: PageRun): MeasuredTime | null =>
+  view.afterSwitch ? null : getLongestOutage(produce);
 
-/**
- * One entry for each run, or a collapsed entry for all repeats.
- * @param all all repeats and attempts of the same run
- * @param shown the results that pass the filter
- */
-export function entriesOf(
-  data: PageData,
-  all: readonly PageResult[],
-  shown: readonly PageResult[],
-  scaleMs: number,
-): Child[] {
+export function spreadWriteOutages(results: readonly PageResult[]): ReturnType<typeof computeSpread> {
+  const final = getFinalResults(results);
+  const measured = final.length === 1 ? final : filterConclusive(final);
+  return computeSpread(measured.flatMap(({ run }) => run ?? []).map(findWriteOutage));
+}
+
+export function entryRows(data: PageData, entry: Entry, scaleMs: number): Child[][] {
+  const { worst, all, name, cells, clients } = entry;
   const final = getFinalResults(all);
-  if (final.length === 1) return shown.map((result) => runEntry(data, result, scaleMs));
-  const key = getRepeatKey(all[0]!);
-  const details = h(
-    'details',
-    { class: 'repeats' },
-    h('summary', repeatsEntry(data, final, scaleMs)),
-    ...shown.map((result) => runEntry(data, result, scaleMs, true)),
-  );
-  details.open = opened.has(key);
-  details.addEventListener('toggle', () => (details.open ? opened.add(key) : opened.delete(key)));
-  return [details];
-}
-
-/** The probe's write outage, unless the clients have left its cluster. */
-export function getShownOutage({ produce, view: { afterSwitch } }: PageRun): MeasuredTime | null {
-  if (afterSwitch === null) return getLongestOutage(produce);
-  return afterSwitch.ms === null ? null : { ms: afterSwitch.ms, ongoing: false };
-}
-
-function outageParts(run: PageRun | undefined, scaleMs: number): HTMLElement[] {
-  if (run === undefined) return [h('span', '–'), bar()];
-  const { afterSwitch } = run.view;
-  if (afterSwitch !== null)
-    return [
-      outageCell(afterSwitch.text, undefined, run),
-      spreadBar(computeSpread([getShownOutage(run)]), scaleMs, undefined),
-    ];
-  const outage = outageOf(run.produce);
-  return [
-    outageCell(outage?.atMostMs === 0 ? noWriteOutage : outageText(outage), lowerBoundText(outage), run),
-    outageBar(outage, scaleMs, run.predicted?.atMostMs),
-  ];
-}
-
-function runEntry(data: PageData, result: PageResult, scaleMs: number, isRepeat = false): HTMLElement {
-  const { run, outcome, n, attempt, reasons } = result;
-  const isRetried = !isFinalAttempt(result, data.results);
-  const details = [
-    ...(n > 1 || isRepeat ? [`repeat ${n}`] : []),
-    ...(attempt > 1 ? [`attempt ${attempt}`] : []),
-    ...(isRetried ? ['retried'] : []),
-    ...(run === undefined ? [] : [safetyText(run.safety, listExpectedFindings(run)), ...runDetails([run])]),
-  ];
-  return h(
-    'a',
-    { class: `entry ${statusClass(outcome)}${isRetried ? ' earlier' : ''}`, href: runAddress(result) },
-    ...answerLines(run),
-    resultMark(result),
-    ...outageParts(run, scaleMs),
-    ...entryText(reasons, details, isRepeat ? undefined : changeOf(data, result)),
-    errorLine(run === undefined ? [] : [run]),
-  );
-}
-
-/** Medians and sums of repeats. */
-function repeatsEntry(data: PageData, results: readonly PageResult[], scaleMs: number): HTMLElement {
-  const finished = results.flatMap(({ run }) => run ?? []);
-  const runs = filterConclusive(results).flatMap(({ run }) => run ?? []);
-  const spread = computeSpread(runs.map(getShownOutage));
-  const parts = spread && formatSpreadParts(spread, noWriteOutage);
-  const expected = finished.flatMap(listExpectedFindings);
-  const safety = sumFindings(finished.map((run) => run.safety));
-  const worst = results.toSorted(
-    (a, b) => outcomeOrder.indexOf(a.outcome) - outcomeOrder.indexOf(b.outcome),
-  )[0]!;
-  return h(
-    'span',
-    { class: `entry ${statusClass(worst.outcome)}` },
-    ...answerLines(worst.run, ` in repeat ${worst.n}`),
-    h('span', { class: 'outcomes' }, outcomeTotals(results)),
-    parts === undefined ? h('span', '–') : outageCell(parts.median, parts.around, runs[0]!),
-    spreadBar(spread, scaleMs, runs[0]?.predicted?.atMostMs),
-    ...entryText(
-      worst.reasons,
-      [...(finished.length === 0 ? [] : [safetyText(safety, expected)]), ...runDetails(runs)],
-      changeOf(data, results[0]!),
+  const finishRow = (figures: readonly string[]) => [...figures.slice(0, -1), lossCell(figures.at(-1)!)];
+  const own = [
+    h('span', h('a', { href: experimentAddress(worst.experiment) }, worst.experiment), ' ', h('small', name)),
+    h(
+      'a',
+      { class: 'entry', href: runAddress(worst) },
+      final.length === 1 ? resultMark(worst) : h('span', { class: 'outcomes' }, outcomeTotals(final)),
     ),
-    errorLine(runs),
-  );
-}
-
-function answerLines(run: PageRun | undefined, which = ''): HTMLElement[] {
-  return (run === undefined ? [] : listAnswers(run)).map(({ subject, text }) =>
-    h('span', { class: 'answer' }, `${subject}${which}: ${text}`),
-  );
-}
-
-function outageCell(length: string, details: string | undefined, run: PageRun): HTMLElement {
-  return h(
-    'span',
-    { class: 'outage', title: outageLabel('writes') },
-    listAnswers(run).length > 0 && (run.view.afterSwitch ? 'after the switch: ' : 'probe: '),
-    h('b', length),
-    ' ',
-    details !== undefined && h('small', `(${details})`),
-  );
+    h('span', { class: 'judged' }, h('b', cells[0]), spreadBar(entry, scaleMs)),
+    ...finishRow(cells.slice(1)),
+    h('div', listNotes(data, entry, final)),
+  ];
+  return [
+    own,
+    ...clients.map(([client, writes, ...figures]) => [
+      h('span', { class: 'client' }, client),
+      '',
+      h('span', { class: 'judged' }, h('b', writes)),
+      ...finishRow(figures),
+      '',
+    ]),
+  ];
 }
 
 const maxReasons = 2;
 
-function entryText(
-  reasons: readonly string[],
-  details: readonly string[],
-  change: Change | undefined,
-): Child[] {
-  const more = reasons.length > maxReasons ? [`${reasons.length - maxReasons} more`] : [];
+function listNotes(data: PageData, { worst, all, remarks, errors }: Entry, final: PageResult[]): Child[] {
+  const { run, reasons, n } = worst;
+  const runs = final.flatMap((each) => each.run ?? []);
+  const { lost: _, ...findings } = sumFindings(runs.map(({ safety }) => safety));
+  const spread = final.length > 1 && spreadWriteOutages(final);
+  const change = changeOf(data, worst);
+  const texts = [
+    ...(run ? listAnswers(run) : []).map(
+      ({ subject, text }) => `${subject}${final.length > 1 ? ` in repeat ${n}` : ''}: ${text}`,
+    ),
+    run?.view.afterSwitch && `outage after the switch: ${run.view.afterSwitch.text}`,
+    ...reasons.slice(0, maxReasons),
+    reasons.length > maxReasons && `${reasons.length - maxReasons} more`,
+    ...listFindings(findings, runs.flatMap(listExpectedFindings)),
+    ...remarks,
+    spread && spread.to.ms > 0 && `writes: ${formatSpreadParts(spread).around}`,
+  ];
+  const links = all.map((each) =>
+    h(
+      'a',
+      { href: runAddress(each) },
+      resultMark({ ...each, word: `run ${each.n}${isFinalAttempt(each, all) ? '' : ', retried'}` }),
+    ),
+  );
   return [
-    reasons.length > 0 &&
-      h('span', { class: 'reason' }, [...reasons.slice(0, maxReasons), ...more].join('; ')),
-    change !== undefined && h('em', { class: change.isWorse ? 'change worse' : 'change' }, change.text),
-    h('span', { class: 'more' }, details.join(' · ')),
+    texts.filter(Boolean).join('; '),
+    change && h('em', { class: change.isWorse ? 'change worse' : 'change' }, change.text),
+    errorNote(errors),
+    links.length > 1 && h('span', { class: 'siblings' }, links),
   ];
 }
 
-/** The other outages and the recovery: medians if there are several runs. */
-function runDetails(runs: readonly PageRun[]): string[] {
-  if (runs.some(({ view }) => view.afterSwitch)) return [];
-  const text = (spread: Spread) => {
-    const { median, around } = formatSpreadParts(spread);
-    return runs.length > 1 ? `${median} (${around})` : median;
-  };
-  const outages = listActivities(runs, ['writes']).flatMap((activity) => {
-    const spread = computeSpread(
-      runs.flatMap((run) => getAvailability(run, activity) ?? []).map(getLongestOutage),
-    );
-    return spread === undefined || spread.median.ms === 0 ? [] : [`${outageLabel(activity)} ${text(spread)}`];
-  });
-  const recovery = formatRecovery(runs);
-  if (recovery === undefined) return outages;
-  return [...outages, `recovery ${recovery.median}${recovery.interval && ` (${recovery.interval})`}`];
-}
-
-/** The producers' errors, and the latency if a fault slowed Kafka down. */
-function errorLine(runs: readonly PageRun[]): Child {
-  if (runs.some(({ view }) => view.afterSwitch)) return null;
-  const errors = countErrorsPerRun(runs);
-  const label = runs.length > 1 ? 'errors per run' : 'errors';
-  const ofErrors = `${label}: ${keepCountsWithNames(formatErrors(errors, 2))}`;
-  const parts = [errors.length > 0 || runs.some(hasKafkaFault) ? ofErrors : [], describeLatency(runs) ?? []];
-  const line = parts.flat().join(' · ');
-  return line !== '' && h('span', { class: 'more' }, line);
-}
-
-/** Solid up to the lower bound, pale up to the upper bound, with a line at the predicted end. */
-function outageBar(outage: Outage | null, scaleMs: number, predictedMs: number | undefined): HTMLElement {
-  const { atMostMs = 0, atLeastMs = 0, ongoing = false } = outage ?? {};
-  return bar(
-    h('i', { class: ongoing ? 'most open' : 'most', style: `width:${percent(atMostMs, scaleMs)}` }),
-    h('i', { class: 'least', style: `width:${percent(atLeastMs, scaleMs)}` }),
-    predictedLine(scaleMs, predictedMs),
-  );
-}
-
-/** Solid up to the median, with a line over the interval of the repeats. */
-function spreadBar(
-  spread: Spread | undefined,
-  scaleMs: number,
-  predictedMs: number | undefined,
-): HTMLElement {
+/** Solid up to the median, with a line over the interval of the repeats, and one at the predicted end. */
+function spreadBar({ all, worst }: Entry, scaleMs: number): HTMLElement {
+  const spread = spreadWriteOutages(all);
   if (spread === undefined) return bar();
   const { median, from, to } = spread;
   const [left, right] = [percent(from.ms, scaleMs), percent(to.ms, scaleMs)];
-  const openClass = (name: string, isOpen: boolean) => (isOpen ? `${name} open` : name);
+  const predictedMs = worst.run?.predicted?.atMostMs ?? Infinity;
   return bar(
-    h('i', { class: openClass('least', median.ongoing), style: `width:${percent(median.ms, scaleMs)}` }),
-    from.ms !== to.ms &&
-      h('i', {
-        class: openClass('spread', to.ongoing),
-        style: `left:${left};width:calc(${right} - ${left})`,
-      }),
-    predictedLine(scaleMs, predictedMs),
+    h('i', { class: 'least', style: `width:${percent(median.ms, scaleMs)}` }),
+    from.ms !== to.ms && h('i', { class: 'spread', style: `left:${left};width:calc(${right} - ${left})` }),
+    predictedMs <= scaleMs && h('i', { class: 'limit', style: `left:${percent(predictedMs, scaleMs)}` }),
   );
-}
-
-function predictedLine(scaleMs: number, predictedMs: number | undefined): Child {
-  if (predictedMs === undefined || predictedMs > scaleMs) return null;
-  return h('i', { class: 'predicted', style: `left:${percent(predictedMs, scaleMs)}` });
 }

@@ -9,7 +9,7 @@ import { changeOf } from './changes.ts';
 import { h } from './dom.ts';
 import { outcomeMark, tallyResults } from './run-text.ts';
 
-/** `text`, `subject`, `changed` and `sort`, and `hide` for each hidden outcome and mode. */
+/** `text`, `changed` and `sort`, and `hide` for each hidden outcome and mode. */
 let view = new URLSearchParams();
 
 export function readOverviewAddress(hash: string): void {
@@ -34,7 +34,7 @@ function setInAddress(name: string, value: string): void {
   history.replaceState(null, '', overviewAddress());
 }
 
-/** The column that the table is sorted by: `experiment` or a mode; empty for the worst first. */
+/** The column that the table is sorted by: `experiment` or `writes`; empty for the worst first. */
 export const sortColumn = () => view.get('sort') ?? '';
 export const setSortColumn = (column: string) => setInAddress('sort', column);
 
@@ -53,10 +53,8 @@ function matchesText({ experiments }: PageData, result: PageResult): boolean {
 }
 
 export function isShown(data: PageData, result: PageResult): boolean {
-  const subject = view.get('subject');
   return (
     !(view.has('hide', result.outcome) || view.has('hide', result.mode)) &&
-    (subject === null || result.subject === subject) &&
     (!view.has('changed') || changeOf(data, result) !== undefined) &&
     matchesText(data, result)
   );
@@ -116,27 +114,9 @@ export function filterBar(data: PageData, onChange: () => void): HTMLElement {
         'modes',
         present.map((mode) => visibility(mode, mode)),
       ),
-    subjectSelect(data, onChange),
     data.previous !== null &&
       checkbox('changed', 'changed only', view.has('changed'), (isChecked) =>
         setInAddress('changed', isChecked ? 'yes' : ''),
       ),
   );
-}
-
-function subjectSelect({ results }: PageData, onChange: () => void): HTMLElement | null {
-  const subjects = [...new Set(results.flatMap(({ subject }) => subject ?? []))].toSorted();
-  if (subjects.length < 2) return null;
-  const select = h(
-    'select',
-    { 'aria-label': 'category', id: 'subject' },
-    h('option', { value: '' }, 'all categories'),
-    ...subjects.map((subject) => h('option', { value: subject }, subject)),
-  );
-  select.value = view.get('subject') ?? '';
-  select.addEventListener('change', () => {
-    setInAddress('subject', select.value);
-    onChange();
-  });
-  return select;
 }

@@ -39,7 +39,8 @@ async function loadData(): Promise<PageData> {
 function showPage(): void {
   if (address !== undefined && isOverview(address)) overviewScroll = scrollY;
   const isFirst = address === undefined;
-  address = location.hash || findFirstAddress();
+  if (location.hash === '') history.replaceState(null, '', findFirstAddress());
+  address = location.hash;
   pageLifetime.abort();
   pageLifetime = new AbortController();
   container.replaceChildren(createPage(address, pageLifetime.signal));
@@ -69,9 +70,10 @@ function isOverview(hash: string): boolean {
 }
 
 function createPage(hash: string, signal: AbortSignal): HTMLElement {
-  const result = data.results.find((each) => runAddress(each) === hash);
+  const [path] = hash.split('?');
+  const result = data.results.find((each) => runAddress(each) === path);
   if (result !== undefined) return runPage(data, result, signal);
-  const named = data.results.find(({ experiment }) => experimentAddress(experiment) === hash);
+  const named = data.results.find(({ experiment }) => experimentAddress(experiment) === path);
   if (named !== undefined) return comparePage(data, named.experiment, signal);
   readOverviewAddress(hash);
   return overview(data);
@@ -88,6 +90,7 @@ function printInLightColours(): void {
   addEventListener('beforeprint', () => {
     const { theme } = dataset;
     setTheme('light');
+    for (const cause of document.querySelectorAll<HTMLDetailsElement>('.cause')) cause.open = true;
     addEventListener('afterprint', () => setTheme(theme), { once: true });
   });
 }

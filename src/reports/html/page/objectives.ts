@@ -9,7 +9,7 @@ import type { AnswerRow } from '../../objectives/rows.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { aside, type Child, h, list, render, table, verbatim } from './dom.ts';
 import { getScaleMs, judgedBar } from './outage-bars.ts';
-import { keepCountsWithNames, outcomeMark, runAddress } from './run-text.ts';
+import { errorNote, lossCell, outcomeMark, runAddress } from './run-text.ts';
 
 export function objectivesSection(answer: ObjectivesAnswer, { results, previous }: PageData): HTMLElement {
   const { outcome, headline, parties, rows, legend, changes: [ofGate, ...changes] = [], notes } = answer;
@@ -22,26 +22,21 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
         b.reasons.length - a.reasons.length,
     )
     .map((row) => rowCells(row, final.find(({ index }) => index === row.index)!, getScaleMs(bars)));
-  const ofLosses = rows[0]?.lost ? ['lost records'] : [];
+  const ofLosses = rows[0]?.lost ? ['lost'] : [];
   const hasEarlier = bars.some((bar) => bar?.earlier?.length);
   return h(
     'section',
     { class: 'night' },
     h('h2', outcomeMark(outcome, headline)),
     causeBoxes(answer),
-    previous &&
-      h(
-        'div',
-        { class: `reasons changes ${statusClass(previous.outcome)}` },
-        list([h('b', ofGate), ...changes]),
-      ),
+    previous && box(ofGate!, list(changes), rows.length === 1, previous.outcome),
     table(
       {
         title: 'longest outages',
         heads: ['experiment', 'result', ...parties, 'recovery', ...ofLosses, 'errors and notes'],
         rows: cells,
       },
-      hasEarlier ? 'objectives compared' : 'objectives',
+      `figures objectives${hasEarlier ? ' compared' : ''}`,
     ),
     aside(
       'Each bar is the longest outage in that experiment, and the line is your limit.',
@@ -53,21 +48,24 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
   );
 }
 
+/** Above a table of several experiments, they are closed, so that the table is on the first screen. */
 const causeBoxes = ({ causes, rows }: ObjectivesAnswer): Child[] =>
   causes.map((cause, i) =>
-    causeBox(cause, i + 1, rows.find((row) => row.causes.includes(cause.id))?.outcome),
+    causeBox(cause, i + 1, rows.length === 1, rows.find((row) => row.causes.includes(cause.id))?.outcome),
   );
 
 /** The causes of one run, with their numbers in the whole answer. The reasons of the run precede them. */
 export const causeBoxesOfRun = (answer: ObjectivesAnswer, result: PageResult): Child[] =>
   listCausesOfRun(answer, result).map((cause) =>
-    causeBox(omitReasons(cause, result.reasons), answer.causes.indexOf(cause) + 1),
+    causeBox(omitReasons(cause, result.reasons), answer.causes.indexOf(cause) + 1, true),
   );
 
-const causeBox = (cause: WordedCause, number: number, outcome: AnyOutcome = 'failed'): HTMLElement =>
-  h('div', { class: `reasons cause ${statusClass(outcome)}` }, h('b', `${number}.`), causeBody(cause));
-
-function causeBody({ title, evidence, advice, inputs, file }: WordedCause): HTMLElement {
+function causeBox(
+  { title, evidence, advice, inputs, file }: WordedCause,
+  number: number,
+  isOpen: boolean,
+  outcome: AnyOutcome = 'failed',
+): HTMLElement {
   const link = file ? [h('span', 'Full list: ', h('a', { href: `./${encodeURI(file)}` }, file))] : [];
   const parts: [label: string, lines: Child[]][] = [
     ['Evidence', evidence.map(markCode)],
@@ -77,8 +75,16 @@ function causeBody({ title, evidence, advice, inputs, file }: WordedCause): HTML
   const rows = parts.map(
     ([label, lines]) => lines.length > 0 && h('div', h('dt', label), h('dd', list(lines))),
   );
-  return h('div', h('h3', title), h('dl', { class: 'summary' }, rows));
+  return box(`${number}. ${title}`, h('dl', { class: 'summary' }, rows), isOpen, outcome);
 }
+
+const box = (title: string, body: Child, isOpen: boolean, outcome: AnyOutcome): HTMLElement =>
+  h(
+    'details',
+    { class: `reasons cause ${statusClass(outcome)}`, ...(isOpen && { open: '' }) },
+    h('summary', title),
+    body,
+  );
 
 /** Settings with their values, and quotes from a log. */
 const markCode = (line: string): HTMLElement =>
@@ -103,11 +109,7 @@ function rowCells(row: AnswerRow, result: PageResult, scaleMs: number): Child[] 
       bar === null ? h('span', { class: 'judged' }, h('b', outages[i])) : judgedBar(bar, scaleMs),
     ),
     recovery,
-    ...(lost ? [lost === '0' ? lost : h('b', lost)] : []),
-    h(
-      'div',
-      [reference, ...ofRecords, ...reasons, ...remarks].filter(Boolean).join('; '),
-      !['none', '–'].includes(errors) && h('small', { class: 'errors' }, keepCountsWithNames(errors)),
-    ),
+    ...(lost ? [lossCell(lost)] : []),
+    h('div', [reference, ...ofRecords, ...reasons, ...remarks].filter(Boolean).join('; '), errorNote(errors)),
   ];
 }

@@ -1,22 +1,15 @@
-import { sum } from 'd3-array';
+import { sort, sum } from 'd3-array';
 import { statusClass } from '../../../base/document/html.ts';
 import { formatLongDuration, formatUtc, pluralize, shortenList } from '../../../base/text/words.ts';
 import { getRepeatKey, groupRepeats } from '../../../judge/numbers/repeats.ts';
-import {
-  getFinalResults,
-  isFinalAttempt,
-  isSingleExperiment,
-  outcomeOrder,
-} from '../../../judge/verdicts/outcomes.ts';
-import { storedModes } from '../../../model/cluster/mode.ts';
-import { aboutRecovery } from '../../impact/figures.ts';
+import { getFinalResults, isSingleExperiment, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf, removedSince } from './changes.ts';
-import { aside, type Child, h, list, render, section } from './dom.ts';
-import { entriesOf, getShownOutage } from './entry.ts';
+import { aside, type Child, h, list, render, section, table } from './dom.ts';
+import { type Entry, entryRows, spreadWriteOutages } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
 import { objectivesSection } from './objectives.ts';
-import { experimentAddress, outcomeMark, tallyResults } from './run-text.ts';
+import { outcomeMark, tallyResults } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
 /** The first page: all runs of a suite, the worst first. */
@@ -50,10 +43,14 @@ function runList(data: PageData): Child[] {
   const removed = removedSince(data);
   return [
     outcomeShares(data),
+    ...render(data.impact.clients),
     filterBar(data, update),
-    legend(data),
     hits,
     container,
+    aside(
+      'Writes, reads and admin show the longest outage. A thin line is its predicted maximum, and “≥” means that it had not ended when the run ended. ',
+      data.impact.legend,
+    ),
     removed.length > 0 && aside(`These runs are only in the earlier results: ${removed.join('; ')}.`),
   ];
 }
@@ -145,116 +142,54 @@ function timeTotals({ timeSpent: { runs, parts }, parallel }: PageData): HTMLEle
   );
 }
 
-function legend({ results }: PageData): HTMLElement {
-  const hasRepeats = groupRepeats(getFinalResults(results)).some(({ length }) => length > 1);
-  return h(
-    'details',
-    { class: 'legend' },
-    h('summary', 'Each bar shows the longest time for which the probe could not write to a partition.'),
-    aside(
-      'The outage lasted at least to the end of the solid part, and at most to the end of the pale part. The thin line is the predicted maximum. ',
-      '“≥” means that the outage had not ended when the run ended. After a switch to a standby cluster, the bar shows the time until clients resumed there.',
-    ),
-    aside(aboutRecovery),
-    hasRepeats &&
-      aside(
-        'Repeated runs share one entry, which you can expand. It shows the median and its 95 % confidence interval, or the whole range if there are fewer than six runs. ',
-        'The bar of such an entry is solid up to the median, and the error bar shows the interval or range.',
-      ),
-  );
-}
-
-/** A row for each experiment, Kafka version and setting; a column for each mode. */
 function resultTable(data: PageData, shown: readonly PageResult[], onSort: () => void): HTMLElement {
   if (shown.length === 0) return aside('No run matches the filter.');
-  const rows = sortRows(
-    [...Map.groupBy(shown, (result) => getRepeatKey({ ...result, mode: '' })).values()],
-    data,
-  );
   const repeats = Map.groupBy(data.results, getRepeatKey);
-  const columns = storedModes.filter((mode) => shown.some((result) => result.mode === mode));
-  const scaleMs = Math.max(1, ...data.results.map(({ run }) => (run && getShownOutage(run)?.ms) ?? 0));
-  const hasVersions = new Set(data.results.map(({ kafkaVersion }) => kafkaVersion)).size > 1;
-  const cell = (row: readonly PageResult[], mode: string) => {
-    const results = row.filter((result) => result.mode === mode);
-    const all = results.length === 0 ? [] : repeats.get(getRepeatKey(results[0]!))!;
-    return h('td', { 'data-mode': mode }, all.length === 0 ? [] : entriesOf(data, all, results, scaleMs));
-  };
-  return h(
-    'table',
-    { class: 'overview' },
-    h('caption', { class: 'unseen' }, 'experiments and modes'),
-    h('thead', h('tr', ...['experiment', ...columns].map((name) => columnHeading(name, onSort)))),
-    h(
-      'tbody',
-      ...rows.map((row) =>
-        h('tr', rowHeading(row[0]!, hasVersions), ...columns.map((mode) => cell(row, mode))),
-      ),
-    ),
-  );
+  const byIndex = new Map(getFinalResults(data.results).map((result) => [result.index, result]));
+  const entries = data.impact.rows.map((row): Entry => {
+    const worst = byIndex.get(row.index)!;
+    const all = repeats.get(getRepeatKey(worst))!;
+    return { ...row, worst, all, outageMs: spreadWriteOutages(all)?.median.ms ?? 0 };
+  });
+  const scaleMs = Math.max(1, ...entries.map(({ outageMs }) => outageMs).filter(Number.isFinite));
+  const keys = new Set(shown.map(getRepeatKey));
+  const rows = sortEntries(entries, data)
+    .filter(({ worst }) => keys.has(getRepeatKey(worst)))
+    .flatMap((entry) => entryRows(data, entry, scaleMs));
+  const [, ...others] = data.impact.heads.map((head) => head.toLowerCase().replace('start', 'node start'));
+  const heads = [
+    sortButton('experiment', onSort),
+    'result',
+    sortButton('writes', onSort),
+    ...others,
+    'notes',
+  ];
+  return table({ title: 'longest outages', heads, rows }, 'figures overview');
 }
 
 /** Sorts by its column, or by the worst first again. */
-function columnHeading(name: string, onSort: () => void): HTMLElement {
+function sortButton(name: string, onSort: () => void): HTMLElement {
   const isSorted = sortColumn() === name;
-  const order = name === 'experiment' ? 'ascending' : 'descending';
   const title = isSorted ? 'show the worst runs first' : `sort by ${name}`;
-  const button = h('button', { type: 'button', class: order, title }, name);
+  const button = h('button', { type: 'button', name, title, 'aria-pressed': `${isSorted}` }, name);
   button.addEventListener('click', () => {
     setSortColumn(isSorted ? '' : name);
     onSort();
-    document.querySelector<HTMLElement>(`th[data-column="${name}"] button`)?.focus();
+    document.querySelector<HTMLElement>(`th button[name="${name}"]`)?.focus();
   });
-  return h('th', { scope: 'col', 'data-column': name, 'aria-sort': isSorted ? order : 'none' }, button);
+  return button;
 }
 
-function rowHeading(
-  { experiment, kafkaVersion, subject, set = [] }: PageResult,
-  hasVersions: boolean,
-): HTMLElement {
-  return h(
-    'th',
-    { scope: 'row' },
-    h('a', { href: experimentAddress(experiment) }, experiment),
-    hasVersions && h('small', ` ${kafkaVersion}`),
-    set.map((each) => h('small', { class: 'set' }, each)),
-    subject !== undefined && h('small', { class: 'subject' }, subject),
-  );
-}
-
-type RepeatedRuns = PageResult[];
-
-/**
- * By name, by the longest outage in a mode, or the worst first: by outcome, then what became worse, then by
- * outage.
- */
-function sortRows(rows: readonly RepeatedRuns[], data: PageData): RepeatedRuns[] {
-  const column = sortColumn();
-  if (column === 'experiment') {
-    return rows.toSorted(([a], [b]) => a!.experiment.localeCompare(b!.experiment));
-  }
-  if (column !== '') {
-    const outageIn = (row: RepeatedRuns) =>
-      Math.max(
-        -1,
-        ...row.flatMap(({ mode, run }) => (mode === column ? (run?.produce.longestMs ?? -1) : [])),
-      );
-    return rows.toSorted((a, b) => outageIn(b) - outageIn(a));
-  }
-  const ranked = rows.map((row) => {
-    const final = row.filter((result) => isFinalAttempt(result, data.results));
-    // Retried results count only if the filter shows no other.
-    const counted = final.length === 0 ? row : final;
-    return {
-      row,
-      outcome: Math.min(...counted.map(({ outcome }) => outcomeOrder.indexOf(outcome))),
-      isWorse: counted.some((result) => changeOf(data, result)?.isWorse),
-      outageMs: Math.max(...counted.map(({ run }) => run?.produce.longestMs ?? 0)),
-    };
-  });
-  return ranked
-    .toSorted(
-      (a, b) => a.outcome - b.outcome || Number(b.isWorse) - Number(a.isWorse) || b.outageMs - a.outageMs,
-    )
-    .map(({ row }) => row);
+/** By default, the variants of an experiment stay together, and the worst experiment comes first. */
+function sortEntries(entries: readonly Entry[], data: PageData): Entry[] {
+  if (sortColumn() === 'experiment')
+    return entries.toSorted((a, b) => a.worst.experiment.localeCompare(b.worst.experiment));
+  const longestFirst = entries.toSorted((a, b) => b.outageMs - a.outageMs);
+  if (sortColumn() === 'writes') return longestFirst;
+  const names = sort(
+    longestFirst,
+    ({ worst }) => outcomeOrder.indexOf(worst.outcome),
+    ({ worst }) => !changeOf(data, worst)?.isWorse,
+  ).map(({ worst }) => worst.experiment);
+  return entries.toSorted((a, b) => names.indexOf(a.worst.experiment) - names.indexOf(b.worst.experiment));
 }

@@ -1,6 +1,6 @@
 import { mark, type Shape } from '../../../base/document/blocks.ts';
 import { renderHtmlText } from '../../../base/document/html.ts';
-import { formatCount, formatDuration } from '../../../base/text/words.ts';
+import { formatCount } from '../../../base/text/words.ts';
 import type { Activity } from '../../../judge/numbers/activities.ts';
 import { findRecoveredAtMs } from '../../../judge/numbers/recovery-time.ts';
 import { findLongestOutage } from '../../../judge/verdicts/checks/unavailability.ts';
@@ -65,35 +65,30 @@ export function outageText(outage: Outage | null): string {
   return formatTime({ ms: outage.atMostMs, ongoing: outage.ongoing });
 }
 
-/** The lower bound beside `outageText`: "at least 13.2 s", or "13.2 s confirmed" for an ongoing outage. */
-export function lowerBoundText(outage: Outage | null): string | undefined {
-  if (outage === null || outage.atMostMs === 0) return undefined;
-  const atLeast = formatDuration(outage.atLeastMs);
-  return outage.ongoing ? `${atLeast} confirmed` : `at least ${atLeast}`;
-}
-
 /** "204", "unknown". */
 export const findingText = (found: number | null | undefined) =>
   found === null || found === undefined ? 'unknown' : formatCount(found);
 
 export const expectedText = (isExpected: boolean) => (isExpected ? ' (expected)' : '');
 
-/** "0 test records lost", and every other finding: "204 test records lost (expected), 3 duplicated". */
-export function safetyText(
+/** "204 test records lost (expected)", even if that is 0, and every other finding, such as "3 duplicated". */
+export function listFindings(
   safety: Record<string, number | null | undefined>,
   expected: readonly string[],
-): string {
+): string[] {
   return Object.entries(findingNames)
-    .filter(([key]) => key === 'lost' || (safety[key] && key !== 'redelivered'))
+    .filter(([key]) => (key === 'lost' ? key in safety : safety[key] && key !== 'redelivered'))
     .map(([key, finding]) => {
       const found = safety[key];
       const name = key === 'lost' ? `test ${found === 1 ? 'record' : 'records'} ${finding}` : finding;
       return found === null
         ? `${name}: unknown`
         : `${findingText(found)} ${name}${expectedText(expected.includes(key))}`;
-    })
-    .join(', ');
+    });
 }
+
+export const lossCell = (text: string): Child =>
+  /^[0–]$/.test(text) ? text : h('b', { class: 'loss' }, text);
 
 /** All times of a page count from this moment, as the steps after the fault do. */
 export const originMs = (run: PageRun): number =>
@@ -173,4 +168,6 @@ function workloadOptions({ workload: { applications, acks, partitions } }: PageR
 }
 
 /** A line does not break between the count of an error and its name. */
-export const keepCountsWithNames = (errors: string): string => errors.replaceAll(/(?<=\d) /g, '\u00a0');
+export const errorNote = (errors: string): Child =>
+  !['none', '–'].includes(errors) &&
+  h('small', { class: 'errors' }, errors.replaceAll(/(?<=\d) /g, '\u00a0'));
