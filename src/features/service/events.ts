@@ -158,6 +158,8 @@ export type ServiceEventBody =
       problems: string[] | null;
       /** If present, the service is stuck only because of these. */
       waiting?: WaitingInput[];
+      /** What the tested service has printed last, apart from the routine errors of its library. */
+      lastLine?: string;
     }
   /** The service had processed the inputs below these offsets at least `ageMs` ago. */
   | { kind: 'old-work'; offsets: Offsets; ageMs: number }

@@ -8,12 +8,16 @@ import { explainCause, spellRemedies, type UsedLibraries } from './causes/explai
 import { type Cause, declarations, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import type { Remedy } from './guarantees/guarantee.ts';
 import { type GuaranteeId, getGuarantee, type JudgedGuarantee, listGuarantees } from './guarantees/index.ts';
+import { getTemplate } from './log-lines.ts';
 import { type Blame, findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 /** What shows how the service broke its guarantee, and why. */
 export interface ServiceDamage
-  extends Pick<MeasuredService, 'expect' | 'inputs' | 'lost' | 'duplicated' | 'causes' | 'errors'> {
+  extends Pick<
+    MeasuredService,
+    'expect' | 'inputs' | 'lost' | 'duplicated' | 'causes' | 'errors' | 'lastLine'
+  > {
   /** The most serious first. */
   broken: GuaranteeId[];
   /** The names of the violations in the headline. */
@@ -21,6 +25,8 @@ export interface ServiceDamage
   lostIn: string[];
   duplicatedIn: string[];
   isReordered: boolean;
+  /** Whether nothing in the history explains the worst broken guarantee. */
+  isUnexplained: boolean;
   isIdempotent: boolean;
   libraries: UsedLibraries;
 }
@@ -77,8 +83,16 @@ export function findDamage(service: MeasuredService, declaredLibrary?: string): 
   // The isolation level explains this, whatever else the service has printed.
   const isOnlyAborted = Boolean(service.aborted) && service.aborted === service.violations;
   const broken = listGuarantees(service, 'broken').map(({ id }) => id);
+  const causes = isOnlyAborted ? [] : selectCauses(service, broken);
+  const explainedBy = broken[0] && !isOnlyAborted ? getGuarantee(broken[0]).explainedBy : undefined;
+  const isUnexplained =
+    explainedBy && !causes.some(({ kind }) => explainedBy.includes(declarations[kind].explains));
   return {
     broken,
+    causes,
+    isUnexplained: isUnexplained === true,
+    // The causes of a standstill say which part has stopped, but only the service knows why.
+    lastLine: isUnexplained || service.state === 'stuck' ? service.lastLine : undefined,
     worst: listWorst(service)
       .map(({ id }) => getGuarantee(id))
       .flatMap(({ field, nameViolations }) => nameViolations?.(service) ?? field),
@@ -86,7 +100,6 @@ export function findDamage(service: MeasuredService, declaredLibrary?: string): 
     inputs,
     lost,
     duplicated,
-    causes: isOnlyAborted ? [] : selectCauses(service, broken),
     isIdempotent: clients.some(({ isIdempotent }) => isIdempotent),
     libraries: identifyLibraries(clients, declaredLibrary),
     lostIn,
@@ -124,18 +137,19 @@ export function explainDamage(damage: ServiceDamage): ServiceExplanation {
   const remedies = [...listGeneralRemedies(damage), ...explained];
   return {
     action: remedies[0]?.action,
-    evidence: [...explained.map(({ evidence }) => evidence), ...locateDamage(damage), ...quoteErrors(damage)],
+    evidence: [
+      ...(damage.isUnexplained ? ['the cause is unknown'] : []),
+      ...explained.map(({ evidence }) => evidence),
+      ...locateDamage(damage),
+      ...quoteErrors(damage),
+    ],
     advice: [...remedies.map(({ advice }) => advice), ...adviseOnOrder(damage)],
   };
 }
 
 /** What must become true for the worst broken guarantee, if no cause explains it. */
-export function listGeneralRemedies({ broken: [worst], causes }: ServiceDamage): Remedy[] {
-  if (worst === undefined) return [];
-  const { explainedBy, remedy } = getGuarantee(worst);
-  const isExplained = causes.some(({ kind }) => explainedBy.includes(declarations[kind].explains));
-  return isExplained || remedy === undefined ? [] : [remedy];
-}
+export const listGeneralRemedies = ({ broken, isUnexplained }: ServiceDamage): Remedy[] =>
+  isUnexplained ? [getGuarantee(broken[0]!).remedy ?? []].flat() : [];
 
 function adviseOnOrder({ isReordered, isIdempotent, causes, libraries }: ServiceDamage): string[] {
   if (!isReordered || causes.some(({ kind }) => kind === 'retried-out-of-order')) return [];
@@ -192,10 +206,17 @@ export function listProxyGaps({ restarts, errors = [], clients }: MeasuredServic
   return hasCrashed && !hasRefusals ? suspectProxy(run, refusalGap) : [];
 }
 
-/** A clause for each error, the most telling first. */
-export const quoteErrors = ({ errors = [] }: Pick<MeasuredService, 'errors'>): string[] =>
-  errors.map(({ service, line, count, isBeforeExit }) =>
+/** A clause for each error, the most telling first, and one for the last line. */
+export const quoteErrors = ({
+  errors = [],
+  lastLine,
+}: Pick<MeasuredService, 'errors' | 'lastLine'>): string[] => [
+  ...errors.map(({ service, line, count, isBeforeExit }) =>
     isBeforeExit
       ? `before it exited, ${service} printed "${line}"`
       : `the log of ${service} has this error${count ? ` ${formatCount(count)} times` : ''}: "${line}"`,
-  );
+  ),
+  ...(lastLine === undefined || errors.some(({ line }) => getTemplate(line) === getTemplate(lastLine))
+    ? []
+    : [`the service last printed "${lastLine}"`]),
+];

@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import type { AddedClusterMethods } from '../../base/extension-types.ts';
@@ -40,7 +43,7 @@ const optionsSchema = z.strictObject({
     .default(usualTemplate),
   /**
    * A file that receives the output of the first instance. Other instances append their number to the file
-   * name.
+   * name. Default: a temporary file, which is kept only if the service breaks its guarantee.
    */
   logFile: z.string().optional(),
 });
@@ -54,6 +57,8 @@ export type ServiceTestOptions = z.input<typeof optionsSchema>;
 export interface ServiceResult extends MeasuredService {
   /** The result as a sentence, with the guarantee that held and the number of lost or duplicated inputs. */
   answer: string;
+  /** The file with the output of the first instance; missing without `start`. */
+  logFile?: string | undefined;
 }
 
 type ServiceFault = Extract<FaultKind, `${string}-service`>;
@@ -104,7 +109,7 @@ async function startServiceTest(
   const {
     start,
     input,
-    logFile,
+    logFile: ownLogFile,
     abortedInput = true,
     ...options
   } = parseData(optionsSchema, written, 'service', 'option');
@@ -118,6 +123,9 @@ async function startServiceTest(
   const entries: Entry[] = [];
   const emit = (body: EventBody) => entries.push({ type: 'event', timeNs: clock.now(), ...body });
   const end = new AbortController();
+  const folder = start && !ownLogFile ? mkdtempSync(join(tmpdir(), 'kafka-chaos-service-')) : undefined;
+  const logFile = start && (ownLogFile ?? join(folder!, 'service.log'));
+  let hasFailed = false;
   const service = await startService(
     {
       ...{ ...scene, clock },
@@ -152,12 +160,14 @@ async function startServiceTest(
       for (const entry of entries)
         checker.add(entry.kind === 'pipeline-began' ? { ...entry, expect } : entry);
       const measured = checker.result()!;
-      return { ...measured, answer: describeService(measured) };
+      hasFailed ||= Boolean(measured.violations);
+      return { ...measured, answer: describeService(measured), logFile };
     },
     async [Symbol.asyncDispose]() {
       end.abort();
       await Promise.allSettled(own.map((fault) => fault.heal()));
       await service[Symbol.asyncDispose]();
+      if (folder && !hasFailed) rmSync(folder, { recursive: true, force: true });
     },
   };
 }

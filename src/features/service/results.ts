@@ -31,8 +31,8 @@ import { events } from './events.ts';
 import { describeServiceFailure } from './failure.ts';
 import { listServiceGaps } from './gaps.ts';
 import { ownNumbers } from './guarantees/index.ts';
-import { affectedFileName, readAffected } from './measure/affected-inputs.ts';
-import { checkService, type MeasuredService, service as schema } from './measure/index.ts';
+import { affectedFileName } from './measure/affected-inputs.ts';
+import { analyzeService, checkService, type MeasuredService, service as schema } from './measure/index.ts';
 import { hidesDuplicates } from './result-kinds.ts';
 import { listServiceStatements, stateService } from './statements.ts';
 import { summarizeService } from './summary.ts';
@@ -174,7 +174,9 @@ async function writeAffectedInputs(history: string, { service }: Run): Promise<v
   const path = join(dirname(history), affectedFileName);
   // A revision can find the last missing input.
   if (service?.firstAffected === undefined) return rmSync(path, { force: true });
-  const inputs = await readAffected(readHistory(history));
+  const analyzer = analyzeService();
+  for await (const entry of readHistory(history)) analyzer.add(entry);
+  const inputs = analyzer.result()!.affected;
   const rows = [
     ['result', 'id', 'partition', 'offset', 'copies'],
     ...inputs.map(({ result, id, source, offset, copies }) => [result, id, source, offset, copies]),

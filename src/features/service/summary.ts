@@ -77,11 +77,16 @@ export function summarizeService(
         ? [describeChain(service.chain.hops), ...locateDamagedInputs(service), ...locateDelay(service)]
         : [],
     ),
+    row('service-cause', 'Cause', damage.isUnexplained && !isStuckAtError(damage) ? 'unknown' : []),
     ...ofOutput.flatMap(describeCause),
     ...nameFirstInputs(service.firstAffected).map(([label, text]) => row('service-affected', label, text)),
     ...describeInputs(service),
     ...describeSinks(service),
-    row('service-errors', 'Errors', quoteErrors(service)),
+    row(
+      'service-errors',
+      service.errors ? 'Errors' : 'Log',
+      quoteErrors({ ...service, lastLine: damage.lastLine }),
+    ),
     row(
       'service-advice',
       'What to do',

@@ -2,13 +2,13 @@
  * When a service paused, and when the inputs were sent that it lost or duplicated. The counts add up to
  * those of run.json.
  */
-import type { EventOf } from '../../model/history/entry.ts';
 import type { Fold } from '../../model/history/measures/fold.ts';
 import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
 import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/time.ts';
-import { createServiceLedger, isMissing, type JudgedInput, listGaps } from './measure/ledger.ts';
+import { analyzeService } from './measure/index.ts';
+import { isMissing, type JudgedInput } from './measure/ledger.ts';
 import { isStall } from './measure/stalls.ts';
-import { type ServicePicture, trackPicture } from './progress/picture.ts';
+import { buildPicture, type ServicePicture } from './progress/picture.ts';
 
 /** Inputs with the same finding that were sent close together, from the first to the last. */
 export interface InputCluster {
@@ -36,37 +36,29 @@ const maxItems = 100;
 
 /** null if no input was judged. */
 export function trackService(): Fold<ServiceOverTime | null> {
-  const ledger = createServiceLedger();
-  const picture = trackPicture();
+  const analyzer = analyzeService();
   const outputsNs: number[] = [];
-  let ended: EventOf<'pipeline-ended'> | undefined;
-  let lastNs = 0;
   return {
     add(entry) {
-      picture.add(entry);
-      if (entry.type !== 'event') return;
-      ledger.add(entry);
-      if (entry.kind === 'pipeline-ended') ended = entry;
-      if (entry.kind !== 'input' && entry.kind !== 'output') return;
+      analyzer.add(entry);
       if (entry.kind === 'output') outputsNs.push(entry.timeNs);
-      lastNs = entry.timeNs;
     },
     result() {
-      const { state = 'behind', absent = [], problems = null } = ended ?? {};
-      const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
-      if (inputs.length === 0) return null;
+      const analysis = analyzer.result();
+      if (!analysis?.inputs.length) return null;
+      const { inputs, service, endNs } = analysis;
       const [fromNs, lastSentNs] = [inputs[0]!.sentNs, inputs.at(-1)!.sentNs];
       // If the user's function judges the outputs, they do not say which input they belong to.
-      const named = problems === null ? inputs : [];
+      const named = service.problems === null ? inputs : [];
       const gaps =
-        problems === null
-          ? listGaps(named, state === 'caught-up' || ended?.waiting ? undefined : lastNs)
+        service.problems === null
+          ? analysis.gaps
           : listBetween([fromNs, ...outputsNs.filter((ns) => ns > fromNs && ns < lastSentNs), lastSentNs]);
       const pauses = merge(gaps.filter(isStall));
       const absentOutputs = named.filter(({ copies }) => copies === 0);
       return {
         fromMs: floorMs(fromNs),
-        toMs: ceilMs(lastNs),
+        toMs: ceilMs(endNs),
         pauses: keepHeaviest(pauses, maxItems, (pause) => pause.toNs - pause.fromNs).map((pause) => ({
           fromMs: floorMs(pause.fromNs),
           toMs: ceilMs(pause.toNs),
@@ -74,7 +66,7 @@ export function trackService(): Fold<ServiceOverTime | null> {
         missing: clusterInputs(named.filter(isMissing)),
         malformed: clusterInputs(absentOutputs.filter(({ defect }) => defect !== undefined)),
         duplicated: clusterInputs(named.filter(({ copies }) => copies > 1)),
-        picture: picture.result(),
+        picture: buildPicture(analysis),
       };
     },
   };

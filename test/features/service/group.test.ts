@@ -50,7 +50,7 @@ describe('lost inputs', () => {
   test('are explained by a committed offset that was ahead of the output', () => {
     const { causes } = measure([swallowed], [...events, fault({ of: 'service', api: 'Produce' })]);
     expect(causes.map((cause) => explainCause(cause).evidence)).toEqual([
-      expect.stringContaining('had committed offset 90 of in-0, and the output had reached offset 50'),
+      expect.stringContaining('had committed offset 90 of in-0, although offset 50 had no result'),
     ]);
   });
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { CauseEvidence } from '../../../src/features/service/causes/evidence.ts';
+import type { RecordedEvidence } from '../../../src/features/service/causes/evidence.ts';
 import { findCauses } from '../../../src/features/service/causes/index.ts';
 import { describeWaiting } from '../../../src/features/service/statements.ts';
 
 const span = (from: number, to: number) => ({ fromNs: from * 1e9, toNs: to * 1e9 });
 
 /** One input in each second. @param copies of those that do not come out once, by second */
-function findAll(copies: Record<number, number>, more: Partial<CauseEvidence>) {
+function findAll(copies: Record<number, number>, more: Partial<RecordedEvidence>) {
   // The service is 8 s behind, and waits for its store.
   const getOutputNs = (sentNs: number): number =>
     Math.max(sentNs + 8e9, more.storeOutages?.findLast(({ fromNs }) => fromNs < sentNs + 8e9)?.toNs ?? 0);
@@ -22,7 +22,12 @@ function findAll(copies: Record<number, number>, more: Partial<CauseEvidence>) {
     lost: inputs.filter((input) => input.copies === 0),
     ...{ outages: [], absences: [], outputTopics: [], reordered: [], faultNs: 0, wire: undefined },
     ...{ oldAddressDialsNs: [], healedNs: 40e9, endNs: 60e9, untilNs: 60e9 },
-    ...{ hasClusterFault: false, hasGroupRequestFault: false, isExactlyOnce: true },
+    ...{
+      hasClusterFault: false,
+      mayHaveLostRecords: false,
+      hasGroupRequestFault: false,
+      isExactlyOnce: true,
+    },
     ...more,
   };
   return findCauses(evidence);
@@ -42,7 +47,7 @@ test.each([
 
 test('an early commit of a sink gets the advice for a store', () => {
   const interruptions = [{ instance: 1, by: 'SIGKILL' as const, ...span(35, 35) }];
-  const commits = [{ source: 'orders-0', offset: 31 } as never];
+  const commits = [{ source: 'orders-0', offset: 31, timeNs: 31e9 } as never];
   expect(listCauses({ 30: 0 }, { interruptions, commits })).toEqual(['commit-before-store']);
 });
 

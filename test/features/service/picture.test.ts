@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { drawPicture } from '../../../src/features/service/progress/draw-picture.ts';
-import { type ServicePicture, trackPicture } from '../../../src/features/service/progress/picture.ts';
+import type { ServicePicture } from '../../../src/features/service/progress/picture.ts';
+import { trackService } from '../../../src/features/service/timeline.ts';
 import type { OffsetLine } from '../../../src/judge/extensions/view.ts';
 import { fold } from '../../model/history/literals.ts';
 import { bugs, playBug } from './bug-histories.ts';
 
 const track = (name: keyof typeof bugs, everyMs?: number): ServicePicture =>
-  fold(playBug(bugs[name], everyMs), trackPicture())!;
+  fold(playBug(bugs[name], everyMs), trackService())!.picture!;
 const listOffsets = ({ whole }: ServicePicture, kind: OffsetLine['kind']): number[] =>
   whole.lines.find((line) => line.kind === kind)!.points.map(([, offset]) => offset);
 const listSteps = (picture: ServicePicture): string[] =>
@@ -64,7 +65,7 @@ test("shows a partition although the user's check function names none", () => {
   const entries = playBug(bugs.none).map((entry) =>
     entry.kind === 'pipeline-ended' ? { ...entry, problems: ['35 instead of 33'] } : entry,
   );
-  expect(fold(entries, trackPicture())?.whole.source).toBe('in-0');
+  expect(fold(entries, trackService())?.picture?.whole.source).toBe('in-0');
 });
 
 test('stays small at a high rate, and still goes back to the first record', () => {

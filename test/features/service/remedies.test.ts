@@ -30,7 +30,7 @@ test.each<[CauseKind, string]>([
   ['swallowed-error', 'processing.exception.handler'],
   ['consumer-stopped', 'setUncaughtExceptionHandler()'],
   ['no-commit-on-shutdown', 'KafkaStreams.close()'],
-  ['stopped-fetching', 'newer version of Kafka Streams (you have 3.9.2)'],
+  ['repeated-error', 'newer version of Kafka Streams (you have 3.9.2)'],
 ])('for %s, Kafka Streams gets "%s"', (kind, text) => {
   expect(advise(kind, streams)).toContain(text);
 });

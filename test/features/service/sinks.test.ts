@@ -41,6 +41,7 @@ test('a failure names the outlet that lacks results, and the one with duplicates
   const service = measure([both, ['invoices'], [...both, 'invoices']]);
   expect(service).toMatchObject({ lost: 1, duplicated: 1 });
   expect(explainDamage(findDamage(service)).evidence).toEqual([
+    'the cause is unknown',
     'results are missing from receipts',
     'the duplicates are in invoices',
   ]);
@@ -49,6 +50,7 @@ test('a failure names the outlet that lacks results, and the one with duplicates
 test('allowed duplicates do not explain a failure', () => {
   const service = measure([[], [...both, 'invoices']], { expect: 'at-least-once' });
   expect(explainDamage(findDamage(service)).evidence).toEqual([
+    'the cause is unknown',
     'results are missing from invoices and receipts',
   ]);
 });

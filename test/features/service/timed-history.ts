@@ -46,13 +46,14 @@ interface Options {
   problems?: string[] | null;
   /** The inputs are requests to an API, without a partition or an offset. */
   isHttp?: boolean;
+  lastLine?: string;
 }
 
 /** Each of two partitions gets ten inputs per second, for a minute. */
 export function measure(
   outputs: [Outputs, Outputs?],
   events: Timed[],
-  { expect = 'at-least-once', state = 'caught-up', problems = null, isHttp = false }: Options = {},
+  { expect = 'at-least-once', state = 'caught-up', problems = null, isHttp = false, lastLine }: Options = {},
 ) {
   const records = [0, 1].flatMap((partition) =>
     Array.from({ length: 600 }, (_, offset): Timed[] => {
@@ -81,7 +82,7 @@ export function measure(
     ],
     ...events,
     ...records,
-    [99, { kind: 'pipeline-ended', state, absent: [], problems }],
+    [99, { kind: 'pipeline-ended', state, absent: [], problems, ...(lastLine && { lastLine }) }],
   ];
   const checker = checkService();
   for (const [second, body] of all.sort(([a], [b]) => a - b))

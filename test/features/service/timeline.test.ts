@@ -59,7 +59,8 @@ test('joins marks that are too many to draw, and keeps their total', () => {
       outcome: 'ok',
     }),
   );
-  expect(track(inputs)!.missing).toEqual([{ fromMs: 0, toMs: 748_500, count: 500 }]);
+  const began = serviceEntries.filter(({ kind }) => kind === 'pipeline-began');
+  expect(track([...began, ...inputs])!.missing).toEqual([{ fromMs: 0, toMs: 748_500, count: 500 }]);
 });
 
 test('is null without a service', () => expect(track([phase(0, 'steady')])).toBeNull());

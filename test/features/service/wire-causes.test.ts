@@ -159,14 +159,15 @@ describe('a loss', () => {
   });
 
   test('of records that were never fetched names the offset at which the consumer began', () => {
-    expect(explain(lose(10, 15), toldOffset(14.9, -1), fetch(15, 150)).causes).toMatchObject([
-      { kind: 'skipped-offsets', committedOffset: -1, offset: 150 },
-    ]);
+    expect(
+      explain(lose(10, 15), client({ group: 'billing' }), toldOffset(14.9, -1), fetch(15, 150)).causes,
+    ).toMatchObject([{ kind: 'skipped-offsets', committedOffset: -1, offset: 150 }]);
   });
 });
 
 describe('a loss after a committed offset that is out of range', () => {
   const refused = [
+    client({ group: 'billing' }),
     toldOffset(14.5, 50),
     fetch(14.6, 50),
     request(14.6, 14.7, 'Fetch', 'OFFSET_OUT_OF_RANGE'),

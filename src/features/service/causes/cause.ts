@@ -2,7 +2,11 @@ import { z } from 'zod';
 import type { CauseRule } from '../../../judge/extensions/cause.ts';
 import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';
 import { oddities } from '../oddities.ts';
+import type { Claim } from './claims.ts';
 import type { CauseEvidence } from './evidence.ts';
+
+export const knownHabits = ['use-transactions', 'close-on-shutdown', 'no-auto-commit'] as const;
+export type Habit = (typeof knownHabits)[number];
 
 /** What the search for a cause has found. run.json stores it, and the wording reads nothing else. */
 export const finding = z.object({
@@ -39,6 +43,7 @@ export const finding = z.object({
   rate: z.number().optional().describe('How many inputs the service got per second'),
   capacity: z.number().optional().describe('How many inputs it handled per second, in its fastest 10 s'),
   acks: z.int().optional().describe('The acks with which the service wrote'),
+  done: z.array(z.enum(knownHabits)).optional().describe('The remedies that the service already follows'),
 });
 export type Finding = z.output<typeof finding>;
 
@@ -67,6 +72,8 @@ export interface CauseDeclaration<Kind extends string = string>
    */
   explains: 'damage' | 'rewind' | 'rebalances' | 'standstill' | 'timeout' | 'wait';
   yieldsTo?: readonly Kind[];
+  /** What its words say about the timeline. The cause is left out unless all of that is true. */
+  claims?: readonly Claim[];
   /** Once it is found, the causes after it in the list get no lost inputs, or are not searched at all. */
   accountsFor?: 'all-losses' | 'everything';
   /** Its advice achieves only at-least-once processing, because the next crash still duplicates records. */

@@ -2,6 +2,7 @@ import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { listDepartures, observationLagNs } from '../measure/group-history.ts';
 import { listFailedDials, listRefusals, sliceNs } from '../measure/wire-history.ts';
+import { listFetchedSources } from '../progress/progress.ts';
 import type { CauseDeclarations, Finding } from './cause.ts';
 import { type CauseEvidence, isGroupUndisturbed, searchRequests, type WireEvidence } from './evidence.ts';
 import { findUncovered, reactionNs, slowRequestNs, traceStall } from './trace-stall.ts';
@@ -82,7 +83,7 @@ function findCrashes(evidence: CauseEvidence): Finding | undefined {
 function findFreeze(evidence: WireEvidence): Finding | undefined {
   const { wire, inputs, interruptions, isStuck } = evidence;
   const stall = traceStall(evidence)?.unexplained;
-  if (stall === undefined || isStuck || wire.fetches.length === 0) return undefined;
+  if (stall === undefined || isStuck || listFetchedSources(evidence.progress).length === 0) return undefined;
   const silence = findUncovered(stall, [...wire.requests, ...listFailedDials(wire)]);
   const isLong = getLengthNs(silence) > Math.max(reactionNs, getLengthNs(stall) / 2);
   if (!isLong || silence.fromNs > stall.fromNs + reactionNs) return undefined;

@@ -3,7 +3,7 @@ import { overlap } from '../../../model/history/measures/time.ts';
 import { type GroupChange, hasMoved, hasOwnerStayed, observationLagNs } from '../measure/group-history.ts';
 import { groupBySource, type JudgedInput } from '../measure/ledger.ts';
 import { hasFrozenCommits } from '../progress/commit-lags.ts';
-import { buildProgress } from '../progress/progress.ts';
+import { findHighest, getPartition, listCommits } from '../progress/progress.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select, sortByFirstInput } from './cause.ts';
 import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
 import { acceptDuplicates, countInputs, describeOffsets, useTransactions } from './phrases.ts';
@@ -70,6 +70,7 @@ export const duplicateCauses = {
   'crash-before-commit': {
     explains: 'damage',
     yieldsTo: [...rewinds, 'slow-handler', 'not-idempotent'],
+    claims: ['an instance ended', 'offsets are committed outside of transactions'],
     find: (evidence) =>
       select('crash-before-commit', findMissingCommits)(evidence) ?? findRereadAfterCrash(evidence),
     word: (cause) => ({
@@ -106,7 +107,7 @@ type MissingCommit = FindingOf<
 function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
   const { inputs, changes, commits, hasClusterFault, hasGroupRequestFault, isExactlyOnce } = evidence;
   // If the committed offsets have stopped advancing, a shutdown or a rebalance is not the cause.
-  if (hasClusterFault || hasFrozenCommits(buildProgress(evidence))) return [];
+  if (hasClusterFault || hasFrozenCommits(evidence.progress)) return [];
   const found = groupBySource(inputs)
     .flatMap(([source, own]) => {
       const repeatedAfter = own.map((input) => findRepeatingChange(input, changes));
@@ -141,26 +142,22 @@ function findMissingCommits(evidence: CauseEvidence): MissingCommit[] {
 function checkShutdown(
   found: MissingCommit,
   all: readonly MissingCommit[],
-  { wire, interruptions, inputs, commits }: CauseEvidence,
+  { progress, interruptions, inputs }: CauseEvidence,
 ): MissingCommit[] {
   // A periodic commit can be one record behind too, but then it came before that record.
   const isOneTooLow = ({ source, committedOffset, outputOffset }: MissingCommit): boolean => {
-    const isLast = (each: { source: string; offset?: number | undefined }): boolean =>
-      each.source === source && each.offset === committedOffset;
-    const committedNs = wire?.commits.find(isLast)?.fromNs ?? commits.find(isLast)!.timeNs;
-    return outputOffset! - committedOffset! === 1 && committedNs > (inputs.find(isLast)?.sentNs ?? Infinity);
+    const commit = listCommits(getPartition(progress, source!)).find(
+      ({ offset }) => offset === committedOffset,
+    );
+    const last = inputs.find((each) => each.source === source && each.offset === committedOffset);
+    return outputOffset! - committedOffset! === 1 && (commit?.atNs ?? 0) > (last?.sentNs ?? Infinity);
   };
   if (all.length > 1 && all.every(isOneTooLow)) return [{ ...found, kind: 'commit-too-low' }];
-  const hasCommitted = interruptions.some(
-    ({ by, fromNs, toNs }) =>
-      by === 'SIGTERM' &&
-      wire?.commits.some(
-        (each) =>
-          each.source === found.source &&
-          each.offset === found.committedOffset &&
-          overlap(each, { fromNs, toNs }),
-      ),
-  );
+  const shutdowns = interruptions.filter(({ by }) => by === 'SIGTERM');
+  const hasCommitted = getPartition(progress, found.source!)
+    .readers.flatMap(({ ownCommits, failedCommits }) => [...ownCommits, ...failedCommits])
+    .filter(({ offset }) => offset === found.committedOffset)
+    .some(({ atNs }) => shutdowns.some(({ fromNs, toNs }) => fromNs <= atNs && atNs <= toNs));
   return hasCommitted ? [] : [found];
 }
 
@@ -199,11 +196,11 @@ const describeReread = ({ source, committedOffset = 0, offset = 0 }: Finding): s
   `it had fetched ${source} up to offset ${formatCount(offset)}, and the service read it again from offset ${formatCount(committedOffset)}, so a count or a sum can include these records twice`;
 
 /**
- * For a check function or a count, the outputs name no input, so only the requests show repeated work: an
+ * For a check function or a count, the outputs name no input, so only the fetches show repeated work: an
  * instance wrote after its last commit and crashed, and its successor went back to that commit.
  */
 const findRereadAfterCrash = searchRequests((evidence) => {
-  const { wire, interruptions, isRejectedByCheck, isExactlyOnce, inputs } = evidence;
+  const { wire, progress, interruptions, isRejectedByCheck, isExactlyOnce, inputs } = evidence;
   const isTooHigh = isExactlyOnce && inputs.some((each) => each.isInterchangeable && each.copies > 1);
   if (
     !(isRejectedByCheck || isTooHigh) ||
@@ -214,12 +211,13 @@ const findRereadAfterCrash = searchRequests((evidence) => {
     if (by !== 'SIGKILL' && by !== 'exit') continue;
     const writes = wire.requests.filter(({ api, outcome }) => api === 'Produce' && outcome === 'ok');
     const writtenNs = writes.findLast(({ fromNs }) => fromNs < crashNs)?.fromNs ?? -Infinity;
-    const resumptions = wire.offsets.filter(({ atNs }) => atNs > crashNs);
-    for (const { source, offset: committedOffset } of resumptions) {
-      const fetched = wire.fetches.findLast((each) => each.source === source && each.atNs < crashNs);
-      const commit = wire.commits.find((each) => each.source === source && each.offset === committedOffset);
-      if (fetched && commit && fetched.highest > committedOffset && commit.fromNs < writtenNs)
-        return { source, committedOffset, offset: fetched.highest, isReread: true };
+    for (const partition of progress.partitions) {
+      const { source, fetched, readers } = partition;
+      const resumed = readers.flatMap(({ told }) => told).find(({ atNs }) => atNs > crashNs);
+      const commit = listCommits(partition).find(({ offset }) => offset === resumed?.offset);
+      const offset = findHighest(fetched, crashNs);
+      if (commit && offset > commit.offset && commit.atNs < writtenNs)
+        return { source, committedOffset: commit.offset, offset, isReread: true };
     }
   }
   return undefined;

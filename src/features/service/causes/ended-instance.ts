@@ -39,6 +39,7 @@ export const endedInstanceCauses = {
   },
   'no-leave': {
     explains: 'timeout',
+    claims: ['the consumer was not closed'],
     find: select('no-leave', findLateLeaves),
     word: (cause) => ({
       action: 'Leave the group on shutdown',

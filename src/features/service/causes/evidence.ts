@@ -1,7 +1,6 @@
 /**
- * The evidence in which causes are looked for. The service's own requests are evidence under any fault. Its
- * consumer group and its output are evidence only while Kafka is healthy, but they are also known on a
- * cluster whose traffic kafka-chaos cannot see.
+ * The evidence in which causes are looked for. Offsets come only from the model of progress, which the
+ * timeline of the report draws too. The requests add what failed or was slow, if kafka-chaos has seen them.
  */
 
 import type { WaitingInput } from '../events.ts';
@@ -9,9 +8,10 @@ import type { GroupHistory } from '../measure/group-history.ts';
 import type { HandlerHistory } from '../measure/handler-history.ts';
 import type { KafkaHistory } from '../measure/kafka-history.ts';
 import type { JudgedInput, OutputGap } from '../measure/ledger.ts';
-import type { WireHistory } from '../measure/wire-history.ts';
+import type { RequestHistory, WireHistory } from '../measure/wire-history.ts';
+import type { ServiceProgress } from '../progress/progress.ts';
 
-export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistory {
+export interface RecordedEvidence extends GroupHistory, HandlerHistory, KafkaHistory {
   /** In the order in which they were sent. */
   inputs: readonly JudgedInput[];
   lost: readonly JudgedInput[];
@@ -36,10 +36,15 @@ export interface CauseEvidence extends GroupHistory, HandlerHistory, KafkaHistor
   wire: WireHistory | undefined;
 }
 
-export type WireEvidence = CauseEvidence & { wire: WireHistory };
+export interface CauseEvidence extends Omit<RecordedEvidence, 'wire'> {
+  progress: ServiceProgress;
+  wire: RequestHistory | undefined;
+}
+
+export type WireEvidence = CauseEvidence & { wire: RequestHistory };
 
 /** The result of a key does not always show what happened to which input. */
-export function dropGuesses(evidence: CauseEvidence): CauseEvidence {
+export function dropGuesses(evidence: RecordedEvidence): RecordedEvidence {
   const { results, inputs, lost } = evidence;
   const goneBack = lost.filter(({ isDeleted, isOverwritten }) => isDeleted || isOverwritten);
   if (results === 'count-per-key')
@@ -52,16 +57,18 @@ export function dropGuesses(evidence: CauseEvidence): CauseEvidence {
 
 const hasRequests = (evidence: CauseEvidence): evidence is WireEvidence => evidence.wire !== undefined;
 
-/** Makes a search that needs the service's requests. It runs once, however many causes share it. */
-export function searchRequests<Result>(
-  search: (evidence: WireEvidence) => Result,
-): (evidence: CauseEvidence) => Result | undefined {
+/** Makes a search run once, however many causes share it. */
+export function searchOnce<Result>(search: (evidence: CauseEvidence) => Result): typeof search {
   const results = new WeakMap<CauseEvidence, Result>();
   return (evidence) => {
-    if (hasRequests(evidence) && !results.has(evidence)) results.set(evidence, search(evidence));
-    return results.get(evidence);
+    if (!results.has(evidence)) results.set(evidence, search(evidence));
+    return results.get(evidence)!;
   };
 }
+
+/** Makes a search that needs the service's requests. */
+export const searchRequests = <Result>(search: (evidence: WireEvidence) => Result) =>
+  searchOnce((evidence) => (hasRequests(evidence) ? search(evidence) : undefined));
 
 /** Whether only the service decided what it committed, and when it left its group. */
 export const isGroupUndisturbed = ({ hasClusterFault, hasGroupRequestFault }: CauseEvidence): boolean =>

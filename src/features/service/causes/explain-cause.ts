@@ -19,10 +19,14 @@ export function explainCause(
 ): Pick<Wording, 'action' | 'evidence' | 'advice'> {
   const { word, isAboutCommits } = declarations[cause.kind];
   const wording = word(cause, nameUpdates(libraries));
+  const isOpen = (remedy: CodeRemedy): boolean => !cause.done?.some((each) => each === remedy);
   const advise = ({ advice, remedies = [], otherwise }: Omit<Wording, 'evidence'>): string =>
-    [advice, ...spellRemedies(remedies, libraries), ...(otherwise ? [otherwise] : [])].join(' ');
+    [advice, ...spellRemedies(remedies.filter(isOpen), libraries), ...(otherwise ? [otherwise] : [])].join(
+      ' ',
+    );
   const { action, evidence } = wording;
-  if (expect === 'at-least-once' || !isAboutCommits) return { action, evidence, advice: advise(wording) };
+  const needsTransactions = expect === 'exactly-once' && isAboutCommits && isOpen('use-transactions');
+  if (!needsTransactions) return { action, evidence, advice: advise(wording) };
   const otherwise = `${acceptDuplicates}, and do the following instead. ${advise(wording)}`;
   return { action: useTransactions.action, evidence, advice: advise({ ...useTransactions, otherwise }) };
 }

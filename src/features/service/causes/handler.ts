@@ -1,13 +1,16 @@
 import { pluralize } from '../../../base/text/words.ts';
-import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
+import { nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { commandSource } from '../endpoint.ts';
-import type { JudgedInput } from '../measure/ledger.ts';
 import { type Oddity, oddityNames } from '../oddities.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select, type Wording } from './cause.ts';
 import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
-import { findEarlyCommitInGroup, findEarlyCommitInRequests } from './losses.ts';
-import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
-import { traceLosses } from './trace-losses.ts';
+import { countInputs, describeEarlyCommit, describeRecord } from './phrases.ts';
+import { listLost, traceLosses } from './trace-losses.ts';
+
+const countLost =
+  (fate: 'isDeleted' | 'isOverwritten') =>
+  ({ lost }: CauseEvidence): Finding | undefined =>
+    lost.some((each) => each[fate]) ? { inputs: lost.filter((each) => each[fate]).length } : undefined;
 
 /** Causes of losses in the code that handles a record: in its API, its parser and its store. */
 export const handlerCauses = {
@@ -15,10 +18,7 @@ export const handlerCauses = {
     explains: 'damage',
     // Further results can have come and gone between two queries.
     accountsFor: 'all-losses',
-    find({ lost }) {
-      const { length } = lost.filter(({ isDeleted }) => isDeleted);
-      return length > 0 ? { inputs: length } : undefined;
-    },
+    find: countLost('isDeleted'),
     word: (cause) => ({
       action: 'Keep stored results across a restart',
       evidence: `the results of ${countInputs(cause)} were in the store, disappeared at once, and did not return`,
@@ -30,10 +30,7 @@ export const handlerCauses = {
     explains: 'damage',
     // Further results can have gone back between two queries.
     accountsFor: 'all-losses',
-    find({ lost }) {
-      const { length } = lost.filter(({ isOverwritten }) => isOverwritten);
-      return length > 0 ? { inputs: length } : undefined;
-    },
+    find: countLost('isOverwritten'),
     word: (cause) => ({
       action: 'Do not let the result of a key go back',
       evidence: `results went back to an earlier or lower value, which explains the loss of at least ${countInputs(cause)}`,
@@ -73,14 +70,14 @@ export const handlerCauses = {
       cause.dependencies
         ? {
             action: `Do not skip a record when a call to ${cause.dependencies} fails`,
-            evidence: `the service kept running while its calls to ${cause.dependencies} failed, and lost at least ${countInputs(cause)} of that time`,
+            evidence: `the service skipped at least ${countInputs(cause)} while its calls to ${cause.dependencies} failed`,
             advice:
               'A connection error does not make a record invalid, even if a deserializer reports it. The record must be retried, or the service must exit without committing its offset.',
             remedies: ['keep-failed-record'],
           }
         : {
             action: 'Do not skip a record after a failed write to the store',
-            evidence: `the service skips a record when the write to its store fails: it kept running while the store failed, and lost at least ${countInputs(cause)} of that time`,
+            evidence: `the service skips a record when the write to its store fails: it skipped at least ${countInputs(cause)} while the store failed`,
             advice:
               'A failed write must be retried until it succeeds, or the service must exit without committing the offset. Many frameworks skip a record after a few attempts, so check the error handler of yours.',
             remedies: ['keep-failed-record'],
@@ -90,21 +87,21 @@ export const handlerCauses = {
   },
   'commit-before-store': {
     explains: 'damage',
-    yieldsTo: ['swallowed-error'],
+    yieldsTo: ['swallowed-error', 'commit-out-of-order'],
+    claims: ['an instance ended'],
     find(evidence) {
       const inOutage = select('commit-before-store', findStoreLosses)(evidence);
-      if (!evidence.hasStore) return inOutage;
       // The advice for an early commit, which is to use transactions, does not help with a store.
-      const found = [findEarlyCommitInRequests(evidence), inOutage, findEarlyCommitInGroup(evidence)];
-      return found.find((each) => each !== undefined && !each.hasOpenWrite);
+      const early = evidence.hasStore ? select('early-commit', traceLosses)(evidence) : undefined;
+      return early && !early.hasOpenWrite ? early : inOutage;
     },
     word: (cause) => ({
       // From outside, a commit during a write looks like one after the write has timed out.
       action: 'Commit an offset only after its write has succeeded',
-      evidence: `offsets are committed although the result is not in the store: when an instance ended, ${cause.source === undefined ? `the store was away, and the next instance skipped ${countInputs(cause)}` : describeOffsets(cause)}`,
+      evidence: `offsets are committed although the result is not in the store: ${cause.source === undefined ? `when an instance ended, the store was away, and the next instance skipped ${countInputs(cause)}` : describeEarlyCommit(cause)}`,
       advice:
         'An offset must be committed only after the store has confirmed the write. If a framework commits for you, your handler must not return or acknowledge the record before that. A write that fails or times out must be retried, because skipping its record has the same effect.',
-      remedies: ['commit-after-handling'],
+      remedies: ['commit-after-handling', 'no-auto-commit'],
     }),
   },
 } as const satisfies CauseDeclarations;
@@ -144,17 +141,10 @@ function wordEarlyAnswer(cause: Finding): Wording {
  * an error. If it lost inputs only when it ended, it had committed them too early.
  */
 function findStoreLosses(evidence: CauseEvidence): FindingOf<'swallowed-error' | 'commit-before-store'>[] {
-  const { storeOutages, interruptions, inputs, hasApiOrCommandInput } = evidence;
-  // The service is blamed only for inputs that are known to have reached it.
-  const lost = evidence.lost.filter(({ isRelayed }) => isRelayed || !hasApiOrCommandInput);
+  const { storeOutages, interruptions, hasApiOrCommandInput } = evidence;
   if (storeOutages.length === 0 || !isGroupUndisturbed(evidence)) return [];
-  // The service held a lost input at some time before the next input of its partition came out.
-  const held = lost.map(({ source, sentNs, offset }): Span => {
-    const isLater = (input: JudgedInput): boolean =>
-      offset === undefined ? input.sentNs > sentNs : input.offset! > offset;
-    const next = inputs.find((input) => input.source === source && input.first && isLater(input));
-    return { fromNs: sentNs, toNs: next?.first?.timeNs ?? Infinity };
-  });
+  // The service is blamed only for inputs that are known to have reached it.
+  const held = listLost(evidence).filter(({ input }) => input.isRelayed || !hasApiOrCommandInput);
   const losses = held.filter((span) => storeOutages.some((outage) => overlap(span, outage)));
   const skipped = losses.filter((span) => !interruptions.some((ending) => overlap(span, ending)));
   const first = skipped[0] ?? losses[0];

@@ -4,12 +4,14 @@
  */
 
 import { z } from 'zod';
+import { buildProgress } from '../progress/progress.ts';
 import { backlogCauses } from './backlog.ts';
-import { type CauseDeclaration, finding } from './cause.ts';
+import { type CauseDeclaration, finding, knownHabits } from './cause.ts';
+import { agreesWithTimeline, habits } from './claims.ts';
 import { dropoutCauses } from './dropouts.ts';
 import { duplicateCauses } from './duplicates.ts';
 import { endedInstanceCauses } from './ended-instance.ts';
-import { type CauseEvidence, dropGuesses } from './evidence.ts';
+import { dropGuesses, type RecordedEvidence } from './evidence.ts';
 import { failoverCauses } from './failover.ts';
 import { handlerCauses } from './handler.ts';
 import { lossCauses } from './losses.ts';
@@ -45,15 +47,19 @@ export const cause = z.object({
 export type Cause = z.output<typeof cause>;
 
 /** @returns at most one cause of each kind, the most harmful first */
-export function findCauses(all: CauseEvidence): Cause[] {
-  const evidence = dropGuesses(all);
+export function findCauses(recorded: RecordedEvidence): Cause[] {
+  const certain = dropGuesses(recorded);
+  const evidence = { ...certain, progress: buildProgress(certain) };
+  const followed = knownHabits.filter((habit) => habits[habit](evidence));
   const causes: Cause[] = [];
   let unexplained = evidence;
   for (const kind of causeKinds) {
-    const { find, accountsFor } = declarations[kind];
+    const { find, word, claims = [], isAboutCommits, accountsFor } = declarations[kind];
     const found = find(unexplained);
-    if (found === undefined) continue;
-    causes.push({ ...found, kind });
+    if (found === undefined || !agreesWithTimeline(found, claims, evidence)) continue;
+    const asked = [...(word(found, '').remedies ?? []), isAboutCommits && 'use-transactions'];
+    const done = followed.filter((habit) => asked.includes(habit));
+    causes.push({ ...found, kind, ...(done.length > 0 && { done }) });
     if (accountsFor === 'everything') break;
     if (accountsFor === 'all-losses') unexplained = { ...evidence, lost: [] };
   }

@@ -1,27 +1,35 @@
 /** Why the service skipped inputs, or failed to write their outputs. */
 import { formatCount } from '../../../base/text/words.ts';
-import { observationLagNs } from '../measure/group-history.ts';
-import { groupBySource } from '../measure/ledger.ts';
-import { findLongestOvertakenNs } from '../measure/order.ts';
-import { type CauseDeclarations, type Finding, select, sortByFirstInput, type Wording } from './cause.ts';
-import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
-import { countInputs, describeOffsets, describeRecord } from './phrases.ts';
+import { type CauseDeclarations, type Finding, select, type Wording } from './cause.ts';
+import { countInputs, describeEarlyCommit, describeRecord } from './phrases.ts';
 import { traceLosses } from './trace-losses.ts';
 
 export const lossCauses = {
+  'commit-out-of-order': {
+    explains: 'damage',
+    yieldsTo: ['swallowed-error'],
+    claims: ['an instance ended'],
+    isAboutCommits: true,
+    find: select('commit-out-of-order', traceLosses),
+    word: (cause) => ({
+      action: 'Commit an offset only when all earlier records are finished',
+      evidence: `the service finishes the records of a partition out of order: ${describeEarlyCommit(cause)}`,
+      advice:
+        'A commit covers all earlier records of its partition. Commit only up to the oldest unfinished record, or handle the records of a partition one after the other.',
+    }),
+  },
   'early-commit': {
     explains: 'damage',
-    yieldsTo: ['swallowed-error', 'commit-before-store', 'skipped-offsets', 'dropped-send'],
+    yieldsTo: ['swallowed-error', 'commit-before-store'],
+    claims: ['an instance ended'],
     isAboutCommits: true,
-    find: (evidence) => findEarlyCommitInRequests(evidence) ?? findEarlyCommitInGroup(evidence),
+    find: select('early-commit', traceLosses),
     word: (cause) => ({
       action: 'Wait for each send before its offset is committed',
-      evidence: cause.hasOpenWrite
-        ? `the service committed offset ${formatCount(cause.committedOffset!)} of ${cause.source} before Kafka had acknowledged the output for offset ${formatCount(cause.outputOffset!)}, and then an instance ended`
-        : `offsets are committed before the output is written: when an instance ended, ${describeOffsets(cause)}`,
+      evidence: `offsets are committed before ${cause.hasOpenWrite ? 'Kafka has acknowledged the output' : 'the output is written'}: ${describeEarlyCommit(cause)}`,
       advice:
         'Commit only after Kafka has acknowledged the output, and check every send for errors. If a framework commits for you, your handler must not return or acknowledge the record before that.',
-      remedies: ['await-send', 'commit-after-handling'],
+      remedies: ['await-send', 'commit-after-handling', 'no-auto-commit'],
     }),
   },
   'weak-acks': {
@@ -36,6 +44,7 @@ export const lossCauses = {
   },
   'dropped-send': {
     explains: 'damage',
+    claims: ['one process passed the record'],
     find: select('dropped-send', traceLosses),
     word: wordDroppedSend,
   },
@@ -69,15 +78,27 @@ export const lossCauses = {
             advice: `Look for code or a setting that seeks when a partition is assigned. If there is none, try a newer version of ${library}.`,
           },
   },
+  'skipped-after-restart': {
+    explains: 'damage',
+    claims: ['an instance ended'],
+    find: select('skipped-after-restart', traceLosses),
+    word: (cause) => ({
+      action: 'Resume at the committed offset',
+      evidence: `the group had committed offset ${formatCount(cause.committedOffset!)} when an instance ended, but the output resumed at ${describeRecord(cause)}`,
+      advice:
+        'The consumer must keep its group id, must not seek when a partition is assigned, and must handle the records of its first poll.',
+    }),
+  },
   'skipped-record': {
     explains: 'damage',
-    yieldsTo: ['swallowed-error', 'commit-before-store', 'early-commit'],
+    yieldsTo: ['swallowed-error', 'commit-before-store'],
+    claims: ['one process passed the record'],
     find: select('skipped-record', traceLosses),
     word: (cause) => ({
       action: 'Find where the service drops a record',
-      evidence: `the service kept running, and committed past ${describeRecord(cause)}, which has no result`,
+      evidence: `the service fetched ${describeRecord(cause)}, and committed past it without a result`,
       advice:
-        'Search its log for the lost ids. Look for an error that your code or the error handler of your framework only logs.',
+        'Search its log for the lost ids. Look for code that discards fetched records, and for an error that your code or your framework only logs.',
       remedies: ['keep-failed-record', 'keep-failed-send'],
     }),
   },
@@ -99,46 +120,9 @@ function wordDroppedSend(cause: Finding): Wording {
     };
   return {
     action,
-    evidence: `${failure}, and the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again' : 'kept running'} and committed offset ${formatCount(committedOffset)}`,
+    evidence: `${failure}, and the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again and ' : ''}committed offset ${formatCount(committedOffset)}`,
     advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send: waiting for it, as a flush does, is not enough. A failed send must be retried, or must fail the handler so that its offset is not committed.`,
     // No setting makes a library retry a write that the broker has rejected for good.
     remedies: ['keep-failed-send', 'await-send', ...(error ? [] : (['retry-send'] as const))],
   };
-}
-
-export const findEarlyCommitInRequests = select('early-commit', traceLosses);
-
-/**
- * An instance ended while the committed offset was ahead of the output, and the inputs in between were lost.
- * They must be most of the lost inputs, because a service that drops single records also commits their
- * offsets.
- */
-export function findEarlyCommitInGroup(evidence: CauseEvidence): Finding | undefined {
-  if (!isGroupUndisturbed(evidence)) return undefined;
-  const { inputs, lost, commits, interruptions } = evidence;
-  const isLost = new Set(lost);
-  const overtakenNs = findLongestOvertakenNs(inputs, evidence.faultNs);
-  let explained = 0;
-  const found = groupBySource(inputs).flatMap(([source, own]) =>
-    own.flatMap((next, index): Finding[] => {
-      if (isLost.has(next) || !isLost.has(own[index - 1]!)) return [];
-      const skipped = own.slice(
-        own.findLastIndex((input, at) => at < index && !isLost.has(input)) + 1,
-        index,
-      );
-      const last = skipped.at(-1)!;
-      const committed = commits.find((each) => each.source === source && each.offset > last.offset!);
-      // A consumer can even commit an input that has not been written yet.
-      const heldNs = Math.min(last.sentNs, (committed?.timeNs ?? Infinity) - observationLagNs);
-      const hasEnded = interruptions.some(
-        ({ fromNs, toNs }) => heldNs < toNs && fromNs < (next.first?.timeNs ?? Infinity) + overtakenNs,
-      );
-      // The next consumer has resumed at the committed offset.
-      if (!hasEnded || committed === undefined || (overtakenNs === 0 && committed.offset > next.offset!))
-        return [];
-      explained += skipped.length;
-      return [{ source, committedOffset: committed.offset, outputOffset: skipped[0]!.offset! }];
-    }),
-  );
-  return explained > lost.length / 2 ? sortByFirstInput(found, lost[0])[0] : undefined;
 }

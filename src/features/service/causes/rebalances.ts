@@ -1,6 +1,5 @@
 import { sum } from 'd3-array';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
-import { buildProgress } from '../progress/progress.ts';
 import { listUnrest } from '../progress/unrest.ts';
 import type { CauseDeclarations } from './cause.ts';
 import { searchRequests } from './evidence.ts';
@@ -15,7 +14,7 @@ export const rebalanceCauses = {
   'leaves-at-rebalance': {
     explains: 'rebalances',
     find: searchRequests((evidence) => {
-      const [unrest] = listUnrest(buildProgress(evidence), evidence.healedNs);
+      const [unrest] = listUnrest(evidence.progress, evidence.healedNs);
       if (!unrest?.isEndless) return undefined;
       const requests = evidence.wire.requests.filter(({ toNs }) => toNs > unrest.sinceNs);
       const notices = requests.filter(({ outcome }) => outcome === 'REBALANCE_IN_PROGRESS');

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import { formatCount } from '../../../base/text/words.ts';
-import { buildProgress } from '../progress/progress.ts';
+import { getPartition } from '../progress/progress.ts';
 import { listRewinds } from '../progress/rewinds.ts';
 import { type CauseDeclarations, type FindingOf, select } from './cause.ts';
 import { searchRequests } from './evidence.ts';
@@ -8,7 +8,7 @@ import { describeRecord } from './phrases.ts';
 
 const explainRewind = searchRequests(
   (evidence): FindingOf<'rewind' | 'changing-group' | 'never-commits'>[] => {
-    const progress = buildProgress(evidence);
+    const { progress } = evidence;
     const rewinds = listRewinds(progress, evidence).filter((each) => typeof each !== 'string');
     if (rewinds.length === 0) return [];
     const { source, offset, fromOffset, groups } = rewinds[0]!;
@@ -19,7 +19,7 @@ const explainRewind = searchRequests(
     };
     if (groups.some(({ isAlive }) => isAlive))
       return [{ kind: 'rewind', ...found, committedOffset: fromOffset }];
-    const { readers } = progress.partitions.find((each) => each.source === source)!;
+    const { readers } = getPartition(progress, source);
     if (groups.length > 0)
       return readers.some(({ isAlive }) => isAlive)
         ? [{ kind: 'changing-group', ...found }]
@@ -43,6 +43,7 @@ export const rewindCauses = {
   },
   'changing-group': {
     explains: 'rewind',
+    claims: ['an instance ended'],
     find: select('changing-group', explainRewind),
     word: (cause) => ({
       action: 'Use the same group id at each start',

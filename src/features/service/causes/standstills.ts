@@ -3,9 +3,10 @@ import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { observationLagNs } from '../measure/group-history.ts';
-import { isMissing, type JudgedInput } from '../measure/ledger.ts';
+import { type JudgedInput, listStops } from '../measure/ledger.ts';
 import { measureNewPartitions } from '../measure/new-partitions.ts';
 import { getTopic, isUnanswered, type Requests } from '../measure/wire-history.ts';
+import { getPartition, listFetchedSources } from '../progress/progress.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
 import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
 import { describeRecord } from './phrases.ts';
@@ -14,6 +15,8 @@ import { findPause } from './trace-stall.ts';
 type Ending = FindingOf<
   'old-address' | 'repeated-error' | 'consumer-stopped' | 'stopped-fetching' | 'stopped-writing'
 >;
+
+type Place = Pick<JudgedInput, 'source' | 'offset'>;
 
 /** Longer than the longest poll and the longest backoff of any library's defaults. */
 const endingNs = 15_000 * nsPerMs;
@@ -74,13 +77,14 @@ export const standstillCauses = {
     explains: 'standstill',
     yieldsTo: ['delayed-tasks', 'old-address', 'repeated-error'],
     find: findStoppedConsumer,
-    word: ({ waitedMs }, library) => ({
+    word: ({ waitedMs }) => ({
       action: 'Restart the consumer when it stops, or exit',
       evidence:
         waitedMs === undefined
           ? 'the consumer has left its group and has not returned, although the service is still running'
           : `the service is still running, but sent no request for ${formatDuration(waitedMs)} although Kafka was available`,
-      advice: `Find the error that stopped the consumer in the service's log. If it is an error of Kafka, also try a newer version of ${library}. If there is none, the process may be frozen or its handler blocked, so take a thread dump.`,
+      advice:
+        'Find the reason in the log of the service. If the log has none, the process may be frozen or its handler blocked, so take a thread dump.',
       remedies: ['survive-error', 'restart-consumer'],
     }),
   },
@@ -88,32 +92,40 @@ export const standstillCauses = {
     explains: 'standstill',
     yieldsTo: ['delayed-tasks', 'unread-partitions', 'fixed-partitions', 'consumer-stopped'],
     isSymptom: true,
-    find: (evidence) => findUnfetchedWait(evidence) ?? select('stopped-fetching', readLastRequests)(evidence),
-    word: (cause, library) => ({
+    find: (evidence) =>
+      findUnfetched(evidence.waiting ?? [], evidence, evidence.untilNs) ??
+      select('stopped-fetching', readLastRequests)(evidence),
+    word: (cause) => ({
       action: 'Find out why the consumer no longer fetches',
       evidence: `the service still sends requests, but no longer fetches ${cause.source}, where offset ${formatCount(cause.offset!)} waits`,
-      advice: `If a thread dump shows no blocked handler, and your code does not pause partitions, try a newer version of ${library}.`,
+      advice:
+        'The requests do not show why. Look in its log and in a thread dump for a blocked handler, or for a partition that your code, your framework or the client library has paused.',
     }),
   },
   'stopped-writing': {
     explains: 'standstill',
     yieldsTo: ['consumer-stopped'],
     isSymptom: true,
+    claims: ['the record was fetched'],
     find: select('stopped-writing', readLastRequests),
-    word: (cause, library) => ({
+    word: (cause) => ({
       action: 'Find out why the service no longer writes',
       evidence: `the consumer has fetched ${describeRecord(cause)}, but the service no longer sends any Produce request`,
-      advice: `Its log or a thread dump shows where the record waits. If that is inside the producer or the consumer, try a newer version of ${library}.`,
+      advice: 'The requests do not show why. Its log or a thread dump shows where the record waits.',
     }),
   },
 } as const satisfies CauseDeclarations;
 
-/** Inputs wait in a partition that the service no longer fetches, while it goes on with the others. */
-function findUnfetchedWait({ waiting = [], wire, untilNs }: CauseEvidence): Finding | undefined {
-  const isUnfetched = ({ source }: { source: string }): boolean | undefined =>
-    wire?.fetches.every((each) => each.source !== source || each.atNs < untilNs - endingNs);
-  const first = waiting.find(isUnfetched);
-  return first && { source: first.source, offset: first.offset };
+/** The first of these places that the service no longer fetches. */
+function findUnfetched(
+  places: readonly Place[],
+  { progress }: CauseEvidence,
+  endNs: number,
+): Finding | undefined {
+  const first = places.find(({ source }) =>
+    getPartition(progress, source).fetched.every(({ atNs }) => atNs < endNs - endingNs),
+  );
+  return first && progress.hasRequests ? { source: first.source, offset: first.offset } : undefined;
 }
 
 /** Kafka Connect has announced a delay, and no output came until it was over, or until the run ended. */
@@ -129,9 +141,9 @@ function findDelayedTasks({ taskDelays = [], stalls, endNs }: CauseEvidence): Fi
 function findUnreadPartitions(
   evidence: CauseEvidence,
 ): FindingOf<'unread-partitions' | 'fixed-partitions'>[] {
-  const { isStuck, inputs, states, wire, addedPartitions } = evidence;
+  const { isStuck, inputs, states, progress, addedPartitions } = evidence;
   const assigned = states.at(-1)?.members.flatMap(({ partitions }) => partitions) ?? [];
-  const known = new Set([...assigned, ...(wire?.fetches.map(({ source }) => source) ?? [])]);
+  const known = new Set([...assigned, ...listFetchedSources(progress)]);
   const waiting = inputs.filter(({ copies }) => copies === 0).map(({ source }) => source);
   const isUnread = (source: string): boolean =>
     Boolean(addedPartitions?.sources.includes(source)) && !known.has(source);
@@ -162,7 +174,7 @@ function findEnding(evidence: WireEvidence): Ending[] {
   if (isWaiting || interruptions.some(({ toNs }) => toNs > fromNs)) return [];
   if (last.length > 0) return findStoppedPart(last, evidence);
   // An API without a consumer is silent when its producer has stopped.
-  if (wire.fetches.length === 0) return [];
+  if (listFetchedSources(evidence.progress).length === 0) return [];
   const silentNs = endNs - wire.requests.reduce((latest, { toNs }) => Math.max(latest, toNs), 0);
   return [{ kind: 'consumer-stopped', waitedMs: ceilMs(Math.min(silentNs, endNs - evidence.healedNs)) }];
 }
@@ -183,30 +195,20 @@ function findRepeatedError(last: readonly Requests[]): Ending | undefined {
 
 /** The service still sends requests. Its fetch offsets show whether the consumer has stopped. */
 function findStoppedPart(last: readonly Requests[], evidence: WireEvidence): Ending[] {
-  const { wire, inputs, endNs, hasStore } = evidence;
+  const { progress, inputs, endNs, hasStore } = evidence;
   // In a chain, another service may be the reader of the inputs.
-  const read = new Set(wire.fetches.map(({ source }) => getTopic(source)));
-  const stops = listStops(inputs.filter(({ source }) => read.has(getTopic(source)))).map(
-    ({ source, offset }) => {
-      const fetch = wire.fetches.findLast((each) => each.source === source);
-      const isFetching = fetch !== undefined && fetch.atNs > endNs - endingNs;
-      return { source, offset, isFetching, isReceived: fetch !== undefined && fetch.highest > offset! };
-    },
+  const read = new Set(listFetchedSources(progress).map(getTopic));
+  const stops = listStops(
+    inputs.filter(({ source, offset }) => offset !== undefined && read.has(getTopic(source))),
   );
   const hasSent = (api: string): boolean => last.some((each) => each.api === api);
-  const received = stops.find(({ isReceived }) => isReceived);
-  const unfetched = stops.find(({ isFetching }) => !isFetching);
+  const received = stops.find(
+    ({ source, offset }) => (getPartition(progress, source).fetched.at(-1)?.offset ?? -1) > offset!,
+  );
   // A consumer that fetches only other partitions has paused these, and may never have got the record.
-  const isPaused = hasSent('Fetch') && stops.every(({ isFetching }) => !isFetching);
+  const isPaused = hasSent('Fetch') && stops.every((stop) => findUnfetched([stop], evidence, endNs));
   if (received && !isPaused && !hasStore && !hasSent('Produce'))
     return [{ kind: 'stopped-writing', source: received.source, offset: received.offset }];
-  return unfetched ? [{ kind: 'stopped-fetching', source: unfetched.source, offset: unfetched.offset }] : [];
-}
-
-/** For each partition that is stuck, the input after its last output. */
-function listStops(inputs: readonly JudgedInput[]): JudgedInput[] {
-  const placed = inputs.filter(({ offset }) => offset !== undefined);
-  return [...Map.groupBy(placed, ({ source }) => source).values()].flatMap(
-    (own) => own[own.findLastIndex((each) => !isMissing(each)) + 1] ?? [],
-  );
+  const unfetched = findUnfetched(stops, evidence, endNs);
+  return unfetched ? [{ kind: 'stopped-fetching', ...unfetched }] : [];
 }

@@ -5,6 +5,7 @@
 import { sum } from 'd3-array';
 import { getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { getTopic, isUnanswered, listFailedDials, type Requests, sliceNs } from '../measure/wire-history.ts';
+import { listFetchedSources } from '../progress/progress.ts';
 import { searchRequests, type WireEvidence } from './evidence.ts';
 
 /** A healthy client needs up to this long for its backoff, new metadata, a connection and a rebalance. */
@@ -72,7 +73,7 @@ function findOwnStall(evidence: WireEvidence): Span | undefined {
   const longest = findLongest([...stalls, ...delays].filter(({ toNs }) => toNs > faultNs));
   if (longest === undefined) return undefined;
   const used = new Set([
-    ...wire.fetches.map(({ source }) => getTopic(source)),
+    ...listFetchedSources(evidence.progress).map(getTopic),
     ...wire.requests.flatMap(({ topics = [] }) => topics),
   ]);
   const ofKafka = outages.filter(({ topic }) => !topic || used.has(topic) || topic.startsWith('__'));

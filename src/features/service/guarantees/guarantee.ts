@@ -26,8 +26,6 @@ export interface RecordCounts {
   causes: readonly Pick<Cause, 'kind'>[];
 }
 
-export type GuaranteeEvidence = CauseEvidence & { progress: ServiceProgress };
-
 export type Verdict =
   /** A `warning` is a sentence about an oddity that does no harm. */
   | { state: 'held'; finding: string; warning?: string; source?: string }
@@ -56,7 +54,7 @@ export interface ServiceGuarantee {
    * @param evidence is missing for the stored results of earlier versions
    * @returns undefined if the guarantee does not apply to this service
    */
-  judge(records: RecordCounts, evidence?: GuaranteeEvidence): Verdict | undefined;
+  judge(records: RecordCounts, evidence?: CauseEvidence): Verdict | undefined;
   /** Whether a service that has caught up must be watched for longer. */
   needsTime?(progress: ServiceProgress): boolean;
 }

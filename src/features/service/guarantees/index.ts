@@ -1,10 +1,11 @@
 /** The guarantees of a service. A run fails if one is broken, and names those that were not checked. */
 import { z } from 'zod';
 import { count } from '../../../model/history/measures/schema.ts';
+import type { CauseEvidence } from '../causes/evidence.ts';
 import { commitsFollowWork } from './commits-follow-work.ts';
 import { correctOutput } from './correct-output.ts';
 import { groupSettles } from './group-settles.ts';
-import type { GuaranteeEvidence, RecordCounts, ServiceGuarantee } from './guarantee.ts';
+import type { RecordCounts, ServiceGuarantee } from './guarantee.ts';
 import { inOrder } from './in-order.ts';
 import { noDuplicates } from './no-duplicates.ts';
 import { noLoss } from './no-loss.ts';
@@ -54,7 +55,7 @@ export const judgedGuarantee = z.object({
 });
 export type JudgedGuarantee = z.output<typeof judgedGuarantee>;
 
-export const judgeGuarantees = (records: RecordCounts, evidence?: GuaranteeEvidence): JudgedGuarantee[] =>
+export const judgeGuarantees = (records: RecordCounts, evidence?: CauseEvidence): JudgedGuarantee[] =>
   serviceGuarantees.flatMap(({ id, judge }) => {
     const verdict = judge(records, evidence);
     return verdict ? { id, ...verdict } : [];

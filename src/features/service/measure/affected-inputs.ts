@@ -1,8 +1,8 @@
 /** Which inputs were lost, duplicated or left waiting, so that a team can search its logs for them. */
 import { z } from 'zod';
-import type { Entry, EventOf } from '../../../model/history/entry.ts';
+import type { EventOf } from '../../../model/history/entry.ts';
 import { count } from '../../../model/history/measures/schema.ts';
-import { createServiceLedger, isMissing, type TrackedInput } from './ledger.ts';
+import { isMissing, listStops, type TrackedInput } from './ledger.ts';
 
 /** It is beside run.json, and lists all of them. */
 export const affectedFileName = 'affected-inputs.tsv';
@@ -28,11 +28,7 @@ export function listAffected(
   state: EventOf<'pipeline-ended'>['state'] | undefined,
   firstId: string | undefined,
 ): AffectedInput[] {
-  const stops = new Set(
-    Map.groupBy(inputs, ({ source }) => source)
-      .values()
-      .map((own) => own[own.findLastIndex((each) => !isMissing(each)) + 1]),
-  );
+  const stops = new Set(listStops(inputs));
   const findResult = (input: TrackedInput): AffectedInput['result'] | undefined => {
     if (!isMissing(input)) return input.copies > 1 ? 'duplicated' : undefined;
     if (state === 'stuck') return stops.has(input) ? 'stuck' : 'missing';
@@ -49,15 +45,3 @@ export function listAffected(
 
 export const selectFirst = (all: readonly AffectedInput[]): AffectedInput[] =>
   results.flatMap((result) => all.filter((each) => each.result === result).slice(0, 3));
-
-export async function readAffected(history: AsyncIterable<Entry>): Promise<AffectedInput[]> {
-  const ledger = createServiceLedger();
-  let firstId: string | undefined;
-  let ended: EventOf<'pipeline-ended'> | undefined;
-  for await (const entry of history) {
-    ledger.add(entry);
-    if (entry.kind === 'pipeline-began') firstId = entry.firstId;
-    if (entry.kind === 'pipeline-ended') ended = entry;
-  }
-  return listAffected(ledger.listJudged(new Set(ended?.absent), ended !== undefined), ended?.state, firstId);
-}

@@ -8,7 +8,7 @@ import type { Entry, EventOf } from '../../../model/history/entry.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, ms } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
-import type { CauseEvidence } from '../causes/evidence.ts';
+import type { RecordedEvidence } from '../causes/evidence.ts';
 import { type Cause, findCauses, isAboutWaiting } from '../causes/index.ts';
 import { type Chain, findObservedHop, type Hop } from '../chain.ts';
 import { trackClients } from './clients.ts';
@@ -46,7 +46,7 @@ interface ChainHistory extends Chain {
   events: Entry[];
 }
 
-type WholeEvidence = Omit<CauseEvidence, 'inputs'> & { inputs: readonly TrackedInput[] };
+type WholeEvidence = Omit<RecordedEvidence, 'inputs'> & { inputs: readonly TrackedInput[] };
 
 /** Its result is undefined without a chain, and if the inner topics could not be read. */
 export function trackChain(): Fold<ChainHistory | undefined> {
@@ -77,7 +77,7 @@ export function trackChain(): Fold<ChainHistory | undefined> {
 export function measureChain(
   history: ChainHistory,
   whole: WholeEvidence,
-): { chain: MeasuredChain; causes: Cause[]; observed: CauseEvidence } {
+): { chain: MeasuredChain; causes: Cause[]; observed: RecordedEvidence } {
   const views = history.hops.map((hop) => viewHop(hop, history, whole));
   const hops = history.hops.map((hop, index) => measureHop(hop, views[index]!, history));
   const duplicating = whole.isExactlyOnce ? findLargest(hops.map(({ duplicated }) => duplicated)) : undefined;
@@ -105,7 +105,7 @@ export function measureChain(
 const findLargest = (values: readonly number[]): number | undefined =>
   values.some((value) => value > 0) ? values.indexOf(Math.max(...values)) : undefined;
 
-function measureHop(hop: Hop, view: CauseEvidence, history: ChainHistory): MeasuredHop {
+function measureHop(hop: Hop, view: RecordedEvidence, history: ChainHistory): MeasuredHop {
   const { inputs, lost, faultNs, endNs } = view;
   const delaysNs = inputs.flatMap((input) => {
     const toNs = input.first?.timeNs ?? (isMissing(input) && lost.length === 0 ? endNs : undefined);
@@ -120,7 +120,7 @@ function measureHop(hop: Hop, view: CauseEvidence, history: ChainHistory): Measu
   };
 }
 
-function viewHop(hop: Hop, history: ChainHistory, whole: WholeEvidence): CauseEvidence {
+function viewHop(hop: Hop, history: ChainHistory, whole: WholeEvidence): RecordedEvidence {
   const inputs = whole.inputs.flatMap((input) => viewInput(input, hop, history) ?? []);
   const isLast = hop === history.hops.at(-1);
   const areLost = whole.lost.length > 0;

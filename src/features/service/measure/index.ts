@@ -8,8 +8,9 @@ import { trackInjection } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, countOrNull, findings, ms, msOrNull } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
+import type { RecordedEvidence } from '../causes/evidence.ts';
 import { cause, findCauses } from '../causes/index.ts';
-import { guarantees, outputDefects, serviceStates } from '../events.ts';
+import { guarantees, outputDefects, serviceStates, type WaitingInput } from '../events.ts';
 import {
   countOwnViolations,
   judgedGuarantee,
@@ -17,9 +18,15 @@ import {
   ownNumberSchemas,
 } from '../guarantees/index.ts';
 import { oddities } from '../oddities.ts';
-import { buildProgress } from '../progress/progress.ts';
+import { buildProgress, type ServiceProgress } from '../progress/progress.ts';
 import { hidesDuplicates, showsOrder } from '../result-kinds.ts';
-import { affectedFileName, affectedInput, listAffected, selectFirst } from './affected-inputs.ts';
+import {
+  type AffectedInput,
+  affectedFileName,
+  affectedInput,
+  listAffected,
+  selectFirst,
+} from './affected-inputs.ts';
 import { measureChain, measuredChain, trackChain } from './chain.ts';
 import { trackClients } from './clients.ts';
 import { findDuplicatingSinks, findLosingSinks } from './damaged-sinks.ts';
@@ -27,7 +34,14 @@ import { selectErrors, serviceError } from './errors.ts';
 import { trackGroupHistory } from './group-history.ts';
 import { trackHandlerHistory } from './handler-history.ts';
 import { trackKafkaHistory } from './kafka-history.ts';
-import { createServiceLedger, isMissing, type JudgedInput, listGaps, type OutputGap } from './ledger.ts';
+import {
+  createServiceLedger,
+  isMissing,
+  type JudgedInput,
+  listGaps,
+  type OutputGap,
+  type TrackedInput,
+} from './ledger.ts';
 import { measureNewPartitions, newPartitions } from './new-partitions.ts';
 import { listReordered } from './order.ts';
 import { measureQueries, queries } from './queries.ts';
@@ -205,6 +219,10 @@ export const service = z
       .describe(
         'The most telling error that each service printed from the first fault on; missing if none did',
       ),
+    lastLine: z
+      .string()
+      .optional()
+      .describe('The last line that it printed; missing unless it broke a guarantee'),
     before: latency('before the first fault'),
     during: latency('during the faults'),
     after: latency('after the last fault was healed'),
@@ -218,7 +236,24 @@ export const service = z
   .describe('The service whose input and output records were checked; null if there was none');
 export type MeasuredService = NonNullable<z.output<typeof service>>;
 
+/** The verdict, with what it was computed from. The timeline shows the same, so the two cannot disagree. */
+export interface ServiceAnalysis extends Pick<RecordedEvidence, 'wire' | 'endNs'> {
+  service: MeasuredService;
+  began: EventOf<'pipeline-began'>;
+  progress: ServiceProgress;
+  inputs: TrackedInput[];
+  gaps: OutputGap[];
+  affected: AffectedInput[];
+  /** Each input that waits, with the partition and the offset at which it does. */
+  waiting: [input: JudgedInput, place: WaitingInput][];
+}
+
 export function checkService(): Fold<MeasuredService | null> {
+  const { add, result } = analyzeService();
+  return { add, result: () => result()?.service ?? null };
+}
+
+export function analyzeService(): Fold<ServiceAnalysis | null> {
   const ledger = createServiceLedger();
   const injection = trackInjection();
   const group = trackGroupHistory();
@@ -265,7 +300,7 @@ export function checkService(): Fold<MeasuredService | null> {
       const { input, output, expect, http, together, deadLetters, timeNs: warmNs } = began;
       const { earlierFailures, capacity, results, commitIntervalMs, hasOtherOutputs } = began;
       const hasResults = results !== 'none';
-      const { state = 'behind', absent = [], problems = null, waiting } = ended ?? {};
+      const { state = 'behind', absent = [], problems = null, waiting, lastLine } = ended ?? {};
       // A share group hands the records of one partition to several consumers.
       const anyOrder =
         began.anyOrder || clients.result().some(({ groupProtocol }) => groupProtocol === 'share');
@@ -346,9 +381,10 @@ export function checkService(): Fold<MeasuredService | null> {
         const isVisible = oddity === 'repeated' ? !hidesDuplicates(results) : hasResults;
         return isVisible || isDeadLetter ? { oddity, source, offset, copies, isDeadLetter } : [];
       });
-      const firstAffected = selectFirst(listAffected(named, state, began.firstId));
+      const affected = listAffected(named, state, began.firstId);
+      const firstAffected = selectFirst(affected);
       const queried = polls.result();
-      return {
+      const service: MeasuredService = {
         ...{ input, output, restarts, ...records },
         ...(together && {
           together,
@@ -392,10 +428,16 @@ export function checkService(): Fold<MeasuredService | null> {
           mayHaveRewound: true,
         }),
         ...(errors.length > 0 && { errors }),
+        // In a chain, another service may be to blame.
+        ...(lastLine && violations > 0 && !began.chain && { lastLine }),
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),
         after: sentIn(lastDoneNs, Infinity),
         ...resources.result(),
+      };
+      return {
+        ...{ service, began, progress, inputs, gaps, affected, wire: evidence.wire, endNs: lastNs },
+        waiting: (waiting ?? []).map((place) => [ledger.find(place.number), place]),
       };
     },
   };

@@ -14,6 +14,8 @@ export interface KafkaHistory {
   oldAddressDialsNs: number[];
   /** Brokers or networks were damaged or changed, so Kafka may have lost outputs, commits or heartbeats. */
   hasClusterFault: boolean;
+  /** That was more than dropped or rejected requests, so acknowledged outputs may be gone. */
+  mayHaveLostRecords: boolean;
   /** Requests of the service other than Produce were disturbed, so it may have been unable to commit. */
   hasGroupRequestFault: boolean;
 }
@@ -29,15 +31,16 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
   const healingsNs: number[] = [];
   /** A restart is recorded when its nodes serve again, but counts as healed only at the end of the run. */
   const restarts: { nodes: readonly string[]; timeNs: number }[] = [];
-  let hasClusterFault = false;
-  let hasGroupRequestFault = false;
+  const harm = { hasClusterFault: false, mayHaveLostRecords: false, hasGroupRequestFault: false };
   return {
     add(entry) {
       faults.add(entry);
-      if (entry.kind === 'action' || entry.kind === 'change-began') hasClusterFault = true;
+      if (entry.kind === 'action' || entry.kind === 'change-began')
+        Object.assign(harm, { hasClusterFault: true, mayHaveLostRecords: true });
       if (entry.kind === 'fault-injected' && !('instance' in entry.evidence)) {
-        hasClusterFault ||= touchesKafka(entry.evidence);
-        hasGroupRequestFault ||= entry.evidence.of === 'service' && entry.evidence.api !== 'Produce';
+        harm.hasClusterFault ||= touchesKafka(entry.evidence);
+        harm.mayHaveLostRecords ||= touchesKafka(entry.evidence) && !('request' in entry.evidence);
+        harm.hasGroupRequestFault ||= entry.evidence.of === 'service' && entry.evidence.api !== 'Produce';
       }
       if (entry.type === 'operation' && isFailedProbe(entry))
         outages.push({ fromNs: entry.invokedNs, toNs: entry.completedNs });
@@ -73,8 +76,7 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       });
       return {
         oldAddressDialsNs,
-        hasClusterFault,
-        hasGroupRequestFault,
+        ...harm,
         outages: [...outages, ...all.filter(({ isOfClients }) => isOfClients)],
         absences: all
           .filter(({ isOfClients }) => !isOfClients)

@@ -49,6 +49,12 @@ export type TrackedInput = JudgedInput &
 export const isMissing = ({ copies, defect, isDeadLetter }: JudgedInput): boolean =>
   copies === 0 && defect === undefined && !isDeadLetter;
 
+/** For each partition that has stopped, the input after its last output. */
+export const listStops = <Input extends JudgedInput>(inputs: readonly Input[]): Input[] =>
+  [...Map.groupBy(inputs, ({ source }) => source).values()].flatMap(
+    (own) => own[own.findLastIndex((each) => !isMissing(each)) + 1] ?? [],
+  );
+
 /** The inputs of each partition, in the order of their offsets. */
 export const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedInput[]][] => [
   ...Map.groupBy(

@@ -1,7 +1,7 @@
 /** What a service did with partitions that were added to its input. */
 import { z } from 'zod';
 import { count } from '../../../model/history/measures/schema.ts';
-import type { CauseEvidence } from '../causes/evidence.ts';
+import type { RecordedEvidence } from '../causes/evidence.ts';
 import { growthObstacles } from '../events.ts';
 
 export const newPartitions = z.object({
@@ -16,7 +16,9 @@ export const newPartitions = z.object({
     ),
 });
 
-export function measureNewPartitions(evidence: CauseEvidence): z.output<typeof newPartitions> | undefined {
+export function measureNewPartitions(
+  evidence: Omit<RecordedEvidence, 'wire'>,
+): z.output<typeof newPartitions> | undefined {
   if (evidence.addedPartitions === undefined) return undefined;
   const { sources, obstacle, timeNs } = evidence.addedPartitions;
   return {

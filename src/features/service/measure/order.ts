@@ -31,11 +31,11 @@ export function listReordered(inputs: readonly JudgedInput[]): JudgedInput[] | n
  * service that handles one after the other.
  * @param inputs in the order in which they were sent
  */
-export function findLongestOvertakenNs(inputs: readonly JudgedInput[], untilNs: number): number {
+export function findLongestOvertakenNs(inputs: readonly JudgedInput[]): number {
   const earliestNs = new Map<string, number>();
   let longestNs = 0;
   for (const { source, first } of inputs.toReversed()) {
-    if (first === undefined || first.timeNs > untilNs) continue;
+    if (first === undefined) continue;
     const laterNs = earliestNs.get(source) ?? Infinity;
     longestNs = Math.max(longestNs, first.timeNs - laterNs);
     earliestNs.set(source, Math.min(laterNs, first.timeNs));

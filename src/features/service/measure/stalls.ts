@@ -6,7 +6,7 @@ import { sum } from 'd3-array';
 import { z } from 'zod';
 import { count, ms } from '../../../model/history/measures/schema.ts';
 import { ceilMs, getLengthNs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
-import type { CauseEvidence } from '../causes/evidence.ts';
+import type { RecordedEvidence } from '../causes/evidence.ts';
 import { findOwner, type GroupHistory, hasMoved, observationLagNs } from './group-history.ts';
 import type { OutputGap } from './ledger.ts';
 
@@ -40,7 +40,7 @@ export function measureStalls(gaps: readonly OutputGap[]): z.output<typeof parti
 const proofNs = 5_000 * nsPerMs;
 
 /** How much longer than Kafka the service needed, after an outage that only the healing ended. */
-export function measureResumption({ outages, stalls, healedNs }: CauseEvidence): { resumedMs?: number } {
+export function measureResumption({ outages, stalls, healedNs }: RecordedEvidence): { resumedMs?: number } {
   const backNs = outages
     .filter(({ topic, isOfRequests }) => !topic && !isOfRequests)
     .reduce((latest, { toNs }) => Math.max(latest, toNs), -Infinity);

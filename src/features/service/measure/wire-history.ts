@@ -16,6 +16,9 @@ export interface WireHistory {
   connections: EventOf<'wire-connections'>[];
 }
 
+/** Without the offsets, which belong to the model of progress. */
+export type RequestHistory = Pick<WireHistory, 'clients' | 'requests' | 'told' | 'connections'>;
+
 /** An event stands for all equal observations within this time. */
 export const sliceNs = 500 * nsPerMs;
 
@@ -55,19 +58,19 @@ export const isUnanswered = ({ outcome }: Pick<Requests, 'outcome'>): boolean =>
   ['gave-up', 'closed', 'open'].includes(outcome);
 
 /** @returns undefined unless all consumers have the same */
-export function findSessionMs(wire: WireHistory | undefined): number | undefined {
+export function findSessionMs(wire: RequestHistory | undefined): number | undefined {
   const [sessionMs, other] = new Set(wire?.clients.flatMap(({ sessionMs }) => sessionMs ?? []));
   return other === undefined ? sessionMs : undefined;
 }
 
 /** The connections that ended before they reached their broker. */
-export const listFailedDials = ({ connections }: WireHistory): (Span & { broker: string })[] =>
+export const listFailedDials = ({ connections }: RequestHistory): (Span & { broker: string })[] =>
   connections.flatMap(({ broker, failed, timeNs }) =>
     failed > 0 ? { broker, fromNs: timeNs - sliceNs, toNs: timeNs } : [],
   );
 
 /** When each broker refused connections. Attempts to connect leave no trace then. */
-export function listRefusals({ connections }: WireHistory): (Span & { broker: string })[] {
+export function listRefusals({ connections }: RequestHistory): (Span & { broker: string })[] {
   const refusals: (Span & { broker: string })[] = [];
   for (const { broker, isRefusing, timeNs } of connections) {
     const ongoing = refusals.find((each) => each.broker === broker && each.toNs === Infinity);

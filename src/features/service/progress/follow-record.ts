@@ -3,7 +3,7 @@ import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Interruption } from '../measure/group-history.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
 import type { Requests, WireHistory } from '../measure/wire-history.ts';
-import type { Line, PartitionProgress, Point } from './progress.ts';
+import { findPast, type PartitionProgress, type Point } from './progress.ts';
 
 export type Fate = 'lost' | 'stuck' | 'duplicated';
 
@@ -44,21 +44,20 @@ export function followRecord(input: JudgedInput, fate: Fate, surroundings: Surro
   // A sampled request can have the time of an earlier one.
   const addPoint = (what: 'fetched' | 'committed' | 'resumed' | 'next-fetch', point?: Point): unknown =>
     point && add(Math.max(sentNs, point.atNs), { what, offset: point.offset });
-  const findPast = (line: Line): Point | undefined =>
-    line.toSorted((a, b) => a.atNs - b.atNs).find((point) => point.offset > offset);
 
   // The coordinator is only polled, so the request has the better time, unless it can still be aborted.
   const sent = (wire?.commits ?? [])
     .filter((each) => each.source === source && each.outcome === 'ok' && !each.isTransactional)
     .map(({ fromNs, offset }) => ({ atNs: fromNs, offset }));
-  const commit = findPast([...sent, ...readers.flatMap(({ committed }) => committed)]);
-  const later = first ? undefined : findPast(processed);
+  const commits = [...sent, ...readers.flatMap(({ committed }) => committed)].sort((a, b) => a.atNs - b.atNs);
+  const commit = findPast(commits, offset);
+  const later = first ? undefined : findPast(processed, offset);
   const untilNs = secondNs ?? (later ? Math.max(later.atNs, commit?.atNs ?? 0) : Infinity);
   const isMeanwhile = (atNs: number): boolean => atNs >= sentNs && atNs <= untilNs;
   const interruption = interruptions.find(({ fromNs, toNs }) => fromNs <= untilNs && toNs >= sentNs);
 
   add(sentNs, { what: 'written', offset });
-  const fetch = findPast(fetched);
+  const fetch = findPast(fetched, offset);
   if (fetch && fetch.atNs <= (interruption?.fromNs ?? untilNs)) addPoint('fetched', fetch);
   if (first) add(first.timeNs, { what: 'output' });
   if (secondNs) add(secondNs, { what: 'repeated' });

@@ -4,16 +4,14 @@
  */
 
 import type { OffsetChart, OffsetLine, OffsetRange, Period } from '../../../judge/extensions/view.ts';
-import type { EventOf } from '../../../model/history/entry.ts';
-import type { Fold } from '../../../model/history/measures/fold.ts';
 import { keepHeaviest } from '../../../model/history/measures/keep-heaviest.ts';
 import { getLengthNs, merge, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
-import { type Interruption, trackGroupHistory } from '../measure/group-history.ts';
-import { checkService, type MeasuredService } from '../measure/index.ts';
-import { createServiceLedger, groupBySource, isMissing, type JudgedInput } from '../measure/ledger.ts';
-import { type Requests, sliceNs, trackWireHistory, type WireHistory } from '../measure/wire-history.ts';
+import type { Interruption } from '../measure/group-history.ts';
+import type { ServiceAnalysis } from '../measure/index.ts';
+import { groupBySource, isMissing, type JudgedInput } from '../measure/ledger.ts';
+import { type Requests, sliceNs } from '../measure/wire-history.ts';
 import { type Fate, followRecord, isFailure, type RecordStep } from './follow-record.ts';
-import { buildProgress, type Line, type PartitionProgress, type ServiceProgress } from './progress.ts';
+import type { Line, PartitionProgress } from './progress.ts';
 
 export type PartitionPicture = Omit<OffsetChart, 'title' | 'fate'> & { source: string };
 
@@ -38,33 +36,6 @@ const toMs = (ns: number): number => Math.round(ns / nsPerMs);
 const findBin = (atNs: number, span: Span): number =>
   Math.floor(((atNs - span.fromNs) / getLengthNs(span)) * maxBins);
 
-/** Its result is undefined if nothing went wrong, or if the partition is unknown. */
-export function trackPicture(): Fold<ServicePicture | undefined> {
-  const [judge, ledger] = [checkService(), createServiceLedger()];
-  const [group, requests] = [trackGroupHistory(), trackWireHistory()];
-  let began: EventOf<'pipeline-began'> | undefined;
-  let ended: EventOf<'pipeline-ended'> | undefined;
-  return {
-    add(entry) {
-      for (const fold of [judge, ledger]) fold.add(entry);
-      if (ended === undefined) requests.add(entry);
-      if (began !== undefined && ended === undefined) group.add(entry);
-      if (entry.kind === 'pipeline-began') began = entry;
-      if (entry.kind === 'pipeline-ended') ended = entry;
-    },
-    result() {
-      // In a chain, the inputs, the commits and the outputs belong to different services.
-      if (began === undefined || began.chain) return undefined;
-      const wire = requests.result();
-      const progress = buildProgress({ ...group.result(), wire, inputs: ledger.listAll() });
-      const inputs = ledger.listJudged(new Set(ended?.absent), ended !== undefined);
-      const waiting = (ended?.waiting ?? []).map((place) => ({ ...ledger.find(place.number), ...place }));
-      const subject = chooseSubject(judge.result()!, inputs, waiting[0] && ledger.find(waiting[0].number));
-      return subject && buildPicture(subject, { progress, wire, inputs, waiting, beganNs: began.timeNs });
-    },
-  };
-}
-
 interface Subject {
   source: string;
   record?: { fate: Fate; offset?: number | undefined; id?: string | undefined };
@@ -74,11 +45,8 @@ interface Subject {
 }
 
 /** The first lost or stuck input, or else the worst that the verdict has found. */
-function chooseSubject(
-  service: MeasuredService,
-  inputs: readonly JudgedInput[],
-  waiting: JudgedInput | undefined,
-): Subject | undefined {
+function chooseSubject({ service, inputs, waiting: all }: ServiceAnalysis): Subject | undefined {
+  const waiting = all[0]?.[0];
   const { firstAffected = [], guarantees = [] } = service;
   const findFirst = (fate: Fate): Subject | undefined => {
     const first = firstAffected.find(({ result, offset }) => result === fate && offset !== undefined);
@@ -95,26 +63,19 @@ function chooseSubject(
   return findFirst('duplicated') ?? (source ? { source, isWarning: wrong === undefined } : undefined);
 }
 
-interface Recorded {
-  progress: ServiceProgress;
-  wire: WireHistory | undefined;
-  inputs: readonly JudgedInput[];
-  /** With the partition and the offset at which they wait. */
-  waiting: readonly JudgedInput[];
-  /** When the warm-up ended. */
-  beganNs: number;
-}
-
-function buildPicture(
-  { source, record, isWarning, isRewind }: Subject,
-  recorded: Recorded,
-): ServicePicture | undefined {
-  const { progress, wire, inputs, waiting, beganNs } = recorded;
+/** @returns undefined if nothing went wrong, or if the partition is unknown */
+export function buildPicture(analysis: ServiceAnalysis): ServicePicture | undefined {
+  const { progress, wire, inputs, began } = analysis;
+  const subject = chooseSubject(analysis);
+  // In a chain, the inputs, the commits and the outputs belong to different services.
+  if (subject === undefined || began.chain) return undefined;
+  const { source, record, isWarning, isRewind } = subject;
+  const waiting = analysis.waiting.map(([input, place]) => ({ ...input, ...place }));
   const { partitions, groups, interruptions, untilNs } = progress;
   const partition = partitions.find((each) => each.source === source);
   if (partition === undefined) return undefined;
   const { written, readers } = partition;
-  const whole = { fromNs: Math.max(written[0]?.atNs ?? 0, beganNs - maxWarmUpNs), toNs: untilNs };
+  const whole = { fromNs: Math.max(written[0]?.atNs ?? 0, began.timeNs - maxWarmUpNs), toNs: untilNs };
   const listRanges = (all: readonly JudgedInput[], of: string): OffsetRange[] =>
     record ? joinAffected(new Map(groupBySource(all)).get(of) ?? [], record.fate, untilNs) : [];
   const affected = listRanges(inputs, source);
@@ -128,7 +89,7 @@ function buildPicture(
   };
   const rebalancesNs = groups
     .flatMap(({ id, rebalancesNs }) => (readers.some(({ group }) => group === id) ? rebalancesNs : []))
-    .filter((atNs) => atNs > beganNs)
+    .filter((atNs) => atNs > began.timeNs)
     .sort((a, b) => a - b);
   const picture: ServicePicture = {
     whole: { ...drawPartition(partition, whole, affected), ...(isRewind && { isRewind }) },
@@ -138,7 +99,7 @@ function buildPicture(
     rebalancesMs: [...Map.groupBy(rebalancesNs, (atNs) => findBin(atNs, whole)).values()].map(([atNs]) =>
       toMs(atNs!),
     ),
-    failedRequests: joinFailures(wire?.requests.filter(({ toNs }) => toNs > beganNs) ?? []),
+    failedRequests: joinFailures(wire?.requests.filter(({ toNs }) => toNs > began.timeNs) ?? []),
   };
   const last = written.at(-1);
   if (isWarning && last) {

@@ -4,7 +4,7 @@
  * groups are just more of these.
  */
 import type { GroupProtocol } from '../../../model/cluster/wire.ts';
-import { type GroupHistory, observationLagNs } from '../measure/group-history.ts';
+import { type GroupHistory, type Interruption, observationLagNs } from '../measure/group-history.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
 import { getTopic, type WireHistory } from '../measure/wire-history.ts';
 
@@ -28,6 +28,8 @@ export interface Reader {
   committed: Line;
   /** The commits of the service that were accepted. */
   ownCommits: Line;
+  /** Those that were rejected, or had no response. */
+  failedCommits: Line;
   /** What the coordinator answered when the service asked where to resume. */
   told: Line;
 }
@@ -56,6 +58,8 @@ export interface ServiceProgress
   groups: GroupProgress[];
   /** If not, only the group that reads the inputs is known, and nothing that was fetched. */
   hasRequests: boolean;
+  /** Whether the service has committed offsets, and all of them in transactions. */
+  hasTransactionalCommits: boolean;
 }
 
 type ProgressEvidence = GroupHistory & { wire: WireHistory | undefined; inputs: readonly JudgedInput[] };
@@ -63,6 +67,35 @@ type ProgressEvidence = GroupHistory & { wire: WireHistory | undefined; inputs: 
 /** @returns -1 if the line has no point until then */
 export const findHighest = (line: Line, untilNs = Infinity): number =>
   line.reduce((highest, { atNs, offset }) => (atNs <= untilNs ? Math.max(highest, offset) : highest), -1);
+
+/** The first point that is beyond the offset. */
+export const findPast = (line: Line, offset: number): Point | undefined =>
+  line.find((point) => point.offset > offset);
+
+/** The committed offset at that time; -1 if there was none. It can be lower than an earlier one. */
+export const findCommitted = (commits: Line, untilNs: number): number =>
+  commits.findLast(({ atNs }) => atNs < untilNs)?.offset ?? -1;
+
+/** A frozen instance keeps its records, and continues where it was. */
+export const listEndings = ({ interruptions }: ServiceProgress): Interruption[] =>
+  interruptions.filter(({ by }) => by !== 'SIGSTOP');
+
+/** The lines of a partition that the service has never touched are empty. */
+export const getPartition = ({ partitions }: ServiceProgress, source: string): PartitionProgress =>
+  partitions.find((each) => each.source === source) ?? {
+    source,
+    written: [],
+    fetched: [],
+    processed: [],
+    readers: [],
+  };
+
+export const listFetchedSources = ({ partitions }: ServiceProgress): string[] =>
+  partitions.flatMap(({ source, fetched }) => (fetched.length > 0 ? source : []));
+
+/** Of all groups. The coordinator is only polled, so the requests have the better times if they were seen. */
+export const listCommits = ({ readers }: PartitionProgress): Line =>
+  toLine(readers.flatMap(({ ownCommits, committed }) => (ownCommits.length > 0 ? ownCommits : committed)));
 
 export function buildProgress(evidence: ProgressEvidence): ServiceProgress {
   const { wire, interruptions, caughtUp, oldWork, untilNs } = evidence;
@@ -83,8 +116,13 @@ export function buildProgress(evidence: ProgressEvidence): ServiceProgress {
       readers,
     };
   });
-  const groups = listGroups(evidence);
-  return { partitions, groups, hasRequests: wire !== undefined, interruptions, caughtUp, oldWork, untilNs };
+  const sent = wire?.commits ?? [];
+  return {
+    ...{ partitions, interruptions, caughtUp, oldWork, untilNs },
+    groups: listGroups(evidence),
+    hasRequests: wire !== undefined,
+    hasTransactionalCommits: sent.length > 0 && sent.every(({ isTransactional }) => isTransactional),
+  };
 }
 
 const toLine = (points: readonly Point[]): Line =>
@@ -111,7 +149,7 @@ function drawFetches(fetches: WireHistory['fetches'], readers: readonly Reader[]
 interface GroupOffset extends Point {
   group: string;
   source: string;
-  how: 'stored' | 'committed' | 'told' | 'fetched';
+  how: 'stored' | 'committed' | 'failed' | 'told' | 'fetched';
 }
 
 function listGroupOffsets({ wire, commits, states }: ProgressEvidence): GroupOffset[] {
@@ -124,9 +162,13 @@ function listGroupOffsets({ wire, commits, states }: ProgressEvidence): GroupOff
   const own = new Set([...clients, ...sent].map(({ group }) => group));
   return [
     ...stored,
-    ...sent
-      .filter(({ outcome }) => outcome === 'ok')
-      .map((each) => ({ ...each, atNs: each.fromNs, how: 'committed' as const })),
+    ...sent.map(
+      (each): GroupOffset => ({
+        ...each,
+        atNs: each.fromNs,
+        how: each.outcome === 'ok' ? 'committed' : 'failed',
+      }),
+    ),
     ...offsets.filter(({ group }) => own.has(group)).map((each) => ({ ...each, how: 'told' as const })),
     ...fetches.flatMap(({ group, ...fetch }) => (group ? { ...fetch, group, how: 'fetched' as const } : [])),
   ];
@@ -147,7 +189,7 @@ function indexReaders(
   return (source) =>
     [...new Set(byTopic.get(getTopic(source))?.map(({ group }) => group))].map((group) => {
       const own = bySource.get(source)?.filter((each) => each.group === group) ?? [];
-      const { stored, committed = [], told = [] } = Object.groupBy(own, ({ how }) => how);
+      const { stored, committed = [], failed = [], told = [] } = Object.groupBy(own, ({ how }) => how);
       return {
         group,
         protocol: wire?.clients.find((each) => each.group === group)?.groupProtocol,
@@ -155,6 +197,7 @@ function indexReaders(
         // The commit of a transaction can still be aborted, so the coordinator knows best.
         committed: toLine(stored ?? [...committed, ...told.filter(({ offset }) => offset >= 0)]),
         ownCommits: toLine(committed),
+        failedCommits: toLine(failed),
         told: toLine(told),
       };
     });
@@ -179,16 +222,17 @@ function listGroups({ wire, states, changes }: ProgressEvidence): GroupProgress[
  * Whether a restart would still bring the record at this place, because a group reads its topic and has not
  * passed it. If no group commits, the service has passed whatever it has fetched.
  */
-export function isAhead({ partitions }: ServiceProgress, place: { source: string; offset: number }): boolean {
+export function isAhead(progress: ServiceProgress, place: { source: string; offset: number }): boolean {
+  const { partitions } = progress;
   const listReaders = (some: readonly PartitionProgress[]): Reader[] =>
     some.flatMap(({ readers }) => readers).filter(({ isAlive }) => isAlive);
   const readers = listReaders(partitions.filter(({ source }) => getTopic(source) === getTopic(place.source)));
   // A share group can acknowledge later records, and never deliver this one again.
   if (readers.length === 0 || readers.some(({ protocol }) => protocol === 'share')) return false;
-  const own = partitions.find(({ source }) => source === place.source);
+  const own = getPartition(progress, place.source);
   const committing = listReaders(partitions).filter(({ committed }) => committed.length > 0);
   const lines = readers
     .filter(({ group }) => committing.some((each) => each.group === group))
-    .map(({ group }) => own?.readers.find((each) => each.group === group)?.committed ?? []);
-  return (lines.length > 0 ? lines : [own?.fetched ?? []]).some((line) => findHighest(line) <= place.offset);
+    .map(({ group }) => own.readers.find((each) => each.group === group)?.committed ?? []);
+  return (lines.length > 0 ? lines : [own.fetched]).some((line) => findHighest(line) <= place.offset);
 }

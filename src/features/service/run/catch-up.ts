@@ -5,6 +5,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
+import { nsPerMs } from '../../../model/history/measures/time.ts';
+import { findCommitted, getPartition, listCommits, listEndings } from '../progress/progress.ts';
 import { shareOfStragglers } from './late-outputs.ts';
 import type { ServiceParts } from './parts.ts';
 import type { ServiceRecord } from './records.ts';
@@ -72,7 +74,7 @@ export async function catchUp(
   const getWaitMs = () =>
     duplicates === 'brief' && missing === 0
       ? Math.max(0, briefWaitMs - progress.getCalmMs())
-      : shareOfStragglers * patienceMs;
+      : Math.max(0, shareOfStragglers * patienceMs - (hasUnseenPartitions ? 0 : getRetryTimeMs(parts)));
   do missing = progress.listMissing().length;
   while (await waitUntil(hasFewer, { atMostMs: getWaitMs(), pollMs: 250, signal }));
   // An open transaction can hide missing records, and duplicates.
@@ -85,6 +87,25 @@ export async function catchUp(
   }
   await outputs.searchAgain(progress.listMissing());
   return { ...ending, state };
+}
+
+/**
+ * How long the service has already had to retry a missing input. One lost input decides the verdict. An
+ * instance that ended after its commit may have left the input in a store, so its successor still gets time.
+ * @returns Infinity if no instance has ever fetched the input, and 0 if nothing is known
+ */
+export function getRetryTimeMs({ progress, currentRun, started }: ServiceParts): number {
+  const now = currentRun.getProgress();
+  const endedNs = listEndings(now).at(-1)?.toNs;
+  if (endedNs === undefined || started?.instances.length !== 1) return 0;
+  const sinceMs = (now.untilNs - endedNs) / nsPerMs;
+  return progress.locate(new Set(progress.listMissing())).reduce((longestMs, { number, source, offset }) => {
+    const partition = getPartition(now, source);
+    const fetches = partition.fetched.filter(({ atNs }) => atNs > endedNs);
+    const isSkipped = fetches.length > 0 && fetches.every((each) => each.offset > offset);
+    if (isSkipped && progress.getAgeMs(number) < sinceMs) return Infinity;
+    return Math.max(longestMs, findCommitted(listCommits(partition), endedNs) > offset ? sinceMs : 0);
+  }, 0);
 }
 
 /** @throws EnvironmentError if the output command, and not the service, may be why results are missing */

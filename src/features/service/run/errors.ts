@@ -22,6 +22,22 @@ const maxLineLength = 300;
 /** The patterns would be slow on a dump of a large record. */
 const maxReadLength = 2_000;
 
+/** A secret that is cut short could not be recognized any more. */
+const toQuote = (line: string): string => shortenText(maskText(line), maxLineLength);
+
+/** A service that stops on purpose often says why in a line that is no error. */
+export function trackLastLine(): { add(line: string): void; get(): string | undefined } {
+  let last: string | undefined;
+  return {
+    add(printed) {
+      const line = stripVTControlCharacters(printed.slice(0, maxReadLength));
+      // The frames of a stack trace are indented.
+      if (/^\S/.test(line) && !isNoise(line)) last = printed;
+    },
+    get: () => last && toQuote(stripVTControlCharacters(readJsonLine(last)?.line || last).trimEnd()),
+  };
+}
+
 /**
  * @param isTested false for the other services of a Compose project
  * @returns a function for each line of its output
@@ -33,8 +49,7 @@ export function recordErrors(service: string, emit: Emit, isTested = true): (lin
     for (const { line, rank, count, lastMs } of selectCandidates([...held.values()]))
       emit({
         ...{ kind: 'pipeline-error', service, rank, count },
-        // A secret that is cut short could not be recognized any more.
-        line: shortenText(maskText(line), maxLineLength),
+        line: toQuote(line),
         agoMs: Math.round(performance.now() - lastMs),
         ...(!isTested && { isOfOther: true }),
       });

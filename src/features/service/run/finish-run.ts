@@ -96,7 +96,8 @@ async function recordEnding({ service, group }: RunState, ending: Ending): Promi
   await wire.endRun();
   const numbers = outputs.translation?.listOverwritten().filter((number) => !late.isEarlier(number)) ?? [];
   if (numbers.length > 0) emit({ kind: 'results-overwritten', numbers });
-  emit({ kind: 'pipeline-ended', ...ending });
+  const lastLine = service.getLastLine();
+  emit({ kind: 'pipeline-ended', ...ending, ...(lastLine && { lastLine }) });
   await group?.[Symbol.asyncDispose]();
   const repeated = await late.report(ending.state === 'caught-up');
   const what = `the service also repeated ${pluralize(repeated, 'input')} of earlier runs`;

@@ -6,6 +6,7 @@ import { findEndpoint } from '../endpoint.ts';
 import { minStepLimitMs, prepareRenewal, runStep } from './after-start.ts';
 import { openCommandSender } from './command-sender.ts';
 import { type CurrentRun, followRuns } from './current-run.ts';
+import { trackLastLine } from './errors.ts';
 import { expectGroups, type NewGroups } from './group.ts';
 import { type InputSender, openHttpSender, openTopicSender } from './input-sender.ts';
 import { openInputs } from './inputs.ts';
@@ -24,13 +25,13 @@ import { listTokenSteps, readVariables } from './variables.ts';
 import { defaultStartMs } from './warm-up.ts';
 
 export interface LaunchedService extends Omit<ServiceParts, 'rate'> {
-  currentRun: CurrentRun;
   wire: WireRecorder;
   /** Missing for a service that is already running, because its group cannot be identified. */
   groups: NewGroups | undefined;
   runtime: Runtime | undefined;
   /** By `performance.now()`. */
   startedAtMs: number;
+  getLastLine(): string | undefined;
 }
 
 type StepScene = Parameters<typeof runStep>[1] & Parameters<typeof prepareRenewal>[1];
@@ -63,7 +64,12 @@ export async function launchService(
   const groups = (options.command ?? project) === undefined ? undefined : await expectGroups(admin);
   const wire = cleanUp.use(await recordWire(cluster.wire, currentRun, project?.service));
   const progress = trackPendingInputs();
-  const onServiceLine = hasApiOrCommandInput ? undefined : watchKeyMismatch(format, progress, fail);
+  const lastLine = trackLastLine();
+  const checkKeys = hasApiOrCommandInput ? undefined : watchKeyMismatch(format, progress, fail);
+  const onServiceLine = (line: string): void => {
+    lastLine.add(line);
+    checkKeys?.(line);
+  };
   const runtime = cleanUp.use(await openRuntime({ ...scene, ...currentRun, onServiceLine }, options));
   const reach = runtime?.reach ?? localReach;
 
@@ -105,7 +111,7 @@ export async function launchService(
     });
   return {
     ...{ started, inputs, outputs, inputTopics, progress, format, hasApiOrCommandInput, patienceMs, signal },
-    ...{ currentRun, wire, groups, runtime, startedAtMs },
+    ...{ currentRun, wire, groups, runtime, startedAtMs, getLastLine: lastLine.get },
   };
 }
 

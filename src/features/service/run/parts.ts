@@ -1,3 +1,4 @@
+import type { CurrentRun } from './current-run.ts';
 import type { Inputs } from './inputs.ts';
 import type { Instances } from './instances.ts';
 import type { Outputs } from './outputs.ts';
@@ -9,6 +10,7 @@ import type { ServiceTopic } from './topics.ts';
 export interface ServiceParts {
   /** Missing for a service that runs already. */
   started?: Instances | undefined;
+  currentRun: CurrentRun;
   inputs: Inputs;
   outputs: Outputs;
   /**

@@ -152,6 +152,7 @@ export function trackPendingInputs() {
       [...waiting].flatMap(([number, { source, offset }]) =>
         numbers.has(number) && offset !== undefined ? { number, source, offset } : [],
       ),
+    getAgeMs: (number: number): number => performance.now() - getInput(number)!.sentMs,
     listMissing: () =>
       [...waiting].flatMap(([number, { role }]) =>
         role === 'judged' && !deadLetters.has(number) ? number : [],

@@ -7,13 +7,11 @@ import type { Admin } from '../../../kafka/requests/admin.ts';
 import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import type { WaitingInput } from '../events.ts';
 import { isAhead } from '../progress/progress.ts';
-import type { CurrentRun } from './current-run.ts';
 import type { ServiceParts } from './parts.ts';
 import type { WireRecorder } from './record-wire.ts';
 import { openTopic, type ServiceTopic, toServiceRecord } from './topics.ts';
 
 interface ObservedService extends ServiceParts {
-  currentRun: CurrentRun;
   admin: Admin;
   wire: WireRecorder;
   /** The topics of the inputs. */

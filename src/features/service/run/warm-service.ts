@@ -6,10 +6,8 @@ import type { Access } from '../../../model/cluster/access.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import { type FittedRate, fitRate } from './capacity.ts';
-import type { CurrentRun } from './current-run.ts';
 import type { LaunchedService } from './launch-service.ts';
 import type { ServiceParts } from './parts.ts';
-import type { WireRecorder } from './record-wire.ts';
 import type { ProjectControl, ServiceControl } from './service-control.ts';
 import type { ServiceOptions, ServiceScene } from './service-options.ts';
 import { countMostPartitions } from './topics.ts';
@@ -21,10 +19,9 @@ import { learnShape, requireFlowing } from './warm-up.ts';
 export interface WarmService
   extends ServiceParts,
     Trace,
+    Pick<LaunchedService, 'wire' | 'getLastLine'>,
     Pick<ServiceControl, 'output' | 'store' | 'startMs' | 'mayHoldResults' | 'mayNeedDisk'>,
     ProjectControl {
-  currentRun: CurrentRun;
-  wire: WireRecorder;
   admin: Admin;
   access: Access;
   began: BodyOf<'pipeline-began'>;

@@ -29,10 +29,9 @@ export const aiokafka: Library = {
   },
   formatValue: formatPythonValue,
   remedies: {
-    'await-send':
-      'use await send_and_wait(), because await send() only queues the record, and check that enable_auto_commit is False',
-    'commit-after-handling':
-      'call commit() after the work, and check that enable_auto_commit is False, because it commits in the background',
+    'await-send': 'use await send_and_wait(), because await send() only queues the record',
+    'commit-after-handling': 'call commit() after the work',
+    'no-auto-commit': 'check that enable_auto_commit is False, because it commits in the background',
     'retry-send': 'check that enable_idempotence is True, or else a send fails after request_timeout_ms',
     'survive-failed-commit': 'catch CommitFailedError around commit(), and continue',
     'acks-all': 'set acks="all"',

@@ -79,7 +79,8 @@ export const kafkaPython: Library = {
   remedies: {
     'await-send':
       'call get() on the result of each send(), because flush() does not raise the errors of sends',
-    'commit-after-handling': 'call commit() after the work, and check that enable_auto_commit is False',
+    'commit-after-handling': 'call commit() after the work',
+    'no-auto-commit': 'check that enable_auto_commit is False',
     'retry-send':
       'check that retries outlast a failover (the default is 0 before version 2.2, and since then delivery_timeout_ms limits them)',
     'survive-failed-commit': 'catch KafkaError around commit(), and poll again',

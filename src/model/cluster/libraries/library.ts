@@ -5,6 +5,7 @@ export const loopRemedies = [
   'use-transactions',
   'await-send',
   'commit-after-handling',
+  'no-auto-commit',
   'survive-failed-commit',
   'close-on-shutdown',
   'commit-on-revoke',

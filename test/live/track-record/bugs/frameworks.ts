@@ -115,7 +115,7 @@ export const frameworks: FrameworkBug[] = [
     keys: { 'any-order': true, 'max-outage': '5m', patience: '60s' },
     experiment: 'service-crashes',
     broken: ['no-loss'],
-    causes: ['early-commit'],
+    causes: ['commit-out-of-order'],
     otherCauses: ['long-session'],
     fix: { consumer: { CommitInOrder: 'true' }, otherCauses: ['long-session', 'too-slow'] },
   },

@@ -1,0 +1,51 @@
+/**
+ * The one place where a cause is checked against the model of progress. A search looks for one pattern, and
+ * can overlook what else happened, so each cause declares what its words claim.
+ */
+import { nsPerMs, overlap } from '../../../model/history/measures/time.ts';
+import { findPast, getPartition, listCommits, listEndings } from '../progress/progress.ts';
+import type { Finding, Habit } from './cause.ts';
+import type { CauseEvidence } from './evidence.ts';
+
+const claims = {
+  'an instance ended': (_, { progress }) => listEndings(progress).length > 0,
+  'one process passed the record'({ source, offset, outputOffset = offset! }, { progress }) {
+    if (source === undefined) return true;
+    const partition = getPartition(progress, source);
+    const commitNs = findPast(listCommits(partition), outputOffset)?.atNs ?? Infinity;
+    const fetch = partition.fetched.findLast((each) => each.offset <= outputOffset && each.atNs <= commitNs);
+    const sinceNs = (fetch ?? findPast(partition.written, outputOffset))?.atNs ?? 0;
+    return progress.interruptions.every(({ toNs }) => toNs < sinceNs || toNs > commitNs);
+  },
+  'the record was fetched': ({ source, offset }, { progress }) =>
+    findPast(getPartition(progress, source!).fetched, offset!) !== undefined,
+  'offsets are committed outside of transactions': (_, evidence) => !habits['use-transactions'](evidence),
+  'the consumer was not closed': (_, evidence) => !habits['close-on-shutdown'](evidence),
+} satisfies Record<string, (found: Finding, evidence: CauseEvidence) => boolean>;
+export type Claim = keyof typeof claims;
+
+export const agreesWithTimeline = (
+  found: Finding,
+  claimed: readonly Claim[],
+  evidence: CauseEvidence,
+): boolean => claimed.every((claim) => claims[claim](found, evidence));
+
+/** Auto commit runs every 5 s by default. */
+const ownCommitsWithinNs = 2_000 * nsPerMs;
+
+/** The remedies of which a history can show that the service already follows them. */
+export const habits: Record<Habit, (evidence: CauseEvidence) => boolean> = {
+  'use-transactions': ({ progress }) => progress.hasTransactionalCommits,
+  'close-on-shutdown'({ interruptions, wire }) {
+    const shutdowns = interruptions.filter(({ by }) => by === 'SIGTERM');
+    const leaves =
+      wire?.requests.filter(({ api, outcome }) => api === 'LeaveGroup' && outcome === 'ok') ?? [];
+    return shutdowns.length > 0 && shutdowns.every((each) => leaves.some((leave) => overlap(leave, each)));
+  },
+  'no-auto-commit'({ progress }) {
+    const intervalsNs = progress.partitions
+      .map(listCommits)
+      .flatMap((line) => line.slice(1).map(({ atNs }, index) => atNs - line[index]!.atNs));
+    return intervalsNs.filter((ns) => ns < ownCommitsWithinNs).length > intervalsNs.length / 2;
+  },
+};
