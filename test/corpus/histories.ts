@@ -21,11 +21,17 @@ export const listRecorded = (): string[] =>
     .map((file) => basename(file, extension))
     .sort();
 
-export async function judgeHistory(name: string): Promise<MeasuredService | null> {
+export const readEntries = (name: string): Promise<Entry[]> =>
+  Array.fromAsync(sortByTime(readHistory(getHistoryPath(name))));
+
+export function judgeEntries(entries: readonly Entry[]): MeasuredService | null {
   const service = checkService();
-  for await (const entry of sortByTime(readHistory(getHistoryPath(name)))) service.add(entry);
+  for (const entry of entries) service.add(entry);
   return service.result();
 }
+
+export const judgeHistory = async (name: string): Promise<MeasuredService | null> =>
+  judgeEntries(await readEntries(name));
 
 /** Replaces the history of the case with that of a run. */
 export async function recordHistory(name: string, path: string): Promise<void> {
