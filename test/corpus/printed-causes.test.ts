@@ -8,13 +8,13 @@ import { expect, test } from 'vitest';
 import { explainCause } from '../../src/features/service/causes/explain-cause.ts';
 import type { MeasuredService } from '../../src/features/service/measure/index.ts';
 import { identifyLibraries } from '../../src/model/cluster/libraries/index.ts';
-import type { Entry, EventOf } from '../../src/model/history/entry.ts';
+import type { Entry, Event, EventOf } from '../../src/model/history/entry.ts';
 import type { Case } from './case.ts';
 import { cases } from './cases/index.ts';
 import { judgeEntries, listRecorded, readEntries } from './histories.ts';
 
 function readFacts(entries: readonly Entry[], { firstAffected = [] }: MeasuredService) {
-  const list = <Kind extends NonNullable<Entry['kind']>>(kind: Kind) =>
+  const list = <Kind extends Event['kind']>(kind: Kind) =>
     entries.filter((each) => each.kind === kind) as EventOf<Kind>[];
   const outputsNs = new Map(
     list('output')

@@ -2,7 +2,6 @@ import { z } from 'zod';
 import type { CauseRule } from '../../../judge/extensions/cause.ts';
 import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';
 import { oddities } from '../oddities.ts';
-import type { Claim } from './claims.ts';
 import type { CauseEvidence } from './evidence.ts';
 
 export const knownHabits = ['use-transactions', 'close-on-shutdown', 'no-auto-commit'] as const;
@@ -63,7 +62,7 @@ export interface Wording {
 }
 
 /** The context of its words completes "try a newer version of …". */
-export interface CauseDeclaration<Kind extends string = string>
+export interface CauseDeclaration<Kind extends string = string, Claim extends string = string>
   extends CauseRule<CauseEvidence, Finding, string, Wording> {
   /**
    * `damage`: lost, repeated or reordered records. `standstill`: a wait that no timeout would have ended.

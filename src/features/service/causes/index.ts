@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { buildProgress } from '../progress/progress.ts';
 import { backlogCauses } from './backlog.ts';
 import { type CauseDeclaration, finding, knownHabits } from './cause.ts';
-import { agreesWithTimeline, habits } from './claims.ts';
+import { agreesWithTimeline, type Claim, habits } from './claims.ts';
 import { dropoutCauses } from './dropouts.ts';
 import { duplicateCauses } from './duplicates.ts';
 import { endedInstanceCauses } from './ended-instance.ts';
@@ -36,8 +36,8 @@ const list = {
 };
 export type CauseKind = keyof typeof list;
 
-/** This type rejects a misspelt id in `yieldsTo`. */
-export const declarations: Record<CauseKind, CauseDeclaration<CauseKind>> = list;
+/** This type rejects a misspelt id in `yieldsTo` or `claims`. */
+export const declarations: Record<CauseKind, CauseDeclaration<CauseKind, Claim>> = list;
 const causeKinds = Object.keys(list) as CauseKind[];
 
 export const cause = z.object({

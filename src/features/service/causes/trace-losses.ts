@@ -253,7 +253,7 @@ function findSkippedOffsets(lost: LostInput, offset: number, evidence: CauseEvid
   return { kind: 'skipped-offsets', ...found, offset: fetches[0]!.offset, ...(wasReset && { error }) };
 }
 
-/** The output went to a leader that was replaced afterwards, and the service did not wait for its followers. */
+/** The output went to a leader that was replaced later, and the service did not wait for its followers. */
 function wasWrittenWithWeakAcks({ fromNs }: Span, writes: Writes, evidence: CauseEvidence): boolean {
   const { wire, outputTopics } = evidence;
   const hasMoved = wire?.told.some(
