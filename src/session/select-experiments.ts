@@ -4,6 +4,7 @@ import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import { findFaultDurationMs } from '../judge/formats/fault-duration.ts';
+import { hasRole, parseClients } from '../model/cluster/team-client.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { explainFixedDuration } from '../runner/experiment/fault-duration.ts';
 import { removeDuplicates } from '../runner/experiment/load.ts';
@@ -92,7 +93,9 @@ export function explainUnsuitable(
   if (request.cluster !== undefined && isNight && exceedsTolerance(experiment))
     return 'it stops more nodes than your cluster can tolerate (to run it anyway, name it)';
   if (request.brokers === 1 && isNight && needsFailover(experiment)) return 'a single broker has no failover';
-  const hasGroup = workload.consumer !== false || service?.hasRecords || hasService(experiment) || clients[0];
+  const hasConsumer = parseClients(request.client ?? clients[0]).some((each) => hasRole(each, 'consumer'));
+  const hasGroup =
+    workload.consumer !== false || service?.hasRecords || hasService(experiment) || hasConsumer;
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
     return 'kafka-chaos knows no consumer group of yours without --client or --input';
   if (

@@ -5,6 +5,7 @@
 
 import type { Say } from '../base/say.ts';
 import { readSetup, type SetupFiles } from '../kafka/setup/read-setup.ts';
+import { listClientPaths } from '../model/cluster/team-client.ts';
 import { fitToTeam } from '../runner/experiment/essential.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import type { EquippedExperiment } from '../runner/suite/plan.ts';
@@ -57,7 +58,8 @@ export async function resolveSetup(
   const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
     isWatched: use.system === 'existing',
   });
-  const { suite, brokerConfig, topics, clientConfig } = options;
+  const { suite, brokerConfig, topics } = options;
+  const [clientConfig] = listClientPaths(options);
   const change = use.objectives === 'change' ? use.name : undefined;
   const isAssessed =
     use.assessesRisks &&

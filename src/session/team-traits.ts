@@ -1,20 +1,21 @@
 import type { TeamTraits } from '../judge/formats/team-traits.ts';
-import { readClientFile } from '../kafka/access/client-settings.ts';
+import { findTeamFile, readTeamFiles } from '../kafka/access/team-files.ts';
 import { findOrigin } from '../kafka/setup/origin.ts';
 import type { SetupFiles } from '../kafka/setup/read-setup.ts';
 import { mayHaveFixedBrokerSession } from '../kafka/setup/strimzi/ignored-settings.ts';
+import { splitByRole } from '../model/cluster/client-timeouts.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
+import { type ClientOptions, hasRole, isDescribed, parseClients } from '../model/cluster/team-client.ts';
 import type { Project } from './project/project.ts';
 import { findZoneWeakness } from './risks/assess.ts';
 import { assessIsr } from './risks/isr-weakness.ts';
 import { formatSome } from './risks/rule.ts';
 import type { ZoneOptions } from './risks/zones.ts';
 
-export interface TraitOptions extends ZoneOptions {
+export interface TraitOptions extends ZoneOptions, ClientOptions {
   adviceFor?: 'all' | 'clients' | undefined;
   serviceClient?: string | undefined;
   longestPause?: number | undefined;
-  clientConfig?: string | undefined;
   set?: readonly string[] | undefined;
   expect?: string | undefined;
   serviceCommand?: string | undefined;
@@ -24,34 +25,49 @@ export interface TraitOptions extends ZoneOptions {
 
 /** Reads what advice on timeouts needs to know about a team, for `recommend` and for the runs alike. */
 export function readTeamTraits(options: TraitOptions, files: SetupFiles, project?: Project): TeamTraits {
-  const { adviceFor, serviceClient, clientConfig, expect } = options;
+  const { adviceFor, serviceClient, expect } = options;
   const hasService =
     (options.serviceCommand ?? options.compose ?? project?.service ?? serviceClient) !== undefined;
   // Transactions do not cover a store. `recommend` starts no service, so it has no option for this key.
   const hasStore = options.outputCommand !== undefined || project?.unused.includes('output-command');
   const guarantee = hasStore ? 'at-least-once' : expect;
-  const file = clientConfig === undefined ? undefined : readClientFile(clientConfig);
-  const { broker = {}, producer, consumer } = parseSettings(options.set ?? []);
-  const settings = { ...file?.settings, ...producer, ...consumer };
+  const clientFiles = readTeamFiles(options);
+  const hasClientFile = clientFiles.length > 0;
+  const overrides = parseSettings(options.set ?? []);
+  const { broker = {}, producer, consumer } = overrides;
+  const settings: Record<string, string> = Object.assign(
+    {},
+    ...clientFiles.map((each) => each.settings),
+    producer,
+    consumer,
+  );
   const hasName = (pattern: RegExp): boolean =>
-    [...(file?.names ?? []), ...Object.keys(settings)].some((name) => pattern.test(name));
+    [...clientFiles.flatMap(({ names }) => names), ...Object.keys(settings)].some((name) =>
+      pattern.test(name),
+    );
 
   const findTransactions = (): TeamTraits['transactions'] => {
     if (Object.values(settings).some((value) => value.startsWith('exactly_once'))) return 'streams';
     if (hasName(/transactional\.id$/) || guarantee === 'exactly-once') return 'own';
     if (settings['exactly.once.source.support']?.toLowerCase() === 'enabled') return 'own';
-    if (file?.otherClients.includes('streams.processing.guarantee')) return undefined;
+    if (clientFiles.some(({ otherClients }) => otherClients.includes('streams.processing.guarantee')))
+      return undefined;
     if (hasName(/transaction(\.timeout\.ms|Timeout)$/)) return undefined;
     // A service often sets its transactional.id in code.
-    return guarantee !== undefined || (file !== undefined && !hasService) ? 'none' : undefined;
+    return guarantee !== undefined || (hasClientFile && !hasService) ? 'none' : undefined;
   };
   const accepted = Object.entries(project?.accept ?? {}).flatMap(([name, { maxOutageMs, of }]) =>
     maxOutageMs === undefined ? [] : { experiment: name === 'all' ? undefined : name, maxOutageMs, of },
   );
   const { provider } = files;
   // A copy of the client settings lacks what `init` could not read in the original.
-  const unreadOfCopy = (file ? findOrigin(clientConfig) : files.origin)?.unreadOfClients ?? [];
-  const unread = [...(file?.unreadProducers ?? []), ...unreadOfCopy.map(({ subject }) => subject)];
+  const unreadOfCopy =
+    (hasClientFile ? findOrigin(clientFiles[0]!.path) : files.origin)?.unreadOfClients ?? [];
+  const unread = [
+    ...clientFiles.flatMap((each) => (hasRole(each, 'producer') ? each.unreadProducers : [])),
+    ...unreadOfCopy.map(({ subject }) => subject),
+  ];
+  const clients = parseClients(options.client);
   return {
     pauseMs: options.longestPause,
     acceptedMs: Object.fromEntries(accepted.map((each) => [each.experiment ?? 'all', each.maxOutageMs])),
@@ -60,7 +76,13 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     transactions: findTransactions(),
     serviceClient,
     hasService,
-    hasClientFile: file !== undefined,
+    hasClientFile,
+    ...(clients.some(isDescribed) && {
+      describedClients: clients.map((each) => {
+        const file = findTeamFile(clientFiles, each, options);
+        return { ...each, config: file?.path, settings: splitByRole(file?.settings, overrides) };
+      }),
+    }),
     ...(unread.length > 0 && producer?.acks === undefined && { unreadProducers: formatSome(unread) }),
     hasZones: options.zones !== undefined,
     zoneWeakness: findZoneWeakness(files, broker, options, project),

@@ -49,7 +49,7 @@ const cluster = {
 
 /** The first pattern that matches a word of the command line decides the content of that file. */
 const files: [name: RegExp, content: string][] = [
-  [/^client\.properties$/, 'request.timeout.ms=10000'],
+  [/^(client|producer)\.properties$|^consumer\.conf$/, 'request.timeout.ms=10000'],
   [/^mm2\.properties$/, 'clusters = east, west\neast->west.enabled = true'],
   [/^new\.properties$/, 'min.insync.replicas=2\nnum.io.threads=4'],
   [/^\w+\.properties$/, 'min.insync.replicas=2'],
@@ -95,7 +95,7 @@ async function writeHistory(folder: string): Promise<void> {
 export async function writeInputs(args: readonly string[]): Promise<void> {
   if (args[0] === 'check') return await writeHistory(args[1]!);
   if (needsProject.test(args.join(' '))) writeFileSync('kafka-chaos.yaml', project);
-  const words = args.filter((_, i) => args[i - 1] !== '--out').flatMap((word) => word.split(','));
+  const words = args.filter((_, i) => args[i - 1] !== '--out').flatMap((word) => word.split(/[,=]/));
   for (const word of words) {
     const stored = results.find(([name]) => name.test(word));
     if (stored !== undefined)

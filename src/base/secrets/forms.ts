@@ -18,7 +18,8 @@ const quoted = [
 ].join('|');
 const word = raw`(?<secret>${quoted}|(?:\\[^'"\n]|[^\s&;'"\\]){1,16384})`;
 const option = raw`(?<![\w.-])--?(?!-|ask-|no-)[\w.-]{0,80}${secretEnding}`;
-const setting = raw`(?<name>(?:broker|controller|zookeeper|topic|producer|consumer):(?!key=)[\w.-]{1,200})`;
+/** A version is no setting: `--client java:producer:3.9=producer.properties`. */
+const setting = raw`(?<name>(?:broker|controller|zookeeper|topic|producer|consumer):(?!key=|v?\d+\.[\d.]+=)[\w.-]{1,200})`;
 const changedSetting = raw`: (?<name>[\w-]{1,80}\.[\w.-]{1,200}) is `;
 /** A sentence can go on after it. */
 const plainValue = raw`(?:-?[\d.]+|true|false|missing|hidden|empty)(?![\w-])`;

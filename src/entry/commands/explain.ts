@@ -8,6 +8,7 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { filterConclusive } from '../../judge/verdicts/outcomes.ts';
 import { nameProgram } from '../../kafka/clients/index.ts';
+import { parseClients } from '../../model/cluster/team-client.ts';
 import type { Delay } from '../../model/history/measures/delays/schema.ts';
 import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
 import { type Culprit, describeProof, findCulprit, formatDivision } from '../../reports/run/delays.ts';
@@ -101,7 +102,10 @@ const gatherEvidence =
 function findSlowest(runs: readonly Run[], request: Request<'run'>) {
   const { client } = request;
   const nameOf = (each: string) => (isPath(each) ? nameProgram(each) : each.replace(/@.*/, ''));
-  const asked = client === undefined || client === 'all' ? undefined : client.split(',').map(nameOf);
+  const asked =
+    client === undefined || client === 'all'
+      ? undefined
+      : parseClients(client).map(({ library }) => nameOf(library));
   const isAsked = (delay: Delay) => {
     if (findService(request)?.hasCommand) return delay.does === 'serves';
     return asked === undefined || asked.includes(delay.client);

@@ -31,7 +31,8 @@ const roles = ['broker', 'controller', 'zookeeper', 'cluster', 'topic', 'produce
 
 /** The keys of a project file that describe the system and its objectives. */
 const projectOptions = [
-  ...[shared.bothModes, shared.testCluster, shared.setup, shared.clients].flatMap(Object.keys),
+  ...[shared.bothModes, shared.testCluster, shared.clusterSetup, shared.clients].flatMap(Object.keys),
+  'clientConfig',
   ...extensions.flatMap(({ options }) => listOptions(options?.library ?? {})).map(([name]) => name),
   'maxOutage',
 ];

@@ -1,6 +1,7 @@
 /** What has changed between two readings of a cluster. */
 
 import { shortenList } from '../../base/text/words.ts';
+import { combineSettings } from '../../kafka/access/team-files.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import type { FullAssessment } from '../../session/risks/assess.ts';
 import { namePartition } from '../../session/risks/impacts.ts';
@@ -20,7 +21,7 @@ export function listChanges(before: Reading, after: Reading): [label: string, te
     ...listOnlyIn(before, after).map((text): [string, string] => ['Risk gone', text]),
     ['Cluster', before.files.origin === undefined ? '' : compare(describeNodes)],
     ['Broker settings', compare(({ files }) => files.brokerConfig?.settings ?? {})],
-    ['Client settings', compare(({ assessment }) => assessment.setup.clients?.settings ?? {})],
+    ['Client settings', compare(({ assessment }) => combineSettings(assessment.setup.clients ?? []))],
     ['New topics', formatSome(is.keys().filter((name) => !was.has(name)))],
     ['Deleted topics', formatSome(was.keys().filter((name) => !is.has(name)))],
     [

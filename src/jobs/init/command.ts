@@ -6,6 +6,7 @@ import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
 import { findComposeFile } from '../../features/service/compose/find-project.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
+import { readTeamClients } from '../../session/options/client-config.ts';
 import type { CommandOf, RequestOf } from '../../session/options/command.ts';
 import { runCommand } from '../../session/options/run-command.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';
@@ -15,16 +16,16 @@ import { type Draft, refuseExisting, writeNewFiles } from './draft.ts';
 import { draftOrigin } from './origin-file.ts';
 import { draftProject, projectPath } from './project-file.ts';
 import { readCluster } from './read-cluster.ts';
-import { referToFiles } from './refer-to-files.ts';
+import { referToClients, referToFiles } from './refer-to-files.ts';
 import { formatNote, formatProjectRisks, readProjectSetup, refreshProject } from './refresh.ts';
 import { draftWorkflow, type JobOptions, jobOptionNames, type Workflow } from './workflow.ts';
 
 /** `init`: starts a project in the current folder, from a running cluster or from the team's files. */
 export const init: CommandOf<typeof initCommand> = async (request, { say }) => {
-  const { refresh, ci, brokerConfig, topics } = request;
-  if (refresh && (ci ?? brokerConfig ?? topics) !== undefined)
+  const { refresh, ci, brokerConfig, topics, racks, client } = request;
+  if (refresh && (ci ?? brokerConfig ?? topics ?? racks ?? client) !== undefined)
     throw new UsageError(
-      '--refresh only reads your cluster again; remove --ci, --broker-config and --topics',
+      '--refresh only reads your cluster again; remove --ci, --broker-config, --topics, --racks and --client',
     );
   const paragraphs = await (refresh ? refreshProject(request, say) : startProject(request, say));
   process.stdout.write(`${paragraphs.filter(Boolean).join('\n\n')}\n`);
@@ -79,6 +80,8 @@ async function readSources(sources: Omit<RequestOf<typeof initCommand>, 'ci'>, s
   const hasFiles = (brokerConfig ?? topics) !== undefined;
   if (hasCluster && hasFiles)
     throw new UsageError('specify either a running cluster, or --broker-config and --topics, but not both');
+  if (hasCluster && sources.racks !== undefined)
+    throw new UsageError('a running cluster reports its racks; remove --racks');
   if (hasFiles || (!hasCluster && findComposeFile())) return draftProject(referToFiles(sources, say));
   if (!hasCluster)
     throw new UsageError(
@@ -89,15 +92,18 @@ async function readSources(sources: Omit<RequestOf<typeof initCommand>, 'ci'>, s
   const clientFile = clientConfig === undefined ? undefined : readClientFile(clientConfig);
   const { settings = {}, library, unread } = clientFile ?? {};
   // The login is not copied, and may be the only sign of the library.
-  const client =
+  const implied =
     library?.name === 'librdkafka' && Object.keys(settings).length > 0 ? library.name : undefined;
+  // Their own files are not copied.
+  readTeamClients({ client: sources.client }, say);
+  const client = referToClients(sources.client) ?? implied;
   const cluster = await readCluster(sources, say);
   const { files, ...copied } = copyCluster(cluster, settings);
   const ofClients = { clientFile: clientConfig && basename(clientConfig), unreadOfClients: unread };
   return draftProject({
     ...copied,
     client,
-    clientFile: copied.paths.clientConfig === undefined ? undefined : clientFile,
+    clientConfig: copied.paths.clientConfig && clientConfig,
     files: [...files, draftOrigin(cluster, ofClients, files)],
   });
 }

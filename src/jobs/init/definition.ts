@@ -1,7 +1,7 @@
 import { clusterCommands } from '../../session/options/cluster-commands.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
-import { option, text, yes } from '../../session/options/option.ts';
-import { clusterSetup } from '../../session/options/shared-options.ts';
+import { commaSeparated, option, text, yes } from '../../session/options/option.ts';
+import { clusterSetup, racks } from '../../session/options/shared-options.ts';
 import { oneOf } from '../../session/options/values.ts';
 
 const { attach } = clusterCommands;
@@ -14,6 +14,7 @@ export const initCommand = {
   arguments: attach.arguments,
   commonOptions: {
     clientConfig: 'client.properties with your login and settings',
+    client: 'your clients, such as java:producer=producer.properties',
     namespace: "Kubernetes namespace of Strimzi's Kafka resource",
     kafkaUser: "Strimzi's KafkaUser to log in as",
     brokerConfig: 'without a cluster: your server.properties',
@@ -25,6 +26,12 @@ export const initCommand = {
     clientConfig: text(
       '<file>',
       'client.properties or Spring application.yml, with the login for the cluster and the settings of your producers and consumers',
+    ),
+    client: commaSeparated(
+      text(
+        '<libraries>',
+        'your client libraries, separated by commas. Each can have a role, a version and its own file, as in java:producer:3.9=producer.properties',
+      ),
     ),
     ci: option(
       '<service>',
@@ -39,7 +46,7 @@ export const initCommand = {
       context,
       kafkaUser,
     },
-    'Files instead of a running cluster:': clusterSetup,
+    'Files instead of a running cluster:': { ...clusterSetup, racks },
   },
   examples: [
     'init kafka1:9093 --client-config client.properties',

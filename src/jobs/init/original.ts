@@ -1,6 +1,5 @@
 /** What is known about the team's own cluster. A field is missing if the source does not tell. */
 
-import type { ClientFile } from '../../kafka/access/client-settings.ts';
 import type { StandingMode } from '../../model/cluster/mode.ts';
 import type { Draft } from './draft.ts';
 
@@ -34,11 +33,12 @@ export interface DevelopmentKafka extends Pick<Original, 'version' | 'mode'> {
 /** A team's setup, with the files that hold copies of it. */
 export interface FoundSetup extends Draft {
   original: Original;
-  /** The client library, if the project file has to name it. */
+  /** The value of `--client`, if the project file has to name the clients. */
   client?: string | undefined;
   /** The values from which the objectives are proposed. */
   brokerSettings?: Properties | undefined;
-  clientFile?: ClientFile | undefined;
+  /** Where the client settings can be read until the copy is written. */
+  clientConfig?: string | undefined;
   /** Relative to the project file. */
   paths: { [Option in 'brokerConfig' | 'topics' | 'clientConfig']?: string | undefined };
 }

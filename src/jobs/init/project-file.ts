@@ -2,8 +2,11 @@
 
 import { stringify } from 'yaml';
 import { pluralize } from '../../base/text/words.ts';
+import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
+import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import { explainMissingGroupProtocol } from '../../model/cluster/group-protocol.ts';
 import { modeNames, type StandingMode } from '../../model/cluster/mode.ts';
+import { isDescribed, parseClients } from '../../model/cluster/team-client.ts';
 import { proposeCompose } from './compose-proposal.ts';
 import type { Draft } from './draft.ts';
 import type { FoundSetup } from './original.ts';
@@ -41,18 +44,20 @@ export async function draftProject(found: FoundSetup): Promise<Draft> {
 }
 
 function explainClientConflict(
-  { clientFile, brokerSettings }: FoundSetup,
+  found: FoundSetup,
   mode: StandingMode,
   kafkaVersion: string,
 ): string | undefined {
-  const protocol = clientFile?.settings['consumer.group.protocol'] ?? clientFile?.settings['group.protocol'];
-  return explainMissingGroupProtocol(protocol, brokerSettings, mode, { kafkaVersion });
+  const { consumer } = splitByRole(combineSettings(readTeamFiles(found)), {});
+  return explainMissingGroupProtocol(consumer['group.protocol'], found.brokerSettings, mode, {
+    kafkaVersion,
+  });
 }
 
 /** A key without a value is a comment with its example. */
 const examples: Readonly<Record<string, string>> = {
   zones: '3',
-  client: 'librdkafka',
+  client: '[{ library: java, role: producer, version: 3.9.1, config: producer.properties }]',
   security: 'SASL_SSL:SCRAM-SHA-512',
   'broker-config': 'server.properties',
   topics: 'topics.txt',
@@ -65,6 +70,14 @@ function formatEntry(key: string, { value, note }: Choice): string {
   return note === undefined ? line : `# ${note}\n${line}`;
 }
 
+const formatFlow = (data: object): string =>
+  stringify(data, { collectionStyle: 'flow', lineWidth: 0, schema: 'failsafe' }).trim();
+
+const formatClients = (text: string | undefined): string =>
+  parseClients(text).some(isDescribed)
+    ? ['client:', ...parseClients(text).map(formatFlow)].join('\n  - ')
+    : formatEntry('client', { value: text });
+
 const exampleService = `# Your service, the topics that it reads and writes, and its guarantee.
 # service-command: python invoices.py
 # service-client: librdkafka
@@ -74,6 +87,7 @@ const exampleService = `# Your service, the topics that it reads and writes, and
 
 function formatProjectFile(cluster: TestCluster, found: FoundSetup, service = exampleService): string {
   const { paths, client } = found;
+  const racks = found.setup?.racks;
   const { maxOutage, accept } = proposeObjectives(found, cluster);
   const setting =
     cluster.mode.value === 'zk' ? 'zookeeper:tickTime=2000' : 'controller:broker.session.timeout.ms=9000';
@@ -87,12 +101,12 @@ ${entries.join('\n')}
 
 # Your broker settings and topics, and any settings that these files do not have.
 ${formatEntry('broker-config', { value: paths.brokerConfig })}
-${formatEntry('topics', { value: paths.topics })}
+${formatEntry('topics', { value: paths.topics })}${racks ? `\nracks: ${formatFlow(racks)}` : ''}
 # set: [${setting}]
 
 # Your producer and consumer settings. Without "client", their names decide which library is tested.
 ${formatEntry('client-config', { value: paths.clientConfig })}
-${formatEntry('client', { value: client })}
+${formatClients(client)}
 
 ${service}
 

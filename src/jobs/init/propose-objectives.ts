@@ -1,8 +1,10 @@
 import { wrapText } from '../../base/text/words.ts';
 import type { CurrentOutage } from '../../judge/analysis/timeouts/current-outages.ts';
-import { isHang } from '../../judge/analysis/timeouts/failures.ts';
-import { chooseLibrary } from '../../session/options/client-config.ts';
+import { brokerCrash } from '../../judge/analysis/timeouts/failures.ts';
+import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
+import { readTeamClients } from '../../session/options/client-config.ts';
 import { estimateOutages, type TimeoutSources } from '../../session/risks/outage-risks.ts';
+import { readTeamTraits } from '../../session/team-traits.ts';
 import type { FoundSetup } from './original.ts';
 import type { TestCluster } from './test-cluster.ts';
 
@@ -17,7 +19,7 @@ const exampleAccept =
 
 /** Proposes objectives that the team's present timeouts can meet. */
 export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluster): ProposedObjectives {
-  const { brokerSettings: settings = {}, clientFile, client } = found;
+  const { brokerSettings: settings = {} } = found;
   const defaults: TimeoutSources = {
     brokerFile: undefined,
     clientFile: undefined,
@@ -26,23 +28,28 @@ export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluste
     traits: { hasZones: zones.value !== undefined },
   };
   const ofBrokers = { ...defaults, brokerFile: { path: '', settings } };
-  // Without a client file, a night has no test clients.
-  const ofClients = clientFile && {
+  const { client, clientConfig } = found;
+  const ofClients = {
     ...ofBrokers,
-    clientFile: { path: '', settings: clientFile.settings },
-    clients: [client ?? chooseLibrary(clientFile, () => {})],
+    clientFile: { path: '', settings: combineSettings(readTeamFiles(found)) },
+    clients: readTeamClients(found).applications.map((each) => each.client),
+    traits: {
+      ...defaults.traits,
+      describedClients: readTeamTraits({ client, clientConfig }, {}).describedClients,
+    },
   };
   // A timeout that is not a number must not cost the estimates of the others.
-  const outages = [ofClients ?? ofBrokers, ofBrokers, defaults]
+  const outages = [ofClients, ofBrokers, defaults]
     .map((sources) => estimateOutages(sources, mode.value, 0))
     .find(({ length }) => length > 0)!
     .toSorted((a, b) => b.atMostMs - a.atMostMs);
-  const crash = outages.find(({ failure }) => !isHang(failure))!;
-  const hang = outages.find(({ failure }) => isHang(failure));
+  const crash = outages.find(({ failure }) => failure.cause === brokerCrash.cause)!;
+  const longer = outages.filter((each) => chooseLimitSeconds(each) > chooseLimitSeconds(crash));
+  const byCause = Map.groupBy(longer, ({ failure }) => failure.cause);
+  const accept = Array.from(byCause.values(), ([longest]) => longest!);
   return {
-    maxOutage: `${explain(crash, 'To see which timeouts a lower objective needs, change it and run "kafka-chaos recommend".')}\nmax-outage: ${chooseLimitSeconds(crash)}s`,
-    accept:
-      hang && chooseLimitSeconds(hang) > chooseLimitSeconds(crash) ? proposeAcceptance(hang) : exampleAccept,
+    maxOutage: `${explain([crash], 'To see which timeouts a lower objective needs, change it and run "kafka-chaos recommend".')}\nmax-outage: ${chooseLimitSeconds(crash)}s`,
+    accept: accept.length > 0 ? proposeAcceptance(accept) : exampleAccept,
   };
 }
 
@@ -50,23 +57,24 @@ const chooseLimitSeconds = ({ atMostMs }: CurrentOutage): number => 5 * Math.cei
 
 const nameSetting = ({ setting }: CurrentOutage): string => `${setting.name}=${setting.current}`;
 
-function explain(outage: CurrentOutage, advice: string): string {
-  const { failure, atMostMs } = outage;
-  const reason = `With ${nameSetting(outage)}, an outage can last ${atMostMs / 1_000} s if ${failure.title}.`;
-  return wrapText(`${reason}\n${advice}`, 108)
+function explain(outages: readonly CurrentOutage[], advice: string): string {
+  const reasons = outages.map(
+    (each) =>
+      `With ${nameSetting(each)}, an outage can last ${each.atMostMs / 1_000} s if ${each.failure.title}.`,
+  );
+  return wrapText([...reasons, advice].join('\n'), 108)
     .map((line) => `# ${line}`)
     .join('\n');
 }
 
 /** Only a comment, because an acceptance raises a limit, and that is the team's decision. */
-function proposeAcceptance(outage: CurrentOutage): string {
-  const entry = `{ max-outage: ${chooseLimitSeconds(outage)}s, of: [clients], why: our clients have ${nameSetting(outage)} }`;
-  return [
-    explain(
-      outage,
-      'To shorten it, run "kafka-chaos recommend". To accept it instead, uncomment these lines.',
-    ),
-    '# accept:',
-    ...outage.failure.essentials.map((experiment) => `#   ${experiment}: ${entry}`),
-  ].join('\n');
+function proposeAcceptance(outages: readonly CurrentOutage[]): string {
+  const entries = outages.flatMap((outage) => {
+    const { essentials, experiments } = outage.failure;
+    const why = outage.setting.library ? 'of: [clients], why: our clients have' : 'why: our brokers have';
+    const entry = `{ max-outage: ${chooseLimitSeconds(outage)}s, ${why} ${nameSetting(outage)} }`;
+    return (essentials.length > 0 ? essentials : experiments).map((name) => `#   ${name}: ${entry}`);
+  });
+  const advice = 'To shorten it, run "kafka-chaos recommend". To accept it instead, uncomment these lines.';
+  return [explain(outages, advice), '# accept:', ...entries].join('\n');
 }

@@ -4,27 +4,27 @@ import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { readClientFile } from '../../kafka/access/client-settings.ts';
 import { findProtocol, findSecurity } from '../../kafka/setup/broker-security.ts';
-import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { readSetup, type SetupFiles, type SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
+import { formatClient, listClientPaths, parseClients } from '../../model/cluster/team-client.ts';
+import { readTeamClients } from '../../session/options/client-config.ts';
 import type { FoundSetup, Original } from './original.ts';
 import { isOutsideRepository } from './repository.ts';
 
 /** @throws UsageError for a file that `run` could not read */
-export function referToFiles(
-  { brokerConfig, topics, clientConfig }: FoundSetup['paths'],
-  say: Say,
-): FoundSetup {
-  const files = readSetup({ brokerConfig, topics, clientConfig }, say);
-  const clientFile = clientConfig === undefined ? undefined : readClientFile(clientConfig, say);
+export function referToFiles(sources: SetupPaths, say: Say): FoundSetup {
+  const { brokerConfig, topics, clientConfig } = sources;
+  const files = readSetup(sources, say);
+  readTeamClients(sources, say);
+  const client = referToClients(sources.client);
   const paths = {
     brokerConfig: refer(brokerConfig),
     topics: refer(topics),
     clientConfig: refer(clientConfig),
   };
-  const notes = Object.values(paths)
+  const notes = [paths.brokerConfig, paths.topics, ...listClientPaths({ ...paths, client })]
     .filter((path) => path !== undefined && isOutsideRepository(path))
     .map(
       (path) =>
@@ -42,13 +42,20 @@ export function referToFiles(
   return {
     original,
     brokerSettings,
-    clientFile,
+    client,
+    clientConfig,
     paths,
     files: [],
     notes,
     setup: files,
   };
 }
+
+export const referToClients = (text: string | undefined): string | undefined =>
+  text &&
+  parseClients(text)
+    .map((client) => formatClient({ ...client, config: refer(client.config) }))
+    .join();
 
 function refer(path: string | undefined): string | undefined {
   if (path === undefined) return undefined;

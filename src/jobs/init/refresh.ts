@@ -41,7 +41,7 @@ export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
   const modes = chooseModes(readTeamCluster(options, files));
   const outageRisks = findOutageRisks({ ...options, brokerConfig: files.brokerConfig }, modes, {
     maxOutageMs,
-    clients: readTeamClients(options).client?.split(',') ?? [],
+    clients: readTeamClients(options).applications.map(({ client }) => client),
     traits: readTeamTraits(options, files, project),
   });
   return { files, assessment: { ...assessRisks(files, options, project), outageRisks } };
@@ -59,6 +59,7 @@ const readProjectOptions = (): ReturnType<typeof addProjectFile<typeof runComman
       'set',
       'mode',
       'zones',
+      'racks',
       'client',
       'maxOutage',
     ],

@@ -7,6 +7,7 @@ import { version } from '../../base/version.ts';
 import { nameFiles } from '../../features/service/compose/files.ts';
 import type { ComposeFiles } from '../../features/service/compose/project.ts';
 import { readClientFile } from '../../kafka/access/client-settings.ts';
+import { listClientPaths, parseClients } from '../../model/cluster/team-client.ts';
 import { type NewFile, refuseExisting, type Task } from './draft.ts';
 import { draftGitlabPipeline, scheduleTask } from './gitlab-pipeline.ts';
 import { moveGithubJob, moveGitlabJob, nameJob } from './move-job.ts';
@@ -69,19 +70,20 @@ export function draftWorkflow(service: CiService, clients: JobOptions): Workflow
 }
 
 function listPreparations(service: CiService, path: string, options: JobOptions): string[] {
-  const { serviceCommand, compose, client, brokerConfig, topics, clientConfig, mirrorConfig } = options;
+  const { serviceCommand, compose, client, brokerConfig, topics, mirrorConfig } = options;
   return [
     findRepository() === undefined &&
       'This folder is not in a Git repository. The job works only if this folder becomes the root of one.',
     ...listMissingFiles(
-      [brokerConfig, topics, clientConfig, mirrorConfig].filter((each) => each !== undefined),
+      [brokerConfig, topics, ...listClientPaths(options), mirrorConfig].filter((each) => each !== undefined),
     ),
     service === 'gitlab' && `Provide a runner with Docker and the tag docker-host: see ${path}.`,
     serviceCommand !== undefined &&
       `The job does not build your service yet. At the comment about "service-command" in ${path}, install and build everything that "${serviceCommand}" needs.`,
     compose !== undefined &&
       `At the comment about "service-command" in ${path}, add what ${nameFiles(compose)} needs besides the repository, such as a registry login or built files.${service === 'gitlab' ? ' The image node:24 has no Docker Compose, so install it there too.' : ''}`,
-    ...(client?.split(',') ?? [])
+    ...parseClients(client)
+      .map(({ library }) => library)
       .filter((name) => name.includes('/'))
       .map(
         (program) =>

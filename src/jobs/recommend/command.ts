@@ -68,6 +68,7 @@ const ofSetup = [
   '--broker-config',
   '--client-config',
   '--topics',
+  '--racks',
   '--set',
   '--advice-for',
   '--service-client',

@@ -1,7 +1,7 @@
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { commaSeparated, list, option, text } from '../../session/options/option.ts';
 import { isSettingName } from '../../session/options/setting-name.ts';
-import { advice, oneMode } from '../../session/options/shared-options.ts';
+import { advice, oneMode, racks } from '../../session/options/shared-options.ts';
 import { decimal, duration, oneOf, versions } from '../../session/options/values.ts';
 
 export const recommendCommand = {
@@ -41,8 +41,8 @@ export const recommendCommand = {
     ),
     client: commaSeparated(
       text(
-        '<library>',
-        'your client libraries, separated by commas: java (default), or any other value of --service-client',
+        '<libraries>',
+        'your client libraries, separated by commas: java (default), or any other value of --service-client. Each can have a role, a version and its own file, as in java:producer:3.9=producer.properties',
       ),
     ),
     ...advice,
@@ -64,6 +64,7 @@ export const recommendCommand = {
       '<file>',
       'your topics, whose replicas decide which timeouts of brokers are safe to shorten',
     ),
+    racks,
     set: list(
       '<role:key=value>',
       'a current value that is not in these files, such as controller:broker.session.timeout.ms=18000; can be repeated',

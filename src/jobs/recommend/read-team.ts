@@ -3,7 +3,13 @@ import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { findAdvisedLibrary, listSituations, type Team } from '../../judge/analysis/timeouts/team.ts';
 import { timeouts } from '../../judge/analysis/timeouts/timeouts.ts';
-import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
+import { findClientTraits } from '../../kafka/access/client-settings.ts';
+import {
+  combineSettings,
+  findTeamFile,
+  readTeamFiles,
+  type TeamFile,
+} from '../../kafka/access/team-files.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
@@ -16,6 +22,7 @@ import {
   rejectUnreadSettings,
   type Settings,
 } from '../../model/cluster/settings.ts';
+import { parseClients } from '../../model/cluster/team-client.ts';
 import { isZooKeeperKey } from '../../model/cluster/zookeeper-settings.ts';
 import { chooseLibrary } from '../../session/options/client-config.ts';
 import type { RequestOf } from '../../session/options/command.ts';
@@ -45,14 +52,16 @@ export function readTeam(
         `${brokerConfig!.path}: ${place}: ${key} is a placeholder, and the advice needs its value; add --set broker:${key}=VALUE`,
       );
 
-  const file = flags.clientConfig === undefined ? undefined : readClientFile(flags.clientConfig, say);
-  const ofClients = splitByRole(file?.settings, typed);
+  const clientFiles = readTeamFiles(flags, say);
+  const [file] = clientFiles;
+  const ofClients = splitByRole(combineSettings(clientFiles), typed);
   if (Object.keys(ofClients.consumer).some((name) => name.startsWith('share.')))
     throw new UsageError('there is no advice for share consumers; pass the file of another client');
 
   const traits = readTeamTraits(flags, files, project);
   const { hasService, serviceClient } = traits;
-  const clients = flags.client?.split(',') ?? (hasService && !file ? [] : [chooseLibrary(file, say)]);
+  const named = parseClients(flags.client ?? (hasService && !file ? undefined : chooseLibrary(file, say)));
+  const clients = [...new Set(named.map(({ library }) => library))];
   if (!hasService && !clients.some(findAdvisedLibrary))
     throw new UsageError(
       `there is no advice for --client ${clients}; specify one of ${serviceLibraries.join(', ')}`,
@@ -70,16 +79,23 @@ export function readTeam(
     serviceClients: seen,
   };
   refuseMisspeltSettings(typed, team);
-  const isSpring = [...clients, serviceClient, file?.format].includes('spring');
+  const findSyntax = (own: TeamFile | undefined, ...names: (string | undefined)[]): Syntax => {
+    const isSpring = [...names, own?.format].includes('spring');
+    const isStrimzi = brokerConfig?.cluster !== undefined;
+    return { ...(own === undefined ? plainSyntax : findClientTraits(own, isSpring)), isSpring, isStrimzi };
+  };
+  const ofOwnFiles = named
+    .filter(({ config }) => config)
+    .map((each) => ({
+      ...findSyntax(findTeamFile(clientFiles, each, flags), each.library),
+      library: findAdvisedLibrary(each.library),
+      role: each.role,
+    }));
   return {
     files,
-    hasUnreadStreams: file?.hasUnreadStreams ?? false,
+    hasUnreadStreams: clientFiles.some((each) => each.hasUnreadStreams),
     team,
-    syntax: {
-      ...(file === undefined ? plainSyntax : findClientTraits(file, isSpring)),
-      isSpring,
-      isStrimzi: brokerConfig?.cluster !== undefined,
-    },
+    syntax: { ...findSyntax(findTeamFile(clientFiles, {}, flags), ...clients, serviceClient), ofOwnFiles },
   };
 }
 

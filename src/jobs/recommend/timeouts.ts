@@ -15,6 +15,7 @@ import { isOpenRisk, listMissedRisks } from '../../judge/formats/risks.ts';
 import { ofClassicGroups } from '../../kafka/clients/java-overrides.ts';
 import { formatValue, readsClientFile } from '../../model/cluster/libraries/index.ts';
 import { omitOverridden } from '../../model/cluster/settings.ts';
+import { formatClient, listClientPaths } from '../../model/cluster/team-client.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { describeRemark } from '../../reports/timeouts/sentences.ts';
 import { formatCommandLine } from '../../session/layout.ts';
@@ -116,7 +117,8 @@ function findSettings(wanted: string, advice: readonly Advice[]): Setting[] {
 
 function listAssumptions(flags: RequestOf<typeof recommendCommand>, team: Omit<Team, 'clients'>): string[] {
   const { mode, settings, transactions, hasService, provider, seen } = team;
-  const { brokerConfig, clientConfig } = flags;
+  const { brokerConfig } = flags;
+  const [clientConfig] = listClientPaths(flags);
   return [
     brokerConfig === undefined && "Without --broker-config, the advice starts from Kafka's defaults.",
     provider !== undefined &&
@@ -160,6 +162,7 @@ const setupOptions = [
   '--broker-config',
   '--client-config',
   '--topics',
+  '--racks',
   '--advice-for',
   '--zones',
 ];
@@ -188,13 +191,17 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
   // --service-client names the library of a service, but does not start one.
   const startsService = project?.service !== undefined;
   const typedSettings = typed?.options.flatMap(([flag, value]) => (flag === '--set' ? value! : [])) ?? [];
-  const commands = all.flatMap((advice) => {
+  const lines = all.flatMap((advice) => {
     const { mode, pauseMs, library, owners } = advice.situation;
     const experiments = listProofs(advice, maxOutageMs, startsService);
     if (experiments?.length === 0 || owners.length === 0) return [];
     // Only the team's own service can test the other libraries.
     if (!readsClientFile(library) && !owners.includes('service')) return [];
-    const client = owners.find((name) => name.startsWith(library)) ?? library;
+    // The clients of a described team are tested together, because each may have only one role.
+    const team = advice.situation.describedClients?.filter((each) => readsClientFile(each.library));
+    const client =
+      team?.map(formatClient).join() || (owners.find((name) => name.startsWith(library)) ?? library);
+    const tested = (team ? all : [advice]).flatMap(listTestedSettings);
     const pauses = pauseMs === undefined ? [] : ['broker-pauses'];
     const words = [
       ...['run', ...(experiments ? [...experiments, ...pauses] : ['--suite', 'timeout-advice'])],
@@ -202,10 +209,11 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
       ...['--max-outage', `${maxOutageMs / 1_000}s`],
       ...(pauseMs === undefined ? [] : ['--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`]),
       ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),
-      ...omitOverridden([...typedSettings, ...listTestedSettings(advice)]).flatMap((each) => ['--set', each]),
+      ...omitOverridden([...typedSettings, ...tested]).flatMap((each) => ['--set', each]),
     ].filter((word) => word !== undefined);
     return formatCommandLine(`${programName} ${maskCommand(words)}`, 100);
   });
+  const commands = [...new Set(lines)];
   const introduction = `${commands.length === 1 ? 'This command tests' : 'These commands test'} the estimates on a real cluster. If your project file starts your own service, give the service the new settings first.`;
   const limits = startsService ? [] : [...new Set(all.flatMap((advice) => describeUntested(advice) ?? []))];
   return commands.length === 0 ? [] : [wrapParagraph([introduction, ...limits].join(' ')), ...commands];

@@ -15,6 +15,7 @@ import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-s
 import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
 import { findManager } from '../../kafka/setup/real-state.ts';
 import { mergeSettings } from '../../model/cluster/settings.ts';
+import { formatClient, parseClients } from '../../model/cluster/team-client.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { plan } from '../../runner/suite/plan.ts';
@@ -43,6 +44,7 @@ import {
   readRehearsal,
   writeUpgradeDocuments,
 } from './pages/document.ts';
+import { readLogins } from './preflight/client-versions.ts';
 import { readUpgrade } from './read-upgrade.ts';
 import { prepareComparison, seedTopics, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
 import { copyTraits } from './traits.ts';
@@ -65,6 +67,9 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     '--broker-config': flags.brokerConfig,
     '--topics': flags.topics,
     '--client-config': flags.clientConfig,
+    ...Object.fromEntries(
+      parseClients(flags.client).map(({ config, ...client }) => [`--client ${formatClient(client)}`, config]),
+    ),
     '--config': project?.path,
   });
   const { clients, equip } = setup;
@@ -91,7 +96,13 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   };
   if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
   process.stdout.write(formatStages(request));
-  const user = { ...files, assessment, settingsAfter, cluster };
+  const user = {
+    ...files,
+    assessment,
+    settingsAfter,
+    cluster,
+    clients: readLogins(flags, cluster.settings.cluster?.security),
+  };
   if (flags.dryRun) {
     const steps = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);

@@ -36,8 +36,9 @@ import { findEngine } from '../../session/ask-engine.ts';
 import type { ConfigurationSummary, Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release } from './preflight/ask-kafka.ts';
+import { type ClientWithLogin, checkClientVersions } from './preflight/client-versions.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';
-import type { Inspection, SetupProblem } from './preflight/finding.ts';
+import type { Inspection, SetupProblem, Upgrade } from './preflight/finding.ts';
 import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
 import { omitKeys } from './preflight/parser-input.ts';
 import { checkRisks } from './preflight/risks.ts';
@@ -54,6 +55,7 @@ interface UserConfiguration extends SetupFiles {
   /** The test cluster, with the settings of `--set` and the copied traits. */
   cluster?: TestCluster | undefined;
   assessment?: Assessment | undefined;
+  clients?: readonly ClientWithLogin[];
 }
 
 /** The user's files with the changes of the diff, and what the test cluster takes from them. */
@@ -102,7 +104,11 @@ export async function previewConfiguration(
     ...listUnknownState(original, request),
   ];
   const { files, fitted } = fitChangedFiles(user, findings);
-  return { files, fitted: fitted.brokerConfig, preflight: summarize(original, { findings, notChecked }) };
+  return {
+    files,
+    fitted: fitted.brokerConfig,
+    preflight: summarize(original, request, { findings, notChecked }),
+  };
 }
 
 type Images = Pick<DockerDriver, 'docker' | 'image'> & { newImage: KafkaImage };
@@ -182,7 +188,10 @@ export async function checkConfiguration(
   );
 
   const hasPreflight =
-    (brokerConfig ?? original.assessment) !== undefined || topics.length > 0 || findings.length > 0;
+    (brokerConfig ?? original.assessment) !== undefined ||
+    topics.length > 0 ||
+    findings.length > 0 ||
+    original.clients?.some(({ version }) => version);
   return {
     files,
     fitted: fitted.brokerConfig,
@@ -207,7 +216,7 @@ export async function checkConfiguration(
       ...(brokerConfig !== undefined && {
         controllerSettings: listControllerSettings(addHiddenSettings(files)),
       }),
-      ...(hasPreflight && { preflight: summarize(original, { findings, notChecked }) }),
+      ...(hasPreflight && { preflight: summarize(original, request, { findings, notChecked }) }),
     },
   };
 }
@@ -233,11 +242,16 @@ function fitChangedFiles(
   return { files, fitted: fitFiles(internal), internal };
 }
 
-function summarize(files: UserConfiguration, { findings, notChecked }: Inspection): Preflight {
+function summarize(
+  files: UserConfiguration,
+  upgrade: Upgrade,
+  { findings, notChecked }: Inspection,
+): Preflight {
   const ofRisks = checkRisks(files.assessment);
+  const ofClients = checkClientVersions(files.clients ?? [], upgrade);
   return {
-    findings: [...ofRisks.findings, ...findings].map(maskFinding),
+    findings: [...ofClients.findings, ...ofRisks.findings, ...findings].map(maskFinding),
     diff: writeDiff(files, findings),
-    notChecked: [...notChecked, ...ofRisks.notChecked],
+    notChecked: [...ofClients.notChecked, ...notChecked, ...ofRisks.notChecked],
   };
 }

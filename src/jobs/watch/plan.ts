@@ -17,7 +17,12 @@ import { getThresholdNs } from '../../model/history/measures/windows.ts';
 import { intact } from '../../runner/experiment/expectation.ts';
 import { type Experiment, parseExperiment } from '../../runner/experiment/experiment.ts';
 import { refuseTokenlessClients } from '../../runner/experiment/refuse-tokenless-clients.ts';
-import { countProbedPartitions, hasOwnGroup, listLibraries } from '../../runner/experiment/workload.ts';
+import {
+  countProbedPartitions,
+  hasOwnGroup,
+  isWriter,
+  listLibraries,
+} from '../../runner/experiment/workload.ts';
 import { chooseSlowInterval } from '../../runner/loop/slow-start.ts';
 import { listDeclarations } from '../../runner/participants/index.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';
@@ -102,7 +107,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
         applications: applications.map((each) => ({
           ...each,
           intervalMs: Math.max(each.intervalMs, intervalMs),
-          reads: consumer,
+          reads: consumer && each.reads !== false,
         })),
       },
       healAtMostMs: request.recoverWithinMs ?? usualRecoveryMs,
@@ -150,7 +155,7 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
     ' and ',
   );
   const probed = countProbedPartitions(topic.partitions, cluster.topology);
-  const perSecond = [intervalMs, ...applications.map((each) => each.intervalMs)].reduce(
+  const perSecond = [intervalMs, ...applications.filter(isWriter).map((each) => each.intervalMs)].reduce(
     (sum, ms) => sum + (1_000 * probed) / ms,
     0,
   );

@@ -34,6 +34,7 @@ import {
 } from '../analysis/timeouts/remarks.ts';
 import { addSafeguards } from '../analysis/timeouts/safeguards.ts';
 import { selectChanges, selectServiceChanges } from '../analysis/timeouts/select-changes.ts';
+import { hasClient } from '../analysis/timeouts/situation.ts';
 import { getTimeout } from '../analysis/timeouts/timeouts.ts';
 import { noteUnknownRetries, noteVersion } from '../analysis/timeouts/unchecked.ts';
 import { findServiceFacts } from '../extensions/installed.ts';
@@ -134,7 +135,7 @@ export function findTimeoutName({ cause }: Failure, miss: OutageMiss): string | 
   const advice = miss.party === 'kafka' ? miss.advice?.advice[0] : listOwnAdvice(miss)[0];
   if (advice === undefined) return undefined;
   const { situation } = advice;
-  const isConsumerOnly = cause.timeout === 'producerRequest' && situation.seen && !situation.seen.producer;
+  const isConsumerOnly = cause.timeout === 'producerRequest' && !hasClient(situation, 'producer');
   const found = getTimeout(isConsumerOnly ? 'consumerRequest' : cause.timeout).find(situation);
   return found?.library === 'other' ? undefined : found?.name;
 }

@@ -60,6 +60,10 @@ const workload = z.object({
           .string()
           .optional()
           .describe('The external program that wrote and read, if no built-in client was used'),
+        clientSettings: z
+          .record(z.string(), z.string())
+          .optional()
+          .describe('Its own settings, which replace those of the workload'),
         writes: z.boolean().optional().describe('false if the test client only consumed'),
         reads: z.boolean().optional().describe('true if the test client had its own consumer group'),
         isOrdered: z

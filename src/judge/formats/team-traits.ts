@@ -1,5 +1,6 @@
 /** What advice on timeouts needs besides the settings. A run stores it, so that it advises as `recommend`. */
 import { z } from 'zod';
+import { clientRoles } from '../../model/cluster/team-client.ts';
 import { allParties } from '../extensions/feature.ts';
 
 const flag = (description: string) => z.boolean().optional().describe(description);
@@ -42,6 +43,20 @@ export const teamTraits = z
     serviceClient: z.string().optional().describe('The value of --service-client'),
     hasService: flag('The project has a service'),
     hasClientFile: flag('The client settings come from a file'),
+    describedClients: z
+      .array(
+        z.object({
+          library: z.string().describe('As --client names it'),
+          role: z.enum(clientRoles).optional().describe('Missing if it produces and consumes'),
+          version: z.string().optional().describe('The version of the library in production'),
+          config: z.string().optional().describe('The path of its file'),
+          settings: z
+            .record(z.string(), z.record(z.string(), z.string()))
+            .describe('Those of its file and of --set, by role'),
+        }),
+      )
+      .optional()
+      .describe('The clients of --client; missing unless one has a role, a version or its own file'),
     unreadProducers: z
       .string()
       .optional()

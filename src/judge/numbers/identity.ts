@@ -28,8 +28,9 @@ export const unused = 'none';
 
 /** The settings from a team's files, each `role:key=value`. They are no part of the name of a run. */
 export function listSetup({ setup, workload }: Pick<Run, 'setup' | 'workload'>): string[] {
-  const ofClients = Object.entries(workload.clientSettings ?? {}).map(
-    ([key, value]) => `client:${key}=${value}`,
+  const ofClients = [{ client: 'client', ...workload }, ...workload.applications].flatMap(
+    ({ client, clientSettings }) =>
+      Object.entries(clientSettings ?? {}).map(([key, value]) => `${client}:${key}=${value}`),
   );
   return [...formatSettings(setup?.settings ?? {}), ...ofClients].sort();
 }

@@ -78,7 +78,11 @@ function ofRecovery(run: MeasuredRun): Declared[] {
 /** Retries may write duplicates without idempotence. */
 const ofTestTopic = ({ workload }: MeasuredRun): Declared[] =>
   Object.values(guarantees)
-    .filter(({ finding }) => finding !== 'duplicates' || workload.applications.every(isIdempotent))
+    .filter(
+      ({ finding }) =>
+        finding !== 'duplicates' ||
+        workload.applications.every((each) => each.writes === false || isIdempotent(each)),
+    )
     .map(({ finding, violation: [noun, rest] }) => guarantee(`safety.${finding}`, `${noun}s ${rest}`));
 
 const ofZones = ({ zones }: MeasuredRun): Declared[] =>

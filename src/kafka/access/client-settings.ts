@@ -74,9 +74,6 @@ export interface ClientFile extends PropertiesFile {
 
 export const otherClientsReason = 'kafka-chaos uses only the settings of the main producer and consumer';
 
-export const readClientSettings = (path: string, say?: Say): Record<string, string> =>
-  readClientFile(path, say).settings;
-
 /**
  * @param say gets what the user may not expect, such as the Spring profile that is used
  * @throws UsageError if the file cannot be read, has no settings, or has a value that cannot be interpreted

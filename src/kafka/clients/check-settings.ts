@@ -1,8 +1,7 @@
 import { UsageError } from '../../base/errors.ts';
+import { clientRoles } from '../../model/cluster/team-client.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { hasSetting, isTranslated, listOwnNames } from './library-settings.ts';
-
-const clientRoles = ['producer', 'consumer'] as const satisfies ClientRole[];
 
 /** @throws UsageError if none of the libraries has the setting */
 function requireSetting(role: ClientRole, name: string, libraries: readonly ClientLibrary[]): void {

@@ -9,7 +9,12 @@ export interface BrokerStates {
 }
 
 /** Which of the team's brokers were running when its files were made. */
-export function findBrokerStates({ brokerConfig, partitions = [], origin }: SetupFiles): BrokerStates {
+export function findBrokerStates({
+  brokerConfig,
+  partitions = [],
+  origin,
+  racks = {},
+}: SetupFiles): BrokerStates {
   const hosts = new Set<string>();
   const inSync = new Set<string>();
   const lagging = new Set<string>();
@@ -24,7 +29,9 @@ export function findBrokerStates({ brokerConfig, partitions = [], origin }: Setu
   const fenced = new Set(origin?.state?.fencedBrokers?.map(String));
   const down = lagging.union(unlisted).union(fenced).difference(inSync);
   return {
-    running: (listed.size > 0 ? listed : inSync).difference(down.union(fenced)),
+    running: (listed.size > 0 ? listed : inSync.union(new Set(Object.keys(racks)))).difference(
+      down.union(fenced),
+    ),
     down: down.intersection(hosts),
   };
 }

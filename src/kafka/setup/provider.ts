@@ -19,11 +19,11 @@ export const runsApacheKafka = (provider: string): boolean => Object.hasOwn(mana
 /** @returns undefined if the team runs Apache Kafka itself, or if its files do not tell */
 export const findProvider = (
   { brokerConfig, origin }: SetupFiles,
-  clientConfig?: string,
+  ...clientPaths: string[]
 ): string | undefined =>
   origin?.cluster.otherService ??
   findByAddress(brokerConfig?.settings['advertised.listeners'] ?? '') ??
-  (clientConfig === undefined ? undefined : ifReadable(() => findInClientFile(clientConfig))) ??
+  clientPaths.map((path) => ifReadable(() => findInClientFile(path))).find(Boolean) ??
   brokerConfig?.managed?.provider;
 
 function findByAddress(addresses: string): string | undefined {
@@ -50,7 +50,7 @@ function findInClientFile(path: string): string | undefined {
 }
 
 /** The command that needs the file or the value reports its mistakes. */
-function ifReadable(read: () => string | undefined): string | undefined {
+export function ifReadable(read: () => string | undefined): string | undefined {
   try {
     return read();
   } catch (error) {

@@ -5,6 +5,8 @@ import { lineError } from '../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
 import { completeVersion, explainUnsupported, type StandingMode } from '../../model/cluster/mode.ts';
 import { brokerRiskForms, brokerTimeoutForms } from '../../model/cluster/setting-forms.ts';
+import { type ClientOptions, listClientPaths } from '../../model/cluster/team-client.ts';
+import { readRacks } from '../../model/cluster/zones.ts';
 import { findLine } from '../access/property-lines.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { fitBrokerConfig } from './broker-config.ts';
@@ -21,11 +23,11 @@ import { maxTopicsMegabytes, readTopics } from './topics-file.ts';
 
 export type { BrokerConfigFile, SetupFiles };
 
-export interface SetupPaths {
+/** Of the client files, only the addresses and the logins are read, because they can show the provider. */
+export interface SetupPaths extends ClientOptions {
   brokerConfig?: string | undefined;
   topics?: string | undefined;
-  /** Only its addresses and its login are read, because they can show the provider. */
-  clientConfig?: string | undefined;
+  racks?: string | undefined;
 }
 
 const brokerFormats = `a server.properties file, Strimzi's Kafka resource, or the output of ${describeCommand}`;
@@ -42,9 +44,10 @@ export function readSetup(paths: SetupPaths, say: Say): SetupFiles {
   const files: SetupFiles = {
     brokerConfig,
     origin,
+    ...(paths.racks !== undefined && { racks: readRacks(paths.racks) }),
     ...(paths.topics !== undefined && readTopicsFile(paths.topics, brokerConfig, say)),
   };
-  return { ...files, provider: findProvider(files, paths.clientConfig) };
+  return { ...files, provider: findProvider(files, ...listClientPaths(paths)) };
 }
 
 /** @throws UsageError if the file is no broker configuration, or has a value that cannot be interpreted */

@@ -11,10 +11,11 @@ export interface RealNodes extends Partial<CopyOrigin['cluster']> {
   brokers?: number | undefined;
 }
 
-export function findRealNodes({ brokerConfig, partitions = [], origin, provider }: SetupFiles): RealNodes {
+export function findRealNodes(files: SetupFiles): RealNodes {
+  const { brokerConfig, partitions = [], origin, provider } = files;
   const { settings = {}, cluster, managed } = brokerConfig ?? {};
   const logDirs = settings['log.dirs'] ?? settings['log.dir'];
-  const racks = origin?.cluster.racks ?? brokerConfig?.racks ?? {};
+  const racks = files.racks ?? origin?.cluster.racks ?? brokerConfig?.racks ?? {};
   const ids = new Set(Object.keys(racks));
   for (const partition of partitions) for (const id of listHosts(partition)) ids.add(id);
   const { mode = cluster?.mode ?? managed?.mode, voters } = findCoordination(settings);
@@ -26,11 +27,11 @@ export function findRealNodes({ brokerConfig, partitions = [], origin, provider 
     brokers: cluster?.brokers ?? managed?.brokers ?? (ids.size || undefined),
     voters: countVoters(cluster) || voters,
     combined: listVoterIds(settings).filter((id) => ids.has(id)),
-    racks,
     pools: cluster?.pools,
     ...(logDirs && !isHidden('log.dirs', logDirs) && { hasLogsInTmp: hasLogsInTmp(settings) }),
     logDirectories: cluster?.logDirectories ?? countLogDirectories(settings),
     ...origin?.cluster,
+    racks,
   };
 }
 

@@ -19,6 +19,8 @@ export interface SetupFiles {
   /** Kafka's own topics, if the file lists them. */
   internalTopics?: TopicSpec[];
   partitions?: DescribedPartition[];
+  /** From `--racks`, by broker id. They replace those of the files. */
+  racks?: Record<string, string>;
   /** Only if the files are copies that `init` has made. */
   origin?: CopyOrigin | undefined;
   /** The managed service, such as "Amazon MSK". Missing if no file tells. */

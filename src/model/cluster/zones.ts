@@ -36,3 +36,13 @@ export function readZones(text: string): Zones {
     `--zones ${text} is not valid; specify a number from 2 to ${maxZones}, or the zone of each node as a letter, such as brokers=aabc,controllers=aab`,
   );
 }
+
+/** Reads "1=eu-west-1a,2=eu-west-1b": the racks of a team's own brokers, by their ids. */
+export function readRacks(text: string, name = '--racks'): Record<string, string> {
+  const pairs = text.split(',').map((pair) => /^(\d+)=(.+)$/.exec(pair)?.slice(1) ?? []);
+  if (pairs.some(({ length }) => length === 0) || new Set(pairs.map(([id]) => id)).size < pairs.length)
+    throw new UsageError(
+      `${name} ${text} is not valid; list each broker id once with its rack, such as 1=a,2=b,3=c`,
+    );
+  return Object.fromEntries(pairs);
+}

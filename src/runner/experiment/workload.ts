@@ -8,6 +8,7 @@ import { kafkajs } from '../../kafka/clients/kafkajs.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from '../../kafka/clients/library.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
+import { clientRoles } from '../../model/cluster/team-client.ts';
 import { findNodes, type Topology } from '../../model/cluster/topology.ts';
 import { thresholdIntervals } from '../../model/history/measures/windows.ts';
 import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
@@ -31,8 +32,12 @@ const applicationSchema = z
     idempotent: z.boolean().optional(),
     /** The zone in which it runs. Consumers read from a replica there, if their library can. */
     zone: z.string().optional(),
-    /** Whether the test client also reads, in a consumer group of its own. Default: true. */
+    /** Whether the test client writes. Without that, it reads the records of the others. Default: true. */
+    writes: z.boolean().optional(),
+    /** Whether the test client reads, in a consumer group of its own. Default: true. */
     reads: z.boolean().optional(),
+    /** Its own settings, which replace `clientSettings` of the workload. */
+    clientSettings: z.record(z.string(), z.string()).optional(),
   })
   .refine(({ acks, idempotent }) => acks === 'all' || idempotent !== true, {
     error: 'an idempotent producer needs acks "all"',
@@ -164,7 +169,8 @@ export function withApplications(
       applicationSchema.parse({ ...(workload.isLight && { intervalMs: workload.intervalMs }), ...choice }),
     );
   // kafkajs reads in the group of the run, which a light workload starts only on request.
-  const needsGroup = workload.isLight && added.some(({ client }) => client === kafkajs.name);
+  const needsGroup =
+    workload.isLight && added.some(({ client, reads = true }) => client === kafkajs.name && reads);
   return {
     ...workload,
     ...(needsGroup && { consumer: true }),
@@ -172,33 +178,48 @@ export function withApplications(
   };
 }
 
+export const isWriter = ({ writes = true, ...choice }: Application): boolean =>
+  writes && findLibrary(choice)?.write !== undefined;
+
 /** Whether the application reads in a consumer group of its own. The group of every run is over kafkajs. */
 export function hasOwnGroup({ reads, ...choice }: Application): boolean {
   const library = findLibrary(choice);
   return reads !== false && library?.read !== undefined && library !== kafkajs;
 }
 
-/** The settings of the clients: those of `--set`, and below them those of the workload. */
+type ConfiguredWorkload = Pick<Workload, 'clientSettings'> & Partial<Pick<Workload, 'applications'>>;
+
+/**
+ * The settings of the clients: those of `--set`, and below them those of the workload.
+ * @param client the name of an application, which may have its own
+ */
 export function mergeClientSettings(
-  { clientSettings }: Pick<Workload, 'clientSettings'>,
+  { clientSettings, applications }: ConfiguredWorkload,
   settings: Settings,
+  client?: string,
 ): Record<ClientRole, ClientSettings> {
-  return splitByRole(clientSettings, settings);
+  const own = applications?.find((each) => each.client === client)?.clientSettings;
+  return splitByRole(own ?? clientSettings, settings);
 }
 
-/** The settings of the workload and of `--set` that have no effect on each library. */
+/** The settings of the workload and of `--set` that have no effect on each library, in the roles it has. */
 export function listIgnoredSettings(
   libraries: readonly ClientLibrary[],
-  workload: Pick<Workload, 'clientSettings'>,
+  workload: ConfiguredWorkload,
   settings: Settings = {},
 ): IgnoredSettings[] {
-  const typed = (['producer', 'consumer'] as const).flatMap((role) =>
+  const typed = clientRoles.flatMap((role) =>
     Object.keys(settings[role] ?? {}).map((name) => `${role}.${name}`),
   );
-  const names = [...new Set([...Object.keys(workload.clientSettings ?? {}), ...typed])];
-  return libraries.flatMap((library) =>
-    findIgnoredSettings(library, names, mergeClientSettings(workload, settings)),
-  );
+  return libraries.flatMap((library) => {
+    const own = workload.applications?.find(({ client }) => client === library.name);
+    const names = [
+      ...new Set([...Object.keys(own?.clientSettings ?? workload.clientSettings ?? {}), ...typed]),
+    ]
+      .filter((name) => own?.writes !== false || !name.startsWith('producer.'))
+      .filter((name) => own?.reads !== false || !name.startsWith('consumer.'));
+    return findIgnoredSettings(library, names, mergeClientSettings(workload, settings, library.name));
+  });
 }
 
 /** The libraries of the applications. */
@@ -210,7 +231,7 @@ export const nameLibraries = ({
   applications,
   consumer = true,
 }: Workload): Record<'writers' | 'readers', string[]> => ({
-  writers: applications.filter((each) => findLibrary(each)?.write !== undefined).map(({ client }) => client),
+  writers: applications.filter(isWriter).map(({ client }) => client),
   readers: [
     ...(consumer ? [kafkajs.name] : []),
     ...applications.filter(hasOwnGroup).map(({ client }) => client),

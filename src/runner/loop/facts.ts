@@ -26,6 +26,7 @@ import {
   type Application,
   countProbedPartitions,
   hasOwnGroup,
+  isWriter,
   listLibraries,
   mergeClientSettings,
   type Workload,
@@ -126,14 +127,21 @@ export function runFacts(
 
 /** The group of every run is over kafkajs. */
 function readAllTimeouts(workload: Workload, settings: Settings): RunFacts['workload']['timeouts'] {
-  const { producer, consumer } = mergeClientSettings(workload, settings);
   const libraries = new Set([kafkajs, ...listLibraries(workload)]);
   return Object.fromEntries(
     Array.from(libraries, (library) => [
       library.name,
       {
-        writes: readTimeouts(library, 'producer', producer),
-        reads: readTimeouts(library, 'consumer', consumer),
+        writes: readTimeouts(
+          library,
+          'producer',
+          mergeClientSettings(workload, settings, library.name).producer,
+        ),
+        reads: readTimeouts(
+          library,
+          'consumer',
+          mergeClientSettings(workload, settings, library.name).consumer,
+        ),
         areLogged: library.timeoutInLog !== undefined,
         names: mapToOwnNames(library),
       },
@@ -145,7 +153,7 @@ function describeApplication(application: Application): RunFacts['workload']['ap
   const library = findLibrary(application)!;
   return {
     ...application,
-    writes: library.write !== undefined,
+    writes: isWriter(application),
     reads: hasOwnGroup(application),
     isOrdered: !library.sharesRecords,
   };

@@ -12,6 +12,7 @@ import type { BuiltProgram } from '../../model/cluster/built-program.ts';
 import {
   type Application,
   hasOwnGroup,
+  isWriter,
   listIgnoredSettings,
   listLibraries,
   mergeClientSettings,
@@ -63,7 +64,7 @@ export const clientLibraries: ParticipantKind<Map<string, BuiltProgram>> = {
       const write = async () =>
         join({ ...asWriter(await startWriter(scene.clock, options)), isServed, setIdle });
       const read = async () => join(asReader(await startReader(scene.clock, options)));
-      return [options.library.write && write(), hasOwnGroup(application) && read()];
+      return [isWriter(application) && write(), hasOwnGroup(application) && read()];
     });
     // All at once, because a group delays its first member for three seconds.
     await allSettledOrThrow(starting);
@@ -92,7 +93,7 @@ function findPlace(
   { zone, client }: Application,
 ): Pick<ApplicationOptions, 'access' | 'settings'> {
   const { clientAccess, zones } = scene.cluster;
-  const settings = mergeClientSettings(scene.experiment.workload, scene.settings);
+  const settings = mergeClientSettings(scene.experiment.workload, scene.settings, client);
   if (zone === undefined) return { access: clientAccess, settings };
   const access = zones?.get(zone);
   if (access === undefined)
@@ -100,12 +101,13 @@ function findPlace(
   return { access, settings: { ...settings, consumer: { ...settings.consumer, 'client.rack': zone } } };
 }
 
-function describeTasks({ intervalMs, acks, reads, ...choice }: Application): string[] {
-  const { write, read } = findLibrary(choice)!;
+function describeTasks(application: Application): string[] {
+  const { intervalMs, acks, reads } = application;
+  const { read } = findLibrary(application)!;
   return [
-    ...(write === undefined
-      ? []
-      : [`sends a record to each partition every ${intervalMs} ms with acks=${acks}`]),
+    ...(isWriter(application)
+      ? [`sends a record to each partition every ${intervalMs} ms with acks=${acks}`]
+      : []),
     ...(reads !== false && read !== undefined ? ['reads in a consumer group'] : []),
   ];
 }

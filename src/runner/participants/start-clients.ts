@@ -83,7 +83,10 @@ async function joinGroup(scene: Scene): Promise<RunningConsumer | undefined> {
       // Unless kafkajs itself is tested, a defect of kafkajs must not look like records that Kafka withheld.
       isSupervised: !isKafkajsTested(scene),
       readUncommitted: workload.isolation === 'uncommitted',
-      settings: toOwnNames(kafkajs, { ...patience, ...mergeClientSettings(workload, settings).consumer }),
+      settings: toOwnNames(kafkajs, {
+        ...patience,
+        ...mergeClientSettings(workload, settings, kafkajs.name).consumer,
+      }),
     });
   } catch (error) {
     // Experiments have expectations about this group, but the verdict of a watch does not need it.

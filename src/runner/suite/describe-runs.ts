@@ -17,7 +17,12 @@ import type { Experiment } from '../experiment/experiment.ts';
 import { describeUnchecked } from '../experiment/fault-duration.ts';
 import { changeFaults } from '../experiment/fault-parameters.ts';
 import { findMissingClient } from '../experiment/unmeasured.ts';
-import { countProbedPartitions, listIgnoredSettings, listLibraries } from '../experiment/workload.ts';
+import {
+  countProbedPartitions,
+  listIgnoredSettings,
+  listLibraries,
+  type Workload,
+} from '../experiment/workload.ts';
 import { firstIntervalMs } from '../loop/warm-up.ts';
 import { describeStep, expandMethod } from '../method.ts';
 import { listDeclarations, listExpectations } from '../participants/index.ts';
@@ -184,13 +189,24 @@ function describeClientSettings(
   const users =
     applications.length === 0 && readers.some(({ isService }) => isService) ? 'service' : 'clients';
   const ignored = listIgnoredSettings(libraries, workload, settings);
-  const isUsed = (name: string): boolean =>
-    libraries.length === 0 || ignored.filter(({ names }) => names.includes(name)).length < libraries.length;
-  const used = Object.entries(workload.clientSettings ?? {}).flatMap(([name, value]) =>
-    isUsed(name) ? `${formatSettingName(name)}=${value}` : [],
-  );
+  const describeUsed = (who: string, own: Workload['clientSettings'], names: readonly string[]): string[] => {
+    const isIgnored = (name: string): boolean =>
+      names.length > 0 &&
+      names.every((client) => ignored.some((each) => each.client === client && each.names.includes(name)));
+    const used = Object.entries(own ?? {}).flatMap(([name, value]) =>
+      isIgnored(name) ? [] : `${formatSettingName(name)}=${value}`,
+    );
+    return used.length === 0 ? [] : [`configure ${who} with ${used.join(', ')}`];
+  };
+  const withOwn = applications.filter(({ clientSettings }) => clientSettings);
+  const others = libraries.flatMap(({ name }) => (withOwn.some(({ client }) => client === name) ? [] : name));
   return {
-    used: used.length === 0 ? [] : [`configure the ${users} with ${used.join(', ')}`],
+    used: [
+      ...withOwn.flatMap(({ client, clientSettings }) => describeUsed(client, clientSettings, [client])),
+      ...(withOwn.length > 0 && others.length === 0
+        ? []
+        : describeUsed(`the ${withOwn.length > 0 ? 'other ' : ''}${users}`, workload.clientSettings, others)),
+    ],
     ignored: ignored.map(describeIgnored),
   };
 }

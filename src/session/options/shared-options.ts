@@ -2,6 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { serviceLibraries } from '../../model/cluster/libraries/index.ts';
 import { defaultKafkaVersion, defaultSizes, newestKafkaVersion } from '../../model/cluster/mode.ts';
+import { readRacks } from '../../model/cluster/zones.ts';
 import { commaSeparated, type FlagsOf, list, no, option, text, yes } from './option.ts';
 import { count, interval, listOfModes, oneOf, partitions, seed, versions } from './values.ts';
 
@@ -93,8 +94,19 @@ export const clusterSetup = {
     "the output of kafka-topics.sh --describe, or Strimzi's KafkaTopic resources; the test cluster gets these topics",
   ),
 };
+export const racks = commaSeparated(
+  option(
+    '<id=rack>',
+    'the broker.rack of each broker of --topics, such as 1=eu-west-1a,2=eu-west-1b,3=eu-west-1c',
+    (text, name) => {
+      readRacks(text, name);
+      return text;
+    },
+  ),
+);
 export const setup = {
   ...clusterSetup,
+  racks,
   clientConfig: text(
     '<file>',
     'client.properties or Spring application.yml; the libraries of --client use its producer and consumer settings',
@@ -132,7 +144,7 @@ export const clients = {
   client: commaSeparated(
     text(
       '<libraries>',
-      'also measure producers and consumers that use these client libraries, such as java,librdkafka (see "list clients")',
+      'also measure producers and consumers that use these client libraries, such as java,librdkafka (see "list clients"). Each can have a role, a version and its own file, as in java:producer:3.9=producer.properties',
     ),
   ),
   acks: option(

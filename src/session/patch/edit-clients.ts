@@ -1,4 +1,4 @@
-/** Changes the file of `--client-config`. */
+/** Changes the file of a client. */
 import { UsageError } from '../../base/errors.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';

@@ -19,6 +19,7 @@ import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readsClientFile } from '../../model/cluster/libraries/index.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
+import { type ClientOptions, listClientPaths, parseClients } from '../../model/cluster/team-client.ts';
 import { listKnownTopics, needsEveryFollower } from '../risks/isr-weakness.ts';
 import { type FoundRisk, formatTopics } from '../risks/rule.ts';
 import { editBrokers } from './edit-brokers.ts';
@@ -28,7 +29,7 @@ import { type EditPart, type FileEdit, PatchRefusal } from './file-edit.ts';
 import { proveEdit } from './prove-edit.ts';
 
 export interface PatchSetup {
-  paths: { topics?: string | undefined; clientConfig?: string | undefined };
+  paths: ClientOptions & { topics?: string | undefined };
   /** The values of `set`, which override the files. */
   overrides: Settings;
   files: SetupFiles;
@@ -154,10 +155,25 @@ function listEdits(
     key: getChangeKey(ofTopics),
     topics: risks.flatMap(({ name, topics = [] }) => (name === 'low-min-isr' ? topics : [])),
   };
+  const team = parseClients(paths.client);
+  const editClientFile = (path: string): FileEdit => {
+    const owners = team
+      .filter(({ config }) => config === path)
+      .map(({ library }) => findAdvisedLibrary(library));
+    const own = changes.filter(({ target, library }) => {
+      const users = team.filter(
+        (each) =>
+          (each.role ?? target) === target && (!library || findAdvisedLibrary(each.library) === library),
+      );
+      const configs = users.length === 0 ? [undefined] : users.map(({ config }) => config);
+      return configs.some((config) => (config ?? paths.clientConfig) === path);
+    });
+    return editClients(path, [...owners.filter(readsClientFile), ...libraries], own);
+  };
   return [
     ...(isFile(paths.topics) ? [editTopics(paths.topics, files, risks.filter(isOpenRisk), safeguard)] : []),
     ...(isFile(files.brokerConfig?.path) ? [editBrokers(files.brokerConfig, changes)] : []),
-    ...(isFile(paths.clientConfig) ? [editClients(paths.clientConfig, libraries, changes)] : []),
+    ...listClientPaths(paths).filter(isFile).map(editClientFile),
   ];
 }
 

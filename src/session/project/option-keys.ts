@@ -1,8 +1,19 @@
+import { isMap } from '../../base/text/parse-yaml.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
+import { formatClient, parseClients, type TeamClient } from '../../model/cluster/team-client.ts';
 import { listOptions, nameOnCommandLine, type Option, type OptionGroups } from '../options/option.ts';
 import type { CommandUse } from '../options/setup-use.ts';
 import { isVersion } from '../options/values.ts';
-import { type Field, readItems, readNames, readSwitch, readValue } from './field.ts';
+import {
+  type Field,
+  readItems,
+  readMap,
+  readNames,
+  readSwitch,
+  readValue,
+  refuse,
+  refuseUnknown,
+} from './field.ts';
 import { relocateCommand, relocateNameOrPath, relocatePath } from './paths.ts';
 
 /** The definitions of all commands, by name. */
@@ -42,8 +53,16 @@ export function readOption(field: Field, named: NamedOption, folder: string): un
   const { takes, isList, hasCommas, isOnByDefault, read } = named.option;
   if (takes === undefined) return readValue(field, readSwitch) ? !isOnByDefault : undefined;
   if ((isList || hasCommas) && readItems(field).length === 0) return undefined;
+  if (takes === '<id=rack>' && isMap(field.data)) {
+    const pairs = readMap(field).map((each) => `${each.key}=${readValue(each, String)}`);
+    return readValue({ ...field, data: pairs.join() }, read);
+  }
   if (hasCommas) {
-    const names = readNames(field, (name) => relocate(name, named, folder));
+    const names = readItems(field).flatMap((item) =>
+      takes === '<libraries>'
+        ? readClients(item, folder)
+        : readNames(item, (name) => relocate(name, named, folder)),
+    );
     return readValue({ ...field, data: names.join() }, read);
   }
   const readOne = (item: Field): unknown =>
@@ -55,9 +74,30 @@ export function readOption(field: Field, named: NamedOption, folder: string): un
   return isList ? readItems(field).flatMap(readOne) : readOne(field);
 }
 
+const clientKeys = ['library', 'role', 'version', 'config'];
+
+/** A client is written as on the command line, or as a map. */
+function readClients(field: Field, folder: string): string[] {
+  const relocateClient = ({ library, config, ...client }: TeamClient): string =>
+    formatClient({
+      ...client,
+      library: relocateNameOrPath(library, folder),
+      config: config && relocatePath(config, folder),
+    });
+  const read = (text: string): string => parseClients(text).map(relocateClient).join();
+  if (!isMap(field.data)) return readNames(field, read);
+  const entries = readMap(field).map((child) => {
+    if (clientKeys.includes(child.key)) return [child.key, readValue(child, String)];
+    throw refuseUnknown(child, clientKeys, `a client has the keys ${clientKeys.join(', ')}`);
+  });
+  if (!('library' in field.data))
+    throw refuse(field, 'needs a library, as in { library: java, role: producer }');
+  return [readValue({ ...field, data: formatClient(Object.fromEntries(entries)) }, read)];
+}
+
 function relocate(text: string, { option: { takes, isFileOrVersion } }: NamedOption, folder: string): string {
   if (takes === '<command>') return relocateCommand(text, folder);
-  if (takes === '<libraries>' || takes === '<experiment>') return relocateNameOrPath(text, folder);
+  if (takes === '<experiment>') return relocateNameOrPath(text, folder);
   const isFile =
     takes === '<file>' ||
     takes === '<dir>' ||

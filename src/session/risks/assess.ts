@@ -10,11 +10,13 @@ import type { Gap } from '../../base/gap.ts';
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { type Assessment, isOpenRisk } from '../../judge/formats/risks.ts';
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
-import { findClientTraits, readClientFile } from '../../kafka/access/client-settings.ts';
+import { findClientTraits } from '../../kafka/access/client-settings.ts';
+import { readTeamFiles } from '../../kafka/access/team-files.ts';
 import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
 import { parseSettings } from '../../model/cluster/settings.ts';
+import { isDescribed, listClientPaths, parseClients } from '../../model/cluster/team-client.ts';
 import { listAddedRisks } from '../installed.ts';
 import { includesNight } from '../project/suite-members.ts';
 import { inspectBasis } from './basis.ts';
@@ -30,7 +32,6 @@ import { listUnreadValues } from './unread-values.ts';
 import { readDeclaredZones, type ZoneOptions } from './zones.ts';
 
 export interface RiskOptions extends SetupPaths, ZoneOptions, AddedFlags {
-  clientConfig?: string | undefined;
   suite?: string | undefined;
 }
 
@@ -62,13 +63,13 @@ export function assessRisks(
   project?: Project,
   change?: string,
 ): FullAssessment {
-  const { brokerConfig, topics, clientConfig } = options;
+  const { brokerConfig, topics } = options;
   // A typed --set is an experiment, and says nothing about production.
   const { broker, controller, zookeeper } = parseSettings(project?.set ?? []);
   const nodes = findRealNodes(files);
   const added: AddedSetup = Object.assign({}, ...listAddedRisks().map((each) => each.read(options, nodes)));
-  const clients = clientConfig === undefined ? undefined : readClientFile(clientConfig);
-  const hasTransactions = Boolean(clients && findClientTraits(clients, false).hasTransactionalId);
+  const clients = readTeamFiles(options);
+  const hasTransactions = clients.some((file) => findClientTraits(file, false).hasTransactionalId);
   const setup: RealSetup = {
     nodes,
     zones: readDeclaredZones(options, nodes, files),
@@ -78,7 +79,7 @@ export function assessRisks(
     ...added,
   };
   const { basis, gaps } = inspectBasis(
-    [brokerConfig, topics, clientConfig].filter((path) => path !== undefined),
+    [brokerConfig, topics, ...listClientPaths(options)].filter((path) => path !== undefined),
     setup,
   );
   const { otherService } = nodes;
@@ -134,10 +135,18 @@ function listOperatorGaps({ brokerConfig }: SetupFiles): Gap[] {
 }
 
 /** The options with which another command gets the same setup. */
-function formatSetupOptions({ brokerConfig, topics, clientConfig }: RiskOptions, project?: Project): string {
+function formatSetupOptions(options: RiskOptions, project?: Project): string {
+  const { brokerConfig, topics, clientConfig } = options;
+  const client = parseClients(options.client).some(isDescribed) ? options.client : undefined;
   const paths = project
     ? { '--config': project.path === 'kafka-chaos.yaml' ? undefined : project.path }
-    : { '--broker-config': brokerConfig, '--topics': topics, '--client-config': clientConfig };
+    : {
+        '--broker-config': brokerConfig,
+        '--topics': topics,
+        '--racks': options.racks,
+        '--client-config': clientConfig,
+        '--client': client,
+      };
   return formatCommand(
     Object.entries(paths).flatMap(([flag, path]) => (path === undefined ? [] : [flag, path])),
   );

@@ -2,15 +2,17 @@ import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { type CurrentOutage, listCurrentOutages } from '../../judge/analysis/timeouts/current-outages.ts';
 import { canChange, type Setting } from '../../judge/analysis/timeouts/situation.ts';
+import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import type { Assessment, OutageRisk } from '../../judge/formats/risks.ts';
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
-import { readClientSettings } from '../../kafka/access/client-settings.ts';
+import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/setup-files.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../model/cluster/settings.ts';
+import { type ClientOptions, hasRole } from '../../model/cluster/team-client.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 
 interface SettingsFile {
@@ -45,22 +47,25 @@ export function estimateOutages(sources: TimeoutSources, mode: Mode, maxOutageMs
 }
 
 /** The files and options of a command. */
-interface TimeoutOptions {
+interface TimeoutOptions extends ClientOptions {
   brokerConfig: SettingsFile | undefined;
-  clientConfig?: string | undefined;
   set?: readonly string[] | undefined;
 }
 
 /** @returns one risk for each setting, with the longest outage that it causes */
 export function findOutageRisks(
-  { brokerConfig, clientConfig: path, set = [] }: TimeoutOptions,
+  { brokerConfig, set = [], ...options }: TimeoutOptions,
   modes: readonly Mode[],
   { maxOutageMs, clients, traits }: Pick<Objectives, 'maxOutageMs' | 'clients' | 'traits'>,
 ): OutageRisk[] {
   if (maxOutageMs === undefined || traits === undefined) return [];
+  const files = readTeamFiles(options);
   const sources: TimeoutSources = {
     brokerFile: brokerConfig,
-    clientFile: path === undefined ? undefined : { path, settings: readClientSettings(path) },
+    clientFile: files[0] && {
+      path: files.map(({ path }) => path).join(' or '),
+      settings: combineSettings(files),
+    },
     overrides: parseSettings(set),
     clients,
     traits,
@@ -109,7 +114,11 @@ function findSource(
   if (has(overrides[role])) return 'from "set"';
   if (role !== 'producer' && role !== 'consumer')
     return has(brokerFile?.settings) ? `in ${brokerFile!.path}` : "Kafka's default";
-  if (has(splitByRole(clientFile?.settings, {})[role])) return `in ${clientFile!.path}`;
+  const own = traits.describedClients?.find(
+    (each) => hasRole(each, role) && findAdvisedLibrary(each.library) === library,
+  );
+  if (has((own?.settings ?? splitByRole(clientFile?.settings, {}))[role]))
+    return `in ${own?.config ?? clientFile!.path}`;
   if (isForTransactions && traits.transactions === 'streams') return 'the default of Kafka Streams';
   return `the default of ${library === 'java' ? 'the Java client' : library}`;
 }

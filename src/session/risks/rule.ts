@@ -2,7 +2,7 @@ import type { AddedFlags, AddedSetup } from '../../base/extension-types.ts';
 import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';
 import type { Risk } from '../../judge/formats/risks.ts';
-import type { ClientFile } from '../../kafka/access/client-settings.ts';
+import type { TeamFile } from '../../kafka/access/team-files.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
 import type { DescribedPartition } from '../../model/cluster/description.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -24,7 +24,7 @@ export interface RealSetup extends AddedSetup {
   topics: readonly RealTopic[];
   /** Missing without a broker configuration. */
   defaults?: TopicDefaults | undefined;
-  clients?: ClientFile | undefined;
+  clients?: readonly TeamFile[];
 }
 
 export interface FoundRisk extends Risk {

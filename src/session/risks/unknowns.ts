@@ -5,7 +5,7 @@ import { listAddedRisks } from '../installed.ts';
 import { mapRacks } from './impacts.ts';
 import type { RealTopic } from './real-topics.ts';
 import { formatSome, getNames, type RealSetup } from './rule.ts';
-import { readAcks } from './rules/durability.ts';
+import { listAcks } from './rules/durability.ts';
 import { nameVoter, weakQuorum } from './rules/quorum.ts';
 import { listCrowdedTopics } from './rules/racks.ts';
 
@@ -60,13 +60,14 @@ function ofTopics({ topics, nodes }: RealSetup): (Gap | false)[] {
   ];
 }
 
-function ofProducers({ clients }: RealSetup): (Gap | false)[] {
+function ofProducers(setup: RealSetup): (Gap | false)[] {
+  const acks = listAcks(setup);
+  const hasFile = acks.length > 0;
   return [
-    readAcks(clients) === undefined && {
+    (!hasFile || acks.includes(undefined)) && {
       subject: 'the acks of your producers',
-      reason:
-        clients === undefined ? 'no --client-config sets it' : 'your client settings do not include acks',
-      needs: clients === undefined ? 'client-config' : 'acks',
+      reason: hasFile ? 'your client settings do not include acks' : 'no --client-config sets it',
+      needs: hasFile ? 'acks' : 'client-config',
     },
   ];
 }
@@ -108,7 +109,7 @@ function ofNodes(setup: RealSetup): (Gap | false)[] {
 function explainMissingRacks({ racks = {} }: RealNodes): Pick<Gap, 'reason' | 'needs'> {
   const [rack] = Object.values(racks);
   if (rack === undefined)
-    return { reason: 'your files do not have the rack of each broker', needs: 'cluster-copy' };
+    return { reason: 'your files do not have the rack of each broker (see --racks)', needs: 'cluster-copy' };
   if (rack === null) return { reason: 'your brokers have no broker.rack' };
   return { reason: `you have only rack ${rack}, and everything stops without it` };
 }

@@ -62,17 +62,16 @@ const ofProject = (added: Values): Gap[] =>
     return reason === undefined ? [] : { subject: 'a value under "set" in the project file', reason };
   });
 
-function ofClients({ clients }: RealSetup, files: SetupFiles): (Gap | false)[] {
-  const { otherClients = [], unread = [] } = clients ?? {};
+function ofClients({ clients = [] }: RealSetup, files: SetupFiles): (Gap | false)[] {
   // Without any setting to copy, `init` writes no client file.
-  const origin = clients === undefined ? files.origin : findOrigin(clients.sources[0]?.path);
-  const otherProducers = otherClients.filter(isOfProducerAcks);
+  const origin = clients.length === 0 ? files.origin : findOrigin(clients[0]!.path);
+  const otherProducers = clients.flatMap(({ otherClients }) => otherClients).filter(isOfProducerAcks);
   return [
     otherProducers.length > 0 && {
       subject: `the acks of ${formatSome(otherProducers)}`,
       reason: otherClientsReason,
     },
-    ...unread,
+    ...clients.flatMap(({ unread }) => unread),
     ...(origin?.unreadOfClients ?? []),
   ];
 }

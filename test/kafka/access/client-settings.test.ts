@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { readClientSettings } from '../../../src/kafka/access/client-settings.ts';
+import { readClientFile } from '../../../src/kafka/access/client-settings.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -13,7 +13,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 function read(...lines: string[]) {
   const path = join(folder, 'client.properties');
   writeFileSync(path, lines.join('\n'));
-  return readClientSettings(path);
+  return readClientFile(path).settings;
 }
 
 test('reads how clients behave, and not where they connect', () => {

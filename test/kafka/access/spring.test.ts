@@ -3,9 +3,11 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
-import { readClientSettings } from '../../../src/kafka/access/client-settings.ts';
+import { readClientFile } from '../../../src/kafka/access/client-settings.ts';
 import { readPropertiesFile } from '../../../src/kafka/access/properties-file.ts';
 import { folder, read, readError, write } from './scene.ts';
+
+const readClientSettings = (path: string, say?: (line: string) => void) => readClientFile(path, say).settings;
 
 const say = vi.fn();
 beforeEach(() => {

@@ -1,7 +1,7 @@
 /** A file that is damaged, incomplete or of another kind is refused with its cause. */
 import { expect, test } from 'vitest';
 import { readMirrorFlows } from '../../../src/features/mirror/run/config-file.ts';
-import { readClientSettings } from '../../../src/kafka/access/client-settings.ts';
+import { readClientFile } from '../../../src/kafka/access/client-settings.ts';
 import { readBrokerConfigFile, readSetup } from '../../../src/kafka/setup/read-setup.ts';
 import { enterProject } from '../../session/project/in-project.ts';
 import { printBrokers, printTopics } from '../../session/risks/files.ts';
@@ -9,7 +9,7 @@ import { printBrokers, printTopics } from '../../session/risks/files.ts';
 const readers = {
   brokers: (path: string) => readBrokerConfigFile(path).settings,
   topics: (path: string) => readSetup({ topics: path }, () => {}).topics,
-  clients: (path: string) => readClientSettings(path),
+  clients: (path: string) => readClientFile(path).settings,
   mirror: (path: string) => readMirrorFlows(path, () => {}),
 };
 type Kind = keyof typeof readers;

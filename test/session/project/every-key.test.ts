@@ -50,6 +50,7 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   cluster: ['cluster.yaml'],
   'broker-config': ['server.properties'],
   topics: ['topics.txt'],
+  racks: [{ 1: 'a', 2: 'b', 3: 'c' }, { topics: 'topics.txt' }],
   'client-config': ['client.properties'],
   client: ['kafkajs'],
   'service-client': ['librdkafka', service],

@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { renameOption } from '../../../src/base/compatibility/names.ts';
 import { commands } from '../../../src/entry/extensions.ts';
+import { clientRoles } from '../../../src/model/cluster/team-client.ts';
 import type { Option } from '../../../src/session/options/option.ts';
 import type { acceptanceKeys } from '../../../src/session/project/objectives.ts';
 import { type Commands, listKeys, listSections } from '../../../src/session/project/option-keys.ts';
@@ -13,6 +14,19 @@ import { teamYaml } from './in-project.ts';
 /** Editors take `4.0` for a number. */
 const value = z.union([z.string().min(1), z.number()]).meta({ id: 'value' });
 const values = z.union([value, z.array(value)]).meta({ id: 'values' });
+
+const client = z
+  .strictObject({
+    library: value.describe('a name of "list clients", or the path of a program'),
+    role: z.enum(clientRoles).describe('default: both').optional(),
+    version: value.describe('the version of the library in production').optional(),
+    config: value.describe('its own file, instead of client-config').optional(),
+  })
+  .meta({ id: 'client' });
+const ownTypes: Record<string, z.ZodType> = {
+  '<libraries>': z.union([value, client, z.array(z.union([value, client]))]),
+  '<id=rack>': z.union([values, z.record(z.string(), value)]),
+};
 
 /** Editors accept it, but do not offer it. */
 const earlierKey = value.meta({ id: 'earlier', doNotSuggest: true });
@@ -24,7 +38,7 @@ function describeOptions(command: string): Record<string, z.ZodType> {
   const present = Object.fromEntries(
     Array.from(listKeys((commands as Commands)[command]!), ([key, { option }]) => {
       const { takes, isList, hasCommas, help } = option;
-      const type = isList || hasCommas ? values : value;
+      const type = ownTypes[takes ?? ''] ?? (isList || hasCommas ? values : value);
       const meta = { id: `${command}.${key}`, description: help };
       if (!shared.has(option)) shared.set(option, (takes === undefined ? z.boolean() : type).meta(meta));
       return [key, shared.get(option)!];

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { listAdvisedSettings } from '../../../src/judge/analysis/timeouts/advise.ts';
-import { readClientSettings } from '../../../src/kafka/access/client-settings.ts';
+import { readClientFile } from '../../../src/kafka/access/client-settings.ts';
 import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
 import { fileLibraries } from '../../../src/model/cluster/libraries/index.ts';
 import { answerRisks } from '../../../src/reports/risks.ts';
@@ -131,7 +131,9 @@ test.each<[string, Option, string, string]>([
 test('names the file of the Spring profile that has the value', () => {
   writeFileSync('application.properties', 'spring.profiles.active=live\nspring.kafka.producer.acks=all');
   writeFileSync('application-live.properties', '\n\nspring.kafka.producer.acks=1 # fast');
-  expect(() => readClientSettings('application.properties')).toThrow('application-live.properties: line 3:');
+  expect(() => readClientFile('application.properties').settings).toThrow(
+    'application-live.properties: line 3:',
+  );
 });
 
 test.each<[Option, string, string[]]>([

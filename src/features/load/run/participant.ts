@@ -73,10 +73,14 @@ export const load: ParticipantKind = {
  * do.
  */
 export function findRequestTimeouts(workload: Workload, settings: Settings): Record<ClientRole, number> {
-  const [library = java] = listLibraries(workload);
-  const changed = mergeClientSettings(workload, settings);
-  const find = (role: ClientRole) =>
-    Math.min(usualTimeoutMs, readTimeouts(library, role, changed[role])['request.timeout.ms'] || Infinity);
+  const find = (role: ClientRole): number => {
+    const applications = workload.applications.filter(
+      (each) => (role === 'producer' ? each.writes : each.reads) ?? true,
+    );
+    const [library = java] = listLibraries({ applications });
+    const changed = mergeClientSettings(workload, settings, library.name)[role];
+    return Math.min(usualTimeoutMs, readTimeouts(library, role, changed)['request.timeout.ms'] || Infinity);
+  };
   return { producer: find('producer'), consumer: find('consumer') };
 }
 

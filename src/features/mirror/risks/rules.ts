@@ -2,9 +2,10 @@
 
 import { UsageError } from '../../../base/errors.ts';
 import { formatCount, shortenText } from '../../../base/text/words.ts';
-import type { ClientFile } from '../../../kafka/access/client-settings.ts';
+import type { TeamFile } from '../../../kafka/access/team-files.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { defaultMaxMessageBytes } from '../../../model/cluster/description.ts';
+import { hasRole } from '../../../model/cluster/team-client.ts';
 import type { RealTopic } from '../../../session/risks/real-topics.ts';
 import {
   formatSome,
@@ -184,7 +185,8 @@ function listSyncChanges(flow: MirrorFile): string[] {
 }
 
 /** @returns undefined if the file names no consumer group, and null if the id cannot be interpreted */
-export function findGroup(clients: ClientFile | undefined): string | null | undefined {
+export function findGroup(files: readonly TeamFile[] = []): string | null | undefined {
+  const clients = files.find((file) => hasRole(file, 'consumer'));
   // The group of Kafka Connect's workers has no offsets.
   if (clients?.names.includes('offset.storage.topic')) return undefined;
   const key = clients?.names.find((name) => /(^|\.)(group|application)\.id$/.test(name));

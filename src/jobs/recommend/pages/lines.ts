@@ -16,6 +16,7 @@ export interface Syntax {
   prefixes: Readonly<Record<ClientRole, string>>;
   isStreams: boolean;
   isStrimzi: boolean;
+  ofOwnFiles?: (Syntax & { library: string | undefined; role: ClientRole | undefined })[];
 }
 
 export const plainSyntax: Syntax = {
@@ -52,7 +53,11 @@ export function formatChanges(changes: readonly Change[], syntax: Syntax, namesL
     return Array.from(byLibrary, ([library, same]) => {
       // Only the Java client can be configured by Spring or Kafka Streams.
       const isForeign = library && library !== 'java' && (syntax.isSpring || syntax.isStreams);
-      const lines = same.map((change) => formatChange(change, isForeign ? plainSyntax : syntax));
+      const { role } = same[0]!;
+      const own =
+        library &&
+        syntax.ofOwnFiles?.find((each) => each.library === library && (each.role ?? role) === role);
+      const lines = same.map((change) => formatChange(change, own ?? (isForeign ? plainSyntax : syntax)));
       const owner = same[0]!.topics ?? (namesLibrary && (library === 'other' ? 'your service' : library));
       return `${title}${owner ? ` (${owner})` : ''}\n${indent(lines.join('\n'))}`;
     });

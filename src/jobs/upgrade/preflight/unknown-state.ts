@@ -4,12 +4,16 @@ import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../../kafka/setup/real-nodes.ts';
 import { findManager, findRealState, type RealState } from '../../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease, reachesVersion } from '../../../model/cluster/mode.ts';
+import type { TeamClient } from '../../../model/cluster/team-client.ts';
 import { commands, formatWithLogin } from '../model/commands.ts';
 import { protocolKey } from '../model/stages.ts';
 import { raisesMetadataVersion, type Upgrade } from './finding.ts';
 
 /** The state of the user's cluster that can stop an upgrade, but that could not be read or rehearsed. */
-export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
+export function listUnknownState(
+  files: SetupFiles & { clients?: readonly TeamClient[] },
+  upgrade: Upgrade,
+): Gap[] {
   if ((files.brokerConfig ?? files.topics) === undefined) return [];
   const state = findRealState(files);
   const { mode, version, security = '' } = findRealNodes(files);
@@ -41,6 +45,7 @@ export function listUnknownState(files: SetupFiles, upgrade: Upgrade): Gap[] {
     ...(upgrade.mode === 'zk-to-kraft' ? listMigrationGaps(state, version, upgrade) : []),
     ...(mode !== 'zk' && raisesMetadataVersion(upgrade) ? listFeatureGaps(state, upgrade) : []),
     hasScram &&
+      !files.clients?.some(({ library, version }) => library === 'librdkafka' && version) &&
       reachesVersion(upgrade, '4.0') && {
         subject: 'clients with librdkafka older than 2.6.1',
         reason: 'Kafka 4 rejects their SCRAM logins, so upgrade them first',

@@ -72,7 +72,7 @@ export function advise(team: Team, maxOutageMs: number): Advice[] {
   const all = estimated.map(({ situation, values, outages }): Advice => {
     const own = followConstraints(values, longestMs, situation);
     const shared =
-      situation.library === 'librdkafka'
+      situation.library === 'librdkafka' && situation.describedClients === undefined
         ? followConstraints(values, longestMs, { ...situation, settings: withAdviceOfJava }).changed
         : [];
     const changed = mergeLibraries([...shared, ...own.changed]);

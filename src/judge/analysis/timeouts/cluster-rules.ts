@@ -63,7 +63,8 @@ export function constrainCluster(values: Values, situation: Situation): Constrai
   const limits = listRanges(situation).flatMap(({ timeout, min, max, refusal }): Constraint[] => {
     const effect = { gain: `Without it, ${refusal}`, cost: 'the change affects the whole cluster.' };
     const upper = { find: max, atLeast: granted[timeout], ...effect };
-    return min ? [{ find: min, atMost: values[timeout], ...effect }, upper] : [upper];
+    // Without a consumer, there is no session timeout.
+    return min && values[timeout] > 0 ? [{ find: min, atMost: values[timeout], ...effect }, upper] : [upper];
   });
   const ofBrokers: Constraint = {
     find: setting('broker', 'broker.session.timeout.ms', 9_000),

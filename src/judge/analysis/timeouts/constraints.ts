@@ -11,6 +11,7 @@ import { findRetries } from './safeguards.ts';
 import {
   type FindSetting,
   getRecovery,
+  hasClient,
   hasTransactions,
   isIdempotent,
   isService,
@@ -60,7 +61,7 @@ function mayRetryForever({ library, version, seen, settings: { producer } }: Sit
 
 /** The advice then has no value for the retries, although they may end before a failover does. */
 export const hasUnknownRetries = (situation: Situation): boolean =>
-  mayRetryForever(situation) && !isIdempotent(situation) && (!situation.seen || !!situation.seen.producer);
+  mayRetryForever(situation) && !isIdempotent(situation) && hasClient(situation, 'producer');
 
 function constrainProducers(
   { producerBackoff, transaction }: Values,

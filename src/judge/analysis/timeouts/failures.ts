@@ -1,4 +1,6 @@
 /** The failures whose outages depend on timeouts, and the experiments that cause them. */
+
+import { hasRole } from '../../../model/cluster/team-client.ts';
 import {
   type Estimate,
   estimateAbortMs,
@@ -89,6 +91,7 @@ export const consumerCrash: Failure = {
   title: 'a consumer crashes',
   experiments: ['consumer-crashes'],
   essentials: ['service-crashes'],
+  applies: (situation) => hasRole(situation, 'consumer'),
   estimate: estimateTakeoverMs,
   cause: { text: 'waiting for the session of the failed consumer to expire', timeout: 'groupSession' },
   limit: "the consumer's session must outlast a pause, and the failover of its group coordinator",

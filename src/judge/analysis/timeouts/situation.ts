@@ -6,6 +6,7 @@ import { librdkafkaHomonyms } from '../../../model/cluster/libraries/librdkafka.
 import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
 import { compareVersions, type StandingMode } from '../../../model/cluster/mode.ts';
 import type { Settings } from '../../../model/cluster/settings.ts';
+import { hasRole } from '../../../model/cluster/team-client.ts';
 import type { TeamTraits } from '../../formats/team-traits.ts';
 
 export type { ClientRole };
@@ -21,6 +22,8 @@ export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
   library: AdvisedLibrary;
   /** The clients with this library, and `service`. Without any, only the cluster gets advice. */
   owners: readonly string[];
+  /** The only role in which the team uses the library. */
+  role?: ClientRole | undefined;
   /** The team's values. */
   settings: Settings;
   /** Of the library. Missing if it is unknown. */
@@ -56,6 +59,9 @@ export interface Setting {
   isFixed?: true;
 }
 
+export const hasClient = (situation: Situation, role: ClientRole): boolean =>
+  situation.seen ? situation.seen[role] !== undefined : hasRole(situation, role);
+
 export type FindSetting = (situation: Situation) => Setting;
 
 /** @param kafkaDefault applies unless the library has another default */
@@ -68,7 +74,7 @@ export const setting =
     const [name, byDefault] = own ?? [key, kafkaDefault];
     const found = { role, key, name, byDefault, ...(isOfClient && { library }) };
     if (isOfClient) {
-      if (seen && !seen[role]) return { ...found, current: 0, isFixed: true };
+      if (!hasClient(situation, role)) return { ...found, current: 0, isFixed: true };
       if (!own && !readsClientFile(library)) return { ...found, current: byDefault, isFixed: true };
       const current = seen?.[role]?.[key];
       if (current !== undefined) return { ...found, current };
@@ -128,7 +134,7 @@ const readWrittenIdempotence = ({ settings }: Situation): boolean | undefined =>
 
 export function hasWeakAcks(situation: Situation): boolean {
   const { library, version, settings, seen } = situation;
-  if (seen) return (seen.producer?.acks ?? -1) >= 0;
+  if (seen || !hasClient(situation, 'producer')) return (seen?.producer?.acks ?? -1) >= 0;
   const written = settings.producer?.acks ?? settings.producer?.['request.required.acks'];
   if (written !== undefined) return !/^(all|-1)$/i.test(written.trim());
   if (hasTransactions(situation) || readWrittenIdempotence(situation)) return false;

@@ -8,6 +8,7 @@ import {
   serviceLibraries,
 } from '../../../model/cluster/libraries/index.ts';
 import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
+import { clientRoles, hasRole } from '../../../model/cluster/team-client.ts';
 import { addSeenValues, type SilentRequest } from './seen.ts';
 import type { Situation } from './situation.ts';
 
@@ -52,6 +53,27 @@ export function listServiceSituations(team: Team): Situation[] {
   });
 }
 
+/** What the team has said about its clients with this library. */
+function describeClients(
+  { describedClients, settings }: Team,
+  library: AdvisedLibrary,
+): Partial<Situation> | undefined {
+  const own = describedClients?.filter((each) => findAdvisedLibrary(each.library) === library);
+  if (own === undefined) return undefined;
+  const [producer, consumer] = clientRoles.map((role) => own.find((each) => hasRole(each, role)));
+  const [version, otherVersion] = new Set(own.map((each) => each.version ?? ''));
+  return {
+    role: producer && consumer ? undefined : own[0]?.role,
+    version: (otherVersion === undefined && version) || undefined,
+    settings: {
+      ...settings,
+      producer: producer?.settings.producer ?? {},
+      consumer: consumer?.settings.consumer ?? {},
+    },
+    ...(!producer && { transactions: 'none', unreadProducers: undefined }),
+  };
+}
+
 /** At least one. A service shares that of the clients with its library, unless its own values are known. */
 export function listSituations(written: Team): Situation[] {
   const seenAcks = written.serviceClients?.flatMap(({ acks }) => acks ?? []) ?? [];
@@ -64,8 +86,10 @@ export function listSituations(written: Team): Situation[] {
       const service = ofService.filter((each) => each.library === library);
       if (owners.length === 0) return service;
       // They can share a file, and a consumer with a new group protocol refuses the classic timeouts.
-      const ofClients = { ...team, library, owners, seenProtocol: service[0]?.seenProtocol };
-      if (service.some(({ seen }) => !seen)) return [{ ...ofClients, owners: [...owners, 'service'] }];
+      const own = describeClients(team, library);
+      const ofClients = { ...team, ...own, library, owners, seenProtocol: service[0]?.seenProtocol };
+      if (own === undefined && service.some(({ seen }) => !seen))
+        return [{ ...ofClients, owners: [...owners, 'service'] }];
       return [ofClients, ...service];
     },
   );

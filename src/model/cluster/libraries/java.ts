@@ -25,6 +25,7 @@ export const java: Library = {
   software: /^apache-kafka-java$/,
   settings,
   since: { 'socket.connection.setup.timeout.ms': '2.7', 'retry.backoff.max.ms': '3.7' },
+  requirements: [{ kafka: '4.0', atLeast: '2.1', reason: 'it has removed old protocol versions (KIP-896)' }],
   produceTimeoutKey: 'request.timeout.ms',
   isIdempotent: true,
   earlier: [

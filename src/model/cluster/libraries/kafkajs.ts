@@ -34,6 +34,7 @@ export const kafkajs: Library = {
   // Earlier versions do not enforce it by default.
   since: { 'request.timeout.ms': '2.0' },
   oldest: '2.0',
+  requirements: [{ kafka: '4.0', atLeast: '1.15' }],
   // Each send() retries on its own, whatever maxInFlightRequests is.
   sendsOneAtATime: false,
   recovery: {

@@ -100,6 +100,15 @@ export interface Library {
    * the settings of later versions, and little depends on them.
    */
   oldest?: string;
+  /** The versions that a Kafka release needs, beginning with the highest. */
+  requirements?: readonly {
+    kafka: string;
+    atLeast: string;
+    /** A part of the name of the SASL mechanisms to which it applies. */
+    onlyWith?: string;
+    /** Why Kafka refuses older versions. Missing if they are only not known to work. */
+    reason?: string;
+  }[];
   /** What differs in earlier versions, beginning with the oldest. */
   earlier?: readonly ({ before: string } & Behavior)[];
   /** The assumptions that are safe in every version. */

@@ -37,6 +37,16 @@ export const librdkafka: Library = {
   settings,
   since: { 'socket.connection.setup.timeout.ms': '1.9', 'retry.backoff.max.ms': '2.3' },
   oldest: '1.9',
+  requirements: [
+    // Older versions repeat their nonce (librdkafka #4895). Kafka 3 tolerates that.
+    {
+      kafka: '4.0',
+      atLeast: '2.6.1',
+      onlyWith: 'SCRAM',
+      reason: 'it rejects the SCRAM login of that version',
+    },
+    { kafka: '4.0', atLeast: '1.8.2' },
+  ],
   // The bindings for Python, Go and .NET have the version numbers of librdkafka.
   findOwnVersion: (told, software) =>
     /rdkafka-(.+)/.exec(told)?.[1] ?? (/^librdkafka$|-(python|go|dotnet)$/.test(software) ? told : undefined),

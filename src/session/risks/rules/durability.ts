@@ -1,5 +1,5 @@
-import type { ClientFile } from '../../../kafka/access/client-settings.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
+import { hasRole } from '../../../model/cluster/team-client.ts';
 import { listConcerned, listImpacts, mapRacks, namePartition } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
 import {
@@ -13,16 +13,20 @@ import {
 import { countRackSizes, countReplicasForRacks, listCrowdedTopics } from './racks.ts';
 import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
 
-export function readAcks(clients: ClientFile | undefined): string | undefined {
-  const read = (key: string): string | undefined =>
-    (clients?.settings[`producer.${key}`] ?? clients?.settings[key])?.trim();
-  return read('acks') ?? (read('enable.idempotence') === 'true' ? 'all' : undefined);
-}
+/** One value for each file of a producer; undefined if the file does not tell. */
+export const listAcks = ({ clients = [] }: RealSetup): (string | undefined)[] =>
+  clients
+    .filter((file) => hasRole(file, 'producer'))
+    .map(({ settings }) => {
+      const read = (key: string): string | undefined =>
+        (settings[`producer.${key}`] ?? settings[key])?.trim();
+      return read('acks') ?? (read('enable.idempotence') === 'true' ? 'all' : undefined);
+    });
 
 export const weakAcks: Rule = {
-  find({ clients }) {
-    const acks = readAcks(clients);
-    if (acks !== '0' && acks !== '1') return [];
+  find(setup) {
+    const acks = listAcks(setup).find((each) => each === '0' || each === '1');
+    if (acks === undefined) return [];
     return [
       {
         failure: 'broker',

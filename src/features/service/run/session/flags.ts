@@ -2,6 +2,7 @@ import { UsageError } from '../../../../base/errors.ts';
 import { describeIssue } from '../../../../base/text/parse-data.ts';
 import { defaultSizes } from '../../../../model/cluster/mode.ts';
 import { replicateTopics } from '../../../../model/cluster/settings.ts';
+import { hasRole, parseClients } from '../../../../model/cluster/team-client.ts';
 import type { Experiment } from '../../../../runner/experiment/experiment.ts';
 import { lightRates, type Workload } from '../../../../runner/experiment/workload.ts';
 import type { Flags, SessionExtension, TeamService } from '../../../../session/installed.ts';
@@ -85,9 +86,12 @@ function readComposeServices({ service, input }: Flags): Pick<Service, 'composeS
   return { composeService: names[0], composeServices: names.length > 1 ? names : undefined };
 }
 
-function matchClient(service: Service, client = ''): Service {
+/** A built-in service stands in for the team's consumers. */
+function matchClient(service: Service, client?: string): Service {
+  const clients = parseClients(client);
+  const { library = '' } = clients.find((each) => hasRole(each, 'consumer')) ?? clients[0] ?? {};
   const ofClient = builtInServices.filter(
-    (each) => service.matchesClient && each.client === client.split(/[,@]/)[0],
+    (each) => service.matchesClient && each.client === library.split('@')[0],
   );
   const style = service.known?.split('-').at(-1);
   const match = ofClient.find(({ name }) => name.endsWith(`-${style}`)) ?? ofClient[0];
