@@ -20,7 +20,7 @@ max-planned-outage: 4s
 accept: { broker-hangs: { max-outage: 55s, why: the meters retry } }
 `,
   'server.properties':
-    'process.roles=broker\ndefault.replication.factor=3\nnum.io.threads=6\nmin.insync.replicas=2\n',
+    'process.roles=broker\ndefault.replication.factor=3\nnum.io.threads=6\nreplica.lag.time.max.ms=9000\nmin.insync.replicas=2\n',
   'topics.yaml': `- { name: readings, partitions: 3, replicationFactor: 3 }
 - { name: bills, partitions: 3, replicationFactor: 3 }
 `,

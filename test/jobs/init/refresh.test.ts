@@ -88,13 +88,13 @@ test('a copy has the reassignments in progress, so that their targets are assess
 });
 
 test.each([
-  [3, 'No risk was found'],
-  [9, 'replicas-out-of-sync'],
-])('a copy tells whether observer %i is running', async (observer, answer) => {
+  [3, false],
+  [9, true],
+])('a copy tells whether observer %i is running', async (observer, isRisk) => {
   const constraints = '{"version":2,"replicas":[{"count":2}],"observers":[{"count":1}]}';
   const config = { 'confluent.placement.constraints': constraints };
   const topics = [{ ...topic('orders', [1, 2, observer], [1, 2]), config }];
-  expect((await init({ topics }, '--refresh')).stdout).toContain(answer);
+  expect((await init({ topics }, '--refresh')).stdout.includes('replicas-out-of-sync')).toBe(isRisk);
 });
 
 test('the answer says how old the copies are', async () => {

@@ -44,7 +44,7 @@ test('the dry run names the setting, its source, the estimate of recommend and b
   expect(text).toContain(
     'zookeeper.session.timeout.ms=30000 (in server.properties): If a broker crashes, the outage lasts between 20.0 s and 35.0 s, and your limit is 25.0 s.',
   );
-  expect(text).toMatch(/Your timeouts allow .* raise max-outage to 35s, .* recommend/);
+  expect(text).toMatch(/Your timeouts allow .* raise max-outage to 47s, .* recommend/);
   expect(text).not.toMatch(/No risk|cannot be met|request\.timeout/);
   expect(await read('recommend')).toMatch(/a broker crashes 35\.0 s/);
 });
@@ -69,7 +69,7 @@ test.each([
   [
     slowZooKeeper,
     'max-outage: 10s\naccept: { all: { max-outage: 30s, why: known } }',
-    /your limit is 30.0 s.* under "accept" to 35s/,
+    /your limit is 30.0 s.* under "accept" to 47s/,
   ],
   [
     slowZooKeeper,
@@ -78,6 +78,13 @@ test.each([
   ],
 ])('the dry run of %j with %j says %s', async (broker, project, expected) => {
   expect(await dryRun(broker, project)).toMatch(expected);
+});
+
+test("a long replica.lag.time.max.ms is named if a slow follower breaks the team's limit", async () => {
+  const broker = `${kraft}replica.lag.time.max.ms=120000`;
+  expect(await dryRun(broker, 'max-outage: 60s')).toContain(
+    'replica.lag.time.max.ms=120000 (in server.properties): If a follower is slow, the outage can last up to 182 s, and your limit is 60.0 s.',
+  );
 });
 
 test("a consumer's session is named if it prolongs the outage after a crash", async () => {
@@ -129,12 +136,13 @@ test('recommend says why it asks for more than init, and does not lengthen a ses
   expect(parse(readFileSync('kafka-chaos.yaml', 'utf8'))['max-outage']).toBe('45s');
   expect(await read('recommend --max-outage 300s')).not.toContain('maxSessionTimeout');
   const { stdout } = await execute(['recommend']);
-  expect(stdout).toMatch(/A night with this setup has no experiment for "a follower is slow"/);
+  expect(stdout).toMatch(/A night with this setup has no experiment for "a consumer crashes"/);
 });
 
 test.each([
-  'max-outage: 35s',
-  'max-outage: 25s\naccept: { all: { max-outage: 35s, why: known } }',
+  'max-outage: 47s',
+  'max-outage: 25s\naccept: { all: { max-outage: 47s, why: known } }',
+  'max-outage: 35s\naccept: { follower-falls-behind: { max-outage: 47s, why: known } }',
   'max-planned-outage: 5s',
 ])('%j gets no notice', async (project) => {
   expect(await dryRun(slowZooKeeper, project)).not.toMatch(notice);
@@ -160,13 +168,14 @@ test.each([
     enterFolder({ 'server.properties': broker, 'client.properties': client ?? '' });
     const ofClients = client === undefined ? '' : ' --client-config client.properties';
     const printed = await read(`init --broker-config server.properties${ofClients}`);
-    expect(notice.test(printed)).toBe(ofHang !== undefined);
+    expect(printed).toContain('If a follower is slow');
+    expect(printed.includes('If a broker hangs')).toBe(ofHang !== undefined);
     const text = readFileSync('kafka-chaos.yaml', 'utf8');
     expect(parse(text)).not.toHaveProperty('accept');
     const uncommented = text.replaceAll(/^# (?=accept:$| {2}\S)/gm, '');
     writeFileSync('kafka-chaos.yaml', uncommented);
     const { 'max-outage': proposed, accept } = parse(uncommented);
-    expect([proposed, accept?.['broker-hangs']['max-outage']]).toEqual([limit, ofHang]);
+    expect([proposed, accept['broker-hangs']?.['max-outage']]).toEqual([limit, ofHang]);
     expect(text).toMatch(/# With \S*session\.timeout\.ms=\d+, an outage can last/);
     expect(await read('run --dry-run')).not.toMatch(notice);
   },

@@ -4,7 +4,7 @@ import { renderTable } from '../../../base/document/terminal.ts';
 import { formatDuration, joinWithAnd, pluralize, wrapParagraph } from '../../../base/text/words.ts';
 import { type Advice, isMet, isMissed, mergeLibraries } from '../../../judge/analysis/timeouts/advise.ts';
 import type { Change } from '../../../judge/analysis/timeouts/change.ts';
-import { occursInNight } from '../../../judge/analysis/timeouts/current-outages.ts';
+import { isEstimated } from '../../../judge/analysis/timeouts/current-outages.ts';
 import {
   findLongest,
   findObstacle,
@@ -122,14 +122,11 @@ const explainBacklog = (all: readonly Advice[]): string[] =>
     ? ['Not checked: how long your service needs to work off its backlog. Add this time to the estimates.']
     : [];
 
-/**
- * `init` and the dry run estimate only the failures of a night, so they can accept what this advice does
- * not.
- */
+/** `init` and the dry run estimate fewer failures, so they can accept what this advice does not. */
 function explainUntested(all: readonly Advice[]): string[] {
   const titles = all.flatMap(({ outages, situation }) =>
     outages
-      .filter(({ failure, currentMs, limitMs }) => currentMs > limitMs && !occursInNight(failure, situation))
+      .filter(({ failure, currentMs, limitMs }) => currentMs > limitMs && !isEstimated(failure, situation))
       .map(({ failure }) => failure.title),
   );
   if (titles.length === 0) return [];

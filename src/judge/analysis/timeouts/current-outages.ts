@@ -1,4 +1,4 @@
-/** The outages that a night can have with the team's present timeouts, and the setting that decides each. */
+/** The outages that a team can have with the team's present timeouts, and the setting that decides each. */
 import { getSurvivedPauseMs } from '../../../model/cluster/failover.ts';
 import {
   estimateGrantedSessionMs,
@@ -31,7 +31,7 @@ export function listCurrentOutages(team: Team, maxOutageMs: number): CurrentOuta
   const situations: Situation[] = known.length > 0 ? known : [{ ...team, library: 'java', owners: [] }];
   const outages = situations.flatMap((situation) =>
     listGoals(situation, maxOutageMs)
-      .filter(({ failure }) => occursInNight(failure, situation))
+      .filter(({ failure }) => isEstimated(failure, situation))
       .map((goal) =>
         situation.owners.length > 0 ? goal : { ...goal, estimate: estimateKafkaAlone(goal.failure) },
       )
@@ -55,8 +55,10 @@ function listTakeovers(ofClients: Situation, maxOutageMs: number): CurrentOutage
     .map((goal) => describeOutage(goal, situation));
 }
 
-export function occursInNight(failure: Failure, situation: Situation): boolean {
-  if (failure.essentials.length === 0) return false;
+/** Whether an experiment causes the failure, and it concerns Kafka, the team's clients or its service. */
+export function isEstimated(failure: Failure, situation: Situation): boolean {
+  // Outside of the night, only a timeout that the team can change is worth a warning.
+  if ((situation.isManaged ? failure.essentials : failure.experiments).length === 0) return false;
   if (failure.isOfService) return isService(situation);
   return situation.owners.length > 0 || !isHang(failure);
 }
