@@ -4,7 +4,6 @@ export default defineStudy({
   name: 'java-request-timeout',
   shows:
     'Compares request timeouts of 1, 5 and 30 s in the Java client. Shows how long writes wait when a leader dies, and how many sends fail when a leader only pauses.',
-  mode: 'kraft',
   set: ['producer:request.timeout.ms=1000,5000,30000'],
   defaults: ['producer:request.timeout.ms=30000'],
   clients: ['java'],

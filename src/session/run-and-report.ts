@@ -80,7 +80,9 @@ export async function runAndReport(
   const suite = { ...about, ...patch, results };
 
   const hasReports = tryToWrite(() => {
-    storeResults({ ...request, about: { ...about, ...patch } }, results);
+    // A planned run without a result would be read as interrupted.
+    const needed = planned.filter(({ index }) => results.some((result) => result.index === index));
+    storeResults({ ...request, planned: needed, about: { ...about, ...patch } }, results);
     writeReports(folder, suite, { experiments, previous: gate?.baseline });
   }, say);
   const isComplete = hasReports && !signal.aborted;
@@ -134,9 +136,11 @@ async function runAndShow(
 }
 
 /** The runs so far are no guide: the first one includes the boot, and a red one waits for timeouts. */
-function estimateLeftMs({ planned, about }: Suite, results: readonly Result[]): number {
+function estimateLeftMs({ planned, about, isNeeded }: Suite, results: readonly Result[]): number {
   const done = new Set(results.map(({ index }) => index));
-  const timesMs = planned.filter(({ index }) => !done.has(index)).map((each) => estimateMs(each, about.seed));
+  const timesMs = planned
+    .filter((each) => !done.has(each.index) && isNeeded?.(each, results) !== false)
+    .map((each) => estimateMs(each, about.seed));
   return Math.max(sum(timesMs) / about.parallel, ...timesMs);
 }
 

@@ -61,7 +61,7 @@ export type SuiteOptions = {
     | 'sweep'
     | 'skipped'
     | 'assessment']?: Results[Name] | undefined;
-} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary'> & {
+} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'isNeeded' | 'hasSummary'> & {
     patchSetup?: PatchSetup | undefined;
     folder?: string;
     gate?: Gate | undefined;

@@ -34,7 +34,12 @@ export async function describeBuiltInExperiments(): Promise<string[]> {
   };
   const studyRows = (await loadStudies())
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en'))
-    .map(({ name, shows, mode, set }) => [`\`${name}\``, formatPlainText(shows), mode, formatNames(set)]);
+    .map(({ name, shows, mode, set }) => [
+      `\`${name}\``,
+      formatPlainText(shows),
+      mode ?? 'any',
+      formatNames(set),
+    ]);
   return [
     '## Suites',
     formatTable(['suite', 'experiments', 'purpose'], suiteRows),

@@ -25,6 +25,9 @@ const ofFile = '--broker-config zk.properties';
 test.each([
   [`run kill-leader ${ofFile}`, ['zk']],
   [`sweep kill-leader --set broker:num.io.threads=4,8 ${ofFile}`, ['zk']],
+  [`sweep --study replica-lag ${ofFile}`, ['zk']],
+  [`sweep --study java-request-timeout ${ofFile}`, ['zk']],
+  ['sweep --study replica-lag', ['kraft']],
   [`explore ${ofFile}`, ['zk']],
   [`bisect kill-leader --good 3.8.1 --bad 3.9.2 ${ofFile}`, ['zk']],
   ['bisect kill-leader --good zk.properties --bad new.properties', ['zk']],
@@ -53,6 +56,7 @@ test.each([
   `run kill-leader ${ofFile} --mode kraft`,
   `run kill-leader ${ofFile} --kafka 4.4.0`,
   `sweep kill-leader --set controller:broker.session.timeout.ms=4000,9000 ${ofFile}`,
+  `sweep --study broker-session-timeout ${ofFile}`,
 ])("%s uses KRaft, and says that this is not the team's mode", async (command) => {
   const { modes, text } = await dryRun(command);
   expect(modes).toEqual(['kraft']);

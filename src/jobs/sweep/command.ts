@@ -8,9 +8,11 @@ import { programName } from '../../base/program-name.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { placeholder } from '../../base/secrets/names.ts';
 import { joinWithAnd, pluralize, wrapParagraph } from '../../base/text/words.ts';
-import { analyzeTradeoff, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
+import { leastRuns } from '../../judge/analysis/tradeoff/open-measurements.ts';
+import { analyzeTradeoff, canRecommend, comparableSweep } from '../../judge/analysis/tradeoff/recommend.ts';
 import type { Result, Results, Sweep } from '../../judge/formats/suite-json.ts';
 import { readMeasure } from '../../judge/numbers/measures.ts';
+import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
 import { type Mode, modeNames, standingModes } from '../../model/cluster/mode.ts';
 import { parseSettings, rejectReservedSettings, rejectUnreadSettings } from '../../model/cluster/settings.ts';
 import { formatImpact } from '../../reports/impact/table.ts';
@@ -19,6 +21,8 @@ import { formatTradeoff } from '../../reports/tradeoff/text.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { removeDuplicates } from '../../runner/experiment/load.ts';
 import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
+import { estimateNight } from '../../runner/suite/estimate.ts';
+import type { Planned } from '../../runner/suite/plan.ts';
 import { execute } from '../../session/execute.ts';
 import { loadExperiments } from '../../session/options/arguments.ts';
 import { requireOneMode } from '../../session/options/cluster.ts';
@@ -32,7 +36,7 @@ import { resolveSetup, type TeamSetup } from '../../session/team-setup.ts';
 import { chooseTestCluster } from '../../session/test-cluster.ts';
 import { sweepCommand } from './definition.ts';
 import { type Axis, type Combination, grid, gridSize, readAxes, sample } from './grid.ts';
-import { findSkipReason, planSweep, refuseUnprovenSettings } from './plan-sweep.ts';
+import { findSkipReason, planSweep, refuseUnprovenSettings, trackNeededRuns } from './plan-sweep.ts';
 import { loadStudy, type Study, studySchema } from './study.ts';
 
 /** Without `--points`, a larger grid is sampled. */
@@ -68,7 +72,15 @@ export const sweep: CommandOf<typeof sweepCommand> = async (flags, terminal) => 
   const completed =
     before && findCompletedRuns(planned, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
   const wanted = { what, out, seed, isResumed: before !== undefined, planned, cluster };
-  const extent = describeExtent(requested, points);
+  const about = { sweep: maskData(describeSweep(requested, points)), startedAt: before?.startedAt };
+  const isAdaptive = flags.repeat === undefined && repeat > leastRuns && canRecommend(about.sweep);
+  const stages = isAdaptive ? [planned.filter(({ n }) => n <= leastRuns), planned] : [planned];
+  const extent = describeExtent(
+    requested,
+    points,
+    stages,
+    (runs) => estimateNight(runs, seed, { parallel }).greenMs,
+  );
   if (flags.dryRun) {
     process.stdout.write(`${extent}\n${await describeSession(wanted, say, signal)}`);
     return exitStatus.passed;
@@ -84,9 +96,12 @@ export const sweep: CommandOf<typeof sweepCommand> = async (flags, terminal) => 
     if (completed?.some(({ set }) => set?.join().includes(placeholder)))
       say(`the values shown as ${placeholder} were not stored; pass the same ones, in the same order`);
   };
-  const about = { sweep: maskData(describeSweep(requested, points)), startedAt: before?.startedAt };
-  const execution = { ...wanted, ...about, parallel, retry, completed, findSkipReason, onOpen };
+  const choices = { findSkipReason, ...(isAdaptive && { isNeeded: trackNeededRuns(about.sweep) }) };
+  const execution = { ...wanted, ...about, ...choices, parallel, retry, completed, onOpen };
   const ended = await execute(execution, say, signal);
+  const leftOut = planned.length - getFinalResults(ended.suite.results).length;
+  if (isAdaptive && leftOut > 0)
+    say(`${leftOut} of ${planned.length} runs were not needed; to add them, resume with --repeat ${repeat}`);
   process.stdout.write(formatSweep(ended.suite));
   printTotals(ended);
   return ended.status;
@@ -122,8 +137,7 @@ async function readSweep(
     set: [...(terminal.project?.set ?? []), ...set],
   };
   const setup = await resolveSetup(sweepCommand.setup, options, terminal);
-  const fixedMode =
-    flags.study === undefined ? standingModes.find((each) => each === begun?.mode) : study.mode;
+  const fixedMode = study.mode ?? standingModes.find((each) => each === begun?.mode);
   const modes = flags.mode ?? (fixedMode ? [fixedMode] : [...chooseModes(setup.cluster)]);
   const mode = requireOneMode({ modes }, 'sweep works with one mode at a time');
   const settings = parseSettings(study.set);
@@ -166,7 +180,6 @@ function createStudy(speed: readonly string[], set: readonly string[], steadines
   return studySchema.parse({
     name: 'sweep',
     shows: 'a sweep defined on the command line',
-    mode: 'kraft',
     speed,
     set,
     steadiness,
@@ -193,18 +206,28 @@ function describeSweep(
   };
 }
 
-/** "4 combinations × 3 experiments × 5 times in zk: 60 runs of about a minute". */
+/**
+ * "4 combinations × 3 experiments × 2 to 5 times in zk: 24 to 60 runs, roughly 25 to 62 minutes".
+ * @param stages the runs of the least and of the most rounds; only one list if all runs take place
+ */
 function describeExtent(
-  { axes, speed, steadiness, repeat, mode }: SweepRequest,
+  { axes, mode }: SweepRequest,
   points: readonly Combination[],
+  stages: readonly Planned[][],
+  estimateMs: (runs: readonly Planned[]) => number,
 ): string {
-  const experiments = new Set([...speed, ...steadiness].map(({ name }) => name)).size;
+  const experiments = new Set(stages[0]!.map(({ experiment }) => experiment.name)).size;
   const sampled =
     points.length < gridSize(axes)
       ? ` (an evenly spread sample of all ${gridSize(axes)} combinations; raise --points to measure more)`
       : '';
-  const runs = points.length * experiments * repeat;
-  return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${pluralize(repeat, 'time')} in ${mode}: ${pluralize(runs, 'run')} of ~1 min each`;
+  const formatSpan = (noun: string, count: (runs: Planned[]) => number): string =>
+    stages
+      .map((runs, i) => (i < stages.length - 1 ? count(runs) : pluralize(count(runs), noun)))
+      .join(' to ');
+  const times = formatSpan('time', (runs) => runs.at(-1)!.n);
+  const minutes = formatSpan('minute', (runs) => Math.ceil(estimateMs(runs) / 60_000));
+  return `${pluralize(points.length, 'combination')}${sampled} × ${pluralize(experiments, 'experiment')} × ${times} in ${mode}:\n${formatSpan('run', (runs) => runs.length)}, roughly ${minutes}`;
 }
 
 function formatSweep(results: Results): string {

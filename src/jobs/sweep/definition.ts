@@ -23,7 +23,7 @@ export const sweepCommand = {
     study: 'run a predefined sweep (see "list studies")',
     set: 'a setting and the values to compare',
     against: 'count false failovers with this experiment',
-    repeat: 'number of runs for each value',
+    repeat: 'number of runs for each value (default: up to 5)',
     mode: 'zk, kraft or kraft-combined',
     kafka: 'Kafka version',
     out: 'folder for the results; reuse it to resume',
@@ -81,7 +81,7 @@ export const sweepCommand = {
       if (study === undefined) return {};
       // It loads the whole runner, which takes a second.
       const { mode, clients } = await (await import('./study.ts')).loadStudy(study);
-      return { mode: [mode], ...(clients.length > 0 && { client: clients.join() }) };
+      return { ...(mode && { mode: [mode] }), ...(clients.length > 0 && { client: clients.join() }) };
     },
   },
 } satisfies CommandDefinition;

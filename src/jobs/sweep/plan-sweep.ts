@@ -1,17 +1,20 @@
 /**
- * The plan of a sweep: every point with every experiment. The order is random, so that changes of the machine
- * affect all points equally.
+ * The plan of a sweep: rounds of every point with every experiment. The first rounds show which further runs
+ * are needed. The order in a round is random, so that changes of the machine affect all points equally.
  */
 
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
-import type { Result } from '../../judge/formats/suite-json.ts';
+import { listOpenMeasurements } from '../../judge/analysis/tradeoff/open-measurements.ts';
+import { readPoints } from '../../judge/analysis/tradeoff/points.ts';
+import type { Result, Sweep } from '../../judge/formats/suite-json.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { listDeclarations } from '../../runner/participants/index.ts';
 import { createRandom } from '../../runner/random.ts';
 import { hasSameSettings, type Planned, plan } from '../../runner/suite/plan.ts';
+import type { Suite } from '../../runner/suite/run-suite.ts';
 import type { Axis, Combination } from './grid.ts';
 
 interface SweepOptions {
@@ -39,6 +42,7 @@ export function planSweep(
   );
   return createRandom(seed)
     .shuffle(all)
+    .sort((a, b) => a.n - b.n)
     .map((planned, index) => ({ ...planned, index }));
 }
 
@@ -59,6 +63,23 @@ export function refuseUnprovenSettings(
       if (problem !== undefined) throw new UsageError(`--set ${axis!.setting}: ${problem}`);
     }
   }
+}
+
+/** @returns whether a run can still change the answer of the sweep, considering the results so far */
+export function trackNeededRuns(sweep: Sweep): NonNullable<Suite['isNeeded']> {
+  // Hundreds of waiting runs ask after each result, so they share one analysis.
+  let known: { count: number; open: ReturnType<typeof listOpenMeasurements> } | undefined;
+  return (run, results) => {
+    if (!results.some((result) => hasSameSettings(result, run))) return true;
+    if (known?.count !== results.length)
+      known = {
+        count: results.length,
+        open: listOpenMeasurements(readPoints({ results }, sweep), sweep),
+      };
+    return known.open.some(
+      ({ point, experiment }) => experiment === run.experiment.name && hasSameSettings(point, run),
+    );
+  };
 }
 
 /** A point is skipped after this many runs if none of them could be executed. */

@@ -27,7 +27,8 @@ export const studySchema = z.strictObject({
   name: kebabCase,
   /** One sentence: what the study compares, and what it shows. */
   shows: z.string().min(1),
-  mode: z.enum(modes),
+  /** Only if the study needs one mode. Otherwise, it runs in the mode of your setup, or in KRaft. */
+  mode: z.enum(modes).optional(),
   /** The settings with the values to try, each `role:key=value,value`, like `--set` of a sweep. */
   set: z.array(z.string()).nonempty(),
   /** Kafka's defaults, each `role:key=value`. All other points are compared with this one. */
@@ -45,7 +46,7 @@ export const studySchema = z.strictObject({
     .array(measure)
     .nonempty()
     .default([...usualMeasures.alarms]),
-  /** How many times each experiment runs with each value. */
+  /** How many times each experiment runs with each value, unless fewer runs give the same answer. */
   repeat: z.int().positive().default(5),
 });
 
@@ -87,7 +88,7 @@ export const studyList: List = {
       name,
       summary: shows,
       details: () => [
-        ['Mode', mode],
+        ['Mode', mode ?? 'that of your setup'],
         ...set.map((values): Row => ['Settings', values]),
         ['Outage in', speed.join(', ')],
         ['False failovers in', steadiness.join(', ') || '–'],

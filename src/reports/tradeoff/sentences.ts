@@ -7,6 +7,7 @@ import {
 } from '../../base/text/words.ts';
 import { minRuns } from '../../judge/analysis/run-counts.ts';
 import type { Interval } from '../../judge/analysis/statistics/bootstrap.ts';
+import { listOpenMeasurements } from '../../judge/analysis/tradeoff/open-measurements.ts';
 import { findNeededHeartbeat } from '../../judge/analysis/tradeoff/pauses.ts';
 import {
   type CompletePoint,
@@ -47,6 +48,7 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
           ...others,
           ...explainWithheldLines(recommendation.point),
           ...warnOfFewRuns(
+            recommendation.point,
             tradeoff,
             `So few runs can miss an election that happens only rarely; use "sweep --repeat ${minRuns}" for a more reliable result.`,
           ),
@@ -56,7 +58,7 @@ export function describeRecommendation(tradeoff: Tradeoff): string[] {
         describeChoice(recommendation, tradeoff),
         ...describeFaster(recommendation.point, tradeoff),
         ...describeZeroRate(recommendation.point, failoverNoun(tradeoff.sweep)),
-        ...warnOfFewRuns(tradeoff),
+        ...warnOfFewRuns(recommendation.point, tradeoff),
         ...compareWithDefault(recommendation, tradeoff),
         ...explainWithheldLines(recommendation.point),
       ];
@@ -170,17 +172,14 @@ function describeZeroRate({ falseFailovers, steadiness }: CompletePoint, noun: s
   ];
 }
 
+/** Only where more runs could change the answer: a sweep leaves out the others on purpose. */
 function warnOfFewRuns(
-  { points }: Tradeoff,
+  chosen: CompletePoint,
+  { points, sweep }: Tradeoff,
   advice = `A comparison needs at least ${minRuns} runs.`,
 ): string[] {
-  const runs = points
-    .filter(isComplete)
-    .flatMap(({ speed, steadiness }) => [
-      ...speed.map(({ outagesMs }) => outagesMs.length),
-      ...steadiness.map(({ falseFailovers }) => falseFailovers.length),
-    ]);
-  const fewest = Math.min(...runs);
+  const open = listOpenMeasurements(points.filter(isComplete), sweep, chosen);
+  const fewest = Math.min(...open.map(({ runs }) => runs));
   if (fewest >= minRuns) return [];
   return [`Some settings have only ${pluralize(fewest, 'run')} of an experiment. ${advice}`];
 }

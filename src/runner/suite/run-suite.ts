@@ -34,6 +34,8 @@ export interface Suite extends Pick<RunPlan, 'keep' | 'change'> {
   completed?: readonly Result[] | undefined;
   /** @returns why a run should be skipped, considering the results so far; undefined if it should not */
   findSkipReason?: (planned: Planned, results: readonly Result[]) => string | undefined;
+  /** A run waits while this is false. If it stays false, the run is left out and has no result. */
+  isNeeded?: (planned: Planned, results: readonly Result[]) => boolean;
   /** @returns a further run that has to follow this one at once */
   findRepetition?: (planned: Planned, newest: Result, results: readonly Result[]) => Planned | undefined;
   /** Is called `about.parallel` times. Without it, this process executes the runs, with `driver`. */
@@ -57,7 +59,7 @@ export interface SuiteReporter {
 const maxAttempts = 2;
 
 /**
- * @returns a result for every planned run, in the order of the plan
+ * @returns a result for every planned run that was needed, in the order of the plan
  * @throws UsageError if no run could start because what was requested is invalid
  */
 export async function runSuite(
@@ -69,6 +71,8 @@ export async function runSuite(
   const { kafkaVersion } = driver;
   const results = completed.filter(({ outcome }) => outcome !== 'not run');
   const queue = planned.filter((each) => !isComplete(each, results, retry));
+  /** Runs that are not needed, unless a later result changes that. */
+  const postponed: Planned[] = [];
   /** Why no further run can start; undefined while runs can. */
   let stopReason: string | undefined;
   let usageError: UsageError | undefined;
@@ -148,6 +152,7 @@ export async function runSuite(
   const store = (newest: Result): void => {
     results.push(newest);
     results.sort(byPlan);
+    queue.unshift(...postponed.splice(0));
     publish(() => reporter.stored(newest, results));
   };
   const revise = (each: Planned, attempt: number, run: Run): void => {
@@ -171,6 +176,10 @@ export async function runSuite(
         continue;
       }
       const before = results.filter(({ index }) => index === next.index).map(({ attempt }) => attempt);
+      if (before.length === 0 && suite.isNeeded?.(next, results) === false) {
+        postponed.push(next);
+        continue;
+      }
       for (let attempt = Math.max(0, ...before) + 1; stopReason === undefined; attempt++) {
         const result = await attemptOne(next, attempt, executor);
         store(result);
@@ -192,7 +201,7 @@ export async function runSuite(
     throw usageError;
   }
 
-  const reached = new Set(results.map(({ index }) => index));
+  const reached = new Set([...results, ...postponed].map(({ index }) => index));
   for (const each of planned.filter(({ index }) => !reached.has(index))) {
     results.push(notRun(each, stopReason ?? 'the suite stopped before this run'));
   }

@@ -1,7 +1,11 @@
 /** The numbers in the sections about brokers, sessions, controllers, zones and disks. */
 
 import { formatCount, formatDuration } from '../../../src/base/text/words.ts';
-import { readSilences, summarizeSilences } from '../../../src/judge/analysis/tradeoff/silences.ts';
+import {
+  measureLengths,
+  readSilences,
+  summarizeSilences,
+} from '../../../src/judge/analysis/tradeoff/silences.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import {
   admin,
@@ -48,7 +52,7 @@ function selectDeadLeaders(): Record<'kraft' | 'zk', Run[]> {
 
 /** A row for each pause or cut of an experiment, with a column for each session timeout. */
 function formatSilences(label: string, columns: readonly Run[][]): string {
-  const effects = columns.map((runs) => summarizeSilences(runs, columns.flat()));
+  const effects = columns.map((runs) => summarizeSilences(runs, measureLengths(columns.flat())));
   const rows = effects[0]!.map(({ lengthMs }, row) => {
     const outages = effects.map((column, index) => {
       const { outage, elections } = column[row]!;

@@ -151,6 +151,14 @@ describe('a suite', () => {
     expect(stored).toEqual([1, 2, 3]);
   });
 
+  test('postpones a run until it is needed, and leaves it out if it never is', async () => {
+    const isNeeded = ({ experiment: { name } }: Planned, results: readonly Result[]) =>
+      name === 'c' || (name === 'a' && results.length > 0);
+    const { made, inShort } = await suite(planned('a', 'b', 'c'), {}, { isNeeded });
+    expect(made).toEqual(['c 1', 'a 1']);
+    expect(inShort).toEqual(['a 1 passed', 'c 1 passed']);
+  });
+
   test('goes on after errors', async () => {
     const endings = {
       a: [new TypeError('no such thing'), new TypeError('no such thing')],

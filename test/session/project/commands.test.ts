@@ -107,6 +107,7 @@ test.each<[line: string, has: object, lacks: string, yaml?: string]>([
   ['sweep kill-leader --set broker:a=1,2', { set: ['broker:a=1,2'], security: 'SSL' }, ''],
   ['sweep kill-leader', { set: ['broker:a=1,2'] }, '', 'set: broker:b=1\nsweep:\n  set: broker:a=1,2'],
   ['sweep --study zookeeper-session-timeout', { kafka: '3.9.2' }, 'mode set'],
+  ['sweep --study replica-lag', { mode: ['zk'] }, '', 'mode: zk'],
   ['explore', { brokers: 4, serviceCommand: 'python billing.py', input: 'payments' }, 'suite'],
   ['bisect kill-leader --good 3.9 --bad 4.4', { zones: '3' }, 'kafka'],
   ['bisect kill-leader --good a --bad b', { kafka: '3.9.2' }, 'brokerConfig'],

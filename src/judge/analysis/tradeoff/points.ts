@@ -6,7 +6,7 @@
 import { sum } from 'd3-array';
 import type { MeasuredTime } from '../../../model/history/measures/outages.ts';
 import type { Run } from '../../formats/run-json.ts';
-import { type Result, type Results, type Sweep, usualMeasures } from '../../formats/suite-json.ts';
+import { type Result, type Sweep, usualMeasures } from '../../formats/suite-json.ts';
 import {
   getUpperBound,
   getValue,
@@ -21,7 +21,7 @@ import { explainOutcome } from '../../verdicts/reasons.ts';
 import { countRuns } from '../run-counts.ts';
 import { computeInterval, type Interval, mean, sumOfMeans } from '../statistics/bootstrap.ts';
 import { formatValue, isSameSet, readSettings } from './setting-values.ts';
-import { readSilences, summarizeSilences } from './silences.ts';
+import { measureLengths, readSilences, summarizeSilences } from './silences.ts';
 
 const median = (values: readonly number[]) => computeMedianInterval(values).median;
 
@@ -46,20 +46,26 @@ export function isComplete(point: SweepPoint): point is CompletePoint {
   return point.outage !== null && point.falseFailovers !== null;
 }
 
-/** All points of a sweep, in the order of the values on its axes. */
-export function readPoints({ results, seed }: Results, sweep: Sweep): SweepPoint[] {
+/**
+ * All points of a sweep, in the order of the values on its axes. Without a seed, the false failovers have no
+ * interval, whose bootstrap takes most of the time.
+ */
+export function readPoints(
+  { results, seed }: { results: readonly Result[]; seed?: number },
+  sweep: Sweep,
+): SweepPoint[] {
   const final = getFinalResults(results);
   const groups = Map.groupBy(final, ({ set = [] }) => set.toSorted().join(' '));
-  const allRuns = filterConclusive(final).flatMap(({ run }) => run ?? []);
+  const lengthsMs = measureLengths(filterConclusive(final).flatMap(({ run }) => run ?? []));
   return [...groups.values()]
-    .map((ofPoint) => readPoint(ofPoint, sweep, { seed, allRuns }))
+    .map((ofPoint) => readPoint(ofPoint, sweep, { seed, lengthsMs }))
     .sort((a, b) => compareByAxes(sweep, a, b));
 }
 
 function readPoint(
   results: readonly Result[],
   sweep: Sweep,
-  { seed, allRuns }: { seed: number; allRuns: readonly Run[] },
+  { seed, lengthsMs }: { seed: number | undefined; lengthsMs: ReadonlyMap<string, number> },
 ) {
   const { set = [] } = results[0]!;
   const conclusive = filterConclusive(results);
@@ -87,7 +93,7 @@ function readPoint(
     steadiness,
     outage: longestOutage(speed),
     /** Empty if the sweep has measures of its own. */
-    silences: hasUsualMeasures(sweep) ? summarizeSilences(sweep.steadiness.flatMap(runsOf), allRuns) : [],
+    silences: hasUsualMeasures(sweep) ? summarizeSilences(sweep.steadiness.flatMap(runsOf), lengthsMs) : [],
     /** In one round, which is one run of each experiment without a fault. */
     falseFailovers: failoversPerRound(
       steadiness.map((each) => each.falseFailovers),
@@ -129,6 +135,7 @@ function measureSteadiness(experiment: string, runs: readonly Run[], alarms: rea
   const isOfFailovers = isSameSet(alarms, usualMeasures.alarms);
   return {
     experiment,
+    isPausing: runs.flatMap(readSilences).some(({ kind }) => kind === 'pause'),
     falseFailovers: runs.flatMap((run) => {
       const silences = isOfFailovers ? readSilences(run) : [];
       if (silences.length > 0) return silences.filter(({ hasElection }) => hasElection).length;
@@ -167,9 +174,10 @@ function longestOutage(speed: readonly ReturnType<typeof measureSpeed>[]) {
 }
 
 /** @returns null if an experiment was not measured */
-function failoversPerRound(samples: readonly number[][], seed: number): Interval | null {
+function failoversPerRound(samples: readonly number[][], seed: number | undefined): Interval | null {
   if (samples.length === 0 || samples.some((sample) => sample.length === 0)) return null;
-  return computeInterval(samples, sumOfMeans, seed);
+  const value = sumOfMeans(samples);
+  return seed === undefined ? { value, from: value, to: value } : computeInterval(samples, sumOfMeans, seed);
 }
 
 function compareByAxes({ axes }: Sweep, one: SweepPoint, other: SweepPoint): number {

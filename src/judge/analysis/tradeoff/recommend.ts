@@ -117,7 +117,11 @@ export function analyzeTradeoff(results: Results, sweep: Sweep, limits: Limits =
   const points = readPoints(results, sweep);
   const complete = points.filter(isComplete);
   const front = paretoFront(complete);
-  return { sweep, limits, points, front, recommendation: recommend(complete, sweep, limits, results.seed) };
+  const recommendation = recommend(complete, sweep, limits);
+  const standard = complete.find(({ isDefault }) => isDefault);
+  if ('shortest' in recommendation && standard !== undefined && standard !== recommendation.point)
+    recommendation.comparedWithDefault = compareWith(standard, recommendation.point, results.seed);
+  return { sweep, limits, points, front, recommendation };
 }
 
 /** Whether the points say what each pause has cost. */
@@ -140,12 +144,10 @@ export function paretoFront(points: readonly CompletePoint[]): CompletePoint[] {
   return points.filter((point) => !points.some((other) => dominates(other, point))).toSorted(byOutage);
 }
 
-function recommend(
-  points: readonly CompletePoint[],
-  sweep: Sweep,
-  limits: Limits,
-  seed: number,
-): Recommendation {
+/** Whether a sweep has settings and both kinds of experiments. Otherwise, its numbers are its answer. */
+export const canRecommend = (sweep: Sweep): boolean => recommend([], sweep, {}).kind === 'nothing measured';
+
+export function recommend(points: readonly CompletePoint[], sweep: Sweep, limits: Limits): Recommendation {
   if (sweep.axes.every(({ setting }) => setting.startsWith('fault:'))) return { kind: 'no settings' };
   if (sweep.steadiness.length === 0) return { kind: 'one side only', measured: 'speed' };
   if (sweep.speed.length === 0) return { kind: 'one side only', measured: 'steadiness' };
@@ -175,15 +177,7 @@ function recommend(
     return { kind: 'recommended', reason: 'pauses', point, candidates, standard, ranges };
   }
   const choice = choosePoint(shortest, candidates);
-  return {
-    kind: 'recommended',
-    ...choice,
-    shortest,
-    maxFalseFailovers,
-    candidates: candidates.length,
-    ...(standard !== undefined &&
-      standard !== choice.point && { comparedWithDefault: compareWith(standard, choice.point, seed) }),
-  };
+  return { kind: 'recommended', ...choice, shortest, maxFalseFailovers, candidates: candidates.length };
 }
 
 /** Of all runs with a fault, and with a pause that is as long as those of the team. */

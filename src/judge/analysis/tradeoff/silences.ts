@@ -59,19 +59,27 @@ export interface SilenceEffect extends Pick<Silence, 'id' | 'kind' | 'lengthMs'>
   elections: number;
 }
 
-/**
- * @param all the runs of all points: their median is the length of a silence, so that it is the same for all
- *   points
- * @returns pauses first, and the shortest first
- */
-export function summarizeSilences(runs: readonly Run[], all: readonly Run[]): SilenceEffect[] {
-  const byId = (some: readonly Run[]) => Map.groupBy(some.flatMap(readSilences), ({ id }) => id);
-  const everywhere = byId(all);
-  return [...byId(runs)]
+const groupById = (runs: readonly Run[]) => [...Map.groupBy(runs.flatMap(readSilences), ({ id }) => id)];
+
+/** The median length of each silence in the runs of all points, so that it is the same for all points. */
+export const measureLengths = (runs: readonly Run[]): Map<string, number> =>
+  new Map(
+    groupById(runs).map(([id, same]) => [
+      id,
+      computeMedianInterval(same.map(({ lengthMs }) => lengthMs)).median,
+    ]),
+  );
+
+/** @returns pauses first, and the shortest first */
+export function summarizeSilences(
+  runs: readonly Run[],
+  lengthsMs: ReadonlyMap<string, number>,
+): SilenceEffect[] {
+  return groupById(runs)
     .map(([id, same]) => ({
       id,
       kind: same[0]!.kind,
-      lengthMs: computeMedianInterval(everywhere.get(id)!.map(({ lengthMs }) => lengthMs)).median,
+      lengthMs: lengthsMs.get(id)!,
       outage: computeSpread(same.map(({ outage }) => outage))!,
       elections: same.filter(({ hasElection }) => hasElection).length,
     }))

@@ -39,6 +39,7 @@ describe('the points of a sweep', () => {
     expect(point!.steadiness).toEqual([
       {
         experiment: 'controller-broker-pauses',
+        isPausing: false,
         falseFailovers: [2, 2, 3, 2, 1],
         others: [4, 0, 450, 1_800, 48],
       },
