@@ -58,7 +58,10 @@ export type SuiteOptions = {
     | 'sweep'
     | 'skipped'
     | 'assessment']?: Results[Name] | undefined;
-} & Pick<Suite, 'keep' | 'change' | 'completed' | 'findSkipReason' | 'hasSummary' | 'isShared'> & {
+} & Pick<
+  Suite,
+  'keep' | 'change' | 'completed' | 'findSkipReason' | 'isNeeded' | 'hasSummary' | 'isShared'
+> & {
     patchSetup?: PatchSetup | undefined;
     folder?: string;
     gate?: Gate | undefined;
