@@ -25,16 +25,21 @@ export function findCompletedRuns(
   kafkaVersion: string,
   { folder, results, kind }: { folder: string; results: readonly Result[]; kind: string },
 ): Result[] {
-  if (!results.every((each) => each.kafkaVersion === kafkaVersion && isResultOf(planned[each.index], each))) {
+  // The order of the plan may differ from that of an earlier release.
+  const placed = results.map((result) => ({
+    ...result,
+    index: planned.findIndex((each) => isResultOf(each, result)),
+  }));
+  if (!placed.every((each) => each.kafkaVersion === kafkaVersion && each.index >= 0)) {
     throw new UsageError(
       `${folder} contains the results of a different ${kind}; use the same options as that ${kind} to resume it, or use another folder`,
     );
   }
-  return results.filter(({ outcome }) => outcome !== 'not run');
+  return placed.filter(({ outcome }) => outcome !== 'not run');
 }
 
-const isResultOf = (planned: Planned | undefined, result: Result) =>
-  planned?.experiment.name === result.experiment &&
+const isResultOf = (planned: Planned, result: Result) =>
+  planned.experiment.name === result.experiment &&
   planned.mode === result.mode &&
   planned.n === result.n &&
   hasSameSettings(planned, result) &&
