@@ -8,9 +8,9 @@ import { listDeclarations } from '../participants/index.ts';
 import type { Planned } from './plan.ts';
 import { findClusterKey } from './share-clusters.ts';
 
-const bootMs = 17_000;
+const bootMs = 10_000;
 /** What a run takes besides its steps: the warm-up, the recovery and the final read. */
-const overheadMs = { light: 12_000, full: 25_000 };
+const overheadMs = { light: 12_000, full: 18_000 };
 const stepMs = 2_000;
 /** A common default timeout. In a red night, each wait for the clients takes this long, up to its limit. */
 export const redWaitMs = 60_000;

@@ -106,7 +106,7 @@ test('reduces a loss to the two faults that must overlap, and then avoids them',
   const stored = readSearch(folder);
   expect(stored.findings).toMatchObject([{ id: 'service.lost', shortest: { faults: { length: 2 } } }]);
   expect(summarizeSearch(stored, choices)).toMatch(
-    /drop Produce.*, then stop-service.*\n.*missing from invoices/,
+    /drop Produce.*, then stop-service.*\n.*cause is unknown\n.*missing from invoices/,
   );
   for (let seed = 0; seed < 30; seed++)
     for (const round of splitRounds(makeUpRounds(choices, createRandom(seed), { ...stored, runs: [] })))
