@@ -17,6 +17,8 @@ test.each([
   ['add-latency', 'soon: calm'],
   // Its restart can wait, because the outage is over by then.
   ['kill-leader', 'soon: calm'],
+  // It limits the time from the fault to the full ISR.
+  ['one-way-partition', 'soon: calm…'],
   // Nobody knows when its later pauses will come.
   ['leader-pauses', 'soon: calm idle calm…'],
   ['brokers-restart', 'soon: calm busy… calm'],

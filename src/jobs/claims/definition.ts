@@ -1,6 +1,6 @@
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { option, text, yes } from '../../session/options/option.ts';
-import { readFormat } from '../../session/options/shared-options.ts';
+import { readFormat, runOptions } from '../../session/options/shared-options.ts';
 import { listOfModes, versions } from '../../session/options/values.ts';
 
 export const claimsCommand = {
@@ -20,6 +20,7 @@ export const claimsCommand = {
     'With --run:': {
       mode: option('<modes>', 'modes for the new runs (default: zk,kraft)', listOfModes),
       kafka: option('<version>', 'Kafka version for the new runs', versions),
+      parallel: runOptions.parallel,
       out: text('<dir>', 'new folder for the results of the new runs'),
       dryRun: yes('list the runs that --run would add, without starting anything'),
     },

@@ -7,6 +7,7 @@ import { greatest } from 'd3-array';
 import { findFault } from '../../faults/index.ts';
 import type { Demand, Phase } from '../../model/cluster/turn.ts';
 import type { Experiment } from '../experiment/experiment.ts';
+import { listLibraries } from '../experiment/workload.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import { findStepKind, type Step } from '../method.ts';
 import { listDeclarations } from '../participants/index.ts';
@@ -38,6 +39,8 @@ export function planParts(experiment: Experiment, steps: readonly Step[]): Part[
   const parts: Part[] = [
     hasBusyParticipant(experiment) ? unknown : { demand: 'calm', ms: experiment.steadyMs },
   ];
+  const limitsFaultLength = experiment.expectations.some(({ measure }) => measure === 'recovery.fullIsrMs');
+  const hasLibraries = listLibraries(experiment.workload).length > 0;
   const all: Step[] = [...steps, { do: 'heal' }];
   let active: FaultKind[] = [];
 
@@ -63,12 +66,15 @@ export function planParts(experiment: Experiment, steps: readonly Step[]): Part[
       isBusy ? 'busy' : measuresLatency ? 'calm' : 'idle',
     ])!;
     if (!('atMostMs' in step)) return { demand, ms: (step as { durationMs: number }).durationMs };
-    return demand === 'idle' && next?.do === 'heal' && next.only === undefined
+    const endsAllOutages = findStepKind(step).waitsForClients || !hasLibraries;
+    const isHealedNext = next?.do === 'heal' && next.only === undefined;
+    return demand === 'idle' && endsAllOutages && isHealedNext && !limitsFaultLength
       ? { demand, ms: usualMs.wait, releasesWithinMs: step.atMostMs }
       : { demand, ms: usualMs.wait, isOpenEnded: true };
   };
   for (const [index, step] of all.entries()) parts.push(planStep(step, all[index + 1]));
-  return [...keepAfterOpenEnd(parts), { demand: 'calm', ms: experiment.recoveryMs }];
+  const last: Part = hasBusyParticipant(experiment) ? unknown : { demand: 'calm', ms: experiment.recoveryMs };
+  return [...keepAfterOpenEnd(parts), last];
 }
 
 /** Processors cannot be reserved for an unknown time, so a run takes them before such a wait. */

@@ -30,7 +30,9 @@ export function planTurns(takeTurn: TakeTurn | undefined, experiment: Experiment
     beforeStep: (index: number) => enter(index + 1),
     beforeLastHealing: () => enter(parts.length - 2),
     afterRecovery: () => enter(parts.length - 1),
-    afterMeasurement: async () => await takeTurn?.({ phases: [] }),
+    async afterMeasurement(): Promise<void> {
+      if (!hasBusyParticipant(experiment)) await takeTurn?.({ phases: [] });
+    },
   };
 }
 

@@ -2,15 +2,16 @@
 
 import { max } from 'd3-array';
 import type { MachineSize } from '../../model/cluster/driver.ts';
-import { createTopology } from '../../model/cluster/topology.ts';
+import { createTopology, hasStandby } from '../../model/cluster/topology.ts';
+import { listLibraries } from '../../runner/experiment/workload.ts';
 import { expandMethod, letsOthersEndNodes } from '../../runner/method.ts';
 import { findBusy, hasService } from '../../runner/participants/index.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 import { planParts } from '../../runner/turns/plan-parts.ts';
 import { processorsWhenBusy } from './timetable.ts';
 
-/** A broker takes 270 to 340 MB under the probe. The process of the probe counts as one more node. */
-const bytesPerNode = 400 * 1024 ** 2;
+/** A broker takes 270 to 340 MB under the probe. */
+const bytesPerProcess = 400 * 1024 ** 2;
 /** Even a cluster that only waits is probed. */
 const clustersPerProcessor = 2 / 3;
 
@@ -21,10 +22,17 @@ const clustersPerProcessor = 2 / 3;
 export const needsWholeMachine = ({ experiment }: Pick<Planned, 'experiment'>): boolean =>
   hasService(experiment) || letsOthersEndNodes(experiment.method) || findBusy(experiment) !== undefined;
 
+function countProcesses({ experiment, mode, sizes }: Planned): number {
+  const topology = createTopology(mode, sizes);
+  const ofKafka = hasStandby(topology) ? 2 * topology.nodes.length + 1 : topology.nodes.length;
+  // The probe has a process too.
+  return ofKafka + listLibraries(experiment.workload).length + 1;
+}
+
 export function countClusters(planned: readonly Planned[], seed: number, machine: MachineSize): number {
   const { processors, memoryBytes } = machine;
   const runs = planned.filter((each) => !needsWholeMachine(each));
-  const nodes = max(runs, ({ mode, sizes }) => createTopology(mode, sizes).nodes.length) ?? 0;
+  const processes = max(runs, countProcesses) ?? 1;
   const busy = runs.filter(({ experiment }) =>
     planParts(experiment, expandMethod(experiment.method, seed)).some(
       ({ demand, ms }) => demand === 'busy' && ms === Infinity,
@@ -33,7 +41,7 @@ export function countClusters(planned: readonly Planned[], seed: number, machine
   const most = Math.min(
     runs.length - busy.length + Math.min(busy.length, Math.floor(processors / processorsWhenBusy)),
     Math.ceil(processors * clustersPerProcessor),
-    Math.floor(memoryBytes / ((nodes + 1) * bytesPerNode)),
+    Math.floor(memoryBytes / (processes * bytesPerProcess)),
   );
   return Math.max(1, most);
 }

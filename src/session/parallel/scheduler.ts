@@ -6,7 +6,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { unlessAborted } from '../../base/promises.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
-import { activities, getAvailability } from '../../judge/numbers/activities.ts';
+import { findAvailability, listValues } from '../../judge/numbers/measures.ts';
 import { listBrokenCommonChecks } from '../../judge/verdicts/checks/index.ts';
 import type { TakeTurn } from '../../model/cluster/turn.ts';
 import type { Executor } from '../../runner/suite/run-suite.ts';
@@ -29,12 +29,13 @@ export function shareMachine(
 
 /** What other runs have done to a run. The times are those of the system clock. */
 interface Interference {
-  wasLate: boolean;
+  /** When it began to wait for a turn. */
+  waits: { atMs: number; isDue: boolean }[];
   crowdedAtMs: number[];
 }
 
 function openSeat(seat: Seat, review: () => void, openWorker: (takeTurn: TakeTurn) => Executor): Executor {
-  let interference: Interference = { wasLate: false, crowdedAtMs: [] };
+  let interference: Interference = { waits: [], crowdedAtMs: [] };
   let onWait: (() => void) | undefined;
   let keepsMachine = false;
   const takeTurn: TakeTurn = async (turn) => {
@@ -43,7 +44,8 @@ function openSeat(seat: Seat, review: () => void, openWorker: (takeTurn: TakeTur
     const notice = setTimeout(() => onWait?.(), 1_000).unref();
     await new Promise<void>((begin) => seat.request(turn, begin));
     clearTimeout(notice);
-    interference.wasLate ||= turn.isDue === true && Date.now() - askedMs > toleratedDelayMs;
+    if (Date.now() - askedMs > toleratedDelayMs)
+      interference.waits.push({ atMs: askedMs, isDue: turn.isDue ?? false });
   };
   const worker = openWorker(takeTurn);
   const reviews = setInterval(() => {
@@ -53,7 +55,7 @@ function openSeat(seat: Seat, review: () => void, openWorker: (takeTurn: TakeTur
 
   return {
     async run(plan, reporter, signal) {
-      interference = { wasLate: false, crowdedAtMs: [] };
+      interference = { waits: [], crowdedAtMs: [] };
       onWait = () => reporter.progress('waiting while another cluster uses the processors');
       try {
         const run = await worker.run(plan, reporter, signal);
@@ -78,15 +80,21 @@ function openSeat(seat: Seat, review: () => void, openWorker: (takeTurn: TakeTur
   };
 }
 
-/** Whether a fault lasted too long, or a short outage began while other runs had all processors. */
-function mayBeDisturbed(run: Run, { wasLate, crowdedAtMs }: Interference): boolean {
-  const startedMs = Date.parse(run.startedAt);
-  const outages = activities
-    .flatMap((each) => getAvailability(run, each)?.partitions ?? [])
-    .flatMap(({ windows }) => windows);
-  const beganInCrowd = ({ fromMs }: { fromMs: number }): boolean =>
-    crowdedAtMs.some((atMs) => Math.abs(atMs - startedMs - fromMs) <= 2 * reviewEveryMs);
-  return wasLate || outages.some((each) => each.atMostMs < longestHiccupMs && beganInCrowd(each));
+/** Whether a wait made a fault or an outage longer, or a short outage began while others had all processors. */
+function mayBeDisturbed(run: Run, { waits, crowdedAtMs }: Interference): boolean {
+  const availabilities = new Set(
+    listValues(run).flatMap(({ measure }) => findAvailability(run, measure) ?? []),
+  );
+  const outages = [...availabilities]
+    .flatMap(({ partitions }) => partitions.flatMap(({ windows }) => windows))
+    .map(({ fromMs, atMostMs }) => ({ beganMs: Date.parse(run.startedAt) + fromMs, lastedMs: atMostMs }));
+  const isInOutage = (atMs: number): boolean =>
+    outages.some(({ beganMs, lastedMs }) => beganMs < atMs && atMs < beganMs + lastedMs);
+  const beginsHiccup = (atMs: number): boolean =>
+    outages.some(
+      ({ beganMs, lastedMs }) => lastedMs < longestHiccupMs && Math.abs(atMs - beganMs) <= 2 * reviewEveryMs,
+    );
+  return waits.some(({ atMs, isDue }) => isDue || isInOutage(atMs)) || crowdedAtMs.some(beginsHiccup);
 }
 
 /** A busy machine is no excuse for it, and it may never happen again. */

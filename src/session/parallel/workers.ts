@@ -9,6 +9,7 @@ import { EnvironmentError } from '../../base/errors.ts';
 import { describeEnding, launchModule } from '../../base/launch.ts';
 import type { Say } from '../../base/say.ts';
 import { listSecrets } from '../../base/secrets/known-secrets.ts';
+import { originalDockerHost } from '../../drivers/docker/engine/address.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { removeLeftovers } from '../../drivers/docker/environment.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -18,9 +19,6 @@ import type { Executor } from '../../runner/suite/run-suite.ts';
 import { installedPrograms } from '../installed.ts';
 import type { DriverRequest } from '../prepare-driver.ts';
 import { type Assignment, type FromWorker, type ToWorker, unpackErrors } from './messages.ts';
-
-/** Connecting to the engine overwrites the variable, and a worker has to find the engine in the same way. */
-const { DOCKER_HOST } = process.env;
 
 interface Worker {
   execute(assignment: Assignment, reporter: RunReporter, signal: AbortSignal): Promise<Run>;
@@ -61,7 +59,7 @@ export function prepareWorkers(
 
 function startWorker(program: string, say: Say, takeTurn: TakeTurn): Worker {
   const { child, exited } = launchModule(program, [], {
-    env: { ...process.env, DOCKER_HOST },
+    env: { ...process.env, DOCKER_HOST: originalDockerHost },
     // JSON has no Infinity.
     serialization: 'advanced',
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],

@@ -83,6 +83,15 @@ describe('a resumed sweep', async () => {
     expect(made.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4]);
   });
 
+  test('finds them in a plan with another order', () => {
+    const other = sweep(2);
+    const made = findCompletedRuns(other, '3.9.2', before);
+    expect(made.map(({ index }) => other[index])).toMatchObject(
+      planned.slice(0, 5).map(({ set, n }) => ({ set, n })),
+    );
+    expect(made.map(({ index }) => index)).not.toEqual([0, 1, 2, 3, 4]);
+  });
+
   test('knows its runs of a topic with more partitions than the probe uses', async () => {
     const large = await changed({ partitions: 1_000 });
     const stored = large.map((each) => resultOf(each));
@@ -96,7 +105,6 @@ describe('a resumed sweep', async () => {
   };
 
   test.each<[string, Planned[], string?]>([
-    ['another seed', sweep(2)],
     ['fewer runs', planned.slice(1)],
     ['other points', planned.map((each) => ({ ...each, set: ['broker:a=3'] }))],
     ['another version', planned, '3.8.1'],

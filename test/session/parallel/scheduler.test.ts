@@ -21,14 +21,14 @@ const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const restart: Turn = { phases: [{ demand: 'busy', ms: 5_000 }], isDue: true };
 
 /** A fault of 20 s, beside a boot that begins with it and is expected to take 5 s. */
-async function runBesideBoot(bootMs: number, change: (run: Run) => Partial<Run> = () => ({})) {
+async function runBesideBoot(bootMs: number, change: (run: Run) => Partial<Run> = () => ({}), isDue = true) {
   const scripts = [
     async (takeTurn: TakeTurn) => {
       const startedAt = new Date().toISOString();
       writeFileSync(join(folder, `${Date.now()}`), '');
       await takeTurn({ phases: [{ demand: 'idle', ms: 20_000 }, ...restart.phases] });
       await sleep(20_000);
-      await takeTurn(restart);
+      await takeTurn({ ...restart, isDue });
       const run = literalRun({});
       return { ...run, startedAt, ...change(run) };
     },
@@ -77,6 +77,13 @@ test.each([
   ['an outage that is too long for busy processors', 1, withOutage(3_000, 9_000)],
 ])('%s: %i attempts', async (_, attempts, change) => {
   expect((await runBesideBoot(6_000, change)).attempts).toBe(attempts);
+});
+
+test.each([
+  ['has ended', 1, withOutage(0, 9_000)],
+  ['goes on', 2, withOutage(0, 23_000)],
+])('a healing that waits while the outage %s: %i attempts', async (_, attempts, change) => {
+  expect((await runBesideBoot(22_000, change, false)).attempts).toBe(attempts);
 });
 
 test('a disturbed run that has lost records counts', async () => {

@@ -14,6 +14,9 @@ export interface EngineAddress {
   certificates?: string;
 }
 
+/** Connecting overwrites the variable, and a child process has to find the engine in the same way. */
+export const originalDockerHost = process.env.DOCKER_HOST;
+
 /** The address in DOCKER_HOST, if this process wrote it there. */
 let used: EngineAddress | undefined;
 

@@ -34,6 +34,7 @@ export const experimentCommands = {
       repeat: runOptions.repeat,
       ...bothModes,
       ...testCluster,
+      parallel: runOptions.parallel,
       retry: runOptions.retry,
       out: newFolder,
       dryRun: runOptions.dryRun,
