@@ -1,6 +1,7 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { type CurrentOutage, listCurrentOutages } from '../../judge/analysis/timeouts/current-outages.ts';
+import { slowFollower } from '../../judge/analysis/timeouts/failures.ts';
 import { canChange, type Setting } from '../../judge/analysis/timeouts/situation.ts';
 import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
@@ -102,7 +103,10 @@ export function findPlannedOutageRisks(
   );
   if (limited.length === 0 || options.cluster !== undefined) return [];
   const modes = [...new Set(limited.map(({ mode }) => mode))];
-  return findOutageRisks({ ...options, brokerConfig }, modes, limited[0]!.objectives);
+  const hasFollowers = planned.some(({ sizes }) => sizes.brokers > 1);
+  return findOutageRisks({ ...options, brokerConfig }, modes, limited[0]!.objectives).filter(
+    ({ failure }) => hasFollowers || failure !== slowFollower.title,
+  );
 }
 
 function findSource(

@@ -80,6 +80,12 @@ test.each([
   expect(await dryRun(broker, project)).toMatch(expected);
 });
 
+test('one broker has no slow follower', async () => {
+  expect(await dryRun('process.roles=broker', 'brokers: 1\nmax-outage: 30s')).not.toContain(
+    'follower is slow',
+  );
+});
+
 test("a long replica.lag.time.max.ms is named if a slow follower breaks the team's limit", async () => {
   const broker = `${kraft}replica.lag.time.max.ms=120000`;
   expect(await dryRun(broker, 'max-outage: 60s')).toContain(
