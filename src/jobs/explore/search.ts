@@ -112,6 +112,11 @@ export async function continueSearch(
     const judged = await test(name, faults);
     return { number, name, faults, judged, tookMs: Math.round(performance.now() - beganMs) };
   };
+  /** What it shows may never happen again. */
+  const keepRun = (name: string, keptAs: string): void => {
+    rmSync(join(folder, keptAs), { recursive: true, force: true });
+    renameSync(getRunFolder(name), join(folder, keptAs));
+  };
   const record = ({ number, name, faults, judged, tookMs }: Awaited<ReturnType<typeof tryNew>>) => {
     const { judgement, what, guarantee, id, situations, ...details } = judged;
     const result = { faults, judgement, situations, tookMs, ...(what !== undefined && { what }) };
@@ -122,12 +127,9 @@ export async function continueSearch(
       !search.findings.some((each) => isSameGuarantee(each, { guarantee, id }) && explains(each, faults))
     ) {
       const found = { guarantee, id, what: what!, faults, tried: {}, repeats: [], ...details };
-      const number = search.findings.push(found);
-      // It may never happen again.
-      const kept = join(folder, `found-${number}-first`);
-      rmSync(kept, { recursive: true, force: true });
-      renameSync(getRunFolder(name), kept);
+      keepRun(name, `found-${search.findings.push(found)}-first`);
     }
+    if (judgement === 'unknown') keepRun(name, `no-result-${number}`);
     save();
     // Only now, so that a schedule that was reported is not repeated after a kill.
     say(`${number}: ${listKinds(faults)}: ${what ?? judgement}`);

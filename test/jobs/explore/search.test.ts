@@ -63,6 +63,7 @@ interface World {
   /** How long the user's application has not answered at the end of a run, since the cluster was healthy. */
   silentMs?: (experiment: Experiment) => number;
   forMs?: number;
+  clusters?: number;
 }
 
 async function explore({
@@ -74,6 +75,7 @@ async function explore({
   loses = losesRecords,
   silentMs = () => 0,
   forMs = 1e9,
+  clusters = 1,
 }: World = {}) {
   const end = new AbortController();
   let [runs, confirmations] = [0, 0];
@@ -85,7 +87,7 @@ async function explore({
     async run(experiment: Experiment, runFolder: string) {
       runs++;
       before?.(runs);
-      mkdirSync(runFolder);
+      mkdirSync(runFolder, { recursive: true });
       const isLost = loses(experiment, runs);
       const expectation = { name: guarantee, measure: 'safety.lost', bound: '= 0', measured: isLost ? 7 : 0 };
       return literalRun({
@@ -101,7 +103,7 @@ async function explore({
       return Array.from({ length: repetitions }, () => ({ judgement }));
     },
   };
-  const searching = continueSearch(search, { choices, forMs, folder }, seeker, end.signal);
+  const searching = continueSearch(search, { choices, forMs, folder, clusters }, seeker, end.signal);
   const error = await searching.then(
     () => undefined,
     (error: Error) => error,
@@ -116,6 +118,18 @@ describe('a search', () => {
     expect(finding).toMatchObject({ guarantee, repeats: ['broken'] });
     expect(finding!.shortest?.faults).toHaveLength(2);
     expect(finding!.shortest?.faults.some(killsLeader)).toBe(true);
+  });
+
+  test('finds it on several clusters too, and keeps the run that showed it', async () => {
+    const { search } = await explore({ clusters: 3 });
+    expect(search.runs.length % 3).toBe(0);
+    expect(search.findings[0]!.shortest?.faults).toHaveLength(2);
+    expect(existsSync(join(folder, 'found-1-first'))).toBe(true);
+  });
+
+  test('keeps a run without a result', async () => {
+    await explore({ loses: () => false, silentMs: () => 5_000, until: ({ runs }) => runs.length > 0 });
+    expect(existsSync(join(folder, 'no-result-1'))).toBe(true);
   });
 
   test('finds the two faults, although a single one has caused the violation by chance', async () => {
