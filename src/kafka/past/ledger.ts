@@ -90,7 +90,9 @@ export async function produce(
       isVersion2 ? produceV12.async(connection, ...request) : sendRequest(connection, 'Produce', ...request),
     );
   };
-  await allSettledOrThrow(entries.map(send));
+  // Each leader adds its partition to the transaction, which the coordinator refuses while it adds another.
+  if (isVersion2) for (const entry of entries) await send(entry);
+  else await allSettledOrThrow(entries.map(send));
 }
 
 /** Brokers learn of a new partition a moment after the controller, and a follower can be away. */
