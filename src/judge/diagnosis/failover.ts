@@ -14,8 +14,13 @@ export const getKafkaOutageMs = ({ produce, consume }: Run): number =>
 export const outlastsFailover = (run: Run): boolean =>
   run.predicted !== null && getKafkaOutageMs(run) > run.predicted.atMostMs + reactionMs;
 
-export const hasWaitedForFollower = (run: Run): boolean =>
-  outlastsFailover(run) && !run.controllers.changes && Boolean(run.replication.isrShrinks);
+/** The ISR shrank, and no failover explains the outage: there was none, or it was much shorter. */
+export function hasWaitedForFollower(run: Run): boolean {
+  const { predicted, replication, controllers, consume } = run;
+  const hasNoFailover =
+    predicted === null && replication.leaderChanges === 0 && (consume?.longestMs ?? 0) < reactionMs;
+  return (hasNoFailover || outlastsFailover(run)) && !controllers.changes && Boolean(replication.isrShrinks);
+}
 
 /**
  * Whether clients with default settings can be unavailable for longer than the probe was, because a leader
