@@ -42,7 +42,7 @@ export async function benchScheduler(_repeats: number, folder?: string): Promise
     console.log(
       `${each}: ${runs.length} runs, recorded ${toSeconds(recordedMs)}, simulated ${toSeconds(aloneMs)}`,
     );
-    for (const processors of [2, 4, 8, 16]) {
+    for (const processors of [4, 8, 16]) {
       const clusters = countClusters(runs, 1, { processors, memoryBytes: processors * 4 * 1024 ** 3 });
       const { ms, repeated } = simulate(runs, isShared, processors, clusters);
       const share = Math.round((100 * ms) / aloneMs);

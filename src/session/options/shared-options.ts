@@ -39,7 +39,7 @@ export const runOptions = {
   repeat: option('<n>', 'run each experiment n times', count),
   parallel: option(
     '<n>',
-    'run n clusters at a time, which take turns (default: as many as the CPUs and the memory allow)',
+    'run n clusters at a time, which take turns (default: 1, or one for every two CPUs if there are eight or more)',
     count,
   ),
   retry: no('do not retry inconclusive runs, or repeat a failed run with a fresh service'),

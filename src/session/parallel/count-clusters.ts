@@ -12,8 +12,8 @@ import { processorsWhenBusy } from './timetable.ts';
 
 /** A broker takes 270 to 340 MB under the probe. */
 const bytesPerProcess = 400 * 1024 ** 2;
-/** Even a cluster that only waits is probed. */
-const clustersPerProcessor = 2 / 3;
+/** With fewer, the latencies of a cluster show the load of the others. */
+const processorsPerCluster = 2;
 
 /**
  * Services and commands may use fixed ports and shared databases, and a load measures the speed of the whole
@@ -31,6 +31,8 @@ function countProcesses({ experiment, mode, sizes }: Planned): number {
 
 export function countClusters(planned: readonly Planned[], seed: number, machine: MachineSize): number {
   const { processors, memoryBytes } = machine;
+  // On a smaller machine, the other clusters slow down a restart, and many runs have to be repeated.
+  if (processors < 2 * processorsWhenBusy) return 1;
   const runs = planned.filter((each) => !needsWholeMachine(each));
   const processes = max(runs, countProcesses) ?? 1;
   const busy = runs.filter(({ experiment }) =>
@@ -40,7 +42,7 @@ export function countClusters(planned: readonly Planned[], seed: number, machine
   );
   const most = Math.min(
     runs.length - busy.length + Math.min(busy.length, Math.floor(processors / processorsWhenBusy)),
-    Math.ceil(processors * clustersPerProcessor),
+    Math.floor(processors / processorsPerCluster),
     Math.floor(memoryBytes / (processes * bytesPerProcess)),
   );
   return Math.max(1, most);

@@ -59,8 +59,9 @@ function openSeat(seat: Seat, review: () => void, openWorker: (takeTurn: TakeTur
       onWait = () => reporter.progress('waiting while another cluster uses the processors');
       try {
         const run = await worker.run(plan, reporter, signal);
-        if (!mayBeDisturbed(run, interference) || hasFoundDamage(run)) return run;
-        reporter.say('another run may have disturbed this measurement, so it is repeated');
+        const disturbance = findDisturbance(run, interference);
+        if (disturbance === undefined || hasFoundDamage(run)) return run;
+        reporter.say(`${disturbance} while another cluster used the processors, so the run is repeated`);
         await unlessAborted(takeTurn({ phases: [{ demand: 'busy', ms: Infinity }] }), signal);
         keepsMachine = true;
         rmSync(plan.folder, { recursive: true });
@@ -80,8 +81,7 @@ function openSeat(seat: Seat, review: () => void, openWorker: (takeTurn: TakeTur
   };
 }
 
-/** Whether a wait made a fault or an outage longer, or a short outage began while others had all processors. */
-function mayBeDisturbed(run: Run, { waits, crowdedAtMs }: Interference): boolean {
+function findDisturbance(run: Run, { waits, crowdedAtMs }: Interference): string | undefined {
   const availabilities = new Set(
     listValues(run).flatMap(({ measure }) => findAvailability(run, measure) ?? []),
   );
@@ -94,7 +94,8 @@ function mayBeDisturbed(run: Run, { waits, crowdedAtMs }: Interference): boolean
     outages.some(
       ({ beganMs, lastedMs }) => lastedMs < longestHiccupMs && Math.abs(atMs - beganMs) <= 2 * reviewEveryMs,
     );
-  return waits.some(({ atMs, isDue }) => isDue || isInOutage(atMs)) || crowdedAtMs.some(beginsHiccup);
+  if (waits.some(({ atMs, isDue }) => isDue || isInOutage(atMs))) return 'a step had to wait';
+  return crowdedAtMs.some(beginsHiccup) ? 'a short outage began' : undefined;
 }
 
 /** A busy machine is no excuse for it, and it may never happen again. */

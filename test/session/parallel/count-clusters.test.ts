@@ -12,13 +12,13 @@ const planRuns = async (names: string[], repeat = 1) =>
   plan(await Promise.all(names.map((name) => loadExperiment(name))), cluster, { repeat });
 
 test.each([
-  ['kill-leader', 1, 64, 1],
-  ['kill-leader', 2, 64, 2],
-  ['kill-leader', 12, 64, 8],
+  ['kill-leader', 6, 64, 1],
+  ['kill-leader', 8, 64, 4],
+  ['kill-leader', 12, 64, 6],
   ['kill-leader', 12, 6, 2],
   ['kill-leader', 12, 2, 1],
-  // It never waits for a timeout, so a second cluster helps only if two can be busy.
-  ['brokers-restart', 4, 64, 1],
+  // It never waits for a timeout, so only as many clusters help as can be busy at once.
+  ['brokers-restart', 8, 64, 2],
   ['brokers-restart', 12, 64, 3],
   ['service-crashes', 12, 64, 1],
 ])('%s with %i processors and %i GB: %i clusters', async (name, processors, gigabytes, clusters) => {
