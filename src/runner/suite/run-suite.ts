@@ -104,7 +104,8 @@ export async function runSuite(
     const description = describe(each, attempt);
     const { experiment, mode, set = [] } = description;
     const at = set.length > 0 ? ` with ${shortenSettings(set).join(' ')}` : '';
-    const shown = reporter.begin(`${experiment} ${mode} ${kafkaVersion}${at}`);
+    const nth = about.parallel > 1 && each.n > 1 ? `, run ${each.n}` : '';
+    const shown = reporter.begin(`${experiment} ${mode} ${kafkaVersion}${at}${nth}`);
     const display = { ...shown, say: maskLines(shown.say), progress: maskLines(shown.progress) };
     if (attempt > 1) display.say('the run was inconclusive, so it is repeated');
     else if (each.isRepetition) display.say('repeating the run, to confirm its result');

@@ -41,7 +41,7 @@ test('parallel runs have their own processes, and do not report each other as a 
   const runs = readResults(out).results.map(({ run }) => run);
   expect(runs, stderr).toMatchObject([{ safety: { lost: 0 } }, { safety: { lost: 0 } }]);
   for (const run of runs) expect(run!.produce.ok).toBeGreaterThan(0);
-  expect(stderr).not.toContain('another cluster');
+  expect(stderr).not.toContain('may disturb');
   expect(await listResources()).toEqual([]);
 });
 
