@@ -45,7 +45,10 @@ export function controlProcesses(
     waitForExit: waitForExitBy(state),
     async start(node) {
       // Docker answers 304 if the container is already running, and 409 if another fault has frozen it.
-      await containerOf(node).start().catch(ignoreStatus(304)).catch(ignoreStatus(409, /paused/));
+      await containerOf(node)
+        .start()
+        .catch(ignoreStatus(304))
+        .catch(ignoreStatus(409, /paused/));
     },
     watch: (report, signal) => observeContainers(docker, { names, state }, report, signal),
   };
