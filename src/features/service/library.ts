@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { UsageError } from '../../base/errors.ts';
+import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import type { AddedClusterMethods } from '../../base/extension-types.ts';
 import { guardCall } from '../../base/secrets/guard-call.ts';
 import { parseData } from '../../base/text/parse-data.ts';
@@ -139,6 +139,11 @@ async function startServiceTest(
     // The test names its guarantee only at the end, so the warm-up must accept what the weaker one allows.
     { ...options, abortedInput, command: start, input: [input].flat(), expect: 'at-least-once' },
   );
+  const measure = (expect: Guarantee): MeasuredService => {
+    const checker = checkService();
+    for (const entry of entries) checker.add(entry.kind === 'pipeline-began' ? { ...entry, expect } : entry);
+    return checker.result()!;
+  };
   let finishing: Promise<void> | undefined;
   const own: InjectedFault[] = [];
   return {
@@ -154,12 +159,13 @@ async function startServiceTest(
       throw new Error(`no new input arrived in ${sinks} within ${formatDuration(options.patienceMs)}`);
     },
     async result(expect = 'exactly-once') {
-      finishing ??= service.finish();
+      finishing ??= service.finish(async (late) => void late.map(emit));
       await finishing;
-      const checker = checkService();
-      for (const entry of entries)
-        checker.add(entry.kind === 'pipeline-began' ? { ...entry, expect } : entry);
-      const measured = checker.result()!;
+      // A late duplicate cannot change any other verdict.
+      const needsWait = expect === 'exactly-once' && measure(expect).violations === 0;
+      if (needsWait && !(await service.reportLateDuplicates()))
+        throw new EnvironmentError(`inconclusive: an open transaction may hide duplicates in ${sinks}`);
+      const measured = measure(expect);
       hasFailed ||= Boolean(measured.violations);
       return { ...measured, answer: describeService(measured), logFile };
     },

@@ -29,6 +29,8 @@ export interface RunningService extends ServiceControl, AsyncDisposable {
    * @throws if it cannot be known whether the service has caught up
    */
   finish(revise?: Revise): Promise<void>;
+  /** Makes up for the wait that `finish` left out. @returns false if duplicates may still be hidden */
+  reportLateDuplicates(): Promise<boolean>;
   /** Whether it has finished, and is fit for another run. */
   canContinue(): boolean;
   /** @throws EnvironmentError if the service has stopped working since its last run */
@@ -61,8 +63,14 @@ export async function keepRunning(warm: WarmService, cleanUp: AsyncDisposableSta
   const warmMembers = listMembers().length;
   let previous: FinishedRun = { isIntact: false, firstTrailing: 0, duplicatesUntilMs: 0 };
   let settledAtMs = 0;
+  const reportLateDuplicates = async (): Promise<boolean> => {
+    const isComplete = await waitForLateDuplicates(warm, previous.duplicatesUntilMs);
+    await currentRun.late.report(previous.isIntact);
+    return isComplete;
+  };
   const resources = cleanUp.move();
   return {
+    reportLateDuplicates,
     ...controlService(state, topics),
     async prepareForFault(endsInstance) {
       const atMostMs = Math.max(0, settledAtMs - performance.now());
@@ -95,8 +103,7 @@ export async function keepRunning(warm: WarmService, cleanUp: AsyncDisposableSta
     async [Symbol.asyncDispose]() {
       await using _ = resources;
       await state.group?.[Symbol.asyncDispose]();
-      const isComplete = await waitForLateDuplicates(warm, previous.duplicatesUntilMs);
-      await currentRun.late.report(previous.isIntact);
+      const isComplete = await reportLateDuplicates();
       const what = 'the wait for late duplicates could not be completed';
       if (!isComplete) await previous.revise?.([{ kind: 'trouble', what, task: 'environment' }]);
     },
