@@ -9,6 +9,7 @@ import type { AddedControls, AddedFaultTraits } from '../base/extension-types.ts
 import type { OperationName } from '../kafka/past/operations.ts';
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
+import type { RunningGroup } from '../kafka/workloads/consumer.ts';
 import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
@@ -33,6 +34,8 @@ export interface FaultContext<Needs extends AbilityName = never> extends AddedCo
   topic: string;
   /** The gate through which the running consumer connects, if there is a consumer. */
   consumerGate?: Pick<Gate, 'close' | 'open' | 'connections' | 'refused'>;
+  /** The consumer groups of the client libraries. */
+  clientGroups?: readonly Pick<RunningGroup, 'process' | 'kill' | 'restart' | 'hasExited'>[];
   userService?: UserService | undefined;
   /** The topic with which a participant keeps the cluster busy. */
   busyTopic?: string | undefined;

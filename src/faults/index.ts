@@ -23,6 +23,7 @@ import type { Fault } from './fault.ts';
 import { flap } from './flap.ts';
 import { forgetIdle } from './forget-idle.ts';
 import { kill } from './kill.ts';
+import { killConsumer } from './kill-consumer.ts';
 import { latency } from './latency.ts';
 import { limitData } from './limit-data.ts';
 import { loseMetadata } from './lose-metadata.ts';
@@ -83,6 +84,7 @@ const catalogue = [
   dns,
   clientDns,
   cutConsumer,
+  killConsumer,
   reassign,
   electPreferred,
   reconfigure,

@@ -34,14 +34,15 @@ function describeOutage(risk: OutageRisk): string {
     atLeastMs === undefined
       ? `can last up to ${longest}`
       : `lasts between ${formatDuration(atLeastMs)} and ${longest}`;
-  return `If ${failure}, the outage ${length}, and your limit is ${limit}.${isCertain(risk) ? '' : ' A run that passes does not rule this out.'}`;
+  return `If ${failure}, the outage ${length}, and your limit is ${limit}.`;
 }
 
 function describeRemedy(risks: readonly OutageRisk[]): string {
   const where = risks[0]!.isAccepted ? ' under "accept"' : '';
   const longestMs = Math.max(...risks.map(({ atMostMs }) => atMostMs));
   const raise = `raise max-outage${where} to ${Math.ceil(longestMs / 1_000)}s`;
-  return risks.every(({ isFixed }) => isFixed)
+  const remedy = risks.every(({ isFixed }) => isFixed)
     ? `You cannot change ${risks.length === 1 ? 'this timeout' : 'these timeouts'}, so ${raise}.`
     : `Either ${raise}, or change your timeouts as "${programName} recommend" advises.`;
+  return risks.every(isCertain) ? remedy : `A run that passes does not rule this out. ${remedy}`;
 }

@@ -2,8 +2,10 @@
 
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
+import { slowFollower } from '../judge/analysis/timeouts/failures.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import { findFaultDurationMs } from '../judge/formats/fault-duration.ts';
+import { isOtherService } from '../model/cluster/provider.ts';
 import { hasRole, parseClients } from '../model/cluster/team-client.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { explainFixedDuration } from '../runner/experiment/fault-duration.ts';
@@ -81,7 +83,7 @@ const breaksService = (experiment: Experiment): boolean =>
 export function explainUnsuitable(
   experiment: Experiment,
   request: RunRequest,
-  { clients, service }: TeamSetup,
+  { clients, service, files }: TeamSetup,
   project?: Project,
 ): string | undefined {
   const { workload, method } = experiment;
@@ -93,11 +95,15 @@ export function explainUnsuitable(
   if (request.cluster !== undefined && isNight && exceedsTolerance(experiment))
     return 'it stops more nodes than your cluster can tolerate (to run it anyway, name it)';
   if (request.brokers === 1 && isNight && needsFailover(experiment)) return 'a single broker has no failover';
+  if (isOtherService(files.provider) && isNight && slowFollower.essentials.includes(experiment.name))
+    return `${files.provider} may not replicate as Apache Kafka does`;
   const hasConsumer = parseClients(request.client ?? clients[0]).some((each) => hasRole(each, 'consumer'));
   const hasGroup =
     workload.consumer !== false || service?.hasRecords || hasService(experiment) || hasConsumer;
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
     return 'kafka-chaos knows no consumer group of yours without --client or --input';
+  if (!hasConsumer && listFaults(method).some(({ fault }) => fault === 'kill-consumer'))
+    return 'there is no --client that consumes';
   if (
     experiment.suites.includes('essentials') &&
     experiment.sizes.zones &&

@@ -151,6 +151,12 @@ export const cases: readonly Case[] = [
     hasEffect: ({ state: { consumer } }) => consumer.connections === 0 && consumer.refused > 0,
   },
   {
+    kind: 'kill-consumer',
+    with: {},
+    target: 'cluster',
+    hasEffect: ({ state }) => state.isClientKilled,
+  },
+  {
     kind: 'reassign',
     with: {},
     target: 'partition',

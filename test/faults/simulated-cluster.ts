@@ -82,6 +82,7 @@ interface State {
   partitions: PartitionLife[];
   /** The running consumer's open and refused connections. */
   consumer: { connections: number; refused: number };
+  isClientKilled: boolean;
   /** By the name of a node, or `clients`. */
   dns: Record<string, DnsDamage>;
   topicConfig: Record<string, string>;
@@ -152,6 +153,7 @@ export class SimulatedCluster {
         moving: { others: [], until: 0 },
       })),
       consumer: { connections: 4, refused: 0 },
+      isClientKilled: false,
       topicConfig: { 'min.insync.replicas': '2' },
       dns: {},
       brokersConfig: {},

@@ -39,7 +39,17 @@ export function createContext(simulation: SimulatedCluster, signal: AbortSignal)
     connections: () => simulation.observed.consumer.connections,
     refused: () => simulation.observed.consumer.refused,
   };
-  return { cluster: clusterOf(simulation), admin: adminOf(simulation), topic, consumerGate, signal };
+  const setKilled = (isKilled: boolean): void => {
+    simulation.state.isClientKilled = isKilled;
+  };
+  const group = {
+    process: 'java group',
+    kill: () => simulation.act('kill', 'the client', () => setKilled(true)),
+    restart: () => void simulation.act('start', 'the client', () => setKilled(false)),
+    hasExited: () => simulation.observed.isClientKilled,
+  };
+  const controls = { consumerGate, clientGroups: [group] };
+  return { cluster: clusterOf(simulation), admin: adminOf(simulation), topic, ...controls, signal };
 }
 
 export function clusterOf(simulation: SimulatedCluster): Cluster {

@@ -314,8 +314,11 @@ function replaceWorkloads(
     const { stop } = await start(name);
     let stopping: Promise<void> | undefined;
     return {
+      process: name,
       lastDeliveryNs: clock.now,
       hasExited: () => false,
+      kill: async () => {},
+      restart: () => {},
       hasReached: () => state.hasCaughtUp,
       stop: () => (stopping ??= stop()),
     };
@@ -372,6 +375,7 @@ function replaceWorkloads(
     listMembersBeforeFault: () => [],
     hasOutput: async () => false,
     prepareForFault: async () => {},
+    reportLateDuplicates: async () => true,
     canContinue: () => false,
     continueIn: async () => {},
     group: undefined,

@@ -72,7 +72,7 @@ async function startClient(classPath: string[], program: JavaProgram): ReturnTyp
   const { end } = await followUntilReady(program, createInterface({ input: output }));
   return {
     async stop(graceMs) {
-      await java.end('SIGTERM', graceMs);
+      await java.end(graceMs === 0 ? 'SIGKILL' : 'SIGTERM', graceMs);
       await end;
     },
   };

@@ -50,7 +50,9 @@ async function startJavaClient(
   const { end } = await followUntilReady(program, followLog(container));
   return {
     async stop(graceMs: number) {
-      await container.stop({ t: Math.ceil(graceMs / 1_000) }).catch(ignoreStatus(304));
+      // Even with a timeout of 0, `stop` sends SIGTERM first.
+      if (graceMs === 0) await container.kill().catch(ignoreStatus(409));
+      else await container.stop({ t: Math.ceil(graceMs / 1_000) }).catch(ignoreStatus(304));
       await end;
       await container.remove({ force: true, v: true });
     },

@@ -1,6 +1,7 @@
 import { wrapText } from '../../base/text/words.ts';
 import type { CurrentOutage } from '../../judge/analysis/timeouts/current-outages.ts';
-import { brokerCrash } from '../../judge/analysis/timeouts/failures.ts';
+import { brokerCrash, listEssentials } from '../../judge/analysis/timeouts/failures.ts';
+import { listWaitingParties } from '../../judge/analysis/timeouts/goals.ts';
 import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
 import { estimateOutages, type TimeoutSources } from '../../session/risks/outage-risks.ts';
@@ -70,10 +71,11 @@ function explain(outages: readonly CurrentOutage[], advice: string): string {
 /** Only a comment, because an acceptance raises a limit, and that is the team's decision. */
 function proposeAcceptance(outages: readonly CurrentOutage[]): string {
   const entries = outages.flatMap((outage) => {
-    const { essentials, experiments } = outage.failure;
+    const { failure, situation } = outage;
+    const names = listWaitingParties(failure, situation).flatMap((party) => listEssentials(failure, party));
     const why = outage.setting.library ? 'of: [clients], why: our clients have' : 'why: our brokers have';
     const entry = `{ max-outage: ${chooseLimitSeconds(outage)}s, ${why} ${nameSetting(outage)} }`;
-    return (essentials.length > 0 ? essentials : experiments).map((name) => `#   ${name}: ${entry}`);
+    return [...new Set(names)].map((name) => `#   ${name}: ${entry}`);
   });
   const advice = 'To shorten it, run "kafka-chaos recommend". To accept it instead, uncomment these lines.';
   return [explain(outages, advice), '# accept:', ...entries].join('\n');

@@ -7,6 +7,7 @@ import { maskCommand } from '../../base/secrets/mask-text.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { wrapParagraph } from '../../base/text/words.ts';
 import { type Advice, advise, isMet, listAdvisedSettings } from '../../judge/analysis/timeouts/advise.ts';
+import type { Failure } from '../../judge/analysis/timeouts/failures.ts';
 import { findNewGroupProtocol } from '../../judge/analysis/timeouts/group-protocol.ts';
 import { noteMissingAdvice } from '../../judge/analysis/timeouts/remarks.ts';
 import { mayHaveTransactions, type Setting } from '../../judge/analysis/timeouts/situation.ts';
@@ -48,6 +49,7 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
   const gaps = [...team.clients, 'service']
     .flatMap((owner) => noteMissingAdvice(team, owner) ?? [])
     .map(describeRemark);
+  const assumesClient = flags.client === undefined && !team.hasClientFile && !team.hasService;
   const paragraphs = [
     hasRisks && `${formatRisks({ ...assessment, isJudged })}No timeout removes these risks.`,
     weakDefaults && wrapParagraph(weakDefaults),
@@ -58,7 +60,7 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
     ...names
       .flatMap((name) => (maxOutage && compareWithStudy(name, team, advice, maxOutage)) || [])
       .map((text) => wrapParagraph(text)),
-    ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas }),
+    ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas, assumesClient }),
     ...(maxOutage === undefined ? [] : formatProofs(advice, maxOutage, terminal)),
     wrapParagraph(
       listAssumptions(flags, advice.find(({ situation }) => situation.seen)?.situation ?? team).join(' '),
@@ -167,24 +169,23 @@ const setupOptions = [
   '--zones',
 ];
 
-/** Why the crash of a built-in service would not test the advice for consumers. */
-function explainUntestedCrash({ situation }: Advice): string | undefined {
-  if (findNewGroupProtocol(situation) === 'streams') return 'no built-in service joins a streams group';
-  return !mayHaveTransactions(situation) && situation.library === 'librdkafka'
-    ? 'the built-in service for librdkafka always uses transactions'
-    : undefined;
-}
+/** No built-in consumer joins such a group, so its crash would not test the advice. */
+const hasStreamsGroup = ({ situation }: Advice): boolean => findNewGroupProtocol(situation) === 'streams';
 
 /** The experiments that should pass with the advice; undefined for the whole suite. */
 function listProofs(advice: Advice, maxOutageMs: number, startsService: boolean): string[] | undefined {
   const { outages, situation } = advice;
-  const skipsCrash = !startsService && explainUntestedCrash(advice) !== undefined;
+  const skipsCrash = !startsService && hasStreamsGroup(advice);
+  const listExperiments = ({ experiments, ofClients }: Failure): readonly string[] =>
+    ofClients === undefined || startsService ? experiments : [ofClients];
   const failing = outages.flatMap(({ failure, advisedMs }) =>
-    advisedMs > maxOutageMs || (skipsCrash && failure.isOfConsumer) ? failure.experiments : [],
+    advisedMs > maxOutageMs || (skipsCrash && failure.isOfConsumer) ? listExperiments(failure) : [],
   );
   const fitsSuite = mayHaveTransactions(situation) && situation.pauseMs !== undefined && !situation.hasZones;
   if (failing.length === 0 && fitsSuite) return undefined;
-  return [...new Set(outages.flatMap(({ failure }) => failure.experiments)).difference(new Set(failing))];
+  return [
+    ...new Set(outages.flatMap(({ failure }) => listExperiments(failure))).difference(new Set(failing)),
+  ];
 }
 
 function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, project }: Terminal): string[] {
@@ -224,6 +225,7 @@ function describeUntested(advice: Advice): string | undefined {
   const { library } = advice.situation;
   if (!readsClientFile(library))
     return `The settings for ${library === 'other' ? 'your library' : library} are not tested, because your project file starts no service.`;
-  const reason = explainUntestedCrash(advice);
-  return reason && `The crash of a consumer is not tested, because ${reason}.`;
+  return hasStreamsGroup(advice)
+    ? 'The crash of a consumer is not tested, because no built-in service joins a streams group.'
+    : undefined;
 }

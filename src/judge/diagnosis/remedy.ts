@@ -17,6 +17,7 @@ import {
   type Failure,
   failures,
   isHang,
+  listEssentials,
   slowFollower,
 } from '../analysis/timeouts/failures.ts';
 import {
@@ -162,10 +163,13 @@ function listSufferedFailures(miss: OutageMiss): Failure[] {
   if (party === 'service' && !advice?.team.hasService) return [];
   const countsTransactions = knowsTransactions(miss) || findServiceFacts(run)?.waitedFor.transaction;
   const listCausedBy = (name = ''): Failure[] =>
-    failures.filter(({ experiments, essentials }) => [...experiments, ...essentials].includes(name));
-  const named = listCausedBy(splitAttackName(run.experiment).experiment);
+    failures.filter((each) => [...each.experiments, ...listEssentials(each, party)].includes(name));
+  const { experiment } = splitAttackName(run.experiment);
+  const named = listCausedBy(experiment);
   const caused = (named.length > 0 ? named : listCausedBy(recognizeFailure(miss)?.essentials[0]))
     .filter(({ isOfService }) => party === 'service' || !isOfService)
+    // The crash of one party's consumer does not explain the outage of another party.
+    .filter((each) => !each.isOfConsumer || party === 'service' || each.ofClients === experiment)
     .filter(({ cause }) => countsTransactions || cause.timeout !== 'transaction')
     // The probe gives up on a silent broker before Kafka does.
     .map((failure) => (party === 'kafka' && failure === brokerHang ? brokerCrash : failure));

@@ -11,7 +11,14 @@ import { type JavaWorkload, javaValuePrefixes } from '../requests/payload.ts';
 import { followLoggedConfig, listDifferences } from './java-logged-config.ts';
 import { javaOperations } from './java-operations.ts';
 import { explainJavaOverride, findGroupProtocol, type GroupProtocol } from './java-overrides.ts';
-import type { ClientLibrary, GroupReports, Reading, ReadOptions, Running, WriteOptions } from './library.ts';
+import type {
+  ClientLibrary,
+  GroupReports,
+  KillableReading,
+  ReadOptions,
+  Running,
+  WriteOptions,
+} from './library.ts';
 import { omitOverridden } from './library-settings.ts';
 import { findPartitionCycle, parseClientLine } from './verifiable-lines.ts';
 
@@ -132,7 +139,7 @@ async function readInGroup(
   options: ReadOptions,
   library: JavaLibrary,
   protocol: GroupProtocol = findGroupProtocol(options.settings),
-): Promise<Reading> {
+): Promise<KillableReading> {
   const { groupId, readUncommitted } = options;
   const settings = omitOverridden(library, options.settings);
   const assignors = settings['partition.assignment.strategy'];
@@ -153,7 +160,7 @@ async function readInGroup(
   });
 }
 
-async function readInShareGroup(options: ReadOptions): Promise<Reading> {
+async function readInShareGroup(options: ReadOptions): Promise<KillableReading> {
   const positions = trackPositions(options.onPosition);
   return await readWith(options, shareGroups, {
     tool: 'VerifiableShareConsumer',
@@ -196,7 +203,7 @@ async function readWith(
     settings: Record<string, string>;
     reports: GroupReports;
   },
-): Promise<Reading> {
+): Promise<KillableReading> {
   const { javaClients } = withAbilities(cluster, 'javaClients');
   const kafkaVersion = library.javaVersion(cluster.kafkaVersion);
   const { onDelivery, onPosition, onGroup } = consumer.reports;
@@ -236,5 +243,9 @@ async function readWith(
     throw error;
   }
   for (const each of listDifferences('consumer', wanted, logged)) onDifference?.(each);
-  return { hasExited: () => hasExited, close: () => program.stop(gracePeriodMs) };
+  return {
+    hasExited: () => hasExited,
+    close: () => program.stop(gracePeriodMs),
+    kill: () => program.stop(0),
+  };
 }

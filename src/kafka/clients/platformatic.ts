@@ -18,7 +18,7 @@ import { stopReauthenticationOnClose } from '../requests/reauthentication.ts';
 import { requestLog } from '../requests/request-log.ts';
 import { platformaticSecurity } from '../requests/security.ts';
 import { createCrashGuard } from './crash-guard.ts';
-import type { ClientLibrary, ProducerOptions, Reading, ReadOptions } from './library.ts';
+import type { ClientLibrary, KillableReading, ProducerOptions, ReadOptions } from './library.ts';
 import { pickNumbers } from './library-settings.ts';
 import { openRestartingProducer, restartAfterMs } from './restarting-producer.ts';
 
@@ -91,7 +91,7 @@ export async function platformaticApplication(options: ProducerOptions): Promise
  * After its last retry, the library ends the stream with an error. Applications have to begin again, so this
  * does.
  */
-async function readInGroup(options: ReadOptions): Promise<Reading> {
+async function readInGroup(options: ReadOptions): Promise<KillableReading> {
   const { onGroup, signal } = options;
   const joined = Promise.withResolvers<void>();
   const end = new AbortController();
@@ -122,8 +122,14 @@ async function readInGroup(options: ReadOptions): Promise<Reading> {
       end.abort();
       await reading;
     },
+    async kill() {
+      end.abort(killed);
+      await reading;
+    },
   };
 }
+
+const killed = Symbol('killed');
 
 async function readOnce(options: ReadOptions, onJoined: () => void, end: AbortSignal): Promise<void> {
   const { access, clientId, topic, groupId, readUncommitted, settings, onDelivery, onPosition, onGroup } =
@@ -141,7 +147,11 @@ async function readOnce(options: ReadOptions, onJoined: () => void, end: AbortSi
     onGroup({ what: 'joined', error: null });
     onJoined();
   });
-  const close = () => void consumer.close(true).catch(() => {});
+  const close = () => {
+    // Without its id, a member sends no LeaveGroup request.
+    if (end.reason === killed) consumer.memberId = null;
+    consumer.close(true).catch(() => {});
+  };
   end.addEventListener('abort', close, { once: true });
   try {
     const stream = await consumer.consume({
@@ -151,6 +161,7 @@ async function readOnce(options: ReadOptions, onJoined: () => void, end: AbortSi
       isolationLevel: readUncommitted ? 0 : 1,
       ...pickNumbers(settings, ofGroup),
     });
+    end.addEventListener('abort', () => end.reason === killed && stream.destroy(), { once: true });
     for await (const { partition, offset, value } of stream) {
       const delivery = { partition, offset: Number(offset), ...decodePayload(value ?? Buffer.of()) };
       onDelivery(delivery);

@@ -14,7 +14,13 @@ import type { PipedProgram } from '../../model/cluster/built-program.ts';
 import { writeClientFiles } from '../access/client-files.ts';
 import { type Attempt, type Producer, unanswered } from '../requests/attempt.ts';
 import { encodePayload } from '../requests/payload.ts';
-import type { ClientLibrary, ProducerOptions, Reading, ReadOptions, WriteOptions } from './library.ts';
+import type {
+  ClientLibrary,
+  KillableReading,
+  ProducerOptions,
+  ReadOptions,
+  WriteOptions,
+} from './library.ts';
 import { type ClientLine, parseClientLine } from './verifiable-lines.ts';
 
 const graceMs = 2_000;
@@ -55,6 +61,7 @@ interface Program {
   /** Resolves when the program has ended, with the reason. */
   ended: Promise<string>;
   stop(): Promise<void>;
+  kill(): Promise<void>;
 }
 
 /** Starts the program, and waits for its line "startup_complete". */
@@ -112,6 +119,10 @@ async function start(
     signal('SIGKILL');
     files[Symbol.dispose]();
   };
+  const kill = async () => {
+    signal('SIGKILL');
+    await stop();
+  };
   const timeout = setTimeout(
     () => ready.reject(new EnvironmentError(`${path} ${task} did not print "startup_complete" within 30 s`)),
     startsWithinMs,
@@ -125,13 +136,12 @@ async function start(
   try {
     await ready.promise;
   } catch (error) {
-    signal('SIGKILL');
-    await stop();
+    await kill();
     throw error;
   } finally {
     clearTimeout(timeout);
   }
-  return { send: (line) => void child.stdin!.write(`${line}\n`), ended, stop };
+  return { send: (line) => void child.stdin!.write(`${line}\n`), ended, stop, kill };
 }
 
 async function openProducer(
@@ -173,7 +183,7 @@ async function openProducer(
   };
 }
 
-async function readInGroup(path: string, options: ReadOptions): Promise<Reading> {
+async function readInGroup(path: string, options: ReadOptions): Promise<KillableReading> {
   const { groupId, readUncommitted, signal, onDelivery, onPosition, onGroup } = options;
   const reading = Promise.withResolvers<void>();
   const environment = {
@@ -201,5 +211,5 @@ async function readInGroup(path: string, options: ReadOptions): Promise<Reading>
     await program.stop();
     throw error;
   }
-  return { hasExited: () => hasExited, close: program.stop };
+  return { hasExited: () => hasExited, close: program.stop, kill: program.kill };
 }

@@ -2,19 +2,16 @@
 
 import { statSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
-import type { Provider } from '../../model/cluster/provider.ts';
+import type { KafkaProvider, Provider } from '../../model/cluster/provider.ts';
 import { readPropertiesFile } from '../access/properties-file.ts';
 import { findOtherService } from '../requests/other-services.ts';
 import type { SetupFiles } from './setup-files.ts';
 
-/** The managed services that run Apache Kafka itself. */
-const managedHosts = {
+const managedHosts: Record<KafkaProvider, RegExp> = {
   'Amazon MSK': /\.kafka\.[\w-]+\.amazonaws\.com/i,
   Aiven: /\.aivencloud\.com/i,
   'Google Cloud': /\.managedkafka\./i,
 };
-
-export const runsApacheKafka = (provider: string): boolean => Object.hasOwn(managedHosts, provider);
 
 /** @returns undefined if the team runs Apache Kafka itself, or if its files do not tell */
 export const findProvider = (

@@ -1,9 +1,9 @@
 /** The nodes of the team's own cluster. A field is missing if the files do not tell. */
 
 import { listHosts } from '../../model/cluster/description.ts';
+import { isOtherService } from '../../model/cluster/provider.ts';
 import { isHidden } from './check-values.ts';
 import type { CopyOrigin } from './origin.ts';
-import { runsApacheKafka } from './provider.ts';
 import type { SetupFiles } from './setup-files.ts';
 import type { StrimziCluster } from './strimzi/kafka.ts';
 
@@ -21,7 +21,7 @@ export function findRealNodes(files: SetupFiles): RealNodes {
   const { mode = cluster?.mode ?? managed?.mode, voters } = findCoordination(settings);
   return {
     // Only Apache Kafka has a broker configuration, so the clients' address is then of another cluster.
-    ...(provider && !runsApacheKafka(provider) && !brokerConfig && { otherService: provider }),
+    ...(isOtherService(provider) && !brokerConfig && { otherService: provider }),
     version: cluster?.version ?? managed?.version,
     mode,
     brokers: cluster?.brokers ?? managed?.brokers ?? (ids.size || undefined),

@@ -5,7 +5,7 @@ import { createEmit, type RunClock } from '../../model/history/clock.ts';
 import type { Entry, Operation } from '../../model/history/entry.ts';
 import { applyBudget } from '../clients/kafkajs-budget.ts';
 import { type ConsumerOptions, kafkajsConsumer } from '../clients/kafkajs-consumer.ts';
-import type { GroupReports, Reading } from '../clients/library.ts';
+import type { GroupReports, KillableReading, Reading } from '../clients/library.ts';
 import { connectionGate, type Gate } from '../requests/gate.ts';
 import type { Delivery } from '../requests/payload.ts';
 import { waitAtMost } from './open-loop.ts';
@@ -46,7 +46,7 @@ interface GroupOptions {
   record(entry: Entry): void;
   signal: AbortSignal;
   /** Joins the group. */
-  open(reports: GroupReports, signal: AbortSignal): Promise<Reading>;
+  open(reports: GroupReports, signal: AbortSignal): Promise<Reading & Partial<KillableReading>>;
   /** Ends its connections while it leaves the group. */
   disconnect?(): Promise<unknown>;
 }
@@ -74,13 +74,30 @@ export async function startGroup(clock: RunClock, options: GroupOptions) {
       if (!stopped) emit({ kind: 'group', group: groupId, ...change });
     },
   };
-  const consumer = await open(reports, AbortSignal.any([signal, timeout])).catch((error: unknown) => {
+  const first = await open(reports, AbortSignal.any([signal, timeout])).catch((error: unknown) => {
     stopped = true;
     if (!timeout.aborted || signal.aborted) throw error;
     throw new EnvironmentError(`${process} could not join its group within ${joinLimitMs / 1_000} s`);
   });
+  /** Undefined after a kill, until its successor has joined the group. */
+  let consumer: typeof first | undefined = first;
+  let joining: Promise<void> | undefined;
+  const ending = new AbortController();
+  const join = async (): Promise<void> => {
+    const limit = AbortSignal.any([signal, ending.signal]);
+    try {
+      consumer = await open(reports, limit);
+    } catch (error) {
+      const what = `the consumer of ${process} could not be restarted: ${(error as Error).message}`;
+      if (!limit.aborted) emit({ kind: 'trouble', what, task: 'environment' });
+    }
+    joining = undefined;
+  };
   let ended: Promise<unknown> | undefined;
   const end = async () => {
+    ending.abort();
+    await joining;
+    if (consumer === undefined) return;
     // Errors of the connections that are reset below do not matter.
     const closing = consumer.close().catch(() => {});
     if (disconnect === undefined) return await closing;
@@ -91,7 +108,17 @@ export async function startGroup(clock: RunClock, options: GroupOptions) {
   return {
     /** The time of the last delivery, in ns since the run began; null before the first. */
     lastDeliveryNs: () => lastDeliveryNs,
-    hasExited: () => consumer.hasExited?.() ?? false,
+    process,
+    hasExited: () => (consumer === undefined ? joining === undefined : (consumer.hasExited?.() ?? false)),
+    async kill() {
+      if (consumer?.kill === undefined) return;
+      await consumer.kill();
+      consumer = undefined;
+    },
+    /** Does not wait until the new consumer has joined, because that time is the outage. */
+    restart() {
+      if (consumer === undefined && !stopped) joining ??= join();
+    },
     /** Whether all records below these offsets (by partition) were delivered. */
     hasReached(offsets: ReadonlyMap<number, number>) {
       // Most libraries do not tell that they passed the end of a transaction, which is a record, too.

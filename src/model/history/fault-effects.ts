@@ -12,7 +12,7 @@ export const faultsByEffect = {
    * Clients notice it at once, and do not wait for a response. The address of a removed pod stops responding,
    * so pods are not listed.
    */
-  'closes connections': ['kill', 'stop', 'restart', 'out-of-memory', 'wipe', 'reset'],
+  'closes connections': ['kill', 'stop', 'restart', 'out-of-memory', 'wipe', 'reset', 'kill-consumer'],
   /** The broker hands over its partitions before it exits. */
   'shuts down': ['stop', 'restart', ...podRemovals],
   crashes: ['kill'],
@@ -65,8 +65,8 @@ export function findSharedEnd(links: readonly string[]): string | undefined {
   return ends[0]?.find((node) => ends.every((each) => each.includes(node)));
 }
 
-const targetsOutsideKafka = ['service', 'store', 'input', 'dependencies', 'nothing'];
+const targetsOutsideKafka = ['service', 'store', 'input', 'dependencies', 'consumers', 'nothing'];
 
-/** False for a fault that hit only the user's service, or something else that the service uses. */
+/** False for a fault that hit only consumers, the user's service, or something else that it uses. */
 export const touchesKafka = (evidence: Evidence): boolean =>
   !('instance' in evidence) && !targetsOutsideKafka.includes(`${evidence.of}`);

@@ -34,6 +34,7 @@ const faultVerbs: Record<string, string> = {
   'fail-log-directory': 'broke a log directory of',
   flap: 'repeatedly disrupted',
   kill: 'killed',
+  'kill-consumer': 'killed the consumers',
   latency: 'delayed',
   'limit-data': 'limited the bytes per connection of',
   'lose-metadata': 'deleted the metadata log of',

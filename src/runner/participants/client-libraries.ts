@@ -8,6 +8,7 @@ import { allSettledOrThrow } from '../../base/promises.ts';
 import { describeIgnored } from '../../kafka/clients/ignored-settings.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import { librdkafka } from '../../kafka/clients/librdkafka.ts';
+import type { RunningGroup } from '../../kafka/workloads/consumer.ts';
 import type { BuiltProgram } from '../../model/cluster/built-program.ts';
 import {
   type Application,
@@ -57,13 +58,18 @@ export const clientLibraries: ParticipantKind<Map<string, BuiltProgram>> = {
     const setIdle = (value: boolean): void => {
       isIdle = value;
     };
+    const clientGroups: RunningGroup[] = [];
     const starting = workload.applications.flatMap((application) => {
       const { record, isServed } = trackServed(scene, 'produce');
       const built = programs.get(application.client);
       const options = { ...describeApplication(scene, application), record, built, isIdle: () => isIdle };
       const write = async () =>
         join({ ...asWriter(await startWriter(scene.clock, options)), isServed, setIdle });
-      const read = async () => join(asReader(await startReader(scene.clock, options)));
+      const read = async () => {
+        const group = await startReader(scene.clock, options);
+        clientGroups.push(group);
+        join({ ...asReader(group), controls: { clientGroups } });
+      };
       return [isWriter(application) && write(), hasOwnGroup(application) && read()];
     });
     // All at once, because a group delays its first member for three seconds.

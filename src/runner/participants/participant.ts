@@ -129,7 +129,10 @@ export interface Participant extends AsyncDisposable {
   /** 5: returns when the first fault may begin. */
   prepareForFault?(): Promise<void>;
   /** 6: how faults and steps can reach it. */
-  controls?: Pick<FaultContext, 'consumerGate' | 'userService' | 'busyTopic' | 'past' | keyof AddedControls>;
+  controls?: Pick<
+    FaultContext,
+    'consumerGate' | 'clientGroups' | 'userService' | 'busyTopic' | 'past' | keyof AddedControls
+  >;
   /** 6: stops or resumes its writes, and keeps its connections. */
   setIdle?(isIdle: boolean): void;
   /** 7: the run waits up to a minute until this is true for all participants. */

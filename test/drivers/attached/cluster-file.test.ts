@@ -180,6 +180,7 @@ describe('what is possible', () => {
     const { possible } = listPossibleFaults(await previewCluster(withNode({})));
     expect(possible).toEqual([
       'cut-consumer',
+      'kill-consumer',
       'reassign',
       'elect-preferred',
       'reconfigure',

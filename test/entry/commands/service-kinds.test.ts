@@ -73,6 +73,7 @@ const ofKafka = [
   ...['add-latency', 'broker-crashes', 'broker-hangs', 'broker-is-cut-off', 'brokers-restart'],
   'broker-misses-changes',
   ...['controller-crashes', 'disk-is-full', 'disk-is-slow', 'drop-quorum', 'not-enough-replicas'],
+  'follower-falls-behind',
 ];
 const ofEveryService = [
   ...['service-crashes', 'service-is-deployed', 'service-dies-before-commit', 'service-starts-without-kafka'],

@@ -9,7 +9,7 @@ const files = {
 mode: kraft
 broker-config: server.properties
 topics: topics.yaml
-client: java
+client: java:producer
 client-config: client.properties
 service-command: ./meter
 input: readings

@@ -92,7 +92,14 @@ test('a bare run chooses the essentials that fit the project', async () => {
   expect(few.names).toEqual([
     ...['broker-hangs', 'add-latency', 'broker-crashes', 'broker-is-cut-off', 'broker-misses-changes'],
     'brokers-restart',
-    ...['controller-crashes', 'disk-is-full', 'disk-is-slow', 'drop-quorum', 'not-enough-replicas'],
+    ...[
+      'controller-crashes',
+      'disk-is-full',
+      'disk-is-slow',
+      'drop-quorum',
+      'follower-falls-behind',
+      'not-enough-replicas',
+    ],
   ]);
   expect(few.plan).not.toContain('kafkajs');
   const { names } = await dryRun('run', ...project('mode: zk', 'zones: 3'), ...service);

@@ -387,7 +387,6 @@ test.each(['session.timeout.ms=30000', 'heartbeat.interval.ms=3000', 'partition.
 
 test.each([
   ['--service-client sarama', 'The settings for sarama are not tested'],
-  ['--client librdkafka --expect at-least-once', 'The crash of a consumer is not tested'],
   ['--kafka 4.2 --set consumer:group.protocol=streams', 'no built-in service joins a streams group'],
 ])('with %s, the command says what it leaves out', async (options, sentence) => {
   expect((await recommend(`--max-outage 40s ${options}`)).prose).toContain(sentence);

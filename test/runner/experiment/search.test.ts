@@ -42,6 +42,7 @@ test('counterparts have the same faults, which last until the cluster recovers',
       .sort(),
   ).toEqual([
     'fill-disk disk-is-full',
+    'follower-cut follower-falls-behind',
     'group-coordinator-killed coordinator-crashes',
     'kill-leader broker-crashes',
     'zk-controller-killed controller-broker-crashes',

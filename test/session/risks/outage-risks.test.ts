@@ -65,7 +65,7 @@ test.each([
     /cannot be met .*=20000 \(from "set"\)/,
   ],
   [kraft, 'max-outage: 15s\nclient: java', /request.timeout.ms=30000 \(the default of the Java client\)/],
-  [kraft, 'max-outage: 5s\nadvice-for: clients', /You cannot change this timeout, so raise/],
+  [kraft, 'max-outage: 5s\nadvice-for: clients', /You cannot change these timeouts, so raise/],
   [
     slowZooKeeper,
     'max-outage: 10s\naccept: { all: { max-outage: 30s, why: known } }',
@@ -78,6 +78,16 @@ test.each([
   ],
 ])('the dry run of %j with %j says %s', async (broker, project, expected) => {
   expect(await dryRun(broker, project)).toMatch(expected);
+});
+
+test('a consumer of the team is estimated and killed, and a producer is not', async () => {
+  const consumer = 'max-outage: 48s\nclient: java:consumer';
+  expect(await dryRun(kraft, consumer)).toContain('If a consumer crashes, the outage can last up to');
+  expect(await read('run --dry-run')).toMatch(/runs of .*client-crashes/);
+  const accepted = 'accept: { client-crashes: { max-outage: 60s, of: [clients], why: a batch job } }';
+  expect(await dryRun(kraft, `${consumer}\n${accepted}`)).not.toContain('If a consumer crashes');
+  expect(await dryRun(kraft, 'max-outage: 48s\nclient: java:producer')).not.toContain('consumer crashes');
+  expect(await read('run --dry-run')).not.toMatch(/runs of .*client-crashes/);
 });
 
 test('one broker has no slow follower', async () => {

@@ -24,6 +24,8 @@ import { describeObstacle, describeRemark } from '../../../reports/timeouts/sent
 import { formatChanges, type Syntax } from './lines.ts';
 
 export interface Presentation {
+  /** The team has named no client and no service, so its night has no consumer. */
+  assumesClient?: boolean;
   /** Missing if the user has not chosen an objective yet. */
   maxOutageMs: number | undefined;
   syntax: Syntax;
@@ -58,7 +60,9 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
     ...estimated.map((advice) => formatOutages(advice, all.length > 1, presentation)),
     ...wrapEach([
       ...(lacksReplicas ? [needsReplicas] : explainLongestMiss(all)),
-      ...(maxOutageMs === undefined ? [] : [...explainBacklog(estimated), ...explainUntested(estimated)]),
+      ...(maxOutageMs === undefined
+        ? []
+        : [...explainBacklog(estimated), ...explainUntested(estimated, presentation)]),
     ]),
     describe([
       ...noteKept(ofProvider),
@@ -123,10 +127,11 @@ const explainBacklog = (all: readonly Advice[]): string[] =>
     : [];
 
 /** `init` and the dry run estimate fewer failures, so they can accept what this advice does not. */
-function explainUntested(all: readonly Advice[]): string[] {
+function explainUntested(all: readonly Advice[], { assumesClient }: Presentation): string[] {
   const titles = all.flatMap(({ outages, situation }) =>
     outages
-      .filter(({ failure, currentMs, limitMs }) => currentMs > limitMs && !isEstimated(failure, situation))
+      .filter(({ currentMs, limitMs }) => currentMs > limitMs)
+      .filter(({ failure }) => !isEstimated(failure, situation) || (assumesClient && failure.isOfConsumer))
       .map(({ failure }) => failure.title),
   );
   if (titles.length === 0) return [];

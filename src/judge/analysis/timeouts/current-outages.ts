@@ -55,12 +55,10 @@ function listTakeovers(ofClients: Situation, maxOutageMs: number): CurrentOutage
     .map((goal) => describeOutage(goal, situation));
 }
 
-/** Whether an experiment causes the failure, and it concerns Kafka, the team's clients or its service. */
+/** Whether the failure concerns Kafka, the team's clients or its service. */
 export function isEstimated(failure: Failure, situation: Situation): boolean {
-  // Outside of the night, only a timeout that the team can change is worth a warning.
-  if ((situation.isManaged ? failure.essentials : failure.experiments).length === 0) return false;
   if (failure.isOfService) return isService(situation);
-  return situation.owners.length > 0 || !isHang(failure);
+  return situation.owners.length > 0 || !(isHang(failure) || failure.isOfConsumer);
 }
 
 function describeOutage(goal: Goal, situation: Situation): CurrentOutage {

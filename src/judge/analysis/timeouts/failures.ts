@@ -1,6 +1,8 @@
 /** The failures whose outages depend on timeouts, and the experiments that cause them. */
 
+import { isOtherService } from '../../../model/cluster/provider.ts';
 import { hasRole } from '../../../model/cluster/team-client.ts';
+import type { Party } from '../../extensions/feature.ts';
 import {
   type Estimate,
   estimateAbortMs,
@@ -41,6 +43,8 @@ export interface Failure {
   experiments: readonly string[];
   /** Those of the suite `essentials`. */
   essentials: readonly string[];
+  /** The essential that causes the failure for the client libraries, if the others hit only a service. */
+  ofClients?: string;
   applies?(situation: Situation): boolean;
   estimate: Estimate;
   /** What clients wait for, and the timeout that decides most of it. */
@@ -80,13 +84,15 @@ export const slowFollower: Failure = {
   id: 'slow-follower',
   title: 'a follower is slow',
   experiments: ['follower-falls-behind'],
-  essentials: [],
+  essentials: ['follower-falls-behind'],
+  // Another product than Apache Kafka may have no ISR.
+  applies: ({ provider }) => !isOtherService(provider),
   estimate: estimateSlowFollowerMs,
   cause: { text: 'waiting for a follower to leave the ISR', timeout: 'replicaLag' },
   limit: 'the leader must wait longer than a pause before it removes the follower from the ISR',
 };
 
-export const consumerCrash: Failure = {
+const anyConsumerCrash: Failure = {
   id: 'consumer-crash',
   title: 'a consumer crashes',
   experiments: ['consumer-crashes'],
@@ -96,8 +102,9 @@ export const consumerCrash: Failure = {
   cause: { text: 'waiting for the session of the failed consumer to expire', timeout: 'groupSession' },
   limit: "the consumer's session must outlast a pause, and the failover of its group coordinator",
   isOfConsumer: true,
-  isOfService: true,
 };
+
+export const consumerCrash: Failure = { ...anyConsumerCrash, ofClients: 'client-crashes' };
 
 export const failures: readonly Failure[] = [
   brokerCrash,
@@ -133,7 +140,7 @@ export const failures: readonly Failure[] = [
   slowFollower,
   consumerCrash,
   {
-    ...consumerCrash,
+    ...anyConsumerCrash,
     id: 'transaction-crash',
     title: 'a consumer crashes in a transaction',
     experiments: ['consumer-crashes-in-transaction'],
@@ -141,9 +148,10 @@ export const failures: readonly Failure[] = [
     estimate: estimateAbortMs,
     cause: { text: 'waiting for an open transaction to be aborted', timeout: 'transaction' },
     limit: 'a transaction must outlast a pause, and its waits for a failed broker',
+    isOfService: true,
   },
   {
-    ...consumerCrash,
+    ...anyConsumerCrash,
     id: 'slow-handler',
     title: 'a rebalance waits for a slow handler',
     experiments: [],
@@ -151,8 +159,13 @@ export const failures: readonly Failure[] = [
     estimate: (values, situation) => estimateTakeoverMs(values, situation) + values.pollInterval,
     cause: { text: 'waiting for a slow handler', timeout: 'pollInterval' },
     limit: 'the partitions of a crashed consumer move only after all other members have polled again',
+    isOfService: true,
   },
 ];
+
+/** The experiments of the night in which the party suffers the failure. */
+export const listEssentials = ({ essentials, ofClients }: Failure, party: Party): readonly string[] =>
+  party === 'clients' && ofClients !== undefined ? [ofClients] : essentials;
 
 export const isHang = ({ cause }: Failure): boolean => cause === brokerHang.cause;
 

@@ -2,7 +2,7 @@
 import type { Party } from '../../extensions/feature.ts';
 import { findLimit } from '../../verdicts/objectives/find-limit.ts';
 import type { Estimate, Values } from './estimates.ts';
-import { brokerCrash, brokerHang, type Failure, listLimitedFailures } from './failures.ts';
+import { brokerCrash, brokerHang, type Failure, listEssentials, listLimitedFailures } from './failures.ts';
 import type { Situation } from './situation.ts';
 
 export interface Goal {
@@ -31,14 +31,16 @@ export function listGoals(situation: Situation, maxOutageMs: number): Goal[] {
   // An outage may last longer only if that is accepted for everyone who waits, in each experiment.
   const findLowest = (failures: readonly Failure[], parties: readonly Party[]): number =>
     Math.min(
-      ...failures
-        .flatMap(({ essentials, experiments }) => (essentials.length > 0 ? essentials : experiments))
-        .flatMap((experiment) => parties.map((party) => findLimit(objectives, experiment, party)!)),
+      ...parties.flatMap((party) =>
+        failures
+          .flatMap((failure) => listEssentials(failure, party))
+          .map((experiment) => findLimit(objectives, experiment, party)!),
+      ),
     );
   return listLimitedFailures(situation).flatMap((failure): Goal[] => {
     const limitMs = findLowest([failure], listWaitingParties(failure, situation));
     const goal = { failure, limitMs, estimate: failure.estimate };
-    if (failure.isOfService || failure === brokerHang) return [goal];
+    if (failure.isOfService || failure.isOfConsumer || failure === brokerHang) return [goal];
     // To Kafka, a broker that hangs is one that has crashed.
     const ofKafkaMs = findLowest(failure === brokerCrash ? [failure, brokerHang] : [failure], ['kafka']);
     if (ofKafkaMs >= limitMs) return [goal];
@@ -46,7 +48,7 @@ export function listGoals(situation: Situation, maxOutageMs: number): Goal[] {
   });
 }
 
-function listWaitingParties({ isOfService }: Failure, { owners, hasService }: Situation): Party[] {
+export function listWaitingParties({ isOfService }: Failure, { owners, hasService }: Situation): Party[] {
   if (isOfService) return ['service'];
   if (owners.length === 0) return [hasService ? 'service' : 'clients'];
   return owners.map((owner) => (owner === 'service' ? 'service' : 'clients'));

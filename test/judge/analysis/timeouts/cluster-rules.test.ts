@@ -70,7 +70,7 @@ test.each([
 ])('the command that tests the advice for a %s group crashes a consumer: %s', async (protocol, isTested) => {
   const set = ['--set', `consumer:group.protocol=${protocol}`];
   const { stdout } = await execute(['recommend', '--max-outage', '20s', '--expect', 'at-least-once', ...set]);
-  expect(readProofCommand(stdout).includes('consumer-crashes')).toBe(isTested);
+  expect(readProofCommand(stdout).includes('client-crashes')).toBe(isTested);
 });
 
 test('kafkajs with its own client id gets a shorter fetch, and the brokers keep their session', () => {

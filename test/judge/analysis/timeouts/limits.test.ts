@@ -125,9 +125,9 @@ test('a heartbeat of a third of the session timeout is shortened with it', () =>
 
 describe('acceptances', () => {
   test.each([
-    ['service', ['request.timeout.ms', 'replica.lag.time.max.ms'], ['session.timeout.ms']],
+    ['service', ['request.timeout.ms', 'replica.lag.time.max.ms', 'session.timeout.ms'], []],
     ['clients, service', ['replica.lag.time.max.ms'], ['request.timeout.ms', 'session.timeout.ms']],
-    ['kafka, clients', ['session.timeout.ms'], ['replica.lag.time.max.ms']],
+    ['kafka, clients', [], ['replica.lag.time.max.ms', 'session.timeout.ms']],
     ['kafka, clients, service', [], ['request.timeout.ms', 'replica.lag.time.max.ms', 'session.timeout.ms']],
   ])('an acceptance for %s leaves the limits of the others', async (parties, changed, kept) => {
     enterProject({

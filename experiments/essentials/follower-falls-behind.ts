@@ -4,7 +4,7 @@ export default defineEssential({
   name: 'follower-falls-behind',
   shows:
     'Holds back the fetches of a follower that still sends heartbeats. Writes with acks=all wait until the ISR shrinks, and the partition is then under-replicated.',
-  suites: ['timeout-advice'],
+  suites: ['essentials', 'timeout-advice'],
   method: [
     {
       do: 'inject',
