@@ -44,14 +44,14 @@ export function trackGroupHistory(): Fold<GroupHistory> {
   const commits: GroupHistory['commits'] = [];
   const interruptions: Interruption[] = [];
   const blockedOutputs: Span[] = [];
-  const marks: Pick<GroupHistory, 'oldWork' | 'caughtUp' | 'untilNs'> = { untilNs: 0 };
+  const found: Omit<GroupHistory, 'changes'> = { states, commits, interruptions, blockedOutputs, untilNs: 0 };
   return {
     add(entry) {
       if (entry.type !== 'event') return;
       const toNs = entry.timeNs;
-      marks.untilNs = Math.max(marks.untilNs, toNs);
-      if (entry.kind === 'old-work') marks.oldWork = entry;
-      if (entry.kind === 'service-caught-up') marks.caughtUp = entry;
+      found.untilNs = Math.max(found.untilNs, toNs);
+      if (entry.kind === 'old-work') found.oldWork = entry;
+      if (entry.kind === 'service-caught-up') found.caughtUp = entry;
       if (entry.kind === 'pipeline-group') states.push(entry);
       if (entry.kind === 'pipeline-committed') commits.push(entry);
       if (entry.kind === 'pipeline-interrupted')
@@ -61,14 +61,7 @@ export function trackGroupHistory(): Fold<GroupHistory> {
       if (entry.kind === 'output-blocked')
         blockedOutputs.push({ fromNs: toNs - entry.waitedMs * nsPerMs, toNs });
     },
-    result: () => ({
-      states,
-      changes: listChanges(states),
-      commits,
-      interruptions,
-      blockedOutputs,
-      ...marks,
-    }),
+    result: () => ({ ...found, changes: listChanges(states) }),
   };
 }
 

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { serviceClient } from '../../../model/cluster/libraries/service-client.ts';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
-import type { Fold } from '../../../model/history/measures/fold.ts';
+import { combineFolds, type Fold, mapResult } from '../../../model/history/measures/fold.ts';
 import { count, countOrNull, findings, ms, msOrNull } from '../../../model/history/measures/schema.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import type { RecordedEvidence } from '../causes/evidence.ts';
@@ -248,46 +248,38 @@ export interface ServiceAnalysis extends Pick<RecordedEvidence, 'wire' | 'endNs'
   waiting: [input: JudgedInput, place: WaitingInput][];
 }
 
-export function checkService(): Fold<MeasuredService | null> {
-  const { add, result } = analyzeService();
-  return { add, result: () => result()?.service ?? null };
-}
+export const checkService = (): Fold<MeasuredService | null> =>
+  mapResult(analyzeService(), (analysis) => analysis?.service ?? null);
 
 export function analyzeService(): Fold<ServiceAnalysis | null> {
   const ledger = createServiceLedger();
-  const injection = trackInjection();
-  const group = trackGroupHistory();
-  const [wire, kafka] = [trackWireHistory(), trackKafkaHistory()];
-  const handler = trackHandlerHistory();
-  const clients = trackClients();
-  const chain = trackChain();
+  const [group, wire] = [trackGroupHistory(), trackWireHistory()];
+  const folds = combineFolds({
+    injection: trackInjection(),
+    kafka: trackKafkaHistory(),
+    handler: trackHandlerHistory(),
+    clients: trackClients(),
+    passed: trackChain(),
+    answers: measureRequests(),
+    queried: measureQueries(),
+    resources: trackResources(),
+  });
   const printed: EventOf<'pipeline-error' | 'pipeline-restarted'>[] = [];
-  const [answers, polls] = [measureRequests(), measureQueries()];
-  const resources = trackResources();
-  const odd: EventOf<'odd-input'>[] = [];
   let began: EventOf<'pipeline-began'> | undefined;
   let ended: EventOf<'pipeline-ended'> | undefined;
-  let restarts = 0;
   let lastNs = 0;
   /** Of all outputs together, for services whose outputs name no input. */
   const anyOutput = { lastNs: 0, silenceNs: 0 };
   return {
     add(entry) {
-      injection.add(entry);
-      kafka.add(entry);
+      folds.add(entry);
+      ledger.add(entry);
       if (ended === undefined) wire.add(entry);
-      handler.add(entry);
-      clients.add(entry);
-      chain.add(entry);
       if (began !== undefined && ended === undefined) group.add(entry);
-      if (entry.type !== 'event') return;
-      for (const fold of [ledger, answers, polls, resources]) fold.add(entry);
-      if (entry.kind === 'odd-input') odd.push(entry);
       if (entry.kind === 'pipeline-began') began = entry;
       if ((entry.kind === 'pipeline-error' || entry.kind === 'pipeline-restarted') && ended === undefined)
         printed.push(entry);
       if (entry.kind === 'pipeline-ended') ended = entry;
-      if (entry.kind === 'pipeline-restarted' && began !== undefined && ended === undefined) restarts++;
       if (entry.kind === 'inputs-scaled') anyOutput.lastNs = entry.timeNs;
       if (entry.kind !== 'input' && entry.kind !== 'output') return;
       lastNs = entry.timeNs;
@@ -297,13 +289,13 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
     },
     result() {
       if (began === undefined) return null;
+      const { injection, kafka, handler, clients, passed, answers, queried, resources } = folds.result();
       const { input, output, expect, http, together, deadLetters, timeNs: warmNs } = began;
       const { earlierFailures, capacity, results, commitIntervalMs, hasOtherOutputs } = began;
       const hasResults = results !== 'none';
       const { state = 'behind', absent = [], problems = null, waiting, lastLine } = ended ?? {};
       // A share group hands the records of one partition to several consumers.
-      const anyOrder =
-        began.anyOrder || clients.result().some(({ groupProtocol }) => groupProtocol === 'share');
+      const anyOrder = began.anyOrder || clients.some(({ groupProtocol }) => groupProtocol === 'share');
       // Without an ending, nobody has looked for the inputs that have no acknowledgement.
       const inputs = ledger.listJudged(new Set(absent), ended !== undefined && problems === null);
       const named = problems === null ? inputs : [];
@@ -323,7 +315,7 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
         reordered: reordered?.length ?? null,
         aborted: problems === null && expect === 'exactly-once' ? ledger.countAborted() : null,
       };
-      const { beganNs = Infinity, lastDoneNs = Infinity } = injection.result();
+      const { beganNs = Infinity, lastDoneNs = Infinity } = injection;
       const sentIn = (fromNs: number, toNs: number) =>
         measureLatency(named.filter(({ sentNs }) => hasResults && sentNs >= fromNs && sentNs < toNs));
       const gaps = listGaps(named, isCaughtUp || waiting ? undefined : lastNs);
@@ -331,24 +323,21 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
       const isSinceFault = ({ toNs }: OutputGap): boolean => toNs > beganNs || beganNs === Infinity;
       const sinceFault = gaps.filter(isSinceFault);
       const history = group.result();
-      const errors = selectErrors(
-        printed,
-        beganNs,
-        gaps.filter(isStall),
-        state === 'stuck' && !waiting ? lastNs : undefined,
-      );
+      const stalls = gaps.filter(isStall);
+      const isStuck = state === 'stuck' && waiting === undefined;
+      const errors = selectErrors(printed, beganNs, stalls, isStuck ? lastNs : undefined);
       const evidence = {
         ...history,
-        ...handler.result(),
+        ...handler,
         inputs: named,
         lost: isCaughtUp && hasResults ? missing : [],
-        stalls: gaps.filter(isStall),
-        isStuck: state === 'stuck' && waiting === undefined,
+        stalls,
+        isStuck,
         waiting,
         relay: http?.relay,
         hasApiOrCommandInput: http !== undefined,
         isExactlyOnce: expect === 'exactly-once',
-        ...kafka.result(),
+        ...kafka,
         reordered: anyOrder ? [] : (reordered ?? []),
         outputTopics: output.split(', '),
         faultNs: beganNs,
@@ -356,7 +345,6 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
         endNs: lastNs,
         wire: wire.result(),
       };
-      const passed = chain.result();
       // Without its inner topics, any service of a chain could be to blame.
       const { observed, ...explained } = passed
         ? measureChain(passed, evidence)
@@ -376,14 +364,14 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
       const deadLettered = inputs.filter(
         ({ copies, isDeadLetter }) => isDeadLetter && (copies === 0 || !hasResults),
       ).length;
-      const oddInputs = odd.flatMap(({ oddity, number, source, offset }) => {
+      const oddInputs = handler.oddInputs.flatMap(({ oddity, number, source, offset }) => {
         const { copies, isDeadLetter = false } = ledger.find(number);
         const isVisible = oddity === 'repeated' ? !hidesDuplicates(results) : hasResults;
         return isVisible || isDeadLetter ? { oddity, source, offset, copies, isDeadLetter } : [];
       });
       const affected = listAffected(named, state, began.firstId);
       const firstAffected = selectFirst(affected);
-      const queried = polls.result();
+      const restarts = history.interruptions.filter(({ by }) => by === 'exit').length;
       const service: MeasuredService = {
         ...{ input, output, restarts, ...records },
         ...(together && {
@@ -396,8 +384,8 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
         ...(earlierFailures && { earlierFailures }),
         ...(began.isCapacityUnknown && { isCapacityUnknown: true }),
         ...(capacity !== undefined && { capacity }),
-        ...(clients.result().length > 0 && { clients: clients.result() }),
-        ...(http && { requests: answers.result() }),
+        ...(clients.length > 0 && { clients }),
+        ...(http && { requests: answers }),
         ...(queried && { queries: queried }),
         ...(deadLetters && { deadLettered }),
         ...(evidence.addedPartitions && { newPartitions: measureNewPartitions(evidence) }),
@@ -433,7 +421,7 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
         before: sentIn(0, beganNs),
         during: sentIn(beganNs, lastDoneNs),
         after: sentIn(lastDoneNs, Infinity),
-        ...resources.result(),
+        ...resources,
       };
       return {
         ...{ service, began, progress, inputs, gaps, affected, wire: evidence.wire, endNs: lastNs },

@@ -54,7 +54,8 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
       if (offline.length + refusing.length > 0) outages.push({ topic, fromNs: timeNs, toNs: Infinity });
     },
     result() {
-      const all = faults.result().map(({ kind, injectedAtMs, healedAtMs, nodes, links, evidence }) => {
+      const found: KafkaHistory = { ...harm, oldAddressDialsNs, outages: [...outages], absences: [] };
+      for (const { kind, injectedAtMs, healedAtMs, nodes, links, evidence } of faults.result()) {
         const fromNs = injectedAtMs * nsPerMs;
         const restart =
           kind === 'restart'
@@ -65,23 +66,12 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
         const cutOff = links.flatMap((link) => (isClients(link.split('->')[0]!) ? link.split('->')[1]! : []));
         // The cluster does not notice such a fault, so no other broker takes over.
         const isOfClients = nodes.length === 0 && links.length > 0 && cutOff.length === links.length;
-        return {
-          fromNs,
-          toNs,
-          healingNs,
-          nodes: [...nodes, ...cutOff],
-          isOfClients,
-          isOfRequests: 'request' in evidence,
-        };
-      });
-      return {
-        oldAddressDialsNs,
-        ...harm,
-        outages: [...outages, ...all.filter(({ isOfClients }) => isOfClients)],
-        absences: all
-          .filter(({ isOfClients }) => !isOfClients)
-          .flatMap(({ nodes, ...times }) => nodes.map((broker) => ({ ...times, broker }))),
-      };
+        if (isOfClients) found.outages.push({ fromNs, toNs, isOfRequests: 'request' in evidence });
+        else
+          for (const broker of [...nodes, ...cutOff])
+            found.absences.push({ fromNs, toNs, healingNs, broker });
+      }
+      return found;
     },
   };
 }

@@ -63,14 +63,6 @@ export const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedIn
   ),
 ];
 
-const describeEvidence = ({
-  results,
-  commitIntervalMs = 0,
-}: EventOf<'pipeline-began'>): Partial<JudgedInput> => ({
-  isInterchangeable: results === 'count-per-key',
-  usualGapNs: commitIntervalMs * nsPerMs,
-});
-
 export function createServiceLedger() {
   const rows = new Map<number, TrackedInput>();
   const rowOf = (number: number) => {
@@ -141,21 +133,23 @@ export function createServiceLedger() {
      */
     listJudged(absent: ReadonlySet<number>, isLogRead: boolean): TrackedInput[] {
       const isUnknownStored = isLogRead && began?.http === undefined;
-      const exists = (number: number, row: TrackedInput) =>
+      const exists = (row: TrackedInput) =>
         !isMissing(row) ||
-        (!absent.has(number) && (row.outcome === 'ok' || (row.outcome === 'unknown' && isUnknownStored)));
+        (!absent.has(row.number) && (row.outcome === 'ok' || (row.outcome === 'unknown' && isUnknownStored)));
       // The others need not come out, but none may come out twice.
       const isJudged = ({ role, copies }: TrackedInput) =>
         role === 'judged' || ((role === 'trailing' || role === 'left-out') && copies > 1);
-      const isLowered = wasSlowed || began?.capacity !== undefined;
-      return [...rows]
-        .flatMap(([number, row]) => (isJudged(row) && exists(number, row) ? row : []))
-        .map((row) =>
-          row.isRelayed || isLowered || row.role === 'trailing' ? { ...row, isSparse: true } : row,
-        )
-        .map((row) => (deleted.has(row.number) ? { ...row, copies: 0, isDeleted: true } : row))
-        .map(skipPause)
-        .map((row) => (began?.results === undefined ? row : { ...row, ...describeEvidence(began) }))
+      const { results, commitIntervalMs = 0, capacity } = began ?? {};
+      const isLowered = wasSlowed || capacity !== undefined;
+      return [...rows.values()]
+        .filter((row) => isJudged(row) && exists(row))
+        .map((row) => ({
+          ...skipPause(row),
+          isSparse: row.isRelayed || isLowered || row.role === 'trailing',
+          isInterchangeable: results === 'count-per-key',
+          usualGapNs: results === undefined ? 0 : commitIntervalMs * nsPerMs,
+          ...(deleted.has(row.number) && { copies: 0, isDeleted: true }),
+        }))
         .sort((a, b) => a.sentNs - b.sentNs);
     },
     /** Also those of the warm-up, and those that follow the judged ones. */

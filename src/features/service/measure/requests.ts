@@ -31,13 +31,10 @@ export function measureRequests(): Fold<z.output<typeof requests>> {
       if (entry.kind === 'inputs-scaled') [acceptedNs, isRefusing] = [undefined, false];
       if (entry.type !== 'event' || entry.kind !== 'input' || entry.role === 'warm-up') return;
       const { role, outcome, sentNs, timeNs } = entry;
-      if (role === 'judged') counts[outcome]++;
-      if (
-        role === 'judged' &&
-        outcome === 'unknown' &&
-        ceilMs(timeNs - sentNs) > answerWithinMs - timerErrorMs
-      )
-        timedOut++;
+      if (role === 'judged') {
+        counts[outcome]++;
+        if (outcome === 'unknown' && ceilMs(timeNs - sentNs) > answerWithinMs - timerErrorMs) timedOut++;
+      }
       acceptedNs ??= sentNs;
       // At the end, an old request can time out long after the API has accepted the last one.
       if (outcome !== 'ok' && sentNs < acceptedNs) return;

@@ -54,7 +54,8 @@ export interface Rise {
 }
 
 type Amounts = { [Name in Resource]?: number | undefined };
-type Moment = Amounts & { timeNs: number };
+/** `busiest` is the most connections that the service had to one broker. */
+type Moment = Amounts & { timeNs: number; busiest: number };
 
 export function trackResources(): Fold<Resources> {
   const now: Amounts = {};
@@ -62,7 +63,7 @@ export function trackResources(): Fold<Resources> {
   let began: Moment | undefined;
   let before: Moment | undefined;
   let end: Moment | undefined;
-  let busiest = 0;
+  const getMoment = (timeNs: number): Moment => ({ ...now, timeNs, busiest: Math.max(0, ...open.values()) });
   let hasFault = false;
   let [hasApiOrCommandInput, hasGap, hasInstanceEnded, hasNodeEnded] = [false, false, false, false];
   return {
@@ -83,21 +84,21 @@ export function trackResources(): Fold<Resources> {
       if (kind === 'pipeline-usage')
         [now.memoryBytes, now.descriptors] = [entry.memoryBytes, entry.descriptors];
       if (kind === 'pipeline-began')
-        [began, hasApiOrCommandInput] = [{ ...now, timeNs }, entry.http !== undefined];
+        [began, hasApiOrCommandInput] = [getMoment(timeNs), entry.http !== undefined];
       if (began === undefined) return;
       // A method that injects no fault is compared with the start of the steady phase.
       if (kind === 'phase' && !hasFault && (entry.name === 'steady' || entry.name === 'fault')) {
-        [before, busiest] = [{ ...now, timeNs }, Math.max(0, ...open.values())];
+        before = getMoment(timeNs);
         hasFault = entry.name === 'fault';
       }
       if (kind === 'pipeline-restarted' || (kind === 'pipeline-interrupted' && entry.signal !== 'SIGSTOP'))
         hasInstanceEnded = true;
       if (kind === 'process' && !entry.running) hasNodeEnded = true;
-      if (kind === 'pipeline-ended') end = { ...now, timeNs };
+      if (kind === 'pipeline-ended') end = getMoment(timeNs);
     },
     result() {
       if (!began || !before || !end) return {};
-      const tolerances = findTolerances(before, { busiest, brokers: open.size, hasApiOrCommandInput });
+      const tolerances = findTolerances(before, open.size, hasApiOrCommandInput);
       const found: Resources = {};
       for (const name of hasGap ? (['descriptors', 'memoryBytes'] as const) : resourceNames) {
         const [from, to, tolerance] = [before[name], end[name], tolerances[name]];
@@ -113,14 +114,10 @@ export function trackResources(): Fold<Resources> {
   };
 }
 
-/** @param service.busiest the most connections that it had to one broker before the fault */
 function findTolerances(
-  { connections = 0, descriptors = 0, memoryBytes = 0 }: Amounts,
-  {
-    busiest,
-    brokers,
-    hasApiOrCommandInput,
-  }: { busiest: number; brokers: number; hasApiOrCommandInput: boolean },
+  { connections = 0, descriptors = 0, memoryBytes = 0, busiest }: Moment,
+  brokers: number,
+  hasApiOrCommandInput: boolean,
 ): Record<Resource, number> {
   // Any broker can become the busiest, and franz-go opens a connection for each kind of request.
   const ofConnections = brokers * (busiest + Math.max(4, Math.ceil(busiest / 2))) - connections;

@@ -1,20 +1,30 @@
 /** What the service asked of the brokers, and what they answered. See model/cluster/wire.ts. */
+import { sum } from 'd3-array';
 import type { EventOf } from '../../../model/history/entry.ts';
-import type { Fold } from '../../../model/history/measures/fold.ts';
+import {
+  combineFolds,
+  type Fold,
+  filterEntries,
+  listEvents,
+  mapResult,
+} from '../../../model/history/measures/fold.ts';
 import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 
 export type Requests = EventOf<'wire-requests'>;
 
-export interface WireHistory {
-  clients: EventOf<'wire-client'>[];
-  requests: Requests[];
-  told: EventOf<'wire-told'>[];
-  generations: EventOf<'wire-generation'>[];
-  commits: EventOf<'wire-commit'>[];
-  offsets: EventOf<'wire-offset'>[];
-  fetches: EventOf<'wire-fetch'>[];
-  connections: EventOf<'wire-connections'>[];
-}
+const collectWireEvents = () =>
+  combineFolds({
+    clients: listEvents('wire-client'),
+    requests: listEvents('wire-requests'),
+    told: listEvents('wire-told'),
+    generations: listEvents('wire-generation'),
+    commits: listEvents('wire-commit'),
+    offsets: listEvents('wire-offset'),
+    fetches: listEvents('wire-fetch'),
+    connections: listEvents('wire-connections'),
+    gaps: listEvents('wire-gap'),
+  });
+export type WireHistory = ReturnType<ReturnType<typeof collectWireEvents>['result']>;
 
 /** Without the offsets, which belong to the model of progress. */
 export type RequestHistory = Pick<WireHistory, 'clients' | 'requests' | 'told' | 'connections'>;
@@ -24,38 +34,19 @@ export const sliceNs = 500 * nsPerMs;
 
 /** Its result is undefined unless all requests were seen, because a missing request is evidence too. */
 export function trackWireHistory(): Fold<WireHistory | undefined> {
-  const wire: WireHistory = {
-    clients: [],
-    requests: [],
-    told: [],
-    generations: [],
-    commits: [],
-    offsets: [],
-    fetches: [],
-    connections: [],
-  };
-  let hasGap = false;
-  return {
-    add(entry) {
-      if ('isOther' in entry) return;
-      if (entry.kind === 'wire-gap') hasGap = true;
-      if (entry.kind === 'wire-client') wire.clients.push(entry);
-      if (entry.kind === 'wire-requests') wire.requests.push(entry);
-      if (entry.kind === 'wire-told') wire.told.push(entry);
-      if (entry.kind === 'wire-generation') wire.generations.push(entry);
-      if (entry.kind === 'wire-commit') wire.commits.push(entry);
-      if (entry.kind === 'wire-offset') wire.offsets.push(entry);
-      if (entry.kind === 'wire-fetch') wire.fetches.push(entry);
-      if (entry.kind === 'wire-connections') wire.connections.push(entry);
-    },
-    result: () => (hasGap || wire.requests.length === 0 ? undefined : wire),
-  };
+  const own = filterEntries(collectWireEvents(), (entry) => !('isOther' in entry));
+  return mapResult(own, (wire) => (wire.gaps.length > 0 || wire.requests.length === 0 ? undefined : wire));
 }
 
 export const getTopic = (source: string): string => source.replace(/-\d+$/, '');
 
 export const isUnanswered = ({ outcome }: Pick<Requests, 'outcome'>): boolean =>
   ['gave-up', 'closed', 'open'].includes(outcome);
+
+export const countRequests = (requests: readonly Requests[]): number => sum(requests, ({ count }) => count);
+
+/** The coordinator has accepted that a consumer leaves its group. */
+export const isLeave = ({ api, outcome }: Requests): boolean => api === 'LeaveGroup' && outcome === 'ok';
 
 /** @returns undefined unless all consumers have the same */
 export function findSessionMs(wire: RequestHistory | undefined): number | undefined {
