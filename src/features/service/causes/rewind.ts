@@ -1,34 +1,24 @@
-import { sum } from 'd3-array';
 import { formatCount } from '../../../base/text/words.ts';
 import { getPartition } from '../progress/progress.ts';
-import { listRewinds } from '../progress/rewinds.ts';
+import { measureRewinds } from '../progress/rewinds.ts';
 import { type CauseDeclarations, type FindingOf, select } from './cause.ts';
 import { searchRequests } from './evidence.ts';
 import { describeRecord } from './phrases.ts';
 
-const explainRewind = searchRequests(
-  (evidence): FindingOf<'rewind' | 'changing-group' | 'never-commits'>[] => {
-    const { progress } = evidence;
-    const rewinds = listRewinds(progress, evidence).filter((each) => typeof each !== 'string');
-    if (rewinds.length === 0) return [];
-    const { source, offset, fromOffset, groups } = rewinds[0]!;
-    const found = {
-      source,
-      offset,
-      inputs: sum(rewinds, (each) => each.fromOffset - each.offset),
-    };
-    if (groups.some(({ isAlive }) => isAlive))
-      return [{ kind: 'rewind', ...found, committedOffset: fromOffset }];
-    const { readers } = getPartition(progress, source);
-    if (groups.length > 0)
-      return readers.some(({ isAlive }) => isAlive)
-        ? [{ kind: 'changing-group', ...found }]
-        : [{ kind: 'rewind', ...found, committedOffset: fromOffset }];
-    return readers.every(({ committed }) => committed.length === 0)
-      ? [{ kind: 'never-commits', ...found }]
-      : [];
-  },
-);
+type Reason = FindingOf<'rewind' | 'changing-group' | 'never-commits'>;
+
+const explainRewind = searchRequests((evidence): Reason[] => {
+  const { first, repeated } = measureRewinds(evidence);
+  if (first === undefined) return [];
+  const { source, offset, fromOffset, groups } = first;
+  const found = { source, offset, inputs: repeated };
+  const { readers } = getPartition(evidence.progress, source);
+  if (readers.every(({ committed }) => committed.length === 0)) return [{ kind: 'never-commits', ...found }];
+  if (groups.length === 0) return [];
+  return groups.every(({ isAlive }) => !isAlive) && readers.some(({ isAlive }) => isAlive)
+    ? [{ kind: 'changing-group', ...found }]
+    : [{ kind: 'rewind', ...found, committedOffset: fromOffset }];
+});
 
 /** Why a service went back behind its finished work. */
 export const rewindCauses = {

@@ -18,11 +18,6 @@ export const inOrder = {
       return broken(reordered, finding, source);
     // Only a service that waits for each single send can prevent this.
     const warning = `later writes overtook a write that the broker had rejected, which ${finding}`;
-    return {
-      state: 'held',
-      finding: 'only a rejected write changed the order',
-      warning,
-      ...(source && { source }),
-    };
+    return { ...held('only a rejected write changed the order'), warning, ...(source && { source }) };
   },
 } as const satisfies ServiceGuarantee;

@@ -1,14 +1,6 @@
-import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
-import { listRewinds, type RewindDoubt } from '../progress/rewinds.ts';
-import {
-  broken,
-  held,
-  notChecked,
-  type RecordCounts,
-  type ServiceGuarantee,
-  type Verdict,
-} from './guarantee.ts';
+import { measureRewinds, type RewindDoubt } from '../progress/rewinds.ts';
+import { broken, held, notChecked, type ServiceGuarantee } from './guarantee.ts';
 
 const doubts: Record<RewindDoubt, string> = {
   'hidden-by-output':
@@ -20,11 +12,6 @@ const doubts: Record<RewindDoubt, string> = {
 
 const describeRewind = (records: number): string =>
   `went back ${pluralize(records, 'record')} behind its committed offsets`;
-
-function judgeStored({ rewound, mayHaveRewound }: RecordCounts): Verdict | undefined {
-  if (rewound) return broken(rewound, describeRewind(rewound));
-  return mayHaveRewound && notChecked(doubts['hidden-by-output']);
-}
 
 export const restartResumes = {
   id: 'restart-resumes',
@@ -41,18 +28,15 @@ export const restartResumes = {
     advice:
       'In production, each restart can repeat the whole topic. If the service saves its position less often than --patience, raise that. If it is meant to begin again, give service.rewound a limit.',
   },
-  judge(records, evidence) {
-    if (evidence === undefined) return judgeStored(records);
+  judge({ rewound, mayHaveRewound }, evidence) {
+    if (evidence === undefined) {
+      if (rewound) return broken(rewound, describeRewind(rewound));
+      return mayHaveRewound && notChecked(doubts['hidden-by-output']);
+    }
     const { progress } = evidence;
     if (progress.hasRequests && progress.partitions.length === 0) return undefined;
-    const found = listRewinds(progress, evidence);
-    const rewinds = found.filter((each) => typeof each !== 'string');
-    const [first] = rewinds;
-    if (first === undefined) {
-      const doubt = found.find((each) => typeof each === 'string');
-      return doubt ? notChecked(doubts[doubt]) : held('it repeated no finished work');
-    }
-    const repeated = sum(rewinds, ({ fromOffset, offset }) => fromOffset - offset);
+    const { first, repeated, doubt } = measureRewinds(evidence);
+    if (first === undefined) return doubt ? notChecked(doubts[doubt]) : held('it repeated no finished work');
     if (first.groups.length > 0) return broken(repeated, describeRewind(repeated), first.source);
     const age = formatDuration(progress.oldWork!.ageMs);
     return broken(

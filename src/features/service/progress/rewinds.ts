@@ -2,19 +2,14 @@
  * Where a service went back behind work that it should never repeat: what its group had committed before the
  * fault, or what was older than any checkpoint. In a test, that repeats seconds, but in production days.
  */
+import { sum } from 'd3-array';
 import type { CauseEvidence } from '../causes/evidence.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
 import { type Requests, sliceNs } from '../measure/wire-history.ts';
 import { isPerKey } from '../result-kinds.ts';
-import {
-  findHighest,
-  type PartitionProgress,
-  type Point,
-  type Reader,
-  type ServiceProgress,
-} from './progress.ts';
+import { findHighest, type PartitionProgress, type Point, type Reader } from './progress.ts';
 
-export interface Rewind extends Point {
+interface Rewind extends Point {
   source: string;
   /** How far the service had come. */
   fromOffset: number;
@@ -46,19 +41,23 @@ function findCommittedFloor({ readers }: PartitionProgress, faultNs: number): nu
   return earlier.length === 0 ? -1 : Math.min(...earlier.map((each) => findHighest(each.committed, faultNs)));
 }
 
-export function listRewinds(progress: ServiceProgress, evidence: CauseEvidence): (Rewind | RewindDoubt)[] {
+/** @returns the first rewind and the first doubt, and how many records all rewinds have repeated */
+export function measureRewinds(evidence: CauseEvidence) {
+  const { partitions, caughtUp } = evidence.progress;
   const inputs = Map.groupBy(evidence.inputs, ({ source }) => source);
-  return progress.partitions
-    .filter(({ source }) => inputs.has(source) || source in (progress.caughtUp?.offsets ?? {}))
+  const found = partitions
+    .filter(({ source }) => inputs.has(source) || source in (caughtUp?.offsets ?? {}))
     .filter(({ readers }) => !readers.some(isShareGroup))
-    .flatMap((each) => findRewind(each, inputs.get(each.source) ?? [], progress, evidence) ?? []);
+    .flatMap((each) => findRewind(each, inputs.get(each.source) ?? [], evidence) ?? []);
+  const rewinds = found.filter((each) => typeof each !== 'string');
+  const repeated = sum(rewinds, ({ fromOffset, offset }) => fromOffset - offset);
+  return { first: rewinds[0], repeated, doubt: found.find((each) => typeof each === 'string') };
 }
 
 function findRewind(
   partition: PartitionProgress,
   inputs: readonly JudgedInput[],
-  { oldWork, hasRequests, interruptions }: ServiceProgress,
-  { faultNs, hasStore, results, wire }: CauseEvidence,
+  { faultNs, hasStore, results, wire, oldWork, interruptions }: CauseEvidence,
 ): Rewind | RewindDoubt | undefined {
   const { source, fetched, processed, readers } = partition;
   const committedFloor = findCommittedFloor(partition, faultNs);
@@ -70,7 +69,7 @@ function findRewind(
   );
   const wasRepeated = (sinceNs: number): boolean => finished.some(({ secondNs = 0 }) => secondNs > sinceNs);
   const showsRepeats = !hasStore && !isPerKey(results) && finished.length > 0;
-  if (!hasRequests)
+  if (wire === undefined)
     return wasRepeated(faultNs) || (!showsRepeats && interruptions.length > 0) ? 'no-requests' : undefined;
 
   const later = fetched.filter(({ atNs }) => atNs > faultNs);
@@ -88,7 +87,7 @@ function findRewind(
   if (!wasRepeated(fetch.atNs) && !hasCommittedLess) return showsRepeats ? undefined : 'hidden-by-output';
   const isReset = ({ outcome, fromNs, toNs }: Requests): boolean =>
     outcome === 'OFFSET_OUT_OF_RANGE' && toNs > faultNs && fromNs < fetch.atNs + sliceNs;
-  if (wire!.requests.some(isReset)) return 'out-of-range';
+  if (wire.requests.some(isReset)) return 'out-of-range';
 
   const findCommitted = (reader: Reader): number =>
     findHighest([...reader.committed, ...reader.ownCommits], fetch.atNs);
