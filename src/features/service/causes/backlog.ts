@@ -1,3 +1,4 @@
+import { bisectRight, max } from 'd3-array';
 import { formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
 import type { CauseDeclarations, Finding } from './cause.ts';
@@ -32,19 +33,11 @@ function findOverload({ inputs, faultNs }: CauseEvidence): Finding | undefined {
   const [behindNs, sendingNs] = [faultNs - oldest.sentNs, inputs.at(-1)!.sentNs - inputs[0]!.sentNs];
   if (behindNs < reactionNs || sendingNs < 2 * windowNs) return undefined;
   const rate = (inputs.length * windowNs) / sendingNs / windowSeconds;
-  const capacity = countBusiestWindow(outputsNs) / windowSeconds;
+  const mostInWindow = max(outputsNs, (ns, index) => index + 1 - bisectRight(outputsNs, ns - windowNs))!;
+  const capacity = mostInWindow / windowSeconds;
   return capacity < tooSlowBelow * rate
     ? { waitedMs: ceilMs(behindNs), capacity: round(capacity), rate: round(rate) }
     : undefined;
-}
-
-function countBusiestWindow(sortedNs: readonly number[]): number {
-  let [first, most] = [0, 0];
-  for (const [last, timeNs] of sortedNs.entries()) {
-    while (timeNs - sortedNs[first]! >= windowNs) first++;
-    most = Math.max(most, last - first + 1);
-  }
-  return most;
 }
 
 const round = (perSecond: number): number => Number(perSecond.toPrecision(2));

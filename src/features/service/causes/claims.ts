@@ -2,7 +2,10 @@
  * The one place where a cause is checked against the model of progress. A search looks for one pattern, and
  * can overlook what else happened, so each cause declares what its words claim.
  */
+
+import { pairs } from 'd3-array';
 import { nsPerMs, overlap } from '../../../model/history/measures/time.ts';
+import { isLeave } from '../measure/wire-history.ts';
 import { findPast, getPartition, listCommits, listEndings } from '../progress/progress.ts';
 import type { Finding, Habit } from './cause.ts';
 import type { CauseEvidence } from './evidence.ts';
@@ -38,14 +41,13 @@ export const habits: Record<Habit, (evidence: CauseEvidence) => boolean> = {
   'use-transactions': ({ progress }) => progress.hasTransactionalCommits,
   'close-on-shutdown'({ interruptions, wire }) {
     const shutdowns = interruptions.filter(({ by }) => by === 'SIGTERM');
-    const leaves =
-      wire?.requests.filter(({ api, outcome }) => api === 'LeaveGroup' && outcome === 'ok') ?? [];
+    const leaves = wire?.requests.filter(isLeave) ?? [];
     return shutdowns.length > 0 && shutdowns.every((each) => leaves.some((leave) => overlap(leave, each)));
   },
   'no-auto-commit'({ progress }) {
-    const intervalsNs = progress.partitions
-      .map(listCommits)
-      .flatMap((line) => line.slice(1).map(({ atNs }, index) => atNs - line[index]!.atNs));
+    const intervalsNs = progress.partitions.flatMap((each) =>
+      pairs(listCommits(each), (a, b) => b.atNs - a.atNs),
+    );
     return intervalsNs.filter((ns) => ns < ownCommitsWithinNs).length > intervalsNs.length / 2;
   },
 };

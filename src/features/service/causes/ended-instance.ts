@@ -1,11 +1,12 @@
+import { sum } from 'd3-array';
 import { formatDuration } from '../../../base/text/words.ts';
-import { ceilMs, nsPerMs } from '../../../model/history/measures/time.ts';
+import { ceilMs, getLengthNs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { listDepartures, observationLagNs } from '../measure/group-history.ts';
 import { findSessionMs } from '../measure/wire-history.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
 import type { CauseEvidence } from './evidence.ts';
 import { askForValues, describeSession } from './phrases.ts';
-import { reactionNs, sumLengthsNs, traceStall } from './trace-stall.ts';
+import { reactionNs, traceStall } from './trace-stall.ts';
 
 /** A session timeout of 10 s, which is a common choice, stays well below this. */
 const longSessionNs = 20_000 * nsPerMs;
@@ -71,7 +72,7 @@ function findOpenTransaction(evidence: CauseEvidence): Finding | undefined {
 function findAwaitedSession(evidence: CauseEvidence): Finding | undefined {
   const { held = [] } = traceStall(evidence) ?? {};
   const sessionMs = findSessionMs(evidence.wire);
-  if (sumLengthsNs(held) < reactionNs || sessionMs === undefined) return undefined;
+  if (sum(held, getLengthNs) < reactionNs || sessionMs === undefined) return undefined;
   const { toNs } = held[0]!;
   const ended = evidence.interruptions.find((each) => each.toNs < toNs);
   if (ended === undefined || ended.by === 'SIGTERM') return undefined;
@@ -103,12 +104,7 @@ function findLateLeaves(evidence: CauseEvidence): FindingOf<'long-session' | 'no
     );
     if (!hasWaited) return [];
     const kind = by === 'SIGTERM' ? ('no-leave' as const) : ('long-session' as const);
-    return {
-      kind,
-      instance,
-      waitedMs: ceilMs(leftNs - toNs),
-      ...(wire && { sessionMs: findSessionMs(wire) }),
-    };
+    return { kind, instance, waitedMs: ceilMs(leftNs - toNs), sessionMs: findSessionMs(wire) };
   });
   return found.sort((a, b) => b.waitedMs - a.waitedMs);
 }

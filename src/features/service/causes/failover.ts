@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
-import { getTopic, isUnanswered, listRefusals } from '../measure/wire-history.ts';
+import { countRequests, getTopic, isUnanswered, listRefusals } from '../measure/wire-history.ts';
 import type { CauseDeclarations, Finding } from './cause.ts';
 import { searchRequests, type WireEvidence } from './evidence.ts';
 import { findUncovered, reactionNs, slowRequestNs, type TracedStall, traceStall } from './trace-stall.ts';
@@ -18,7 +18,8 @@ export const failoverCauses = {
     explains: 'standstill',
     find: searchRequests((evidence) => {
       const stall = traceStall(evidence);
-      return stall && (findOnlyAskedBroker(stall, evidence) ?? findNeededBroker(stall, evidence));
+      if (stall === undefined || evidence.isStuck) return undefined;
+      return findOnlyAskedBroker(stall, evidence) ?? findNeededBroker(stall, evidence);
     }),
     word: ({ broker, api, attempts = 0, waitedMs = 0 }, library) =>
       api
@@ -51,16 +52,20 @@ export const failoverCauses = {
   },
 } as const satisfies CauseDeclarations;
 
-/** The service sent all its lookups of leaders or coordinators to a broker that did not respond. */
-function findOnlyAskedBroker(stall: Span, { absences, wire, isStuck }: WireEvidence): Finding | undefined {
-  const absence = absences.find(
+/** The brokers that were away for a long part of the stall, and were healed before it ended. */
+const listLongAbsences = (stall: Span, { absences }: WireEvidence): WireEvidence['absences'] =>
+  absences.filter(
     ({ fromNs, healingNs }) =>
       healingNs - Math.max(fromNs, stall.fromNs) > longAbsenceNs && healingNs < stall.toNs,
   );
-  if (absence === undefined || isStuck) return undefined;
+
+/** The service sent all its lookups of leaders or coordinators to a broker that did not respond. */
+function findOnlyAskedBroker(stall: Span, evidence: WireEvidence): Finding | undefined {
+  const [absence] = listLongAbsences(stall, evidence);
+  if (absence === undefined) return undefined;
   const { broker, healingNs } = absence;
   for (const api of lookupApis) {
-    const lookups = wire.requests.filter(
+    const lookups = evidence.wire.requests.filter(
       (each) => each.api === api && each.toNs > stall.fromNs && each.toNs < healingNs,
     );
     const attempts = lookups.length;
@@ -77,14 +82,9 @@ function findNeededBroker(stall: TracedStall, evidence: WireEvidence): Finding |
     .values()
     .some(({ length }) => length >= manyAttempts);
   if (stall.unexplained === undefined && !hasRetriedInVain) return undefined;
-  const absence = evidence.absences.find(
-    ({ fromNs, healingNs, toNs }) =>
-      healingNs - Math.max(fromNs, stall.fromNs) > longAbsenceNs &&
-      healingNs < stall.toNs &&
-      stall.toNs < toNs + 2 * reactionNs,
-  );
+  const absence = listLongAbsences(stall, evidence).find(({ toNs }) => stall.toNs < toNs + 2 * reactionNs);
   // After a crash, the service may have waited for its earlier session instead.
-  if (absence === undefined || evidence.isStuck || evidence.interruptions.length > 0) return undefined;
+  if (absence === undefined || evidence.interruptions.length > 0) return undefined;
   const { broker } = absence;
   const attempts = countAttempts(broker, stall, evidence);
   return { broker, attempts, waitedMs: ceilMs(getLengthNs(stall)) };
@@ -122,8 +122,5 @@ function countAttempts(broker: string, span: Span, { wire }: WireEvidence): numb
   const dials = sum(wire.connections, (each) => (isOwn(each, each.timeNs) ? each.failed : 0));
   const requests = wire.requests.filter((each) => each.outcome !== 'ok' && isOwn(each, each.toNs));
   // One attempt can be both.
-  return Math.max(
-    dials,
-    sum(requests, ({ count }) => count),
-  );
+  return Math.max(dials, countRequests(requests));
 }

@@ -149,10 +149,8 @@ function findStoreLosses(evidence: CauseEvidence): FindingOf<'swallowed-error' |
   const skipped = losses.filter((span) => !interruptions.some((ending) => overlap(span, ending)));
   const first = skipped[0] ?? losses[0];
   const dependencies = storeOutages.find((outage) => first && overlap(first, outage))?.dependencies;
-  if (dependencies !== undefined)
-    return skipped.length > 0 ? [{ kind: 'swallowed-error', inputs: skipped.length, dependencies }] : [];
-  if (skipped.length > 0) return [{ kind: 'swallowed-error', inputs: skipped.length }];
-  return losses.length > 0 ? [{ kind: 'commit-before-store', inputs: losses.length }] : [];
+  if (skipped.length > 0) return [{ kind: 'swallowed-error', inputs: skipped.length, dependencies }];
+  return first && dependencies === undefined ? [{ kind: 'commit-before-store', inputs: losses.length }] : [];
 }
 
 /** A blocked consumer leaves its group only after max.poll.interval.ms, which is minutes by default. */
@@ -179,17 +177,13 @@ function wordInvalidRecord(cause: Finding): Wording {
   const { oddity = 'invalid', exits } = cause;
   const record = `${oddityNames[oddity].replace(/^an? /, 'the ')} at ${describeRecord(cause)}`;
   const ofParser = oddity !== 'keyless' && oddity !== 'empty-object' && oddity !== 'tombstone';
+  const advice = `${oddity === 'invalid' ? 'An invalid' : 'Such a'} record must not block its partition. Let your handler, or the error handler of your framework, skip it or send it to a dead-letter topic (--dead-letters).`;
   return {
     action: oddity === 'invalid' ? 'Skip a record that cannot be parsed' : `Handle ${oddityNames[oddity]}`,
     evidence: exits
       ? `the service crashed ${pluralize(exits, 'time')} on ${record}`
       : `valid records are blocked or dropped together with ${record}`,
-    advice: [
-      adviceForOddities[oddity] ?? [],
-      `${oddity === 'invalid' ? 'An invalid' : 'Such a'} record must not block its partition. Let your handler, or the error handler of your framework, skip it or send it to a dead-letter topic (--dead-letters).`,
-    ]
-      .flat()
-      .join(' '),
+    advice: oddity in adviceForOddities ? `${adviceForOddities[oddity]} ${advice}` : advice,
     remedies: ofParser ? ['skip-invalid'] : [],
   };
 }

@@ -1,13 +1,11 @@
-import { sum } from 'd3-array';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
+import { countRequests } from '../measure/wire-history.ts';
 import { listUnrest } from '../progress/unrest.ts';
 import type { CauseDeclarations } from './cause.ts';
 import { searchRequests } from './evidence.ts';
 
 /** A consumer begins to rebalance with its next poll. */
 const reactionNs = 1_500 * nsPerMs;
-
-const countAll = (requests: readonly { count: number }[]): number => sum(requests, ({ count }) => count);
 
 /** Why a group never settles. */
 export const rebalanceCauses = {
@@ -19,13 +17,13 @@ export const rebalanceCauses = {
       const requests = evidence.wire.requests.filter(({ toNs }) => toNs > unrest.sinceNs);
       const notices = requests.filter(({ outcome }) => outcome === 'REBALANCE_IN_PROGRESS');
       const leaves = requests.filter(({ api }) => api === 'LeaveGroup');
-      const attempts = countAll(
+      const attempts = countRequests(
         leaves.filter(({ toNs }) =>
           notices.some((notice) => notice.toNs <= toNs && toNs < notice.toNs + reactionNs),
         ),
       );
       // Leaving and returning are a rebalance each.
-      return attempts > Math.max(countAll(leaves), unrest.rebalances / 2) / 2 ? { attempts } : undefined;
+      return attempts > Math.max(countRequests(leaves), unrest.rebalances / 2) / 2 ? { attempts } : undefined;
     }),
     word: ({ attempts = 0 }, library) => ({
       action: 'Keep the consumer in its group during a rebalance',

@@ -1,18 +1,11 @@
+import { greatest, max, sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs, overlap } from '../../../model/history/measures/time.ts';
-import { findSessionMs, listRefusals } from '../measure/wire-history.ts';
+import { findSessionMs, isLeave, listRefusals } from '../measure/wire-history.ts';
 import type { CauseDeclarations, Finding } from './cause.ts';
 import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
 import { askForValues, describeSession } from './phrases.ts';
-import {
-  findLongest,
-  findPause,
-  listWork,
-  reactionNs,
-  slowRequestNs,
-  sumLengthsNs,
-  traceStall,
-} from './trace-stall.ts';
+import { findPause, listWork, reactionNs, slowRequestNs, traceStall } from './trace-stall.ts';
 
 /** The service waited for a response, or paused between two requests. */
 export const slowRequestCauses = {
@@ -50,7 +43,7 @@ export const slowRequestCauses = {
 
 function findSilentBroker(evidence: CauseEvidence): Finding | undefined {
   const { silent = [] } = traceStall(evidence) ?? {};
-  const longest = findLongest(silent);
+  const longest = greatest(silent, getLengthNs);
   if (longest === undefined) return undefined;
   const { broker, api, outcome } = longest;
   const waitedMs = ceilMs(getLengthNs(longest));
@@ -60,17 +53,15 @@ function findSilentBroker(evidence: CauseEvidence): Finding | undefined {
 /** The coordinator held back a rebalance, although no instance had ended. */
 function findSlowRebalance(evidence: CauseEvidence): Finding | undefined {
   const { held = [] } = traceStall(evidence) ?? {};
-  const [waitedNs, sessionMs] = [sumLengthsNs(held), findSessionMs(evidence.wire)];
+  const [waitedNs, sessionMs] = [sum(held, getLengthNs), findSessionMs(evidence.wire)];
   if (waitedNs < reactionNs || evidence.interruptions.some(({ toNs }) => toNs < held[0]!.toNs))
     return undefined;
   // A member that outlasts its session is alive, and only busy.
-  const isBusy = getLengthNs(findLongest(held)!) > (sessionMs ?? 0) * nsPerMs + reactionNs;
+  const isBusy = max(held, getLengthNs)! > (sessionMs ?? 0) * nsPerMs + reactionNs;
   // After its members have left, a group only waits for group.initial.rebalance.delay.ms.
-  const hasLeft = evidence.wire?.requests.some(
-    ({ api, outcome, toNs }) =>
-      api === 'LeaveGroup' &&
-      outcome === 'ok' &&
-      held.some(({ fromNs }) => toNs <= fromNs && fromNs - toNs < reactionNs),
+  const leaves = evidence.wire?.requests.filter(isLeave) ?? [];
+  const hasLeft = leaves.some(({ toNs }) =>
+    held.some(({ fromNs }) => toNs <= fromNs && fromNs - toNs < reactionNs),
   );
   return isBusy || hasLeft ? undefined : { waitedMs: ceilMs(waitedNs), sessionMs };
 }

@@ -1,11 +1,10 @@
 /** Why a service never resumed. Most of these read what it was doing at the end, long after the healing. */
-import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { observationLagNs } from '../measure/group-history.ts';
 import { type JudgedInput, listStops } from '../measure/ledger.ts';
 import { measureNewPartitions } from '../measure/new-partitions.ts';
-import { getTopic, isUnanswered, type Requests } from '../measure/wire-history.ts';
+import { countRequests, getTopic, isUnanswered, type Requests } from '../measure/wire-history.ts';
 import { getPartition, listFetchedSources } from '../progress/progress.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select } from './cause.ts';
 import { type CauseEvidence, searchRequests, type WireEvidence } from './evidence.ts';
@@ -184,7 +183,7 @@ function findRepeatedError(last: readonly Requests[]): Ending | undefined {
   const answered = last.filter((each) => !isUnanswered(each));
   for (const same of Map.groupBy(answered, ({ api, broker }) => `${api} ${broker}`).values()) {
     const { api, broker, outcome } = same[0]!;
-    const attempts = sum(same, ({ count }) => count);
+    const attempts = countRequests(same);
     // A client may begin each connection with a version that the broker lacks.
     if (outcome === 'ok' || api === 'ApiVersions' || attempts < manyErrors) continue;
     if (same.every((each) => each.outcome === outcome))

@@ -2,7 +2,7 @@
  * What the service waited for in its longest stall, from its own requests. Clients always have requests that
  * hang or fail in the background, so one counts only if the output resumed when it ended.
  */
-import { sum } from 'd3-array';
+import { greatest } from 'd3-array';
 import { getLengthNs, nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { getTopic, isUnanswered, listFailedDials, type Requests, sliceNs } from '../measure/wire-history.ts';
 import { listFetchedSources } from '../progress/progress.ts';
@@ -50,11 +50,6 @@ export const findPause = searchRequests((evidence): Span | undefined => {
 export const listWork = ({ wire, isStuck }: WireEvidence): Requests[] =>
   wire.requests.filter(({ api }) => isStuck || !heartbeatApis.includes(api));
 
-export const sumLengthsNs = (spans: readonly Span[]): number => sum(spans, (each) => getLengthNs(each));
-
-export const findLongest = <T extends Span>(spans: readonly T[]): T | undefined =>
-  spans.toSorted((a, b) => getLengthNs(b) - getLengthNs(a))[0];
-
 /** The longest part of `whole` that none of the `spans` covers. */
 export function findUncovered(whole: Span, spans: readonly Span[]): Span {
   const parts: Span[] = [];
@@ -63,14 +58,17 @@ export function findUncovered(whole: Span, spans: readonly Span[]): Span {
     parts.push({ fromNs, toNs: span.fromNs });
     fromNs = Math.max(fromNs, span.toNs);
   }
-  return findLongest([...parts, { fromNs, toNs: whole.toNs }])!;
+  return greatest([...parts, { fromNs, toNs: whole.toNs }], getLengthNs)!;
 }
 
 /** The part of the longest stall in which Kafka and the store were available. */
 function findOwnStall(evidence: WireEvidence): Span | undefined {
   const { stalls, inputs, outages, storeOutages, blockedOutputs, wire, faultNs } = evidence;
   const delays = inputs.flatMap(({ sentNs, first }) => (first ? { fromNs: sentNs, toNs: first.timeNs } : []));
-  const longest = findLongest([...stalls, ...delays].filter(({ toNs }) => toNs > faultNs));
+  const longest = greatest(
+    [...stalls, ...delays].filter(({ toNs }) => toNs > faultNs),
+    getLengthNs,
+  );
   if (longest === undefined) return undefined;
   const used = new Set([
     ...listFetchedSources(evidence.progress).map(getTopic),
@@ -117,9 +115,12 @@ function traceWaits(stall: Span, evidence: WireEvidence): Requests[] {
     });
     // A rebalance can wait for another member's write. Otherwise, it outweighs whatever else hangs.
     const wait =
-      findLongest(ended.filter(({ api }) => api === 'Produce')) ??
+      greatest(
+        ended.filter(({ api }) => api === 'Produce'),
+        getLengthNs,
+      ) ??
       ended.find((each) => isHeldByCoordinator(each, evidence)) ??
-      findLongest(ended);
+      greatest(ended, getLengthNs);
     if (wait === undefined) break;
     waits.push(wait);
     untilNs = wait.fromNs;

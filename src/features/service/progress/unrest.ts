@@ -1,3 +1,4 @@
+import { pairs } from 'd3-array';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { ServiceProgress } from './progress.ts';
 
@@ -15,8 +16,7 @@ export interface Unrest {
   isEndless: boolean;
 }
 
-const listIntervals = (timesNs: readonly number[]): number[] =>
-  timesNs.slice(1).map((atNs, index) => atNs - timesNs[index]!);
+const listIntervals = (timesNs: readonly number[]): number[] => pairs(timesNs, (a, b) => b - a);
 
 /**
  * A slow loop, as with poll timeouts, is quiet for long between its rounds. A round can be several
