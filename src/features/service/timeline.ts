@@ -2,6 +2,9 @@
  * When a service paused, and when the inputs were sent that it lost or duplicated. The counts add up to
  * those of run.json.
  */
+
+import { pairs, sort } from 'd3-array';
+import type { Period } from '../../judge/extensions/view.ts';
 import type { Fold } from '../../model/history/measures/fold.ts';
 import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
 import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/time.ts';
@@ -11,11 +14,7 @@ import { isStall } from './measure/stalls.ts';
 import { buildPicture, type ServicePicture } from './progress/picture.ts';
 
 /** Inputs with the same finding that were sent close together, from the first to the last. */
-export interface InputCluster {
-  fromMs: number;
-  toMs: number;
-  count: number;
-}
+export type InputCluster = Period & { count: number };
 
 /** What became of the inputs of a service, by the time at which they were sent. */
 export interface ServiceOverTime {
@@ -23,7 +22,7 @@ export interface ServiceOverTime {
   fromMs: number;
   toMs: number;
   /** Periods in which at least one input partition produced no output. */
-  pauses: { fromMs: number; toMs: number }[];
+  pauses: Period[];
   /** Inputs that did not come out: lost if the service caught up, otherwise they may still come. */
   missing: InputCluster[];
   malformed: InputCluster[];
@@ -72,10 +71,8 @@ export function trackService(): Fold<ServiceOverTime | null> {
   };
 }
 
-function listBetween(timesNs: readonly number[]): Span[] {
-  const sorted = timesNs.toSorted((a, b) => a - b);
-  return sorted.slice(1).map((toNs, i) => ({ fromNs: sorted[i]!, toNs }));
-}
+const listBetween = (timesNs: readonly number[]): Span[] =>
+  pairs(sort(timesNs), (fromNs, toNs) => ({ fromNs, toNs }));
 
 /**
  * Joins inputs that were sent at most `gapMs` apart, with a larger gap if there would be too many clusters.

@@ -1,9 +1,11 @@
 /** What the history has about one input, step by step. It concludes nothing. */
+
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import type { Interruption } from '../measure/group-history.ts';
+import type { ServiceAnalysis } from '../measure/index.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
-import type { Requests, WireHistory } from '../measure/wire-history.ts';
-import { findPast, type PartitionProgress, type Point } from './progress.ts';
+import type { Requests } from '../measure/wire-history.ts';
+import { findPast, getPartition, type Point } from './progress.ts';
 
 export type Fate = 'lost' | 'stuck' | 'duplicated';
 
@@ -17,15 +19,6 @@ type Happening =
 /** How it ended has no time. */
 export type RecordStep = Happening & { atMs?: number };
 
-interface Surroundings {
-  partition: PartitionProgress;
-  interruptions: readonly Interruption[];
-  rebalancesNs: readonly number[];
-  wire: WireHistory | undefined;
-  /** Where it waits, if that is known. */
-  place: JudgedInput | undefined;
-}
-
 /** Each join and each rebalance has these. */
 const routine = ['ok', 'open', 'MEMBER_ID_REQUIRED', 'REBALANCE_IN_PROGRESS'];
 
@@ -33,9 +26,14 @@ const routine = ['ok', 'open', 'MEMBER_ID_REQUIRED', 'REBALANCE_IN_PROGRESS'];
 export const isFailure = ({ outcome, fromNs, toNs }: Requests): boolean =>
   !routine.includes(outcome) && !(outcome === 'gave-up' && toNs - fromNs < 1_000 * nsPerMs);
 
-export function followRecord(input: JudgedInput, fate: Fate, surroundings: Surroundings): RecordStep[] {
-  const { partition, interruptions, rebalancesNs, wire, place = input } = surroundings;
-  const { source, fetched, processed, readers } = partition;
+/** @param rebalancesNs those of the groups that read its partition */
+export function followRecord(
+  input: JudgedInput,
+  fate: Fate,
+  rebalancesNs: readonly number[],
+  { progress, wire, waiting }: ServiceAnalysis,
+): RecordStep[] {
+  const { source, fetched, processed, readers } = getPartition(progress, input.source);
   const { sentNs, first, secondNs } = input;
   const offset = input.offset!;
   const steps: RecordStep[] = [];
@@ -54,7 +52,7 @@ export function followRecord(input: JudgedInput, fate: Fate, surroundings: Surro
   const later = first ? undefined : findPast(processed, offset);
   const untilNs = secondNs ?? (later ? Math.max(later.atNs, commit?.atNs ?? 0) : Infinity);
   const isMeanwhile = (atNs: number): boolean => atNs >= sentNs && atNs <= untilNs;
-  const interruption = interruptions.find(({ fromNs, toNs }) => fromNs <= untilNs && toNs >= sentNs);
+  const interruption = progress.interruptions.find(({ fromNs, toNs }) => fromNs <= untilNs && toNs >= sentNs);
 
   add(sentNs, { what: 'written', offset });
   const fetch = findPast(fetched, offset);
@@ -77,6 +75,7 @@ export function followRecord(input: JudgedInput, fate: Fate, surroundings: Surro
 
   steps.sort((a, b) => a.atMs! - b.atMs!);
   if (fate === 'lost') steps.push({ what: 'no-output' });
+  const place = waiting[0]?.[1] ?? input;
   if (fate === 'stuck') steps.push({ what: 'waiting', source: place.source, offset: place.offset! });
   return steps;
 }

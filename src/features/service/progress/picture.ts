@@ -109,13 +109,7 @@ export function buildPicture(analysis: ServiceAnalysis): ServicePicture | undefi
   const input = record && inputs.find((each) => each.source === source && each.offset === record.offset);
   if (record === undefined || input === undefined) return picture;
 
-  const steps = followRecord(input, record.fate, {
-    partition,
-    interruptions,
-    rebalancesNs,
-    wire,
-    place: waiting[0],
-  });
+  const steps = followRecord(input, record.fate, rebalancesNs, analysis);
   const lastNs = Math.max(...steps.map(({ atMs = 0 }) => atMs * nsPerMs));
   const count = affected.find(({ fromOffset }) => fromOffset === input.offset)?.count ?? 1;
   const other = partitions.find((each) => each !== partition && each.source === waiting[0]?.source);
@@ -158,11 +152,8 @@ function skipOvertaken(processed: Line): Line {
 
 /** Keeps the last point of each bin, and its extremes if the line goes back in it. */
 function thin(line: Line, span: Span): OffsetLine['points'] {
-  const first = Math.max(
-    0,
-    line.findLastIndex(({ atNs }) => atNs <= span.fromNs),
-  );
-  const visible = line.slice(first).filter(({ atNs }) => atNs <= span.toNs);
+  const lastBefore = line.findLastIndex(({ atNs }) => atNs <= span.fromNs);
+  const visible = line.filter(({ atNs }, index) => index >= lastBefore && atNs <= span.toNs);
   const bins = [...Map.groupBy(visible, ({ atNs }) => findBin(atNs, span)).values()];
   return bins.flatMap((bin, i) => {
     const sorted = bin.toSorted((a, b) => a.offset - b.offset);
