@@ -4,12 +4,13 @@ import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
 import { errorBehindProxy, refusalGap, suspectProxy } from '../../judge/extensions/proxy-gap.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../model/cluster/libraries/service-client.ts';
 import { explainCause, spellRemedies, type UsedLibraries } from './causes/explain-cause.ts';
 import { type Cause, declarations, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import type { Remedy } from './guarantees/guarantee.ts';
 import { type GuaranteeId, getGuarantee, type JudgedGuarantee, listGuarantees } from './guarantees/index.ts';
 import { getTemplate } from './log-lines.ts';
-import { type Blame, findBlamedHop, listOwnClients } from './measure/clients.ts';
+import type { MeasuredHop } from './measure/chain.ts';
 import type { MeasuredService } from './measure/index.ts';
 
 /** What shows how the service broke its guarantee, and why. */
@@ -38,6 +39,15 @@ export interface ServiceWaits extends Pick<ServiceDamage, 'causes' | 'errors' | 
   /** Nothing else is known, and the output resumed when a consumer joined the group. */
   hasWaitedForMember: boolean;
 }
+
+/** Which service of a chain: the one that damaged records, or the one in which they waited. */
+type Blame = 'damagedBy' | 'delayedBy';
+
+export const findBlamedHop = ({ chain }: MeasuredService, blame: Blame): MeasuredHop | undefined =>
+  chain?.hops[chain[blame] ?? -1];
+
+export const listOwnClients = (service: MeasuredService, blame: Blame): ServiceClient[] =>
+  findBlamedHop(service, blame)?.clients ?? service.clients?.filter(({ isOther }) => !isOther) ?? [];
 
 /** The less serious ones are mostly consequences of these. */
 const listWorst = (service: MeasuredService): JudgedGuarantee[] =>
@@ -84,13 +94,12 @@ export function findDamage(service: MeasuredService, declaredLibrary?: string): 
   const isOnlyAborted = Boolean(service.aborted) && service.aborted === service.violations;
   const broken = listGuarantees(service, 'broken').map(({ id }) => id);
   const causes = isOnlyAborted ? [] : selectCauses(service, broken);
-  const explainedBy = broken[0] && !isOnlyAborted ? getGuarantee(broken[0]).explainedBy : undefined;
   const isUnexplained =
-    explainedBy && !causes.some(({ kind }) => explainedBy.includes(declarations[kind].explains));
+    !isOnlyAborted && broken.length > 0 && selectCauses(service, [broken[0]!]).length === 0;
   return {
     broken,
     causes,
-    isUnexplained: isUnexplained === true,
+    isUnexplained,
     // The causes of a standstill say which part has stopped, but only the service knows why.
     lastLine: isUnexplained || service.state === 'stuck' ? service.lastLine : undefined,
     worst: listWorst(service)

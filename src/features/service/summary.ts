@@ -10,15 +10,16 @@ import { locateDamagedInputs, locateDelay } from './diagnosis/index.ts';
 import { hasInputCommand } from './endpoint.ts';
 import {
   explainDamage,
+  findBlamedHop,
   findDamage,
   isStuckAtError,
   listGeneralRemedies,
+  listOwnClients,
   locateDamage,
   quoteErrors,
 } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
-import { findBlamedHop, listOwnClients } from './measure/clients.ts';
 import type { MeasuredService } from './measure/index.ts';
 import { listRises } from './measure/resources.ts';
 import type { Oddity } from './oddities.ts';

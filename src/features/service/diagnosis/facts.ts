@@ -1,15 +1,19 @@
 import type { ServiceFacts } from '../../../judge/extensions/feature.ts';
 import type { CauseKind } from '../causes/index.ts';
-import { listClientsOnPath, listOwnClients } from '../measure/clients.ts';
+import { listOwnClients } from '../failure.ts';
 import type { MeasuredService } from '../measure/index.ts';
 import { describeWaiting } from '../statements.ts';
 
 export function listServiceFacts(service: MeasuredService): ServiceFacts {
   const { input, output, chain, expect, causes, queries } = service;
   const has = (...kinds: CauseKind[]): boolean => causes.some(({ kind }) => kinds.includes(kind));
+  // The clients that inputs pass through. Another container is among them only as the API for the inputs.
+  const clients =
+    chain?.hops.flatMap(({ clients }) => clients) ??
+    service.clients?.filter(({ isOther }) => !isOther || service.requests);
   return {
-    clients: listClientsOnPath(service),
-    delayingClients: chain ? listOwnClients(service, 'delayedBy') : listClientsOnPath(service),
+    clients,
+    delayingClients: chain ? listOwnClients(service, 'delayedBy') : clients,
     topics: [
       ...input,
       ...output.split(', '),

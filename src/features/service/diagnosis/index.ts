@@ -2,9 +2,15 @@ import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { AddedDiagnosis } from '../../../judge/diagnosis/causes/index.ts';
 import type { Explained, Occurred, Wording } from '../../../judge/diagnosis/misses.ts';
 import { isAboutWaiting } from '../causes/index.ts';
-import { explainWaits, findWaits, quoteErrors, type ServiceWaits, selectError } from '../failure.ts';
+import {
+  explainWaits,
+  findBlamedHop,
+  findWaits,
+  quoteErrors,
+  type ServiceWaits,
+  selectError,
+} from '../failure.ts';
 import type { MeasuredHop } from '../measure/chain.ts';
-import { findBlamedHop } from '../measure/clients.ts';
 import type { MeasuredService } from '../measure/index.ts';
 import { causes, isAboutOutputDelay } from './causes.ts';
 import { findLeaks, type Leak } from './leaks.ts';

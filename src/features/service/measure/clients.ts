@@ -9,30 +9,6 @@ const otherProducer = serviceClient.pick({
   ...{ acks: true, produceTimeoutMs: true, isIdempotent: true },
 });
 
-/** Which service of a chain: the one that damaged records, or the one in which they waited. */
-export type Blame = 'damagedBy' | 'delayedBy';
-
-interface WithClients {
-  clients?: ServiceClient[] | undefined;
-  requests?: object | undefined;
-  chain?:
-    | ({ hops: { service: string; clients: ServiceClient[] }[] } & { [Each in Blame]?: number | undefined })
-    | undefined;
-}
-
-export const findBlamedHop = (
-  { chain }: WithClients,
-  blame: Blame,
-): { service: string; clients: ServiceClient[] } | undefined => chain?.hops[chain[blame] ?? -1];
-
-export const listOwnClients = (service: WithClients, blame: Blame): ServiceClient[] =>
-  findBlamedHop(service, blame)?.clients ?? service.clients?.filter(({ isOther }) => !isOther) ?? [];
-
-/** The clients that inputs pass through. Another container is among them only as the API for the inputs. */
-export const listClientsOnPath = (service: WithClients): ServiceClient[] | undefined =>
-  service.chain?.hops.flatMap(({ clients }) => clients) ??
-  service.clients?.filter(({ isOther }) => !isOther || service.requests);
-
 /** Clients that differ only in their id count as one. */
 export function trackClients(): Fold<ServiceClient[]> {
   const byId = new Map<string, ServiceClient>();
