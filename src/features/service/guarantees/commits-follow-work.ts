@@ -1,8 +1,13 @@
 import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
-import { hasFrozenCommits, type Lag, listGroups, listJudged, listLags } from '../progress/commit-lags.ts';
-import { findHighest, type PartitionProgress, type ServiceProgress } from '../progress/progress.ts';
+import { hasFrozenCommits, type Lag, listJudged, listLags } from '../progress/commit-lags.ts';
+import {
+  findHighest,
+  listCommittingGroups,
+  type PartitionProgress,
+  type ServiceProgress,
+} from '../progress/progress.ts';
 import { broken, held, notChecked, type ServiceGuarantee, type Verdict } from './guarantee.ts';
 
 function judgeLags(lags: readonly Lag[], progress: ServiceProgress): Verdict {
@@ -58,10 +63,11 @@ export const commitsFollowWork = {
     const lags = listLags(progress);
     if (lags.length > 0) return judgeLags(lags, progress);
     const partitions = listJudged(progress);
-    const [idle] = listGroups(partitions, false);
-    if (idle !== undefined) return notChecked(`the group ${idle} committed no offset in this run`);
-    if (listGroups(partitions, true).length === 0)
-      return notChecked('kafka-chaos saw no commit for the topic of the inputs');
+    const readers = partitions.flatMap(({ readers }) => readers);
+    const committing = listCommittingGroups(readers);
+    const idle = readers.find(({ group }) => !committing.includes(group));
+    if (idle !== undefined) return notChecked(`the group ${idle.group} committed no offset in this run`);
+    if (readers.length === 0) return notChecked('kafka-chaos saw no commit for the topic of the inputs');
     const isTooLow = partitions.length > 1 && partitions.every(isOneTooLow);
     return {
       ...held('each input was committed'),

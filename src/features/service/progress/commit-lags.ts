@@ -1,5 +1,10 @@
 import { nsPerMs } from '../../../model/history/measures/time.ts';
-import { findHighest, type PartitionProgress, type ServiceProgress } from './progress.ts';
+import {
+  findHighest,
+  listCommittingGroups,
+  type PartitionProgress,
+  type ServiceProgress,
+} from './progress.ts';
 
 /** A group whose commit has not reached the inputs that are judged. */
 export interface Lag {
@@ -16,20 +21,10 @@ export const listJudged = ({ partitions, caughtUp }: ServiceProgress): Partition
     .filter(({ source }) => source in (caughtUp?.offsets ?? {}))
     .map((each) => ({ ...each, readers: each.readers.filter(({ isAlive }) => isAlive) }));
 
-export const listGroups = (partitions: readonly PartitionProgress[], areCommitting: boolean): string[] => {
-  const byGroup = Map.groupBy(
-    partitions.flatMap(({ readers }) => readers),
-    ({ group }) => group,
-  );
-  return [...byGroup].flatMap(([group, own]) =>
-    own.some(({ committed }) => committed.length > 0) === areCommitting ? group : [],
-  );
-};
-
 /** The largest first. */
 export function listLags(progress: ServiceProgress): Lag[] {
   const partitions = listJudged(progress);
-  const committing = listGroups(partitions, true);
+  const committing = listCommittingGroups(partitions.flatMap(({ readers }) => readers));
   const lags = partitions.flatMap((partition) =>
     partition.readers
       .filter(({ group }) => committing.includes(group))

@@ -93,6 +93,10 @@ export const getPartition = ({ partitions }: ServiceProgress, source: string): P
 export const listFetchedSources = ({ partitions }: ServiceProgress): string[] =>
   partitions.flatMap(({ source, fetched }) => (fetched.length > 0 ? source : []));
 
+/** The groups that have a committed offset for at least one of their partitions. */
+export const listCommittingGroups = (readers: readonly Reader[]): string[] =>
+  readers.flatMap(({ group, committed }) => (committed.length > 0 ? group : []));
+
 /** Of all groups. The coordinator is only polled, so the requests have the better times if they were seen. */
 export const listCommits = ({ readers }: PartitionProgress): Line =>
   toLine(readers.flatMap(({ ownCommits, committed }) => (ownCommits.length > 0 ? ownCommits : committed)));
@@ -132,16 +136,12 @@ const listOutputs = ({ first, secondNs, offset }: JudgedInput): Point[] =>
   [first?.timeNs, secondNs].flatMap((atNs) => (atNs === undefined ? [] : { atNs, offset: offset! + 1 }));
 
 function drawFetches(fetches: WireHistory['fetches'], readers: readonly Reader[]): Line {
-  const { committing = [], idle = [] } = Object.groupBy(readers, ({ committed }) =>
-    committed.length > 0 ? 'committing' : 'idle',
-  );
-  const ignored = new Set<string | undefined>(committing.length > 0 ? idle.map(({ group }) => group) : []);
+  const committing = listCommittingGroups(readers);
+  const kept = fetches.filter(({ group }) => !group || committing.length === 0 || committing.includes(group));
   return toLine(
-    fetches
-      .filter(({ group }) => !ignored.has(group))
-      .flatMap(({ atNs, offset, highest }) =>
-        [...new Set([offset, highest])].map((offset) => ({ atNs, offset })),
-      ),
+    kept.flatMap(({ atNs, offset, highest }) =>
+      [...new Set([offset, highest])].map((offset) => ({ atNs, offset })),
+    ),
   );
 }
 
@@ -205,17 +205,14 @@ function indexReaders(
 
 function listGroups({ wire, states, changes }: ProgressEvidence): GroupProgress[] {
   const observed = states[0]?.group;
-  const ids = new Set([observed, ...(wire?.clients ?? []).map(({ group }) => group)]);
-  return [...ids]
-    .filter((id) => id !== undefined)
-    .map((id) => {
-      // The first generation only founds the group.
-      const generations = wire?.generations.filter((each) => each.group === id && each.generation > 1) ?? [];
-      const seen = id === observed ? changes.filter(({ isRebalance }) => isRebalance) : [];
-      const timesNs =
-        generations.length > 0 ? generations.map(({ atNs }) => atNs) : seen.map(({ toNs }) => toNs);
-      return { id, rebalancesNs: timesNs };
-    });
+  const ids = [observed, ...(wire?.clients ?? []).map(({ group }) => group)].filter((id) => id !== undefined);
+  return Array.from(new Set(ids), (id) => {
+    // The first generation only founds the group.
+    const generations = wire?.generations.filter((each) => each.group === id && each.generation > 1) ?? [];
+    if (generations.length > 0) return { id, rebalancesNs: generations.map(({ atNs }) => atNs) };
+    const seen = id === observed ? changes.filter(({ isRebalance }) => isRebalance) : [];
+    return { id, rebalancesNs: seen.map(({ toNs }) => toNs) };
+  });
 }
 
 /**
@@ -230,9 +227,9 @@ export function isAhead(progress: ServiceProgress, place: { source: string; offs
   // A share group can acknowledge later records, and never deliver this one again.
   if (readers.length === 0 || readers.some(({ protocol }) => protocol === 'share')) return false;
   const own = getPartition(progress, place.source);
-  const committing = listReaders(partitions).filter(({ committed }) => committed.length > 0);
+  const committing = listCommittingGroups(listReaders(partitions));
   const lines = readers
-    .filter(({ group }) => committing.some((each) => each.group === group))
+    .filter(({ group }) => committing.includes(group))
     .map(({ group }) => own.readers.find((each) => each.group === group)?.committed ?? []);
   return (lines.length > 0 ? lines : [own.fetched]).some((line) => findHighest(line) <= place.offset);
 }
