@@ -202,14 +202,11 @@ const describeReread = ({ source, committedOffset = 0, offset = 0 }: Finding): s
 const findRereadAfterCrash = searchRequests((evidence) => {
   const { wire, progress, interruptions, isRejectedByCheck, isExactlyOnce, inputs } = evidence;
   const isTooHigh = isExactlyOnce && inputs.some((each) => each.isInterchangeable && each.copies > 1);
-  if (
-    !(isRejectedByCheck || isTooHigh) ||
-    wire.clients.some(({ transactionMs }) => transactionMs !== undefined)
-  )
-    return undefined;
+  const hasTransactions = wire.clients.some(({ transactionMs }) => transactionMs !== undefined);
+  if (!(isRejectedByCheck || isTooHigh) || hasTransactions) return undefined;
+  const writes = wire.requests.filter(({ api, outcome }) => api === 'Produce' && outcome === 'ok');
   for (const { by, toNs: crashNs } of interruptions) {
     if (by !== 'SIGKILL' && by !== 'exit') continue;
-    const writes = wire.requests.filter(({ api, outcome }) => api === 'Produce' && outcome === 'ok');
     const writtenNs = writes.findLast(({ fromNs }) => fromNs < crashNs)?.fromNs ?? -Infinity;
     for (const partition of progress.partitions) {
       const { source, fetched, readers } = partition;

@@ -115,29 +115,27 @@ function selectWrites({ acknowledged, failed, rejected }: Writes, { fromNs, toNs
   return { acknowledged, failed: failed.filter(isNear), rejected: rejected.filter(isNear) };
 }
 
-export function listWrites({ wire, outputTopics, faultNs }: CauseEvidence): Writes {
+/** The responses that named a new leader for a partition of the output. */
+const listOutputMoves = ({ wire, outputTopics }: CauseEvidence): { atNs: number }[] =>
+  wire?.told.filter(({ about }) => outputTopics.includes(getTopic(about))) ?? [];
+
+export function listWrites(evidence: CauseEvidence): Writes {
+  const { wire, outputTopics, faultNs } = evidence;
   if (wire === undefined) return { acknowledged: [], rejected: [], failed: [] };
   const all = wire.requests.filter(({ topics }) => topics?.some((topic) => outputTopics.includes(topic)));
   const brokers = new Set(all.map(({ broker }) => broker));
-  const dials = listFailedDials(wire).filter(({ broker }) => brokers.has(broker));
+  const moves = listOutputMoves(evidence);
   // A producer that has learned of the new leader no longer needs the dead one.
-  const refusals = listRefusals(wire)
-    .filter(({ broker }) => brokers.has(broker))
-    .map((refusal) => {
-      const told = wire.told.findLast(
-        ({ about, atNs }) =>
-          outputTopics.includes(getTopic(about)) && atNs > refusal.fromNs && atNs < refusal.toNs,
-      );
-      return { ...refusal, toNs: told?.atNs ?? refusal.toNs };
-    });
+  const refusals = listRefusals(wire).map((each) => ({
+    ...each,
+    toNs: moves.findLast(({ atNs }) => atNs > each.fromNs && atNs < each.toNs)?.atNs ?? each.toNs,
+  }));
+  const dials = [...listFailedDials(wire), ...refusals].filter(({ broker }) => brokers.has(broker));
+  const failed = all.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'open');
   return {
     acknowledged: all.filter(({ outcome }) => outcome === 'ok'),
     rejected: all.filter(({ outcome, toNs }) => finalErrors.test(outcome) && toNs > faultNs),
-    failed: [
-      ...all.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'open'),
-      ...dials,
-      ...refusals,
-    ].filter(({ toNs }) => toNs > faultNs),
+    failed: [...failed, ...dials].filter(({ toNs }) => toNs > faultNs),
   };
 }
 
@@ -255,10 +253,7 @@ function findSkippedOffsets(lost: LostInput, offset: number, evidence: CauseEvid
 
 /** The output went to a leader that was replaced later, and the service did not wait for its followers. */
 function wasWrittenWithWeakAcks({ fromNs }: Span, writes: Writes, evidence: CauseEvidence): boolean {
-  const { wire, outputTopics } = evidence;
-  const hasMoved = wire?.told.some(
-    ({ about, atNs }) => atNs > fromNs && outputTopics.includes(getTopic(about)),
-  );
+  const hasMoved = listOutputMoves(evidence).some(({ atNs }) => atNs > fromNs);
   if (!hasMoved || findWeakAcks(evidence) === undefined) return false;
   const former = [...evidence.absences, ...writes.failed].map(({ broker }) => broker);
   const handling = { fromNs: fromNs - sliceNs, toNs: fromNs + handlingNs };
