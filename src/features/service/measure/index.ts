@@ -58,6 +58,8 @@ import {
 } from './stalls.ts';
 import { trackWireHistory } from './wire-history.ts';
 
+const trueOrMissing = (description: string) => z.literal(true).optional().describe(description);
+const namesOrMissing = (description: string) => z.array(z.string()).optional().describe(description);
 const latency = (when: string) =>
   z.object({
     medianMs: msOrNull(`Median time from input to output for inputs sent ${when}; null if there were none`),
@@ -88,24 +90,16 @@ export const service = z
     commitIntervalMs: ms(
       'The usual time between two commits of a partition, which is no part of a stall; missing if the service has an output',
     ).optional(),
-    hasOtherOutputs: z
-      .literal(true)
-      .optional()
-      .describe('The service writes several outputs for each input, but any one of them was enough'),
-    together: z
-      .array(z.string())
-      .optional()
-      .describe(
-        'If results appear in several places: those that each input must reach; empty if any one is enough',
-      ),
-    lostIn: z
-      .array(z.string())
-      .optional()
-      .describe('If each input must reach several places: those in which a lost input is missing'),
-    duplicatedIn: z
-      .array(z.string())
-      .optional()
-      .describe('If results appear in several places: those in which an input appeared more than once'),
+    hasOtherOutputs: trueOrMissing(
+      'The service writes several outputs for each input, but any one of them was enough',
+    ),
+    together: namesOrMissing(
+      'If results appear in several places: those that each input must reach; empty if any one is enough',
+    ),
+    lostIn: namesOrMissing('If each input must reach several places: those in which a lost input is missing'),
+    duplicatedIn: namesOrMissing(
+      'If results appear in several places: those in which an input appeared more than once',
+    ),
     chain: measuredChain
       .optional()
       .describe('The services that each input passes; missing for one service, or if their order is unknown'),
@@ -114,17 +108,11 @@ export const service = z
       .describe('The answers of the API; missing unless the inputs are HTTP requests'),
     queries: queries.optional().describe('The runs of the output command; missing without one'),
     oddInputs: z.array(oddInput).optional().describe('The records that faults wrote to the input topic'),
-    hasSkippedSteps: z
-      .literal(true)
-      .optional()
-      .describe('Whether the last steps were left out, because the service had no output'),
+    hasSkippedSteps: trueOrMissing('Whether the last steps were left out, because the service had no output'),
     newPartitions: newPartitions.optional().describe('The partitions that a fault added to the input'),
-    earlierFailures: z
-      .array(z.string())
-      .optional()
-      .describe(
-        'The experiments that the same service had been through, in their order; missing for a fresh service',
-      ),
+    earlierFailures: namesOrMissing(
+      'The experiments that the same service had been through, in their order; missing for a fresh service',
+    ),
     isCapacityUnknown: z
       .boolean()
       .optional()
@@ -174,10 +162,7 @@ export const service = z
       ),
     duplicated: count('Inputs that appeared in the output more than once'),
     ...ownNumberSchemas,
-    mayHaveRewound: z
-      .literal(true)
-      .optional()
-      .describe('Whether it is unknown if the service repeated finished work'),
+    mayHaveRewound: trueOrMissing('Whether it is unknown if the service repeated finished work'),
     maxCopies: count('The largest number of times that one input appeared in the output'),
     reordered: countOrNull(
       'Inputs that appeared in the output after a later input with the same key; null if no key appeared twice',
