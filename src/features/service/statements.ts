@@ -49,19 +49,15 @@ export function describeService(
   fault = 'the fault',
   words: Words = summaryWords,
 ): string {
-  const { lostByKafka } = service;
+  const { lostByKafka, lostSent } = service;
   const ofKafka = `Kafka lost ${pluralize(lostByKafka, 'acknowledged input')}; for the remaining inputs: `;
-  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(service, faultAtMs, fault, words)}`;
+  const period = lostSent ? describePeriod(lostSent, faultAtMs, fault) : 'not identifiable from a count';
+  return `${lostByKafka === 0 ? '' : ofKafka}${describeOutputs(service, period, words)}`;
 }
 
-function describeOutputs(
-  service: MeasuredService,
-  faultAtMs: number | undefined,
-  fault: string,
-  words: Words,
-): string {
-  const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems, lostSent } =
-    service;
+/** @param period when the lost inputs were sent */
+function describeOutputs(service: MeasuredService, period: string, words: Words): string {
+  const { state, inputs, lost, late, duplicated, maxCopies, reordered, aborted, problems } = service;
   const { malformed, defect, deadLettered, results } = service;
   const stuck = listGuarantees(service, 'broken').find(({ id }) => id === 'no-stuck-partition');
   const others = listOtherFindings(service);
@@ -84,7 +80,6 @@ function describeOutputs(
   const copies = isTotal(results)
     ? `${ofAll(duplicated)} counted more than once`
     : `${ofAll(duplicated)} appeared in the output ${maxCopies === 2 ? 'twice' : `up to ${maxCopies} times`}`;
-  const period = lostSent ? describePeriod(lostSent, faultAtMs, fault) : 'not identifiable from a count';
   const findings = [
     ...(stuck ? [`${words.stuck} ${stuck.finding}, and ${waiting}`] : []),
     ...(state === 'behind' ? [`${words.behind} ${pending}`] : []),

@@ -31,7 +31,8 @@ export function summarizeService(
   { faults, actions, objectives }: RunContext,
   { isUsersCluster = false }: Circumstances,
 ): SummaryRow[] {
-  const { before, during, after, restarts, state } = service;
+  const { before, during, after, restarts, state, chain } = service;
+  const places = [...locateDamagedInputs(service), ...locateDelay(service)];
   const isChange = isUsersCluster || actions.length > 0;
   const hasSeveral = !isChange && faults.length > 1;
   const what = isChange ? 'the change' : hasSeveral ? 'the faults' : 'the fault';
@@ -43,17 +44,16 @@ export function summarizeService(
   const ofAll = state === 'caught-up' ? '' : '; inputs with no output yet are not included';
   const restarted = `exited ${pluralize(restarts, 'time')} and was restarted`;
   const isWithinLimit = Math.max(service.silenceMs, service.slowestMs ?? 0) < (objectives?.maxOutageMs ?? 0);
+  const isForced = objectives?.forcesOutage && state === 'caught-up';
   // While the experiment forces an outage, an exit is a correct way to lose nothing.
-  const mayExit = objectives?.forcesOutage && state === 'caught-up' && service.violations === 0;
+  const mayExit = isForced && service.violations === 0;
   const damage = findDamage(service);
-  const causes = isStuckAtError(damage)
-    ? []
-    : service.causes.filter(({ kind }) => !(mayExit && kind === 'crashed'));
-  const isExempt =
-    state === 'caught-up' &&
-    objectives?.forcesOutage &&
-    objectives.maxOutageMs !== undefined &&
-    !isWithinLimit;
+  const isStuck = isStuckAtError(damage);
+  const causes = isStuck ? [] : service.causes.filter(({ kind }) => !(mayExit && kind === 'crashed'));
+  const isExempt = isForced && objectives.maxOutageMs !== undefined && !isWithinLimit;
+  const remedies = isStuck
+    ? explainDamage(damage).advice
+    : listGeneralRemedies(damage).map(({ advice }) => advice);
   // Directly below lost or duplicated inputs, the cause of a stall would be read as their cause.
   const { ofOutput = [], ofStall = [] } = Object.groupBy(causes, (cause) =>
     state === 'caught-up' && isAboutWaiting(cause) && cause.kind !== 'crashed' ? 'ofStall' : 'ofOutput',
@@ -71,14 +71,8 @@ export function summarizeService(
   };
   return [
     describeOutput(service, faults),
-    row(
-      'service-chain',
-      'Chain',
-      service.chain
-        ? [describeChain(service.chain.hops), ...locateDamagedInputs(service), ...locateDelay(service)]
-        : [],
-    ),
-    row('service-cause', 'Cause', damage.isUnexplained && !isStuckAtError(damage) ? 'unknown' : []),
+    row('service-chain', 'Chain', chain && [describeChain(chain.hops), ...places]),
+    row('service-cause', 'Cause', damage.isUnexplained && !isStuck ? 'unknown' : []),
     ...ofOutput.flatMap(describeCause),
     ...nameFirstInputs(service.firstAffected).map(([label, text]) => row('service-affected', label, text)),
     ...describeInputs(service),
@@ -88,13 +82,7 @@ export function summarizeService(
       service.errors ? 'Errors' : 'Log',
       quoteErrors({ ...service, lastLine: damage.lastLine }),
     ),
-    row(
-      'service-advice',
-      'What to do',
-      isStuckAtError(damage)
-        ? explainDamage(damage).advice
-        : listGeneralRemedies(damage).map(({ advice }) => advice),
-    ),
+    row('service-advice', 'What to do', remedies),
     row(
       'service-warning',
       'Warning',
