@@ -64,9 +64,10 @@ const groups: Group[] = [
   },
   {
     name: 'applications',
-    workload: { service: { known: 'java-transactions' } },
+    workload: { service: { known: 'java-transactions' }, applications: [{ client: 'platformatic' }] },
     injections: [
       { fault: 'cut-consumer' },
+      { fault: 'kill-consumer' },
       { fault: 'pause-service' },
       { fault: 'stop-service' },
       { fault: 'kill-service' },

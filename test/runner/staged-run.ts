@@ -71,14 +71,14 @@ vi.mock('../../src/runner/participants/second-reader.ts');
 // The staged cluster has only the test topic.
 vi.mock('../../src/runner/participants/past.ts', () => ({ past: { start: async () => {} } }));
 
-function createGate(): RunningConsumer['gate'] {
+function createGate(): ReturnType<RunningConsumer['getGate']> {
   let connections = 1;
   return {
     close: async () => connections--,
     open: async () => void connections++,
     connections: () => connections,
     refused: () => 1,
-  } as RunningConsumer['gate'];
+  } as ReturnType<RunningConsumer['getGate']>;
 }
 
 /** Every participant that an experiment can ask for. */
@@ -342,10 +342,10 @@ function replaceWorkloads(
   vi.mocked(startObservers).mockImplementation(() => ({
     [Symbol.asyncDispose]: startAtOnce('observers').stop,
   }));
-  vi.mocked(startConsumer).mockImplementation(async (clock) => ({
-    ...(await startGroup('consumer', clock)),
-    gate: createGate(),
-  }));
+  vi.mocked(startConsumer).mockImplementation(async (clock) => {
+    const gate = createGate();
+    return { ...(await startGroup('consumer', clock)), getGate: () => gate };
+  });
   vi.mocked(startWriter).mockImplementation((clock, { library, record }) =>
     startBusy(`${library.name}-0`, 'produce', clock, record),
   );

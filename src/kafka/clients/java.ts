@@ -11,14 +11,7 @@ import { type JavaWorkload, javaValuePrefixes } from '../requests/payload.ts';
 import { followLoggedConfig, listDifferences } from './java-logged-config.ts';
 import { javaOperations } from './java-operations.ts';
 import { explainJavaOverride, findGroupProtocol, type GroupProtocol } from './java-overrides.ts';
-import type {
-  ClientLibrary,
-  GroupReports,
-  KillableReading,
-  ReadOptions,
-  Running,
-  WriteOptions,
-} from './library.ts';
+import type { ClientLibrary, GroupReports, Reading, ReadOptions, Running, WriteOptions } from './library.ts';
 import { omitOverridden } from './library-settings.ts';
 import { findPartitionCycle, parseClientLine } from './verifiable-lines.ts';
 
@@ -139,7 +132,7 @@ async function readInGroup(
   options: ReadOptions,
   library: JavaLibrary,
   protocol: GroupProtocol = findGroupProtocol(options.settings),
-): Promise<KillableReading> {
+): Promise<Reading> {
   const { groupId, readUncommitted } = options;
   const settings = omitOverridden(library, options.settings);
   const assignors = settings['partition.assignment.strategy'];
@@ -160,7 +153,7 @@ async function readInGroup(
   });
 }
 
-async function readInShareGroup(options: ReadOptions): Promise<KillableReading> {
+async function readInShareGroup(options: ReadOptions): Promise<Reading> {
   const positions = trackPositions(options.onPosition);
   return await readWith(options, shareGroups, {
     tool: 'VerifiableShareConsumer',
@@ -203,7 +196,7 @@ async function readWith(
     settings: Record<string, string>;
     reports: GroupReports;
   },
-): Promise<KillableReading> {
+): Promise<Reading> {
   const { javaClients } = withAbilities(cluster, 'javaClients');
   const kafkaVersion = library.javaVersion(cluster.kafkaVersion);
   const { onDelivery, onPosition, onGroup } = consumer.reports;

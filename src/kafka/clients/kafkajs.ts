@@ -1,4 +1,3 @@
-import { connectionGate } from '../requests/gate.ts';
 import { createCrashGuard } from './crash-guard.ts';
 import { kafkajsConsumer } from './kafkajs-consumer.ts';
 import { kafkajsApplication } from './kafkajs-producers.ts';
@@ -13,16 +12,5 @@ export const kafkajs: ClientLibrary = {
   timeoutInLog: requestTimeout,
   settings: { producer: kafkajsProducerSettings, consumer: kafkajsConsumerSettings },
   write: async (options) => options.drive(await openRestartingProducer(kafkajsApplication, options)),
-  async read(options) {
-    const gate = connectionGate();
-    const reading = await createCrashGuard(options.onCrash).call(() =>
-      kafkajsConsumer({ ...options, sockets: gate.sockets }),
-    );
-    const kill = async (): Promise<void> => {
-      await gate.close();
-      // Behind the closed gate, its attempts to leave the group reach no broker.
-      reading.close().catch(() => {});
-    };
-    return { ...reading, kill };
-  },
+  read: (options) => createCrashGuard(options.onCrash).call(() => kafkajsConsumer(options)),
 };

@@ -53,7 +53,7 @@ export interface ClientLibrary {
   /** Writes until it is stopped. */
   write?(options: WriteOptions): Promise<Running>;
   /** Reads in a consumer group until it is closed. Returns when it has joined the group. */
-  read?(options: ReadOptions): Promise<KillableReading>;
+  read?(options: ReadOptions): Promise<Reading>;
   /** Its groups keep no order, and may skip a record for a while. */
   sharesRecords?: true;
 }
@@ -130,9 +130,6 @@ export interface Reading {
   /** Whether the consumer has stopped for good, so that it will deliver no more records. */
   hasExited?(): boolean;
   close(): Promise<void>;
-}
-
-export interface KillableReading extends Reading {
   /** Ends the consumer like a crash: it commits nothing more, and does not leave its group. */
-  kill(): Promise<void>;
+  kill?(): Promise<void>;
 }

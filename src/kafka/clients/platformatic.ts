@@ -18,7 +18,7 @@ import { stopReauthenticationOnClose } from '../requests/reauthentication.ts';
 import { requestLog } from '../requests/request-log.ts';
 import { platformaticSecurity } from '../requests/security.ts';
 import { createCrashGuard } from './crash-guard.ts';
-import type { ClientLibrary, KillableReading, ProducerOptions, ReadOptions } from './library.ts';
+import type { ClientLibrary, ProducerOptions, Reading, ReadOptions } from './library.ts';
 import { pickNumbers } from './library-settings.ts';
 import { openRestartingProducer, restartAfterMs } from './restarting-producer.ts';
 
@@ -91,7 +91,7 @@ export async function platformaticApplication(options: ProducerOptions): Promise
  * After its last retry, the library ends the stream with an error. Applications have to begin again, so this
  * does.
  */
-async function readInGroup(options: ReadOptions): Promise<KillableReading> {
+async function readInGroup(options: ReadOptions): Promise<Reading> {
   const { onGroup, signal } = options;
   const joined = Promise.withResolvers<void>();
   const end = new AbortController();

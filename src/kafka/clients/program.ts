@@ -14,13 +14,7 @@ import type { PipedProgram } from '../../model/cluster/built-program.ts';
 import { writeClientFiles } from '../access/client-files.ts';
 import { type Attempt, type Producer, unanswered } from '../requests/attempt.ts';
 import { encodePayload } from '../requests/payload.ts';
-import type {
-  ClientLibrary,
-  KillableReading,
-  ProducerOptions,
-  ReadOptions,
-  WriteOptions,
-} from './library.ts';
+import type { ClientLibrary, ProducerOptions, Reading, ReadOptions, WriteOptions } from './library.ts';
 import { type ClientLine, parseClientLine } from './verifiable-lines.ts';
 
 const graceMs = 2_000;
@@ -183,7 +177,7 @@ async function openProducer(
   };
 }
 
-async function readInGroup(path: string, options: ReadOptions): Promise<KillableReading> {
+async function readInGroup(path: string, options: ReadOptions): Promise<Reading> {
   const { groupId, readUncommitted, signal, onDelivery, onPosition, onGroup } = options;
   const reading = Promise.withResolvers<void>();
   const environment = {

@@ -5,7 +5,7 @@ import { createEmit, type RunClock } from '../../model/history/clock.ts';
 import type { Entry, Operation } from '../../model/history/entry.ts';
 import { applyBudget } from '../clients/kafkajs-budget.ts';
 import { type ConsumerOptions, kafkajsConsumer } from '../clients/kafkajs-consumer.ts';
-import type { GroupReports, KillableReading, Reading } from '../clients/library.ts';
+import type { GroupReports, Reading } from '../clients/library.ts';
 import { connectionGate, type Gate } from '../requests/gate.ts';
 import type { Delivery } from '../requests/payload.ts';
 import { waitAtMost } from './open-loop.ts';
@@ -46,7 +46,7 @@ interface GroupOptions {
   record(entry: Entry): void;
   signal: AbortSignal;
   /** Joins the group. */
-  open(reports: GroupReports, signal: AbortSignal): Promise<Reading & Partial<KillableReading>>;
+  open(reports: GroupReports, signal: AbortSignal): Promise<Reading>;
   /** Ends its connections while it leaves the group. */
   disconnect?(): Promise<unknown>;
 }
@@ -150,7 +150,9 @@ export async function startConsumer(
   { record, signal, members = 1, ...options }: RunGroupOptions,
 ) {
   const emit = createEmit(clock, record);
-  const gates = Array.from({ length: members }, connectionGate);
+  const createGates = (): Gate[] => Array.from({ length: members }, connectionGate);
+  let gates = createGates();
+  const closeGates = () => Promise.all(gates.map((gate) => gate.close()));
   const join = (gate: Gate, reports: GroupReports, limit: AbortSignal) =>
     kafkajsConsumer({
       ...options,
@@ -175,13 +177,19 @@ export async function startConsumer(
         void close();
         throw error;
       });
-      return { hasExited: () => joined.every((each) => each.hasExited?.()), close };
+      const kill = async (): Promise<void> => {
+        await closeGates();
+        gates = createGates();
+        // The old gates stay closed, so its attempts to leave the group reach no broker.
+        void close();
+      };
+      return { hasExited: () => joined.every((each) => each.hasExited?.()), close, kill };
     },
     // Otherwise kafkajs waits for its pending fetches, which take up to 5 s without new records.
-    disconnect: () => Promise.all(gates.map((gate) => gate.close())),
+    disconnect: closeGates,
   });
   /** The gate can cut off the first member alone. */
-  return { ...group, gate: gates[0]! };
+  return { ...group, getGate: (): Gate => gates[0]! };
 }
 
 export function toReadOperation(

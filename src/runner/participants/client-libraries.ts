@@ -8,7 +8,6 @@ import { allSettledOrThrow } from '../../base/promises.ts';
 import { describeIgnored } from '../../kafka/clients/ignored-settings.ts';
 import { findLibrary } from '../../kafka/clients/index.ts';
 import { librdkafka } from '../../kafka/clients/librdkafka.ts';
-import type { RunningGroup } from '../../kafka/workloads/consumer.ts';
 import type { BuiltProgram } from '../../model/cluster/built-program.ts';
 import {
   type Application,
@@ -52,13 +51,14 @@ export const clientLibraries: ParticipantKind<Map<string, BuiltProgram>> = {
   },
   async start(scene, join, programs) {
     const { workload } = scene.experiment;
+    // A night names the ignored settings of the team's files once, before its first run.
+    const isKnown = workload.isLight && !scene.settings.producer && !scene.settings.consumer;
     for (const ignored of listIgnoredSettings(listLibraries(workload), workload, scene.settings))
-      scene.note(describeIgnored(ignored));
+      (isKnown ? scene.emitQuietly : scene.emit)({ kind: 'note', what: describeIgnored(ignored) });
     let isIdle = false;
     const setIdle = (value: boolean): void => {
       isIdle = value;
     };
-    const clientGroups: RunningGroup[] = [];
     const starting = workload.applications.flatMap((application) => {
       const { record, isServed } = trackServed(scene, 'produce');
       const built = programs.get(application.client);
@@ -67,8 +67,7 @@ export const clientLibraries: ParticipantKind<Map<string, BuiltProgram>> = {
         join({ ...asWriter(await startWriter(scene.clock, options)), isServed, setIdle });
       const read = async () => {
         const group = await startReader(scene.clock, options);
-        clientGroups.push(group);
-        join({ ...asReader(group), controls: { clientGroups } });
+        join({ ...asReader(group), controls: { clientGroups: [group] } });
       };
       return [isWriter(application) && write(), hasOwnGroup(application) && read()];
     });

@@ -56,7 +56,10 @@ export async function prepareParticipants(
       ] as const);
       return [clients, result] as const;
     },
-    getControls: (): Participant['controls'] => Object.assign({}, ...joined.map((each) => each.controls)),
+    getControls: (): Participant['controls'] =>
+      Object.assign({}, ...joined.map((each) => each.controls), {
+        clientGroups: joined.flatMap((each) => each.controls?.clientGroups ?? []),
+      }),
     addFacts(facts: RunFacts) {
       for (const each of joined) each.addFacts?.(facts);
     },

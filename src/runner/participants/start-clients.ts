@@ -9,7 +9,7 @@ import type { Probe } from '../../kafka/workloads/probe.ts';
 import { probesAt } from '../../kafka/workloads/probes.ts';
 import { isExisting } from '../../model/cluster/cluster.ts';
 import { probeWorkload } from '../../model/history/measures/workload.ts';
-import { listLibraries, mergeClientSettings } from '../experiment/workload.ts';
+import { mergeClientSettings } from '../experiment/workload.ts';
 import type { Scene } from '../loop/scene.ts';
 import { asReader, asWriter, type Join, type Participant } from './participant.ts';
 import { readAgain } from './second-reader.ts';
@@ -53,12 +53,14 @@ export async function startClients(
 }
 
 const isKafkajsTested = ({ experiment }: Scene): boolean =>
-  listLibraries(experiment.workload).includes(kafkajs);
+  experiment.workload.applications.some(({ client, reads = true }) => client === kafkajs.name && reads);
 
 function asGroupOfRun(scene: Scene, consumer: RunningConsumer): Participant {
   return {
     ...asReader(consumer),
-    controls: { consumerGate: consumer.gate },
+    get controls() {
+      return { consumerGate: consumer.getGate(), clientGroups: isKafkajsTested(scene) ? [consumer] : [] };
+    },
     async explainUnread(ends) {
       // The verdict of a watch does not need this group.
       if (consumer.hasReached(ends) || isKafkajsTested(scene) || scene.cluster.watched !== undefined) return;

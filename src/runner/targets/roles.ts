@@ -10,7 +10,7 @@ import { findFault } from '../../faults/index.ts';
 import { electPreferred, reassign } from '../../kafka/requests/administration.ts';
 import { getNodeTargets, type LinkTarget } from '../../model/cluster/link-targets.ts';
 import type { NodeTarget } from '../../model/cluster/targets.ts';
-import { findBroker, type Node } from '../../model/cluster/topology.ts';
+import { findBroker, findNodes, type Node } from '../../model/cluster/topology.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import type { CheckedUse } from '../fault-use.ts';
 import type { ClusterView } from './cluster-view.ts';
@@ -76,7 +76,8 @@ export async function separateRoles(
       ...(coordinator?.id === id ? ['the group coordinator'] : []),
       ...(ofService?.id === id ? ['the coordinator of the service'] : []),
     ].join(' and ');
-  if (leader === null || otherRoles(leader) === '') return undefined;
+  if (leader === null || otherRoles(leader) === '' || findNodes(topology, 'broker').length === 1)
+    return undefined;
   const from = findBroker(topology, leader).name;
   // If each replica has a role, the group of the run matters least.
   const fallback = ofService && replicas.find((id) => id !== ofService.id && id !== controller?.id);

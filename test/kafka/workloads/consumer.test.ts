@@ -67,9 +67,24 @@ test('stops once, closes its connections, and delivers nothing afterwards', asyn
   deliver('after');
   expect(client.closed).toBe(1);
   expect(delivered).toEqual(['before']);
-  const refused = consumer.gate.sockets({ host: '127.0.0.1', port: 1, ssl: {} as never, onConnect() {} });
+  const refused = consumer
+    .getGate()
+    .sockets({ host: '127.0.0.1', port: 1, ssl: {} as never, onConnect() {} });
   refused.on('error', () => {});
-  expect(consumer.gate.refused()).toBe(1);
+  expect(consumer.getGate().refused()).toBe(1);
+});
+
+test('a killed consumer cannot reach a broker, and its successor can', async () => {
+  const consumer = await start().consumer;
+  const gate = consumer.getGate();
+  await consumer.kill();
+  expect(consumer.hasExited()).toBe(true);
+  gate.sockets({ host: '127.0.0.1', port: 1, ssl: {} as never, onConnect() {} }).on('error', () => {});
+  expect(gate.refused()).toBe(1);
+  consumer.restart();
+  expect(consumer.hasExited()).toBe(false);
+  expect(consumer.getGate()).not.toBe(gate);
+  await consumer.stop();
 });
 
 test.each([
