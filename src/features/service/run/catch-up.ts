@@ -13,15 +13,11 @@ import type { ServiceRecord } from './records.ts';
 import { toServiceRecord } from './topics.ts';
 
 export type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
-/** How long to wait for late duplicates; `later` leaves that to the next run. */
-export type DuplicateWait = 'full' | 'brief' | 'later';
 
 /** A service that still works after this many times the patience is behind. */
 const maxPatiences = 15;
 /** So many inputs in a row take every way through a service that repartitions them. */
 const inputsInRow = 100;
-/** Counts from the last output that was late or a duplicate. */
-const briefWaitMs = 3_000;
 
 /**
  * Writes on, until a new input of each partition has come out: then the service has passed all earlier ones.
@@ -29,7 +25,7 @@ const briefWaitMs = 3_000;
  */
 export async function catchUp(
   parts: ServiceParts & { isChain?: boolean },
-  duplicates: DuplicateWait,
+  awaitsDuplicates: boolean,
   isInCrashLoop: () => boolean,
 ): Promise<Ending> {
   const { inputs, outputs, progress, hasApiOrCommandInput, patienceMs, signal } = parts;
@@ -68,15 +64,16 @@ export async function catchUp(
   if (state !== 'caught-up') return { ...ending, state };
 
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
-  if (duplicates === 'later' && progress.listMissing().length === 0) return { ...ending, state };
+  if (!awaitsDuplicates && progress.listMissing().length === 0) return { ...ending, state };
   let missing: number;
   const hasFewer = async () => progress.listMissing().length < missing;
   const getWaitMs = () =>
-    duplicates === 'brief' && missing === 0
-      ? Math.max(0, briefWaitMs - progress.getCalmMs())
-      : Math.max(0, shareOfStragglers * patienceMs - (hasUnseenPartitions ? 0 : getRetryTimeMs(parts)));
+    Math.max(0, shareOfStragglers * patienceMs - (hasUnseenPartitions ? 0 : getRetryTimeMs(parts)));
   do missing = progress.listMissing().length;
-  while (await waitUntil(hasFewer, { atMostMs: getWaitMs(), pollMs: 250, signal }));
+  while (
+    (awaitsDuplicates || missing > 0) &&
+    (await waitUntil(hasFewer, { atMostMs: getWaitMs(), pollMs: 250, signal }))
+  );
   // An open transaction can hide missing records, and duplicates.
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
   if (progress.listMissing().length === 0) return { ...ending, state };

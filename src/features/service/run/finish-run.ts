@@ -1,7 +1,7 @@
 import { pluralize } from '../../../base/text/words.ts';
 import type { Revise } from '../../../runner/loop/results.ts';
 import { commandSink } from '../sinks.ts';
-import { catchUp, catchUpWithCheck, type DuplicateWait, type Ending } from './catch-up.ts';
+import { catchUp, catchUpWithCheck, type Ending } from './catch-up.ts';
 import { shareOfStragglers } from './late-outputs.ts';
 import { recordRelay } from './relay.ts';
 import type { RunState } from './run-state.ts';
@@ -33,12 +33,14 @@ const crashLoop = { exits: 5, lastWithinMs: 1_000 };
 /** Ends the judged inputs of a run, waits until each guarantee has a verdict, and records the ending. */
 export async function finishRun(state: RunState, options: FinishOptions): Promise<FinishedRun> {
   const { guarantees, haveTopicsChanged, revise } = options;
-  const { currentRun, inputs, outputs, progress, format, began, isBrief, patienceMs } = state.service;
+  const { currentRun, inputs, outputs, progress, format, began, patienceMs } = state.service;
+  const { ignoresDuplicates } = state.service;
   const firstTrailing = progress.next();
   const hasRoom = !outputs.shapes.has(commandSink) || firstTrailing < maxQueriedInputs;
   const isReusable = hasRoom && !haveTopicsChanged;
-  const duplicates = isBrief ? 'brief' : revise && isReusable ? 'later' : 'full';
-  const { isSound, caughtUpAtMs, ...ending } = await findEnding(state, guarantees, duplicates);
+  const isDeferred = !ignoresDuplicates && revise !== undefined && isReusable;
+  const awaitsDuplicates = !ignoresDuplicates && !isDeferred;
+  const { isSound, caughtUpAtMs, ...ending } = await findEnding(state, guarantees, awaitsDuplicates);
   // Late duplicates are also noticed while the guarantees are watched.
   const untilMs = caughtUpAtMs + shareOfStragglers * patienceMs;
   await recordEnding(state, ending);
@@ -52,14 +54,14 @@ export async function finishRun(state: RunState, options: FinishOptions): Promis
     isIntact,
     firstTrailing,
     revise,
-    duplicatesUntilMs: isIntact && duplicates === 'later' ? untilMs : 0,
+    duplicatesUntilMs: isIntact && isDeferred ? untilMs : 0,
   };
 }
 
 async function findEnding(
   state: RunState,
   guarantees: GuaranteeWatch,
-  duplicates: DuplicateWait,
+  awaitsDuplicates: boolean,
 ): Promise<Ending & { isSound: boolean; caughtUpAtMs: number }> {
   const { service } = state;
   const hasCheck = service.format.check !== undefined;
@@ -69,7 +71,7 @@ async function findEnding(
     findEnds(service.read).catch(() => undefined),
     hasCheck
       ? catchUpWithCheck(service)
-      : catchUp({ ...service, isChain }, duplicates, () => isInCrashLoop(state)),
+      : catchUp({ ...service, isChain }, awaitsDuplicates, () => isInCrashLoop(state)),
   ]);
   const caughtUpAtMs = performance.now();
   if (ending.state !== 'caught-up' || offsets === undefined)

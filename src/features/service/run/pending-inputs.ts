@@ -28,8 +28,6 @@ interface InputPartition {
 
 /** An input that takes longer has waited in a backlog. */
 const backlogMs = 10_000;
-/** An input that takes longer has met a failure. */
-const delayedMs = 2_000;
 
 export function trackPendingInputs() {
   const waiting = new Map<number, SentInput>();
@@ -42,7 +40,6 @@ export function trackPendingInputs() {
   let sent = 0;
   /** When the service last worked off a backlog. */
   let busyAtMs = -Infinity;
-  let disturbedAtMs = -Infinity;
   const getInput = (number: number) => waiting.get(number) ?? received.get(number);
   const markOutput = (source: string, newest: number) =>
     sources.set(source, { newest, atMs: performance.now(), foreignOutputs: foreign.count });
@@ -87,8 +84,6 @@ export function trackPendingInputs() {
     countSources: (): number => sources.size,
     receive(number: number) {
       const input = waiting.get(number);
-      if (input === undefined || performance.now() - input.sentMs > delayedMs)
-        disturbedAtMs = performance.now();
       if (input === undefined) return;
       waiting.delete(number);
       received.set(number, { ...input, tookMs: performance.now() - input.sentMs });
@@ -116,8 +111,6 @@ export function trackPendingInputs() {
     hasAny: () => received.size > 0,
     /** For how long no new input has come out at all, in ms. */
     getIdleMs: (): number => performance.now() - Math.max(...sources.values().map(({ atMs }) => atMs)),
-    /** For how long no input has come out late or again, in ms. */
-    getCalmMs: (): number => performance.now() - disturbedAtMs,
     /** The number of the next input. */
     next: () => sent,
     /** The input partitions from which no input of this number or a later one has come out. */

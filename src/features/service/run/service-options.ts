@@ -36,7 +36,7 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   /** Why an instance may be unable to start with an empty disk. */
   mayNeedDisk?: string | undefined;
   patienceMs: number;
-  /** Whether to wait only briefly for late duplicates, if they are allowed. */
+  /** Whether to skip the wait for late duplicates, if they are allowed. */
   isLight?: boolean | undefined;
   /** Whether to wait for minutes if only that shows a guarantee, as with rare commits. */
   isPatient?: boolean | undefined;

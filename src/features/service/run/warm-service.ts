@@ -27,8 +27,8 @@ export interface WarmService
   began: BodyOf<'pipeline-began'>;
   /** How many inputs of each run are in an aborted transaction. */
   abortedInputs: number;
-  /** Whether duplicates are allowed, and worth only a brief wait. */
-  isBrief: boolean;
+  /** Whether duplicates are allowed, and worth no wait. */
+  ignoresDuplicates: boolean;
   /** Whether its commits and its group are worth a wait of minutes. */
   isPatient: boolean;
   /** As the team has stated them. */
@@ -81,7 +81,7 @@ export async function warmUpService(
     mayHoldResults: options.mayHoldResults,
     mayNeedDisk: options.mayNeedDisk,
     consumerSettings: scene.clientSettings?.consumer,
-    isBrief: options.isLight === true && expect === 'at-least-once',
+    ignoresDuplicates: options.isLight === true && expect === 'at-least-once',
     isPatient: options.isPatient === true,
     began: {
       kind: 'pipeline-began',
