@@ -55,11 +55,11 @@ export async function addInstance(state: RunState): Promise<AddedInstance> {
 const listMembers = ({ group }: RunState): GroupMember[] => group?.listMembers() ?? [];
 
 function findObstacle(state: RunState): string | undefined {
-  const { started, group, read, mayHoldResults, otherReader } = state.service;
+  const { started, group, read, options, otherReader } = state.service;
   if (started === undefined) return 'kafka-chaos has not started your service';
   if (otherReader !== undefined) return 'the tested service reads no topic';
   if (group === undefined) return 'kafka-chaos found no consumer group in which two instances share the work';
-  if (mayHoldResults) return mayHoldResults;
+  if (options.mayHoldResults) return options.mayHoldResults;
   if (started.instances.length === 1 && listMembers(state).some(({ id, name }) => id !== name))
     return 'a second instance with the same group.instance.id would fence the first (if each has its own, set --instances 2)';
   const partitions = Math.max(...read.map(({ firstOffsets }) => firstOffsets.size));

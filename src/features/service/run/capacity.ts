@@ -4,7 +4,7 @@
  * additional time for the additional inputs counts.
  */
 import { waitUntil } from '../../../base/promises.ts';
-import type { ServiceParts } from './parts.ts';
+import type { ServiceParts } from './launch-service.ts';
 import { requireFirstOutput, untilDrained } from './warm-up.ts';
 
 interface Burst {

@@ -8,7 +8,7 @@ import type { BodyOf } from '../../../model/history/entry.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { findCommitted, getPartition, listCommits, listEndings } from '../progress/progress.ts';
 import { shareOfStragglers } from './late-outputs.ts';
-import type { ServiceParts } from './parts.ts';
+import type { ServiceParts } from './launch-service.ts';
 import type { ServiceRecord } from './records.ts';
 import { toServiceRecord } from './topics.ts';
 

@@ -9,12 +9,13 @@ import { hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up
 /** What faults and steps can do with a running service. */
 export function controlService(state: RunState, topics: TopicChanges): ServiceControl {
   const { currentRun, started, inputs, progress, wire, began, read, hasApiOrCommandInput } = state.service;
-  const { group, output, nextTopic, store, rate, startMs, hasOtherClients } = state.service;
-  const { changeAddress, backends, wipeVolumes, mayHoldResults, mayNeedDisk, otherReader } = state.service;
+  const { group, output, nextTopic, rate, startMs, hasOtherClients, otherReader } = state.service;
+  const { store, changeAddress, backends, wipeVolumes } = state.service.runtime ?? {};
+  const { mayNeedDisk } = state.service.options;
   const { emit } = currentRun;
   return {
     ...{ group, output, nextTopic, store, rate, startMs, hasOtherClients, topics },
-    ...{ changeAddress, backends, wipeVolumes, mayHoldResults, mayNeedDisk, otherReader },
+    ...{ changeAddress, backends, wipeVolumes, mayNeedDisk, otherReader },
     input: read.map(({ name }) => name),
     ...(began.chain && {
       isInChain: true,

@@ -34,7 +34,8 @@ const crashLoop = { exits: 5, lastWithinMs: 1_000 };
 export async function finishRun(state: RunState, options: FinishOptions): Promise<FinishedRun> {
   const { guarantees, haveTopicsChanged, revise } = options;
   const { currentRun, inputs, outputs, progress, format, began, patienceMs } = state.service;
-  const { ignoresDuplicates } = state.service;
+  const allowsDuplicates = began.expect === 'at-least-once';
+  const ignoresDuplicates = allowsDuplicates && state.service.options.isLight === true;
   const firstTrailing = progress.next();
   const hasRoom = !outputs.shapes.has(commandSink) || firstTrailing < maxQueriedInputs;
   const isReusable = hasRoom && !haveTopicsChanged;
@@ -47,7 +48,6 @@ export async function finishRun(state: RunState, options: FinishOptions): Promis
 
   // The function of the user judges all records at once, so it cannot tell the runs apart.
   const isIntact = isSound && isReusable && outputs.isFollowing() && !format.check;
-  const allowsDuplicates = began.expect === 'at-least-once';
   if (isIntact)
     currentRun.late.endRun({ nextNumber: inputs.takeNumber(), firstTrailing, allowsDuplicates, revise });
   return {

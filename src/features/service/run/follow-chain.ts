@@ -1,11 +1,9 @@
 import { crc32 } from 'node:zlib';
 import type { Admin } from '../../../kafka/requests/admin.ts';
-import type { Access } from '../../../model/cluster/access.ts';
 import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import { type Chain, describeChain, listInnerTopics } from '../chain.ts';
-import type { CurrentRun } from './current-run.ts';
 import { type ChainClues, findHops } from './find-chain.ts';
-import type { ServiceParts } from './parts.ts';
+import type { ServiceParts } from './launch-service.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { readInputs } from './relay.ts';
 import type { OnResult, Sink } from './sink.ts';
@@ -21,11 +19,6 @@ export interface FollowedChain extends AsyncDisposable {
   followNewPartitions(): Promise<void>;
   /** Adds the records of this run to the history, unless some could not be read, or Kafka has lost some. */
   record(): Promise<void>;
-}
-
-export interface ChainScene extends ServiceParts {
-  access: Access;
-  currentRun: CurrentRun;
 }
 
 /** The topics that one service writes and another one reads. Open them before the first judged input. */
@@ -44,7 +37,7 @@ export function openSharedTopics(
 
 /** @returns undefined if the inputs pass through only one service, or if their path is unclear */
 export async function followChain(
-  scene: ChainScene,
+  scene: ServiceParts,
   shared: readonly ServiceTopic[],
   clues: Omit<ChainClues, 'carriers'> & { tested: string },
 ): Promise<FollowedChain | undefined> {

@@ -24,7 +24,7 @@ interface InputOptions {
   onError(error: unknown): void;
 }
 
-interface Place {
+export interface Place {
   topic: string;
   partition: number;
 }

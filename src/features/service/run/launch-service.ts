@@ -3,18 +3,17 @@
 import { StartError, UsageError } from '../../../base/errors.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
 import { findEndpoint } from '../endpoint.ts';
-import { minStepLimitMs, prepareRenewal, runStep } from './after-start.ts';
+import { minStepLimitMs, prepareRenewal, runStep, type StepScene } from './after-start.ts';
 import { openCommandSender } from './command-sender.ts';
 import { type CurrentRun, followRuns } from './current-run.ts';
 import { trackLastLine } from './errors.ts';
-import { expectGroups, type NewGroups } from './group.ts';
+import { expectGroups } from './group.ts';
 import { type InputSender, openHttpSender, openTopicSender } from './input-sender.ts';
 import { openInputs } from './inputs.ts';
 import { type Instances, startInstances } from './instances.ts';
 import { followOutputs } from './outputs.ts';
-import type { ServiceParts } from './parts.ts';
 import { type PendingInputs, trackPendingInputs } from './pending-inputs.ts';
-import { recordWire, type WireRecorder } from './record-wire.ts';
+import { recordWire } from './record-wire.ts';
 import { createRecordFormat, type RecordFormat } from './records.ts';
 import { trackReturnedIds } from './returned-ids.ts';
 import { type Runtime, runAsProcesses, runBesideProject, runInCompose } from './runtime.ts';
@@ -22,29 +21,27 @@ import { localReach } from './service-control.ts';
 import type { ServiceOptions, ServiceScene } from './service-options.ts';
 import { countMostPartitions, listTopics, openTopic, requireTopic } from './topics.ts';
 import { listTokenSteps, readVariables } from './variables.ts';
-import { defaultStartMs } from './warm-up.ts';
 
-export interface LaunchedService extends Omit<ServiceParts, 'rate'> {
-  wire: WireRecorder;
-  /** Missing for a service that is already running, because its group cannot be identified. */
-  groups: NewGroups | undefined;
-  runtime: Runtime | undefined;
-  /** By `performance.now()`. */
-  startedAtMs: number;
-  getLastLine(): string | undefined;
+export type LaunchedService = Awaited<ReturnType<typeof launchService>>;
+
+/** What the warm-up and the catch-up of a service work with. */
+export interface ServiceParts extends LaunchedService {
+  /** Inputs a second. The warm-up may have chosen fewer than `options.rate`. */
+  rate: number;
 }
 
-type StepScene = Parameters<typeof runStep>[1] & Parameters<typeof prepareRenewal>[1];
+export const defaultStartMs = 60_000;
 
 /** @param cleanUp gets everything that must be stopped with the service */
 export async function launchService(
   scene: ServiceScene,
   options: ServiceOptions,
   cleanUp: AsyncDisposableStack,
-): Promise<LaunchedService> {
-  const { cluster, admin } = scene;
+) {
+  const { cluster, admin, clientSettings } = scene;
   const { access } = cluster;
   const { input, returnedId, patienceMs, project } = options;
+  // With HTTP requests or runs of a command, there are no input topics, and their partitions are unknown.
   const hasApiOrCommandInput = (findEndpoint(input) ?? options.inputCommand) !== undefined;
   const currentRun = followRuns(scene, patienceMs);
   const { clock, emit, fail, signal } = currentRun;
@@ -61,6 +58,7 @@ export async function launchService(
   );
 
   // 2. What observes the service, and the place where it will run.
+  // A service that is already running has no runtime and no instances, and its group cannot be identified.
   const groups = (options.command ?? project) === undefined ? undefined : await expectGroups(admin);
   const wire = cleanUp.use(await recordWire(cluster.wire, currentRun, project?.service));
   const progress = trackPendingInputs();
@@ -111,6 +109,7 @@ export async function launchService(
     });
   return {
     ...{ started, inputs, outputs, inputTopics, progress, format, hasApiOrCommandInput, patienceMs, signal },
+    ...{ admin, access, options, clientSettings },
     ...{ currentRun, wire, groups, runtime, startedAtMs, getLastLine: lastLine.get },
   };
 }

@@ -13,11 +13,12 @@ import { controlService } from './control-service.ts';
 import type { ServiceRun } from './current-run.ts';
 import { type FinishedRun, finishRun } from './finish-run.ts';
 import { observeGroup } from './group.ts';
+import { defaultStartMs } from './launch-service.ts';
 import { getIdleMs, type RunState, reopenTopics } from './run-state.ts';
 import type { ServiceControl } from './service-control.ts';
 import { followTopicChanges } from './topic-changes.ts';
 import type { WarmService } from './warm-service.ts';
-import { defaultStartMs, untilDrained, untilFlowing } from './warm-up.ts';
+import { untilDrained, untilFlowing } from './warm-up.ts';
 import { watchGuarantees } from './watch-guarantees.ts';
 
 export interface RunningService extends ServiceControl, AsyncDisposable {

@@ -100,8 +100,6 @@ export interface ServiceControl extends ProjectControl {
   /** Starts an instance. If others share the work with it, this returns when it has joined them. */
   join(instance: ControlledProcess): Promise<void>;
   addInstance(): Promise<AddedInstance>;
-  /** Why an instance may have the results on its own disk; undefined if they are elsewhere. */
-  mayHoldResults?: string | undefined;
   /** Why an instance may be unable to start with an empty disk. */
   mayNeedDisk?: string | undefined;
   /** In a chain, the service that reads `input` if the tested one reads no topic. */

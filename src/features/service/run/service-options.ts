@@ -35,6 +35,7 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   mayHoldResults?: string | undefined;
   /** Why an instance may be unable to start with an empty disk. */
   mayNeedDisk?: string | undefined;
+  /** After this time without any output, the service is stuck. */
   patienceMs: number;
   /** Whether to skip the wait for late duplicates, if they are allowed. */
   isLight?: boolean | undefined;

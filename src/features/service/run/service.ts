@@ -13,7 +13,7 @@ import { warmUpService } from './warm-service.ts';
 export async function startService(scene: ServiceScene, options: ServiceOptions): Promise<RunningService> {
   await using cleanUp = new AsyncDisposableStack();
   const launched = await launchService(scene, options, cleanUp);
-  const warm = await warmUpService(launched, scene, options);
+  const warm = await warmUpService(launched, scene);
   cleanUp.use(warm.followed);
   requireUsedSettings(scene.requiredSettings ?? {}, [...launched.wire.seen.clients.values()]);
   return await keepRunning(warm, cleanUp);

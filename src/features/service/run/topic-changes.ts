@@ -62,7 +62,7 @@ export function followTopicChanges(state: RunState): TopicChanges & { hasChanged
       if (libraries.length === 1 && libraries[0]!.ignoresNewPartitions) return false;
       const isLibrdkafka = libraries.includes(getLibrary('librdkafka'));
       const refreshMs = Number(
-        service.consumerSettings?.[
+        service.clientSettings?.consumer[
           isLibrdkafka ? 'topic.metadata.refresh.interval.ms' : 'metadata.max.age.ms'
         ],
       );

@@ -1,23 +1,12 @@
 /** The way of the inputs: their topics, the group that reads them, and any chain. */
-import type { Admin } from '../../../kafka/requests/admin.ts';
 import { findObservedHop, findTestedHop } from '../chain.ts';
-import type { ProjectRequest } from '../compose/project.ts';
 import { findEndpoint } from '../endpoint.ts';
-import { type ChainScene, type FollowedChain, followChain, openSharedTopics } from './follow-chain.ts';
-import { findJoinedReader, type NewGroups } from './group.ts';
-import type { OutputOptions } from './outputs.ts';
-import type { WireRecorder } from './record-wire.ts';
+import { type FollowedChain, followChain, openSharedTopics } from './follow-chain.ts';
+import { findJoinedReader } from './group.ts';
+import type { ServiceParts } from './launch-service.ts';
 import { findRelay } from './relay.ts';
-import type { Runtime } from './runtime.ts';
 import type { ServiceControl } from './service-control.ts';
 import { listTopics, openTopic, type ServiceTopic } from './topics.ts';
-
-interface TraceScene extends ChainScene {
-  admin: Admin;
-  wire: WireRecorder;
-  groups: NewGroups | undefined;
-  runtime: Runtime | undefined;
-}
 
 export interface Trace
   extends Pick<ServiceControl, 'group' | 'nextTopic' | 'hasOtherClients' | 'otherReader'> {
@@ -31,11 +20,8 @@ export interface Trace
  * Call it when the service works, and before the first judged input.
  * @returns a function to call when some judged inputs have come out
  */
-export async function traceInputs(
-  scene: TraceScene,
-  options: OutputOptions & { input: readonly string[]; project?: ProjectRequest | undefined },
-): Promise<(isUntraceable: boolean) => Promise<Trace>> {
-  const { admin, wire, groups, runtime, inputTopics, outputs, format, hasApiOrCommandInput } = scene;
+export async function traceInputs(scene: ServiceParts): Promise<(isUntraceable: boolean) => Promise<Trace>> {
+  const { admin, options, wire, groups, runtime, inputTopics, outputs, format, hasApiOrCommandInput } = scene;
   // The containers beside a command are no part of a chain.
   const project = options.project?.service === undefined ? undefined : options.project;
   const { traffic } = wire;

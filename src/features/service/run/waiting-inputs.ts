@@ -3,17 +3,13 @@
  * topic, or behind a committed offset that no longer advances, although all later inputs come out.
  */
 import { waitUntil } from '../../../base/promises.ts';
-import type { Admin } from '../../../kafka/requests/admin.ts';
 import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import type { WaitingInput } from '../events.ts';
 import { isAhead } from '../progress/progress.ts';
-import type { ServiceParts } from './parts.ts';
-import type { WireRecorder } from './record-wire.ts';
+import type { ServiceParts } from './launch-service.ts';
 import { openTopic, type ServiceTopic, toServiceRecord } from './topics.ts';
 
 interface ObservedService extends ServiceParts {
-  admin: Admin;
-  wire: WireRecorder;
   /** The topics of the inputs. */
   read: readonly ServiceTopic[];
 }

@@ -1,55 +1,33 @@
 import { UsageError } from '../../../base/errors.ts';
 import { unlessAborted } from '../../../base/promises.ts';
-import type { ClientSettings } from '../../../kafka/clients/library.ts';
-import type { Admin } from '../../../kafka/requests/admin.ts';
-import type { Access } from '../../../model/cluster/access.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import { type FittedRate, fitRate } from './capacity.ts';
-import type { LaunchedService } from './launch-service.ts';
-import type { ServiceParts } from './parts.ts';
-import type { ProjectControl, ServiceControl } from './service-control.ts';
-import type { ServiceOptions, ServiceScene } from './service-options.ts';
+import type { LaunchedService, ServiceParts } from './launch-service.ts';
+import type { ServiceControl } from './service-control.ts';
+import type { ServiceScene } from './service-options.ts';
 import { countMostPartitions } from './topics.ts';
 import { type Trace, traceInputs } from './trace-inputs.ts';
-import { findInRetryTopics } from './waiting-inputs.ts';
 import { learnShape, requireFlowing } from './warm-up.ts';
 
 /** What the warm-up has started and learned. */
-export interface WarmService
-  extends ServiceParts,
-    Trace,
-    Pick<LaunchedService, 'wire' | 'getLastLine'>,
-    Pick<ServiceControl, 'output' | 'store' | 'startMs' | 'mayHoldResults' | 'mayNeedDisk'>,
-    ProjectControl {
-  admin: Admin;
-  access: Access;
+export interface WarmService extends ServiceParts, Trace, Pick<ServiceControl, 'output' | 'startMs'> {
   began: BodyOf<'pipeline-began'>;
   /** How many inputs of each run are in an aborted transaction. */
   abortedInputs: number;
-  /** Whether duplicates are allowed, and worth no wait. */
-  ignoresDuplicates: boolean;
-  /** Whether its commits and its group are worth a wait of minutes. */
-  isPatient: boolean;
-  /** As the team has stated them. */
-  consumerSettings?: ClientSettings | undefined;
 }
 
 /** Sends the first inputs to a service, and learns how it works. */
-export async function warmUpService(
-  launched: LaunchedService,
-  scene: ServiceScene,
-  options: ServiceOptions,
-): Promise<WarmService> {
-  const { started, inputs, outputs, format, wire, runtime, hasApiOrCommandInput, signal } = launched;
+export async function warmUpService(launched: LaunchedService, scene: ServiceScene): Promise<WarmService> {
+  const { started, inputs, outputs, format, wire, options, hasApiOrCommandInput, signal } = launched;
   const { input, expect, anyOrder } = options;
-  const { rate, ...fitted } = await chooseRate(launched, scene, options);
-  const parts = { ...launched, rate, admin: scene.admin, access: scene.cluster.access };
+  const { rate, ...fitted } = await chooseRate(launched, scene);
+  const parts = { ...launched, rate };
 
   inputs.write('warm-up', rate);
   await requireFlowing(parts);
   const startMs = Math.max(0, (wire.seen.firstAtMs ?? performance.now()) - launched.startedAtMs);
-  const finishTrace = await traceInputs(parts, options);
+  const finishTrace = await traceInputs(parts);
   await started?.startOthers();
   // Other consumers of the topic would process the aborted records, or wait for the open transaction.
   const mayAbort = options.abortedInput && !hasApiOrCommandInput && !isExisting(scene.cluster);
@@ -59,9 +37,7 @@ export async function warmUpService(
 
   inputs.write('judged', rate);
   // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
-  const findWaiting = (numbers: ReadonlySet<number>) =>
-    findInRetryTopics({ ...parts, read: parts.inputTopics }, numbers);
-  const fanOut = await (format.check === undefined ? learnShape(parts, findWaiting) : requireFlowing(parts));
+  const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
   if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
   if (fanOut) scene.say(fanOut);
   const { results } = format;
@@ -74,15 +50,6 @@ export async function warmUpService(
   return {
     ...{ ...parts, ...trace, abortedInputs, startMs },
     output: [relay?.name ?? [], options.output ?? []].flat(),
-    store: runtime?.store,
-    changeAddress: runtime?.changeAddress,
-    backends: runtime?.backends,
-    wipeVolumes: runtime?.wipeVolumes,
-    mayHoldResults: options.mayHoldResults,
-    mayNeedDisk: options.mayNeedDisk,
-    consumerSettings: scene.clientSettings?.consumer,
-    ignoresDuplicates: options.isLight === true && expect === 'at-least-once',
-    isPatient: options.isPatient === true,
     began: {
       kind: 'pipeline-began',
       ...{ input: [...input], output: outputs.name, expect, anyOrder, firstId: format.getFirstId() },
@@ -98,11 +65,8 @@ export async function warmUpService(
   };
 }
 
-async function chooseRate(
-  launched: LaunchedService,
-  { cluster, say }: ServiceScene,
-  { rate, fitsRate }: ServiceOptions,
-): Promise<FittedRate> {
+async function chooseRate(launched: LaunchedService, { cluster, say }: ServiceScene): Promise<FittedRate> {
+  const { rate, fitsRate } = launched.options;
   // Bursts could disturb the other clients of a cluster, and the outputs for a check name no input.
   if (!fitsRate || isExisting(cluster) || launched.format.check !== undefined) return { rate };
   // A burst would measure the interval of the commits.

@@ -8,10 +8,10 @@ import { waitUntil } from '../../../base/promises.ts';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { isTotal } from '../result-kinds.ts';
 import { commandSink } from '../sinks.ts';
-import type { ServiceParts } from './parts.ts';
+import { defaultStartMs, type ServiceParts } from './launch-service.ts';
 import { inputsInRow } from './records.ts';
+import { findInRetryTopics } from './waiting-inputs.ts';
 
-export const defaultStartMs = 60_000;
 /** Enough to see a service that leaves out 2 % of its inputs. */
 const sampleSize = 200;
 /** At a low rate, the sample is smaller. */
@@ -144,14 +144,10 @@ function explainSilence({ inputs, outputs, progress, format }: ServiceParts, wit
 
 /**
  * Follows the first judged inputs through the service.
- * @param findWaiting finds the inputs that wait for a retry, and so were not left out
  * @returns a sentence for the user if the service writes several outputs for an input
  * @throws UsageError if it leaves out inputs
  */
-export async function learnShape(
-  parts: ServiceParts,
-  findWaiting: (numbers: ReadonlySet<number>) => Promise<{ number: number }[]>,
-): Promise<string | undefined> {
+export async function learnShape(parts: ServiceParts): Promise<string | undefined> {
   const { outputs, progress, patienceMs, signal } = parts;
   await waitForSample(parts);
   const sample = progress.listAcknowledged();
@@ -177,7 +173,10 @@ export async function learnShape(
     if (listFull().length > 1) outputs.together.push(...listFull());
   }
   const absent = new Set(listMissing());
-  for (const { number } of absent.size > 0 ? await findWaiting(absent) : []) absent.delete(number);
+  // An input that waits for a retry was not left out.
+  const waiting =
+    absent.size > 0 ? await findInRetryTopics({ ...parts, read: parts.inputTopics }, absent) : [];
+  for (const { number } of waiting) absent.delete(number);
   const missing = absent.size;
   outputs.translation?.learn(listValid());
   const [fanOut] = outputs.translation

@@ -47,7 +47,7 @@ export async function findEnds(topics: readonly ServiceTopic[]): Promise<Offsets
 
 /** Call it when the warm-up is over. */
 export async function watchGuarantees(service: WarmService): Promise<GuaranteeWatch> {
-  const { currentRun, inputs, progress, rate, isPatient, signal } = service;
+  const { currentRun, inputs, progress, rate, options, signal } = service;
   const limitMs = Math.max(service.patienceMs, minLimitMs);
   /** How far the service had come after its warm-up, and after each run. */
   const marks = [{ offsets: await findEnds(service.read), atMs: performance.now() }];
@@ -71,7 +71,8 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
   };
   const isDecided = async (): Promise<boolean> => listPending().length === 0;
   const waitForVerdicts = async (): Promise<boolean> => {
-    if ((await waitUntil(isDecided, { atMostMs: briefMs, pollMs, signal })) || !isPatient) return true;
+    if ((await waitUntil(isDecided, { atMostMs: briefMs, pollMs, signal })) || !options.isPatient)
+      return true;
     const pending = listPending();
     const subjects = pending.map(({ subject }) => subject).join(', and ');
     currentRun.say(`waiting up to ${formatDuration(limitMs)} to see ${subjects}`);
@@ -82,7 +83,7 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
   return {
     limitMs,
     async prepareForFault(endsInstance) {
-      const mustWait = endsInstance && isPatient;
+      const mustWait = endsInstance && options.isPatient;
       if (mustWait && !(await waitUntil(canShowRewind, { atMostMs: briefMs, pollMs, signal }))) {
         currentRun.say(
           `a consumer of the service has not committed yet; waiting up to ${formatDuration(limitMs)}, so that a restart shows whether it repeats old work`,
