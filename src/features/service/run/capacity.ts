@@ -70,14 +70,12 @@ function findCapacity(smaller: Burst, larger: Burst | undefined): number | undef
 }
 
 /** @returns undefined if some inputs do not come out, as when the service waits for a full batch */
-async function sendBurst(
-  { inputs, progress, signal }: ServiceParts,
-  size: number,
-): Promise<Burst | undefined> {
+async function sendBurst(parts: ServiceParts, size: number): Promise<Burst | undefined> {
+  const { inputs, progress, signal } = parts;
   const [first, beganMs] = [progress.next(), performance.now()];
   inputs.write('warm-up', burstRate);
   await waitUntil(async () => progress.next() >= first + size, { atMostMs: silentForMs, pollMs: 10, signal });
   await inputs.pause();
-  if (!(await untilDrained({ progress, signal }, first, silentForMs))) return undefined;
+  if (!(await untilDrained(parts, first, silentForMs))) return undefined;
   return { inputs: progress.next() - first, tookMs: performance.now() - beganMs };
 }

@@ -10,6 +10,7 @@ import { findCommitted, getPartition, listCommits, listEndings } from '../progre
 import { shareOfStragglers } from './late-outputs.ts';
 import type { ServiceParts } from './launch-service.ts';
 import type { ServiceRecord } from './records.ts';
+import type { RunState } from './run-state.ts';
 import { toServiceRecord } from './topics.ts';
 
 export type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
@@ -18,18 +19,17 @@ export type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
 const maxPatiences = 15;
 /** So many inputs in a row take every way through a service that repartitions them. */
 const inputsInRow = 100;
+/** A service that has exited so often at an invalid record, and has just done so again, is stuck. */
+const crashLoop = { exits: 5, lastWithinMs: 1_000 };
 
 /**
  * Writes on, until a new input of each partition has come out: then the service has passed all earlier ones.
- * @param isInCrashLoop ends the wait, because more patience would not help
+ * A crash loop ends the wait, because more patience would not help.
  */
-export async function catchUp(
-  parts: ServiceParts & { isChain?: boolean },
-  awaitsDuplicates: boolean,
-  isInCrashLoop: () => boolean,
-): Promise<Ending> {
-  const { inputs, outputs, progress, hasApiOrCommandInput, patienceMs, signal } = parts;
-  const hasUnseenPartitions = hasApiOrCommandInput || parts.isChain;
+export async function catchUp(run: RunState, awaitsDuplicates: boolean): Promise<Ending> {
+  const parts = run.service;
+  const { inputs, outputs, progress, hasApiOrCommandInput, began, patienceMs, signal } = parts;
+  const hasUnseenPartitions = hasApiOrCommandInput || began.chain !== undefined;
   await outputs.followNewPartitions();
   const [first, beganMs] = [progress.next(), performance.now()];
   inputs.write('trailing', parts.rate);
@@ -37,7 +37,7 @@ export async function catchUp(
     const behind = progress.listBehind(first);
     if (behind.length === 0) return 'caught-up';
     const silenceMs = Math.min(progress.getSilenceMs(behind), performance.now() - beganMs);
-    return silenceMs > patienceMs || isInCrashLoop() ? 'stuck' : undefined;
+    return silenceMs > patienceMs || isInCrashLoop(run) ? 'stuck' : undefined;
   };
   let state: Ending['state'] =
     (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
@@ -52,7 +52,7 @@ export async function catchUp(
     const isWhole = async () =>
       progress.listMissing().every((number) => hopeless.has(number)) || progress.hasRow(first, inputsInRow);
     const rowMs = hasUnseenPartitions ? (1_000 * inputsInRow) / parts.rate : 0;
-    const findEnd = async () => ((await isWhole()) ? 'caught-up' : isInCrashLoop() && 'stuck');
+    const findEnd = async () => ((await isWhole()) ? 'caught-up' : isInCrashLoop(run) && 'stuck');
     state = (await waitUntil(findEnd, { atMostMs: patienceMs + rowMs, pollMs: 250, signal })) || state;
   }
   await inputs.pause();
@@ -85,6 +85,11 @@ export async function catchUp(
   await outputs.searchAgain(progress.listMissing());
   return { ...ending, state };
 }
+
+const isInCrashLoop = ({ service: { started }, invalidAtMs }: RunState): boolean =>
+  started !== undefined &&
+  started.countExits(invalidAtMs) >= crashLoop.exits &&
+  started.countExits(performance.now() - crashLoop.lastWithinMs) > 0;
 
 /**
  * How long the service has already had to retry a missing input. One lost input decides the verdict. An

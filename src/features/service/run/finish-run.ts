@@ -27,8 +27,6 @@ interface FinishOptions {
 
 /** The output command prints all results twice a second. More of them would slow down the measurement. */
 const maxQueriedInputs = 30_000;
-/** A service that has exited so often at an invalid record, and has just done so again, is stuck. */
-const crashLoop = { exits: 5, lastWithinMs: 1_000 };
 
 /** Ends the judged inputs of a run, waits until each guarantee has a verdict, and records the ending. */
 export async function finishRun(state: RunState, options: FinishOptions): Promise<FinishedRun> {
@@ -65,13 +63,10 @@ async function findEnding(
 ): Promise<Ending & { isSound: boolean; caughtUpAtMs: number }> {
   const { service } = state;
   const hasCheck = service.format.check !== undefined;
-  const isChain = service.began.chain !== undefined;
   const [offsets, ending] = await Promise.all([
     // The catch-up explains why Kafka cannot be used.
     findEnds(service.read).catch(() => undefined),
-    hasCheck
-      ? catchUpWithCheck(service)
-      : catchUp({ ...service, isChain }, awaitsDuplicates, () => isInCrashLoop(state)),
+    hasCheck ? catchUpWithCheck(service) : catchUp(state, awaitsDuplicates),
   ]);
   const caughtUpAtMs = performance.now();
   if (ending.state !== 'caught-up' || offsets === undefined)
@@ -83,11 +78,6 @@ async function findEnding(
     ? { ...ending, caughtUpAtMs, isSound }
     : { ...ending, caughtUpAtMs, state: 'stuck', waiting, isSound: false };
 }
-
-const isInCrashLoop = ({ service: { started }, invalidAtMs }: RunState): boolean =>
-  started !== undefined &&
-  started.countExits(invalidAtMs) >= crashLoop.exits &&
-  started.countExits(performance.now() - crashLoop.lastWithinMs) > 0;
 
 async function recordEnding({ service, group }: RunState, ending: Ending): Promise<void> {
   const { started, relay, format, followed, wire, outputs } = service;

@@ -7,7 +7,6 @@ import type { GrowthObstacle } from '../events.ts';
 import { writeUnjudged } from './odd-inputs.ts';
 import { type RunState, reopenTopics } from './run-state.ts';
 import type { TopicChanges } from './service-control.ts';
-import type { ServiceTopic } from './topics.ts';
 import type { WarmService } from './warm-service.ts';
 import { untilFlowing } from './warm-up.ts';
 
@@ -21,7 +20,7 @@ export function followTopicChanges(state: RunState): TopicChanges & { hasChanged
   return {
     hasChanged: () => isReplaced || added.length > 0,
     async canGrow() {
-      const obstacle = await findObstacle(service, state.service.read);
+      const obstacle = await findObstacle(state.service);
       if (obstacle !== undefined) currentRun.emit({ kind: 'partitions-added', sources: [], obstacle });
       return obstacle === undefined;
     },
@@ -91,10 +90,8 @@ async function untilRoundIsSent({ progress, format, patienceMs, signal }: WarmSe
   await waitUntil(async () => progress.next() >= last, { atMostMs: patienceMs, signal });
 }
 
-async function findObstacle(
-  { admin, wire, format, group, relay, inputTopics }: WarmService,
-  read: readonly ServiceTopic[],
-): Promise<GrowthObstacle | undefined> {
+async function findObstacle(service: WarmService): Promise<GrowthObstacle | undefined> {
+  const { admin, wire, format, group, relay, inputTopics, read } = service;
   const isOfStreams = (topic: string): boolean =>
     topic.startsWith(`${group}-`) && /-(changelog|repartition)$/.test(topic);
   if (format.check !== undefined || (await findTopics(admin)).some(isOfStreams)) return 'state';

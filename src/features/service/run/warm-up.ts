@@ -74,7 +74,7 @@ export async function untilDelivered(parts: ServiceParts, atMostMs: number): Pro
 
 /** Waits for the inputs from this number on. @returns false if no input comes out for `silentForMs` */
 export async function untilDrained(
-  { progress, signal }: Pick<ServiceParts, 'progress' | 'signal'>,
+  { progress, signal }: ServiceParts,
   first: number,
   silentForMs: number,
 ): Promise<boolean> {
