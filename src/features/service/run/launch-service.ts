@@ -8,7 +8,7 @@ import { openCommandSender } from './command-sender.ts';
 import { type CurrentRun, followRuns } from './current-run.ts';
 import { trackLastLine } from './errors.ts';
 import { expectGroups } from './group.ts';
-import { type InputSender, openHttpSender, openTopicSender } from './input-sender.ts';
+import { openHttpSender, openTopicSender } from './input-sender.ts';
 import { openInputs } from './inputs.ts';
 import { type Instances, startInstances } from './instances.ts';
 import { followOutputs } from './outputs.ts';
@@ -41,8 +41,9 @@ export async function launchService(
   const { cluster, admin, clientSettings } = scene;
   const { access } = cluster;
   const { input, returnedId, patienceMs, project } = options;
+  const endpoint = findEndpoint(input);
   // With HTTP requests or runs of a command, there are no input topics, and their partitions are unknown.
-  const hasApiOrCommandInput = (findEndpoint(input) ?? options.inputCommand) !== undefined;
+  const hasApiOrCommandInput = (endpoint ?? options.inputCommand) !== undefined;
   const currentRun = followRuns(scene, patienceMs);
   const { clock, emit, fail, signal } = currentRun;
 
@@ -79,7 +80,11 @@ export async function launchService(
   cleanUp.defer(outputs.stop);
   const atMostMs = Math.max(patienceMs, minStepLimitMs);
   const stepScene = { ...currentRun, reach, variables, atMostMs, access: cluster.clientAccess };
-  const sender = openOwnSender(options, format, stepScene) ?? (await openTopicSender(access, inputTopics));
+  const sender = endpoint
+    ? openHttpSender(endpoint, format, stepScene, prepareRenewal(listTokenSteps(options), stepScene))
+    : options.inputCommand
+      ? openCommandSender(options.inputCommand, format, stepScene)
+      : await openTopicSender(access, inputTopics);
   const inputs = openInputs(clock, {
     ...{ access, sender, format },
     onError: fail,
@@ -112,18 +117,6 @@ export async function launchService(
     ...{ admin, access, options, clientSettings },
     ...{ currentRun, wire, groups, runtime, startedAtMs, getLastLine: lastLine.get },
   };
-}
-
-/** @returns undefined if the inputs go to topics */
-function openOwnSender(
-  options: ServiceOptions,
-  format: RecordFormat,
-  scene: StepScene,
-): InputSender | undefined {
-  const endpoint = findEndpoint(options.input);
-  if (endpoint)
-    return openHttpSender(endpoint, format, scene, prepareRenewal(listTokenSteps(options), scene));
-  return options.inputCommand ? openCommandSender(options.inputCommand, format, scene) : undefined;
 }
 
 async function runStepsAfterStart(
