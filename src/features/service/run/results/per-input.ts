@@ -3,6 +3,7 @@
  * missing one. Comparing them is not either, because a repeated one can have another time or serial number.
  * So the warm-up learns which words tell the outputs of every input apart, such as a line number.
  */
+import { mode } from 'd3-array';
 import { UsageError } from '../../../../base/errors.ts';
 import { pluralize } from '../../../../base/text/words.ts';
 import type { RecordFormat, ServiceRecord } from '../records.ts';
@@ -25,7 +26,7 @@ export function readOutputsPerInput(format: RecordFormat, expected: number): Res
       .values()
       .toArray();
   const describeUsual = (all: readonly (readonly unknown[])[]): string =>
-    `most inputs had ${pluralize(findUsual(all.map(({ length }) => length)), 'output')}, but --results says ${expected}`;
+    `most inputs had ${pluralize(mode(all, ({ length }) => length) ?? 0, 'output')}, but --results says ${expected}`;
   return {
     keepsAll: true,
     findGroups: format.findInOutput,
@@ -61,6 +62,3 @@ const tally = <T>(items: readonly T[]): Map<T, number> =>
       ([item, { length }]) => [item, length],
     ),
   );
-
-const findUsual = (numbers: readonly number[]): number =>
-  [...tally(numbers)].sort((a, b) => b[1] - a[1])[0]?.[0] ?? 0;

@@ -6,7 +6,7 @@ import { countInCount, countInLastValue, countInSum, type KeyInput } from './cou
 import { findKey, readTotal } from './read-total.ts';
 import type { ResultReader } from './reader.ts';
 
-type GetInput = (number: number) => KeyInput;
+export type GetInput = (number: number) => KeyInput;
 
 export function readLastValues({ keys, findInOutput }: RecordFormat, getInput: GetInput): ResultReader {
   const listInputs = (group: number): number[] => keys!.findByInput(group)!.inputs;

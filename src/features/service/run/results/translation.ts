@@ -7,10 +7,10 @@ import { formatCount, pluralize } from '../../../../base/text/words.ts';
 import { describeResults, isTotal } from '../../result-kinds.ts';
 import type { Input } from '../inputs.ts';
 import type { RecordFormat, ServiceRecord } from '../records.ts';
-import type { Position } from '../sink.ts';
+import type { OnResult, Position } from '../sink.ts';
 import type { KeyInput } from './count-copies.ts';
 import { readOutputsPerInput } from './per-input.ts';
-import { readLastValues, readTotals } from './per-key.ts';
+import { type GetInput, readLastValues, readTotals } from './per-key.ts';
 import type { ResultReader } from './reader.ts';
 
 export interface TranslationListener {
@@ -95,10 +95,7 @@ export function translateResults(kind: string, format: RecordFormat, listener: T
       return ids.length > 0;
     },
     /** Takes the groups of these inputs from a second reading of the topic. */
-    async readAgain(
-      numbers: readonly number[],
-      read: (onResult: (result: ServiceRecord, position: Position) => void) => Promise<void>,
-    ): Promise<void> {
+    async readAgain(numbers: readonly number[], read: (onResult: OnResult) => Promise<void>): Promise<void> {
       const wanted = new Set(numbers.map(findGroup));
       const found = new Map<number, [ServiceRecord[], Position]>();
       await read((result, position) => {
@@ -144,11 +141,7 @@ export function translateResults(kind: string, format: RecordFormat, listener: T
   };
 }
 
-function chooseReader(
-  kind: string,
-  format: RecordFormat,
-  getInput: (number: number) => KeyInput,
-): ResultReader {
+function chooseReader(kind: string, format: RecordFormat, getInput: GetInput): ResultReader {
   if (kind === 'last-per-key') return readLastValues(format, getInput);
   if (isTotal(kind)) return readTotals(format, kind === 'sum-per-key' ? 'sum' : 'count', getInput);
   return readOutputsPerInput(format, Number.parseInt(kind, 10));
