@@ -32,8 +32,6 @@ import {
 import { describeFirstRecord, loadRecord, validateRecord } from './service-record.ts';
 import { getResults, requirePlaceholders, validateResults } from './service-results.ts';
 
-export { maxPartitions } from '../topics.ts';
-
 const topic = z.string().regex(/^[\w.-]{1,249}$/, 'is not a valid topic name');
 const topics = z.union([topic, z.array(topic).nonempty()], { error: 'is not a valid topic name' });
 const neitherTopicNorUrl = 'is not a valid topic name, or a URL such as http://127.0.0.1:8080/orders';

@@ -10,11 +10,11 @@ import { nameOnCommandLine } from '../../../../session/options/option.ts';
 import { oneOf } from '../../../../session/options/values.ts';
 import { findEndpoint } from '../../endpoint.ts';
 import { builtInServiceNames, builtInServices } from '../built-in/index.ts';
-import { maxPartitions, type Service, serviceSchema } from '../experiment/service.ts';
+import { type Service, serviceSchema } from '../experiment/service.ts';
 import { loadRecord } from '../experiment/service-record.ts';
 import { fitToService } from '../experiment/service-use.ts';
 import { healthSchema } from '../health-participant.ts';
-import { listTopics } from '../topics.ts';
+import { listTopics, maxPartitions } from '../topics.ts';
 import { resolveInputHosts } from './compose-hosts.ts';
 import { refusePlaceholders } from './placeholders.ts';
 
@@ -107,22 +107,12 @@ export function readServiceFlags(
   flags: Flags,
   { mayRunAlready = false } = {},
 ): (ofExperiment: Service | undefined, defaultRate?: number) => { service?: Service } {
-  const {
-    builtInService: known,
-    serviceCommand: command,
-    input,
-    output,
-    record,
-    expect,
-    anyOrder,
-    instances,
-  } = flags;
+  const { builtInService: known, serviceCommand: command, input, output, instances } = flags;
   refusePlaceholders(flags);
   if (known !== undefined) oneOf(builtInServiceNames)(known, '--built-in-service');
   const { inputCommand, outputCommand } = flags;
   const source = input ?? inputCommand;
   const result = output ?? outputCommand;
-  const abortedInput = flags.abortedInput === false ? false : undefined;
   const given = {
     ...readComposeServices(flags),
     compose: flags.compose?.length === 1 ? flags.compose[0] : flags.compose,
@@ -130,7 +120,7 @@ export function readServiceFlags(
     store: flags.store,
     dependencies: splitNames(flags.dependency),
     results: flags.results,
-    record,
+    record: flags.record,
     afterStart: flags.afterStart,
     returnedId: flags.returnedId,
     recordKey: flags.recordKey,
@@ -138,10 +128,10 @@ export function readServiceFlags(
     recordSchema: flags.recordSchema,
     schemaRegistry: flags.schemaRegistry,
     deadLetters: splitNames(flags.deadLetters),
-    expect,
-    anyOrder,
+    expect: flags.expect,
+    anyOrder: flags.anyOrder,
     instances,
-    abortedInput,
+    abortedInput: flags.abortedInput === false ? false : undefined,
     rate: flags.inputRate,
     patienceMs: flags.patience,
   };
