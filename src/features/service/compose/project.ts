@@ -58,7 +58,6 @@ export interface RunningProject extends ProjectControl, AsyncDisposable {
    * @param isTemporary if so, it shares no volume with the other instances
    */
   addInstance(onExit: (reason: string) => void, isTemporary?: boolean): Promise<ServiceInstance>;
-  store: ControlledProcess | undefined;
   /** The services whose definitions name the service that has the results. */
   storeUsers?: readonly string[];
   /** Sentences about the services and addresses that the copy lacks. */

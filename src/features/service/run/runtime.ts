@@ -62,7 +62,6 @@ export function runAsProcesses(
     name: `the service "${command}"`,
     maxStarts: 3,
     reach: localReach,
-    store: undefined,
     async addInstance(reportExit) {
       const number = processes.length + 1;
       const environment = { ...files.environment, ...variables, KAFKA_CHAOS_INSTANCE: String(number) };

@@ -55,6 +55,8 @@ export interface TopicChanges {
 
 /** What faults can do only in a Compose project. */
 export interface ProjectControl {
+  /** The container that has the results of the service. */
+  store?: ControlledProcess | undefined;
   /** Gives the names of the brokers another IP address. */
   changeAddress?: (() => Promise<{ before: string; after: string }>) | undefined;
   backends?: Partial<Record<BackendKind, Backend>> | undefined;
@@ -93,8 +95,6 @@ export interface ServiceControl extends ProjectControl {
   listMembersBeforeFault(): readonly string[];
   /** None for a service that kafka-chaos has not started. */
   instances: readonly ControlledProcess[];
-  /** The container that has its results, in a Compose project. */
-  store?: ControlledProcess | undefined;
   /** Whether the processes that get the signals of an instance were seen with a connection to a broker. */
   canSignal(instance: ControlledProcess): Promise<boolean>;
   /** Starts an instance. If others share the work with it, this returns when it has joined them. */
