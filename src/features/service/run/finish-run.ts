@@ -31,19 +31,31 @@ const maxQueriedInputs = 30_000;
 /** Ends the judged inputs of a run, waits until each guarantee has a verdict, and records the ending. */
 export async function finishRun(state: RunState, options: FinishOptions): Promise<FinishedRun> {
   const { guarantees, haveTopicsChanged, revise } = options;
-  const { currentRun, inputs, outputs, progress, format, began, patienceMs } = state.service;
+  const { service } = state;
+  const { currentRun, inputs, outputs, progress, format, began, patienceMs } = service;
   const allowsDuplicates = began.expect === 'at-least-once';
-  const ignoresDuplicates = allowsDuplicates && state.service.options.isLight === true;
+  const ignoresDuplicates = allowsDuplicates && service.options.isLight === true;
   const firstTrailing = progress.next();
   const hasRoom = !outputs.shapes.has(commandSink) || firstTrailing < maxQueriedInputs;
   const isReusable = hasRoom && !haveTopicsChanged;
   const isDeferred = !ignoresDuplicates && revise !== undefined && isReusable;
   const awaitsDuplicates = !ignoresDuplicates && !isDeferred;
-  const { isSound, caughtUpAtMs, ...ending } = await findEnding(state, guarantees, awaitsDuplicates);
+
+  const [offsets, ending] = await Promise.all([
+    // The catch-up explains why Kafka cannot be used.
+    findEnds(service.read).catch(() => undefined),
+    format.check ? catchUpWithCheck(service) : catchUp(state, awaitsDuplicates),
+  ]);
+  const caughtUpAtMs = performance.now();
+  const isAtRest = ending.state === 'caught-up' && offsets !== undefined;
+  const isInTime = isAtRest && (await guarantees.watchAtRest(offsets));
+  const waiting =
+    isAtRest && !format.check ? await findWaitingInputs(service, caughtUpAtMs + guarantees.limitMs) : [];
+  await recordEnding(state, waiting.length === 0 ? ending : { ...ending, state: 'stuck', waiting });
+
   // Late duplicates are also noticed while the guarantees are watched.
   const untilMs = caughtUpAtMs + shareOfStragglers * patienceMs;
-  await recordEnding(state, ending);
-
+  const isSound = isInTime && waiting.length === 0;
   // The function of the user judges all records at once, so it cannot tell the runs apart.
   const isIntact = isSound && isReusable && outputs.isFollowing() && !format.check;
   if (isIntact)
@@ -54,29 +66,6 @@ export async function finishRun(state: RunState, options: FinishOptions): Promis
     revise,
     duplicatesUntilMs: isIntact && isDeferred ? untilMs : 0,
   };
-}
-
-async function findEnding(
-  state: RunState,
-  guarantees: GuaranteeWatch,
-  awaitsDuplicates: boolean,
-): Promise<Ending & { isSound: boolean; caughtUpAtMs: number }> {
-  const { service } = state;
-  const hasCheck = service.format.check !== undefined;
-  const [offsets, ending] = await Promise.all([
-    // The catch-up explains why Kafka cannot be used.
-    findEnds(service.read).catch(() => undefined),
-    hasCheck ? catchUpWithCheck(service) : catchUp(state, awaitsDuplicates),
-  ]);
-  const caughtUpAtMs = performance.now();
-  if (ending.state !== 'caught-up' || offsets === undefined)
-    return { ...ending, caughtUpAtMs, isSound: false };
-  const untilMs = caughtUpAtMs + guarantees.limitMs;
-  const isSound = await guarantees.watchAtRest(offsets);
-  const waiting = hasCheck ? [] : await findWaitingInputs(service, untilMs);
-  return waiting.length === 0
-    ? { ...ending, caughtUpAtMs, isSound }
-    : { ...ending, caughtUpAtMs, state: 'stuck', waiting, isSound: false };
 }
 
 async function recordEnding({ service, group }: RunState, ending: Ending): Promise<void> {
