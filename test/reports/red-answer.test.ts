@@ -7,6 +7,7 @@ import { diagnose } from '../../src/judge/diagnosis/diagnose.ts';
 import type { Run } from '../../src/judge/formats/run-json.ts';
 import { formatImpact } from '../../src/reports/impact/table.ts';
 import { answerNight } from '../../src/reports/objectives/answer.ts';
+import { listUnchecked } from '../../src/reports/objectives/caveats.ts';
 import { formatAnswer } from '../../src/reports/objectives/text.ts';
 import { summaryMd } from '../../src/reports/suite/summary-md.ts';
 import { formatResults } from '../../src/reports/terminal.ts';
@@ -111,3 +112,11 @@ test.each(['essentials', 'teams/shop/red', 'teams/logistics/red', 'teams/payment
       expect(evidence.join()).not.toContain(title.replace(/^\w+ (\S+) .*\(now (\S+)\).*/, '$1=$2'));
   },
 );
+
+test('the crash of a consumer is not checked, unless a run has killed one', () => {
+  const run = red.results[0]!.run!;
+  const describe = (each: Run) => JSON.stringify(listUnchecked([each], ['kafka', 'clients'], []));
+  expect(describe({ ...run, serviceHealth: null })).toContain('the crash of a consumer');
+  const faults = [{ ...run.faults[0]!, kind: 'kill-consumer' }];
+  expect(describe({ ...run, serviceHealth: null, faults })).not.toContain('the crash of a consumer');
+});

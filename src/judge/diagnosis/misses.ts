@@ -127,10 +127,10 @@ function toMiss(expectation: JudgedExpectation, run: Run): Miss {
     role === 'guarantee' ? [measure, ...(total ? [findSibling(measure, total)] : [])] : [],
   );
   const harm = guarantees.some((each) => each === expectation.measure) ? 'records' : 'other';
-  return { run, expectation, harm, ...findParty(expectation), value: expectation.measured ?? 0 };
+  return { run, expectation, harm, ...findParty(expectation.measure), value: expectation.measured ?? 0 };
 }
 
-function findParty({ measure }: JudgedExpectation): Pick<Miss, 'party' | 'client'> {
+export function findParty(measure: string | undefined): Pick<Miss, 'party' | 'client'> {
   const { part, field } = splitMeasure(measure);
   if (part === 'clients' || part === 'groups') return { party: 'clients', client: splitMeasure(field).part };
   const isOfService = part === 'serviceHealth' || (part === 'service' && field !== 'lostByKafka');

@@ -14,6 +14,7 @@ import { wordCause } from '../../judge/diagnosis/causes/index.ts';
 import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import type { DependentMiss } from '../../judge/diagnosis/diagnose.ts';
 import type { Wording } from '../../judge/diagnosis/misses.ts';
+import { findParty } from '../../judge/diagnosis/misses.ts';
 import type { Result, Results } from '../../judge/formats/suite-json.ts';
 import { explainUnmet } from '../../judge/verdicts/checks/experiment.ts';
 import { explainOutcome } from '../../judge/verdicts/reasons.ts';
@@ -137,7 +138,10 @@ export function describeHarm(cause: DiagnosedCause, night: Night): string[] {
   if (cause.kind === 'risk') return cause.includes.flatMap((each) => describeHarm(each, night));
   const shown = listShown(cause, night);
   if (cause.harm === 'outage') {
-    const party = cause.client ?? partyNames[cause.party!];
+    // Clients that were back soon after Kafka share its cause, and may have the longest outage.
+    const { party: waiting } = findParty(cause.occurrences[0]!.measure);
+    const sharing = cause.party === 'kafka' && waiting !== 'kafka' ? ` and ${partyNames[waiting]}` : '';
+    const party = cause.client ?? partyNames[cause.party!] + sharing;
     const outages = `outages of up to ${formatDuration(getSize(cause))} ${describeWhere(shown, night)}`;
     return [
       cause.kind === 'hidden-wait'

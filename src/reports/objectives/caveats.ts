@@ -51,6 +51,8 @@ export const describeMissingTopics = (runs: readonly Run[], parties: readonly Pa
       ]
     : [];
 
+const hasKilledConsumer = ({ faults }: Run): boolean => faults.some(({ kind }) => kind === 'kill-consumer');
+
 function listUntestedFailures(runs: readonly Run[], parties: readonly Party[]): ListedGap[] {
   return [
     parties.length <= 1 && {
@@ -58,9 +60,9 @@ function listUntestedFailures(runs: readonly Run[], parties: readonly Party[]): 
       step: 'add --client or --service-command',
     },
     parties.includes('clients') &&
-      runs.every((run) => !run.serviceHealth && !findServiceFacts(run)) && {
+      runs.every((run) => !run.serviceHealth && !findServiceFacts(run) && !hasKilledConsumer(run)) && {
         subject: 'the crash of a consumer, whose partitions wait for session.timeout.ms',
-        step: 'add your service, or run consumer-crashes',
+        step: 'run client-crashes, or add your service',
       },
   ].filter((gap) => gap !== false);
 }

@@ -160,8 +160,12 @@ function sizeOptions({ mode, cluster }: PageRun): string[] {
 }
 
 function workloadOptions({ workload: { applications, acks, partitions } }: PageRun): string[] {
+  const clients = applications.map(
+    ({ client, reads, writes }) =>
+      client + (reads === false ? ':producer' : writes === false ? ':consumer' : ''),
+  );
   return [
-    ...(applications.length === 0 ? [] : [`--client ${applications.map(({ client }) => client).join(',')}`]),
+    ...(clients.length === 0 ? [] : [`--client ${clients.join(',')}`]),
     ...(acks === 'all' ? [] : [`--acks ${acks}`]),
     ...(partitions === 3 ? [] : [`--partitions ${partitions}`]),
   ];
