@@ -1,5 +1,5 @@
 # kafka-chaos for a Job in Kubernetes, with kubectl and the client libraries. It is also the image for --helper-image.
-# The context is the folder of the npm package, or a clone after "npm run build". See docs/guides/kubernetes-jobs.md.
+# The context is the folder of the npm package, or a clone after "npm run build". See docs/guides/kubernetes.md.
 
 # The Java clients come from this image.
 ARG KAFKA_IMAGE=apache/kafka:4.4.0

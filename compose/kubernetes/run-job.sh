@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a Job of kafka-chaos, shows its output, copies its results to results/TIME-JOB, and exits with the status of kafka-chaos.
-# It asks first, unless you pass --yes. Without a result, the status is 2. See docs/guides/kubernetes-jobs.md.
+# It asks first, unless you pass --yes. Without a result, the status is 2. See docs/guides/kubernetes.md.
 #
 #     run-job.sh MANIFEST [--yes] [OPTION…]     the other options are those of kubectl, such as --namespace and --context
 set -u

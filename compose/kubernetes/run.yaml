@@ -2,7 +2,7 @@
 #
 #     run-job.sh run.yaml --namespace kafka
 #
-# docs/guides/kubernetes-jobs.md explains it.
+# docs/guides/kubernetes.md explains it.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -32,7 +32,7 @@ export async function writeJobs(request: Request<'attach'>, folder: string): Pro
   const { address, namespace, context, jobImage: image = exampleImage } = request;
   if (namespace === undefined || address?.includes(':'))
     throw new UsageError(
-      `--job-image is for Strimzi, and needs --namespace without an address; for other clusters, see ${docsPath('guides/kubernetes-jobs.md')}`,
+      `--job-image is for Strimzi, and needs --namespace without an address; for other clusters, see ${docsPath('guides/kubernetes.md')}`,
     );
   refuseTwoLogins(request);
   if (existsSync(folder)) throw new UsageError(`${folder} already exists; remove it to write the Jobs again`);
@@ -74,7 +74,7 @@ export async function writeJobs(request: Request<'attach'>, folder: string): Pro
       ...commands.map((words) => `     ${formatCommand(words)}`),
     ]),
     '',
-    `For pull secrets and OpenShift, see ${docsPath('reference/kubernetes.md')}`,
+    `For pull secrets and OpenShift, see ${docsPath('guides/kubernetes.md')}`,
     '',
   ].join('\n');
 }
@@ -105,7 +105,7 @@ function listAccessSteps({ kafka, login: { by, listener } }: JobSetup, where: re
     ]);
   if (kafka.spec.kafka.authorization && (by === 'nothing' || (by === 'new-user' && !canManageAcls(kafka))))
     steps.push([
-      `In your authorizer, give the Job's user the permissions in ${docsPath('reference/watch.md')}.`,
+      `In your authorizer, give the Job's user the permissions in ${docsPath('guides/watch.md')}.`,
     ]);
   if (listener.networkPolicyPeers?.length)
     steps.push([

@@ -1,4 +1,4 @@
-/** The DuckDB database of `trend`. docs/reference/comparisons.md describes its tables. */
+/** The DuckDB database of `trend`. docs/guides/regressions.md describes its tables. */
 
 import { existsSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';

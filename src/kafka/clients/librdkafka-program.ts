@@ -1,5 +1,5 @@
 /**
- * Writes or reads with librdkafka, in the format of docs/reference/clients.md. It is a process of its own,
+ * Writes or reads with librdkafka, in the format of docs/guides/clients.md. It is a process of its own,
  * because an error in native code would end the whole run.
  */
 import { createRequire } from 'node:module';

@@ -1,5 +1,5 @@
 /**
- * A client library that runs as a program of its own: see docs/reference/clients.md. Kafka-chaos writes a
+ * A client library that runs as a program of its own: see docs/guides/clients.md. Kafka-chaos writes a
  * line of JSON for each record to its input, and reads a line for each result or delivery, in the format of
  * Kafka's verifiable clients.
  */

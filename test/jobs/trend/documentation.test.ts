@@ -1,4 +1,4 @@
-/** Runs the examples of docs/reference/comparisons.md. */
+/** Runs the examples of docs/guides/regressions.md. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ask, ingestAll, resultsOf, writeNight } from './nights.ts';
 
 const documentation = readFileSync(
-  join(import.meta.dirname, '../../../docs/reference/comparisons.md'),
+  join(import.meta.dirname, '../../../docs/guides/regressions.md'),
   'utf8',
 );
 let root: string;
@@ -34,7 +34,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 const queries = [...documentation.matchAll(/\n```sql\n(.*?)```/gs)].map(([, sql]) => sql!);
 
-test('docs/reference/comparisons.md has queries', () => {
+test('docs/guides/regressions.md has queries', () => {
   expect(queries.length).toBeGreaterThan(2);
 });
 
@@ -43,7 +43,7 @@ test.each(queries.keys().toArray())('query %s returns rows', async (i) => {
   expect((await ask(file, sql)).length).toBeGreaterThan(0);
 });
 
-test('docs/reference/comparisons.md lists the columns of every table and view', async () => {
+test('docs/guides/regressions.md lists the columns of every table and view', async () => {
   const columns = await ask(
     file,
     "SELECT table_name, list(column_name ORDER BY column_index) FROM duckdb_columns() WHERE NOT internal AND table_name NOT IN ('suites', 'identities', 'labels', 'kafka_chaos') GROUP BY 1",

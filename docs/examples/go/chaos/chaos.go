@@ -1,5 +1,5 @@
 // Package chaos is the part of the examples that does not depend on a client library: the environment that kafka-chaos
-// provides, and the lines that it reads. See docs/reference/clients.md and docs/guides/services.md.
+// provides, and the lines that it reads. See docs/guides/clients.md and docs/guides/services.md.
 package chaos
 
 import (

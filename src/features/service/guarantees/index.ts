@@ -46,7 +46,7 @@ export const ownNumberSchemas = Object.fromEntries(
 ) as Record<OwnField, z.ZodOptional<z.ZodInt>>;
 
 export const judgedGuarantee = z.object({
-  id: z.enum(declared.map(({ id }) => id)).describe('docs/reference/services.md explains each guarantee'),
+  id: z.enum(declared.map(({ id }) => id)).describe('docs/guides/services.md explains each guarantee'),
   state: z.enum(['held', 'broken', 'not-checked']).describe('Its verdict'),
   finding: z.string().describe('What was seen, or why it was not checked'),
   violations: count('What it adds to the violations of the service; missing unless it is broken').optional(),

@@ -7,7 +7,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The client java-local: writes a record for each line of its input, in the format of docs/reference/clients.md. */
+/** The client java-local: writes a record for each line of its input, in the format of docs/guides/clients.md. */
 public final class LineProducer {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -34,7 +34,7 @@ export class UnreachableError extends EnvironmentError {
   finding: string;
   constructor(finding: string) {
     super(
-      `${finding}; run kafka-chaos inside the cluster as a Job, which "attach" writes for you (see ${docsPath('guides/kubernetes-jobs.md')})`,
+      `${finding}; run kafka-chaos inside the cluster as a Job, which "attach" writes for you (see ${docsPath('guides/kubernetes.md')})`,
     );
     this.finding = finding;
   }
