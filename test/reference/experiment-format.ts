@@ -29,7 +29,7 @@ function listFields(schema: Schema, declared?: ts.Type, prefix = ''): Field[] {
     .flatMap(([key, field]) => {
       const symbol = declared?.getProperty(key);
       const name = prefix === '' ? key : `${prefix}.${key}`;
-      if (prefix === '' && key in faultFields)
+      if ((prefix === '' || 'fault' in properties) && key in faultFields)
         return { ...faultFields[key]!, name: key === 'fault' ? name : `${name}?` };
       const row = describeField(name, field, required.includes(key));
       return [
