@@ -45,10 +45,8 @@ function describeMeaning({ name, description }: { name: string; description: str
 }
 
 test('docs/reference/metrics.md lists all metrics (update it with npm run test:unit -- --update)', async () => {
-  const [before, after] = readFileSync(page, 'utf8').split(
-    /(?<=<!-- measures -->\n)[\s\S]*(?=<!-- \/measures -->)/,
-  );
-  await expect(`${before}\n${describeMeasures()}\n\n${after}`).toMatchFileSnapshot(page.pathname);
+  const [introduction] = readFileSync(page, 'utf8').split(/(?<=<!-- The rest is generated .*-->\n)/);
+  await expect(`${introduction}\n${describeMeasures()}\n`).toMatchFileSnapshot(page.pathname);
 });
 
 test('lists the values of a run, also by error and by client library', () => {
