@@ -36,7 +36,10 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
   const terminal: Terminal = { ...unmasked, rest, say: maskLines(unmasked.say) };
   let status: number = exitStatus.passed;
   // Commander does not tell the two flags apart.
-  const isHelpShort = args.includes('-h') && !args.includes('--help');
+  const help = {
+    isHelpShort: args.includes('-h') && !args.includes('--help'),
+    showsAllCommands: /^(help|--help|-h) --all$/.test(args.join(' ')),
+  };
   const program = createProgram(async (name, { config, ...request }, typed) => {
     rememberSecrets(request);
     const { repairs, isQuick, readsResults, ignoresProject } = commands[name]!;
@@ -54,11 +57,11 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
       const { executeWithProject } = await import('./with-project.ts');
       status = await executeWithProject(path, request, { ...terminal, typed }, act);
     }
-  }, isHelpShort);
+  }, help);
   // For `help rnu`, commander would print the general help instead of suggesting a command.
   const isUnknownTopic =
     args[0] === 'help' && /^(?!help$)\w/.test(args[1] ?? '') && !Object.hasOwn(commands, args[1]!);
-  const words = isUnknownTopic ? [args[1]!] : args;
+  const words = help.showsAllCommands ? ['--help'] : isUnknownTopic ? [args[1]!] : args;
   try {
     await program.parseAsync(words, { from: 'user' });
     return status;
@@ -97,7 +100,7 @@ async function explainUsage(
     hint ?? error.message.replace(/^error: /, '').replace(/\n\(Did you mean (.*)\)$/, '; did you mean $1'),
     names.includes(name)
       ? `"${programName} ${name} --help" shows all options`
-      : `"${programName} --help" shows all commands`,
+      : `"${programName} help --all" shows all commands`,
   ];
 }
 
@@ -109,7 +112,7 @@ function explain(error: unknown): string[] {
 /** @param act gets the arguments and options of the command that the user has chosen */
 export function createProgram(
   act: (command: CommandName, request: { config?: string | false }, typed: TypedCommand) => Promise<void>,
-  isHelpShort = false,
+  { isHelpShort = false, showsAllCommands = false } = {},
 ): Command {
   const width = getTerminalWidth();
   const program = new Command(programName)
@@ -128,10 +131,8 @@ export function createProgram(
     })
     .configureOutput({ outputError: () => {} })
     .exitOverride();
-  const examples = ['run kill-leader', 'run --suite core', 'init localhost:9092', 'run -h', '--version'];
-  if (isHelpShort)
-    program.configureHelp({ formatHelp: () => formatShortOverview(program.description(), examples) });
-  else {
+  if (showsAllCommands) {
+    const examples = ['run kill-leader', 'run --suite core', 'init localhost:9092', 'run -h', '--version'];
     const statuses = exitStatuses.map(([code, meaning]) => formatTerm(code, 2, meaning, width));
     program.addHelpText('after', [formatExamples(examples), '\nExit status:', ...statuses].join('\n'));
   }
@@ -155,6 +156,9 @@ export function createProgram(
       });
     }
   }
+  // This comes after the commands, because they inherit the help of the program when they are added.
+  if (!showsAllCommands)
+    program.configureHelp({ formatHelp: () => formatShortOverview(program.description()) });
   return program
     .commandsGroup('Help:')
     .helpCommand('help [command]', 'Show the options of a command, with examples.');

@@ -1,14 +1,31 @@
-/** `-h`: the help on one screen. `--help` lists everything. */
+/** The help on one screen: that of the program, and `-h` of a command, whose `--help` lists everything. */
 
 import { programName } from '../../base/program-name.ts';
 import { formatExamples, formatTerm, getTextWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { CommandDefinition } from '../../session/options/command.ts';
 import { listOptions, nameOnCommandLine } from '../../session/options/option.ts';
-import { commandGroups } from '../extensions.ts';
+import { commands } from '../extensions.ts';
 
 type Row = readonly [term: string, help: string];
 
 const mostExamples = 4;
+
+const commandsOfJobs = {
+  'Test your setup every night': ['init', 'run', 'list'],
+  'Validate an upgrade': ['upgrade', 'watch'],
+  'Compare timeouts': ['recommend', 'sweep'],
+};
+
+/** Aligns the summaries of all jobs. */
+const nameWidth = Math.max(...Object.values(commandsOfJobs).flatMap((names) => names.map((n) => n.length)));
+
+const examplesOfJobs = [
+  'run kill-leader',
+  'init localhost:9092',
+  'init --ci github',
+  'upgrade --from 3.9.2 --to 4.4.0',
+  'recommend --max-outage 15s --topics topics.txt',
+];
 
 export function formatShortHelp(command: string, definition: CommandDefinition): string {
   const { summary, examples, options = {}, commonOptions, arguments: args = {} } = definition;
@@ -27,18 +44,19 @@ export function formatShortHelp(command: string, definition: CommandDefinition):
   );
 }
 
-/** `-h` of the program describes the main commands, and only names the others. */
-export function formatShortOverview(description: string, examples: readonly string[]): string {
-  const [main, ...others] = Object.entries(commandGroups);
+/** The help without a command has only what the three jobs need. `help --all` lists every command. */
+export function formatShortOverview(description: string): string {
   return formatPage(
     'COMMAND [options]',
     description,
-    {
-      'Main commands': Object.entries(main![1]).map(([name, { summary }]) => [name, summary]),
-      'Other commands': others.map(([heading, group]) => [heading, Object.keys(group).join(', ')]),
-    },
-    examples,
-    `"${programName} --help" shows what each command does, and the exit statuses.`,
+    Object.fromEntries(
+      Object.entries(commandsOfJobs).map(([job, names]) => [
+        job,
+        names.map((name): Row => [name.padEnd(nameWidth), commands[name]!.summary]),
+      ]),
+    ),
+    examplesOfJobs,
+    `"${programName} COMMAND -h" shows the options of a command.\n"${programName} help --all" shows all commands, and the exit statuses.`,
   );
 }
 

@@ -20,7 +20,7 @@ export const alertsCommand = {
   arguments: { '<file...>': 'files with alert rules, or patterns such as "rules/*.yml"' },
   commonOptions: {
     suite: 'the suite to run (default: smoke)',
-    gate: 'fail if no alert fires in a write outage of 10 s or more',
+    gate: 'fail if your alerts would miss a lasting outage',
     mode: 'one or more of zk, kraft and kraft-combined',
     kafka: 'Kafka version',
     out: 'new folder for the results',
@@ -34,7 +34,9 @@ export const alertsCommand = {
     ...testCluster,
     client: clients.client,
     ...setup,
-    gate: yes('exit with status 1 if writes are unavailable for 10 s or more and no alert fires'),
+    gate: yes(
+      'exit with status 1 if writes were unavailable for 10 s or more, and no alert fired or would have fired within 5 minutes. If records were lost, an alert must have fired',
+    ),
     out: newFolder,
     dryRun: runOptions.dryRun,
     verbose,

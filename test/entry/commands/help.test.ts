@@ -28,12 +28,32 @@ test('without arguments, only the help is printed, and the status is that of wro
   expect(await execute()).toEqual({ status: 64, printed: help });
 });
 
-test('the help lists each command once, and the main commands first', async () => {
-  const { printed } = await execute('--help');
-  const listed = printed.match(/(?<=^ {2})[a-z]+(?= {2})/gm)!;
-  expect(listed.slice(0, 5)).toEqual(['init', 'run', 'upgrade', 'watch', 'recommend']);
-  expect(listed.toSorted()).toEqual([...Object.keys(commands), 'help'].sort());
-});
+const listCommands = (help: string): string[] => help.match(/(?<=^ {2})[a-z]+(?= {2})/gm)!;
+
+test.each(['--help', '-h', 'help'])(
+  '"%s" shows the commands of the three jobs on one screen',
+  async (word) => {
+    vi.stubEnv('COLUMNS', '80');
+    const { status, printed } = await execute(word);
+    expect(status).toBe(0);
+    expect(listCommands(printed)).toEqual(['init', 'run', 'list', 'upgrade', 'watch', 'recommend', 'sweep']);
+    const lines = printed.trimEnd().split('\n');
+    expect(lines.length).toBeLessThanOrEqual(30);
+    expect(printed).not.toMatch(/.{81}/);
+    expect(lines.at(-1)).toContain('help --all" shows all commands');
+  },
+);
+
+test.each(['help', '--help', '-h'])(
+  '"%s --all" lists each command once, the main ones first',
+  async (word) => {
+    const { status, printed } = await execute(word, '--all');
+    expect(status).toBe(0);
+    const listed = listCommands(printed);
+    expect(listed.slice(0, 5)).toEqual(['init', 'run', 'upgrade', 'watch', 'recommend']);
+    expect(listed.toSorted()).toEqual([...Object.keys(commands), 'help'].sort());
+  },
+);
 
 test('the help of "run" lists each option once, and the common options first', async () => {
   const { printed } = await execute('run', '--help');
@@ -44,20 +64,15 @@ test('the help of "run" lists each option once, and the common options first', a
   expect(listed.toSorted()).toEqual([...all, '--config', '--no-config'].sort());
 });
 
-test.each(['', ...Object.keys(commands)])('"%s -h" fits one screen, and points to --help', async (name) => {
+test.each(Object.keys(commands))('"%s -h" fits one screen, and points to --help', async (name) => {
   vi.stubEnv('COLUMNS', '80');
-  const { status, printed } = await execute(...(name === '' ? [] : [name]), '-h');
+  const { status, printed } = await execute(name, '-h');
   expect(status).toBe(0);
   const lines = printed.trimEnd().split('\n');
   expect(lines.length, 'choose "commonOptions" in the definition').toBeLessThanOrEqual(40);
   expect(printed).not.toMatch(/.{81}/);
   expect(printed).toMatch(/^Usage: .*\nExamples:\n/s);
   expect(lines.at(-1)).toContain(`${name} --help" shows`);
-});
-
-test('-h names every command', async () => {
-  const { printed } = await execute('-h');
-  expect(printed.split(/[\s,]+/)).toEqual(expect.arrayContaining(Object.keys(commands)));
 });
 
 test('-h is short after other arguments too, and --help wins over it', async () => {
@@ -83,9 +98,11 @@ test.each([
   expect(printed).not.toContain('Usage:');
 });
 
-test.each(['', ...Object.keys(commands)])('the help of "%s" fits 50 columns', async (name) => {
+const helpLines = ['--help', 'help --all', ...Object.keys(commands).map((name) => `${name} --help`)];
+
+test.each(helpLines)('"%s" fits 50 columns', async (line) => {
   vi.stubEnv('COLUMNS', '50');
-  const { status, printed } = await execute(...(name === '' ? [] : [name]), '--help');
+  const { status, printed } = await execute(...line.split(' '));
   expect(status).toBe(0);
-  expect(printed.split('\n').filter((line) => line.length > 50)).toEqual([]);
+  expect(printed.split('\n').filter(({ length }) => length > 50)).toEqual([]);
 });
