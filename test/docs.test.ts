@@ -4,12 +4,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { loadAllExperiments, loadExperiment } from '../src/runner/experiment/load.ts';
+import { loadExperiment } from '../src/runner/experiment/load.ts';
 import { checkExperiment } from '../src/runner/experiment/validate-mode.ts';
 import { pages, read, root } from './docs/pages.ts';
 import './with-extensions.ts';
-
-const experiments = (await loadAllExperiments()).map(({ name }) => name);
 
 /** The anchors that GitHub gives to the headings of a page. */
 const anchorsOf = (page: string) =>
@@ -46,16 +44,6 @@ test('the code in the README needs no horizontal scrolling', () => {
 
 test.each(pages.filter((page) => page.startsWith('docs')))('%s writes commands as "kafka-chaos"', (page) => {
   expect(read(page)).not.toMatch(/npm run chaos -- \w/);
-});
-
-test('the experiments of docs/reference/coverage.md exist', () => {
-  const cells = Array.from(
-    read('docs/reference/coverage.md').matchAll(/^\|[^|]+\|([^|]+)\|/gm),
-    ([, cell]) => cell!,
-  );
-  const named = cells.flatMap((cell) => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name]) => name!));
-  expect(named).toContain('kill-leader');
-  expect(named.filter((name) => !experiments.includes(name))).toEqual([]);
 });
 
 test.each(pages)('the output of commands in %s is up to date', (page) => {

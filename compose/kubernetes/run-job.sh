@@ -87,7 +87,7 @@ while [[ ! ${status:-} ]]; do
   # "read" can be interrupted by a signal, unlike a command substitution.
   read -r status < <(in_pod --wait 2>/dev/null) && break
   if state=$(describe_pod); then
-    [[ $state == *' Running'* ]] || give_up "the pod $pod ended without a result; see \"If the Job is killed\" in kubernetes-jobs.md"
+    [[ $state == *' Running'* ]] || give_up "the pod $pod ended without a result; see \"If the Job is killed\" in docs/guides/kubernetes.md"
     failures=0
   elif ((++failures > 60)); then
     fail "Kubernetes is not responding; the Job $name may still be running"

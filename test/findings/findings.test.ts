@@ -50,8 +50,10 @@ test.each(Object.keys(traces))('the figures of "%s" are on exactly one page', (t
   expect(sections.filter(({ heading }) => heading === traced)).toHaveLength(1);
 });
 
-test.each(findings)('%s begins with what to do', (page) => {
-  expect(/^## (.*)/m.exec(read(page))?.[1]).toBe('What to do');
+test('the overview links to every page of the findings', () => {
+  const overview = read('docs/findings.md');
+  const others = findings.filter((page) => page !== 'docs/findings.md');
+  expect(others.filter((page) => !overview.includes(`(${page.replace('docs/', '')})`))).toEqual([]);
 });
 
 describe('the trace', () => {

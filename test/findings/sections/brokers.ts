@@ -95,7 +95,6 @@ export const brokerTraces: Traces = {
         figure`wrote again after at most ${longest(cut, writes)}`,
         figure`${method(cut)}`,
       ],
-      versions: ['Since Kafka 3.7'],
       settings: ['| KRaft | 9 s', '| ZooKeeper | 18 s', '5 minutes by default'],
       parameters: ['cut of 60 s'],
     };

@@ -135,13 +135,8 @@ export const clientTraces: Traces = {
         figure`| written twice | ${totals(duplicatedBy)} |`,
         figure`| failed after the last retry | ${totals(failedIn)} |`,
       ],
-      settings: [
-        '5 s by default',
-        'above `replica.lag.time.max.ms` (30 s)',
-        '30 s by default',
-        '5 and 3 times',
-      ],
-      parameters: ['differences below 2 s', 'the leader hangs for 70 s', 'clients lose all packets for 20 s'],
+      settings: ['5 s by default', '30 s by default', '5 and 3 times'],
+      parameters: ['Differences below 2 s', 'the leader hangs for 70 s', 'clients lose all packets for 20 s'],
     };
   },
 

@@ -15,7 +15,7 @@ import {
 import { type Figure, figure, type Traces } from '../trace.ts';
 import { delayOf, failedIn, libraries, lostBy, writesOf } from './clients.ts';
 
-/** The rows of a table of libraries, as one figure, because the tables share their labels. */
+/** The rows of the table of libraries, as one figure. */
 function traceTable(runs: Run[]): Figure {
   const times = (read: (library: string) => Read) => cells(libraries, (each) => longest(runs, read(each)));
   const counts = (read: (library: string) => Read) => cells(libraries, (each) => total(runs, read(each)));
@@ -35,7 +35,6 @@ const sessionWait: Read = ({ delays }) =>
 export const kubernetesTraces: Traces = {
   Kubernetes() {
     const deleted = select('kubernetes/clients', 'all-pods-deleted');
-    const ofClients = select('kubernetes', 'dns-fails-for-clients');
     const ofBrokers = select('kubernetes', 'dns-fails-for-brokers');
     const [cached, uncached] = ['pods', 'short-dns-cache'].map((folder) =>
       select(`kubernetes/${folder}`, 'roll-when-in-sync'),
@@ -49,8 +48,6 @@ export const kubernetesTraces: Traces = {
         traceTable(deleted),
         figure`${method(deleted)}`,
         figure`waited ${longest(deleted, sessionWait)} for the session`,
-        traceTable(ofClients),
-        figure`${method(ofClients)}`,
         figure`that partition were unavailable for ${longest(ofBrokers, writes)}`,
         figure`${method(ofBrokers)}`,
       ],

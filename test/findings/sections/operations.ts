@@ -1,4 +1,4 @@
-/** The numbers in the sections about restarts, upgrades, alerts, settings, scale and searches. */
+/** The numbers in the sections about restarts, upgrades, alerts, settings and searches. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,6 @@ import { formatLongDuration } from '../../../src/base/text/words.ts';
 import type { Search } from '../../../src/jobs/explore/search-file.ts';
 import {
   admin,
-  cells,
   common,
   countRuns,
   groupWait,
@@ -31,7 +30,6 @@ const readSearch = (folder: string): Search =>
 
 const rollbackMs: Read = ({ actions }) =>
   actions.reduce((sum, { what, tookMs }) => sum + (what === 'revert' ? tookMs : 0), 0);
-const createTopicsMs: Read = ({ actions }) => actions.find(({ what }) => what === 'create-topics')?.tookMs;
 
 export const operationTraces: Traces = {
   'Restarts, backups and replacements'() {
@@ -49,7 +47,6 @@ export const operationTraces: Traces = {
         figure`${method(dynamic, fixed, zookeeper)}`,
         figure`records, ${total([...dynamic, ...fixed, ...zookeeper], lost)} were lost`,
       ],
-      versions: ['Kafka 4.3, a controller'],
       parameters: ['two of three controllers'],
     };
   },
@@ -122,28 +119,6 @@ export const operationTraces: Traces = {
         figure`every broker reported ${reported} in all ${countRuns(sessions)}`,
         figure`Kafka ${common(settings, ({ kafkaVersion }) => kafkaVersion)} has neither`,
       ],
-      versions: ['Kafka 3.9.2 accepts'],
-      settings: ['2 s by default'],
-    };
-  },
-
-  Scale() {
-    const inModes = (experiment: string) =>
-      (['kraft', 'zk'] as const).map((mode) => select(repeats, experiment, { mode }));
-    const [topics, memory] = [inModes('create-1000-topics'), inModes('controller-memory')];
-    const loading = select(repeats, 'load-3000-partitions', { mode: 'zk' });
-    const grown: Read = ({ heap }) => heap?.grownBytes;
-    const formatMegabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
-    return {
-      figures: [
-        figure`replicas each | ${cells(topics, (runs) => median(runs, createTopicsMs))} |`,
-        figure`with one replica each | ${cells(memory, (runs) => median(runs, createTopicsMs))} |`,
-        figure`| additional controller heap for these partitions | ${cells(memory, (runs) => median(runs, grown, formatMegabytes))} |`,
-        figure`${methodWithoutProbe(...topics, ...memory)}`,
-        figure`that took ${range(loading, ({ controllers }) => controllers.loadingMs)}`,
-        figure`${methodWithoutProbe(loading)}`,
-      ],
-      parameters: ['create 1,000 topics with three', 'create 3,000 partitions', 'With 3,000 partitions'],
     };
   },
 

@@ -68,7 +68,7 @@ const readAdvisedOutagesMs = (name: string, experiment: string): number[] =>
 const formatLongest = (outagesMs: number[]): string => formatOutage(Math.max(...outagesMs));
 
 export const timeoutTraces: Traces = {
-  'Timeouts for an objective'() {
+  'Recommended timeouts'() {
     const samples = experiments.map((experiment) =>
       ['java', 'librdkafka'].flatMap((client) => [
         readDefaultOutagesMs(client, experiment),
@@ -98,7 +98,7 @@ export const timeoutTraces: Traces = {
       parameters: [
         'Java, 20 s | Java, 10 s',
         'librdkafka, 20 s | librdkafka, 10 s',
-        'pauses of 3 s for the objective of 20 s, and 2 s for 10 s',
+        'pauses of 3 s for the limit of 20 s, and 2 s for 10 s',
         'advice for Java and 20 s',
         'load of 5 MB/s',
         'In one run of each failure',

@@ -1,6 +1,6 @@
 /**
  * Replays the stored sweeps in seeded orders, and compares their answers with those of all runs. With
- * REPLAYS=20 and --testTimeout=0, it prints the figures of docs/guides/timeouts.md.
+ * REPLAYS=20 and --testTimeout=0, it prints how many runs and how much time each sweep saves.
  */
 import '../../with-extensions.ts';
 import { mkdtempDisposableSync } from 'node:fs';

@@ -41,7 +41,7 @@ export const declarations: Record<CauseKind, CauseDeclaration<CauseKind, Claim>>
 const causeKinds = Object.keys(list) as CauseKind[];
 
 export const cause = z.object({
-  kind: z.enum(causeKinds).describe('What the evidence shows; docs/guides/services.md explains each kind'),
+  kind: z.enum(causeKinds).describe('What the evidence shows'),
   ...finding.shape,
 });
 export type Cause = z.output<typeof cause>;

@@ -1,16 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runsNeeded } from '../../../../src/judge/analysis/compare/judge.ts';
-import { comparedMeasures } from './literal-runs.ts';
 
 const page = readFileSync(new URL('../../../../docs/guides/regressions.md', import.meta.url), 'utf8');
-
-test('docs/guides/regressions.md lists the compared measures', () => {
-  const rows = [...page.matchAll(/^\| ([^|]+) \| `(\w+(?:\.\w+)*)` \|/gm)];
-  expect(rows.map(([, label, measure]) => ({ label, measure }))).toEqual(
-    expect.arrayContaining(comparedMeasures.map(({ label, measure }) => ({ label, measure }))),
-  );
-});
 
 test('docs/guides/regressions.md lists how many runs the comparisons need', () => {
   const cells = (head: string) =>
