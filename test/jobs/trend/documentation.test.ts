@@ -5,10 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ask, ingestAll, resultsOf, writeNight } from './nights.ts';
 
-const documentation = readFileSync(
-  join(import.meta.dirname, '../../../docs/guides/regressions.md'),
-  'utf8',
-);
+const documentation = readFileSync(join(import.meta.dirname, '../../../docs/guides/regressions.md'), 'utf8');
 let root: string;
 let file: string;
 beforeAll(async () => {
