@@ -7,10 +7,10 @@
 import { test as base, expect, vi } from 'vitest';
 import type { ChaosCluster, TopicRecord } from './entry/library/cluster.ts';
 import { describeAvailability, describeLosses, describeLossesOfWatch } from './entry/library/matchers.ts';
-import { type ClusterOptions, startCluster } from './entry/library/start-cluster.ts';
 import type { FaultAwareWatch, Watch } from './entry/library/watch.ts';
 import type { ServiceTest } from './features/service/library.ts';
 import { describeGuarantee } from './features/service/matchers.ts';
+import { type ClusterOptions, startCluster } from './index.ts';
 
 // Booting a cluster takes longer than vitest's five seconds. This applies to the file that imports the
 // fixture.

@@ -42,8 +42,8 @@ test('from git, npm installs the same package, except for the compiled helpers',
   expect(runAsUser('npx', 'kafka-chaos', 'list')).toContain('kill-leader');
 });
 
-test('the order service loses no order when a leader dies, its bug is found, and every order gets an invoice', () => {
-  const names = 'loses no order|answers before Kafka|gets an invoice';
+test('the order service loses no order when a leader dies, and its bug is found', () => {
+  const names = 'loses no order|answers before Kafka';
   run('npx', 'vitest', 'run', '--no-file-parallelism', '--testNamePattern', names);
 });
 

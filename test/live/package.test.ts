@@ -111,3 +111,9 @@ test('five programs compile, and five with a mistake do not', () => {
 test('a program runs an experiment', () => {
   expect(run(process.execPath, 'kill-leader.ts')).toMatch(/^writes were unavailable for \d+ ms\n$/);
 });
+
+// It comes last, because the other tests show that the package works without vitest.
+test("a team's vitest test can use the features, such as a service", () => {
+  run('npm', 'install', '--loglevel=error', 'vitest', 'kafkajs');
+  run('npx', 'vitest', 'run', 'order-service/invoices.test.ts');
+});
