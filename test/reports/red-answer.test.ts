@@ -120,3 +120,14 @@ test('the crash of a consumer is not checked, unless a run has killed one', () =
   const faults = [{ ...run.faults[0]!, kind: 'kill-consumer' }];
   expect(describe({ ...run, serviceHealth: null, faults })).not.toContain('the crash of a consumer');
 });
+
+test('a producer is not told to retry an error that cannot be retried', () => {
+  const rejected = changeRuns(red, (run) => ({
+    ...run,
+    workload: { ...run.workload, clientSettings: { acks: 'all' } },
+    clients: { java: { ...run.clients.java!, errors: { UNKNOWN_SERVER_ERROR: 30 } } },
+  }));
+  const { causes } = answerNight(rejected)!;
+  expect(causes.map(({ title }) => title)).toContain('Handle failed sends in your java producer');
+  expect(JSON.stringify(causes)).not.toContain('retry for longer');
+});

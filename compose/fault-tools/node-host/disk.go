@@ -3,9 +3,11 @@ package main
 
 import (
 	"errors"
+	"io/fs"
 	"log"
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
 )
 
@@ -25,6 +27,7 @@ func fill(arguments []string) {
 	if err != nil {
 		log.Fatal(err)
 	}
+	allocateIndexes(arguments[0])
 	preallocate(file, arguments[0])
 	block := make([]byte, 1<<20)
 	for err == nil {
@@ -35,6 +38,23 @@ func fill(arguments []string) {
 		}
 	}
 	printJSON(spaceOf(arguments[0], err))
+}
+
+// allocateIndexes gives each of Kafka's sparse index files its first page, as it has in any log that is in use.
+// Otherwise the first index entry of a new test topic can meet the full disk before a record does. Kafka writes
+// that entry through a memory map, so the JVM gets SIGBUS, and the producer an error that it cannot retry.
+func allocateIndexes(directory string) {
+	const keepSize = 1
+	filepath.WalkDir(directory, func(path string, _ fs.DirEntry, _ error) error {
+		if !strings.HasSuffix(path, "index") {
+			return nil
+		}
+		if index, err := os.OpenFile(path, os.O_WRONLY, 0); err == nil {
+			syscall.Fallocate(int(index.Fd()), keepSize, 0, int64(os.Getpagesize()))
+			index.Close()
+		}
+		return nil
+	})
 }
 
 // preallocate allocates the free space without writing to it, which is faster. Not every file system supports this.

@@ -9,6 +9,15 @@ export const lostRecords = ofExpectation<{ records: number }>({
   word: () => ({}),
 });
 
+/** No producer retries a write after these errors. */
+const finalErrors = [
+  'UNKNOWN_SERVER_ERROR',
+  'TOPIC_AUTHORIZATION_FAILED',
+  'MESSAGE_TOO_LARGE',
+  'INVALID_RECORD',
+  'INVALID_TIMESTAMP',
+];
+
 /** The producer gave up before the outage was over. An idempotent one then resets its sequence numbers. */
 export const droppedRecords = ofExpectation<{ records: number }>({
   find({ expectation, client = '', run }) {
@@ -19,7 +28,15 @@ export const droppedRecords = ofExpectation<{ records: number }>({
   },
   word({ changes }, { run, measure }) {
     const client = measure!.split('.')[1]!;
-    const { duplicates, reordered } = run!.clients[client]!.safety;
+    const { safety, errors } = run!.clients[client]!;
+    const { duplicates, reordered } = safety;
+    const names = Object.keys(errors);
+    if (changes!.length === 0 && names.length > 0 && names.every((name) => finalErrors.includes(name)))
+      return {
+        action: `Handle failed sends in your ${client} producer`,
+        evidence: [`Kafka rejected them with ${names.join(' and ')}, which no producer retries`],
+        advice: ['No timeout helps. The log of the broker has the reason.'],
+      };
     return {
       ...(changes!.length === 0 && {
         action: `Let your ${client} producer retry for longer`,
