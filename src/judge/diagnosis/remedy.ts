@@ -98,7 +98,10 @@ export function findRemedy(miss: OutageMiss): { changes: SettingChange[]; remark
 const isWithheldRetry = ({ key, hazards }: Kept): boolean => key === 'retries' && hazards.length > 0;
 
 function listChanges(advice: Advice, outages: readonly Outage[], miss: OutageMiss): Change[] {
-  if (outages.length === 0) return [];
+  // A session that outlasts a failover can be longer than the present one, and is then no remedy.
+  const isRaised = ({ cause: { timeout } }: Failure): boolean =>
+    advice.values[timeout] > (getTimeout(timeout).find(advice.situation)?.current ?? Infinity);
+  if (outages.every(({ failure }) => failure.isOfConsumer && isRaised(failure))) return [];
   if (miss.party !== 'service') return selectChanges(advice, outages);
   // Timeouts that are short enough already did not cause the miss.
   return outages.some(({ currentMs }) => currentMs > miss.limitMs)
@@ -197,15 +200,17 @@ function noteRest(advice: Advice, outages: readonly Outage[], { party, limitMs }
   if (longest === undefined) return [];
   const explainedMs = Math.max(...outages.map(({ currentMs }) => currentMs));
   if (explainedMs <= limitMs) return [{ kind: 'other-cause', explainedMs, isOfService: party === 'service' }];
-  const { failure, advisedMs } = longest;
+  const { failure, currentMs, advisedMs } = longest;
   if (advisedMs <= limitMs) return [];
   if (!isMissed(longest)) return [{ kind: 'stricter-limit', limitMs, advisedMs }];
   const kept = advice.kept.filter((each) => each.outages.includes(longest));
   // Without the decisive timeout, the shortest outage says nothing about what the team can reach.
   const decisive = getTimeout(failure.cause.timeout).find(advice.situation);
   if (kept.some(({ name, hazards }) => name === decisive?.name && hazards.length > 0)) return noteKept(kept);
+  const shortestMs = failure.isOfConsumer ? Math.min(advisedMs, currentMs) : advisedMs;
+  const obstacle = findObstacle(longest, advice);
   return [
-    { kind: 'unreachable', failure: failure.id, limitMs, advisedMs, obstacle: findObstacle(longest, advice) },
+    { kind: 'unreachable', failure: failure.id, limitMs, advisedMs: shortestMs, obstacle },
     ...noteKept(kept),
     ...(kept.length === 0 ? noteUnknownPause(advice) : []),
   ];

@@ -14,7 +14,8 @@ import { readTeamTraits } from '../../../src/session/team-traits.ts';
 import { execute } from '../../entry/commands/execute.ts';
 import { readFolder } from '../../findings/stored-runs.ts';
 import { enterProject } from '../../session/project/in-project.ts';
-import { diagnoseRuns } from './diagnose-runs.ts';
+import { literalRun } from '../literal-results.ts';
+import { diagnoseRuns, judge } from './diagnose-runs.ts';
 
 const serviceSoftware = ['confluent-kafka-python'];
 const night = readFolder('essentials').map(({ run }): Run => ({ ...run!, serviceSoftware }));
@@ -119,3 +120,24 @@ test('with brokers that cannot change, a miss says what can be reached', () => {
     obstacle: { kind: 'managed' },
   });
 });
+
+test.each([
+  [45_000, 30_000, true],
+  [10_000, 8_000, false],
+])(
+  'after a crash, a session of %i ms and a limit of %i ms get a change: %s',
+  (sessionMs, maxOutageMs, isAdvised) => {
+    const run = judge(
+      0,
+      {
+        experiment: 'client-crashes',
+        setup: { topics: [], settings: { consumer: { 'session.timeout.ms': `${sessionMs}` } } },
+        groups: { java: { ...hang.groups.java!, ...literalRun({}, sessionMs).produce } },
+      },
+      { maxOutageMs, clients: ['java'] },
+    );
+    const session = listChanges(run).find(({ name }) => name === 'session.timeout.ms');
+    expect(run.outcome).toBe('failed');
+    expect(session && Number(session.value) < maxOutageMs).toBe(isAdvised || undefined);
+  },
+);
