@@ -95,7 +95,7 @@ export function explainUnsuitable(
   if (request.cluster !== undefined && isNight && exceedsTolerance(experiment))
     return 'it stops more nodes than your cluster can tolerate (to run it anyway, name it)';
   if (request.brokers === 1 && isNight && needsFailover(experiment)) return 'a single broker has no failover';
-  if (isOtherService(files.provider) && isNight && slowFollower.essentials.includes(experiment.name))
+  if (isNight && slowFollower.essentials.includes(experiment.name) && isOtherService(files.provider))
     return `${files.provider} may not replicate as Apache Kafka does`;
   const hasConsumer = parseClients(request.client ?? clients[0]).some((each) => hasRole(each, 'consumer'));
   const hasGroup =

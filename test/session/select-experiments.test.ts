@@ -42,7 +42,9 @@ test('a night with one broker leaves out the failovers, and keeps the outages of
   const request = { suite: 'essentials', experiment: [], brokers: 1 } as never;
   const night = await selectExperiments(request, undefined, undefined);
   const skipped = night
-    .filter((each) => explainUnsuitable(each, request, { clients: [] } as never)?.includes('failover'))
+    .filter((each) =>
+      explainUnsuitable(each, request, { clients: [], files: {} } as never)?.includes('failover'),
+    )
     .map(({ name }) => name);
   expect(skipped).toEqual(expect.arrayContaining(['broker-crashes', 'broker-is-cut-off', 'brokers-restart']));
   for (const kept of ['all-brokers-crash', 'service-crashes', 'add-latency'])

@@ -152,13 +152,13 @@ const qualifyOutcome = (run: Run): SummaryRow[] =>
       'Accepted',
       listUsedAcceptances(run).map(({ why }) => why),
     ),
-    row(
-      'not-checked',
-      'Not checked',
-      (run.decision?.notChecked ?? listUncheckedObjectives(run)).map(
-        ({ subject, reason }) => `${subject}: ${reason}`,
+    row('not-checked', 'Not checked', [
+      ...new Set(
+        (run.decision?.notChecked ?? listUncheckedObjectives(run)).map(
+          ({ subject, reason }) => `${subject}: ${reason}`,
+        ),
       ),
-    ),
+    ]),
     row('notices', 'Notice', run.decision?.notes),
     row('advice', 'What to do', run.decision?.advice),
   ].map((each) => ({ ...each, isEssential: true }));

@@ -48,7 +48,7 @@ export async function addInstance(state: RunState): Promise<AddedInstance> {
   state.obstacle =
     exit === undefined
       ? `a second instance got no partition in the group ${group} within ${formatDuration(atMostMs)}`
-      : `a second instance exited at its start (${exit}), perhaps because both need the same port or folder`;
+      : `a second instance exited at its start (${exit}) for an unknown reason; check that instances share no port, folder or transactional.id`;
   return { obstacle: state.obstacle };
 }
 
