@@ -12,7 +12,7 @@ import { explainFixedDuration } from '../runner/experiment/fault-duration.ts';
 import { removeDuplicates } from '../runner/experiment/load.ts';
 import { missedService, missesService } from '../runner/experiment/service-reach.ts';
 import { suites } from '../runner/experiment/suites.ts';
-import { exceedsTolerance, needsFailover } from '../runner/experiment/tolerance.ts';
+import { dropsQuorum, exceedsTolerance, needsFailover } from '../runner/experiment/tolerance.ts';
 import { listFaults } from '../runner/method.ts';
 import { hasService } from '../runner/participants/index.ts';
 import { sessionExtensions, type TeamService } from './installed.ts';
@@ -94,7 +94,12 @@ export function explainUnsuitable(
   const isNight = includesNight(request.suite, project) || breaksService(experiment);
   if (request.cluster !== undefined && isNight && exceedsTolerance(experiment))
     return 'it stops more nodes than your cluster can tolerate (to run it anyway, name it)';
-  if (request.brokers === 1 && isNight && needsFailover(experiment)) return 'a single broker has no failover';
+  const isOneNode = request.brokers === 1 && `${request.mode}` === 'kraft-combined';
+  if (
+    isNight &&
+    ((request.brokers === 1 && needsFailover(experiment)) || (isOneNode && dropsQuorum(experiment)))
+  )
+    return 'a single broker has no failover';
   if (isNight && slowFollower.essentials.includes(experiment.name) && isOtherService(files.provider))
     return `${files.provider} may not replicate as Apache Kafka does`;
   const hasConsumer = parseClients(request.client ?? clients[0]).some((each) => hasRole(each, 'consumer'));

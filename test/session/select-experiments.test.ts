@@ -39,7 +39,7 @@ test.each(['essentials,zonse', 'kill-leader'])('--suite %s is refused', async (s
 });
 
 test('a night with one broker leaves out the failovers, and keeps the outages of all brokers', async () => {
-  const request = { suite: 'essentials', experiment: [], brokers: 1 } as never;
+  const request = { suite: 'essentials', experiment: [], brokers: 1, mode: ['kraft-combined'] } as never;
   const night = await selectExperiments(request, undefined, undefined);
   const skipped = night
     .filter((each) =>
@@ -47,6 +47,7 @@ test('a night with one broker leaves out the failovers, and keeps the outages of
     )
     .map(({ name }) => name);
   expect(skipped).toEqual(expect.arrayContaining(['broker-crashes', 'broker-is-cut-off', 'brokers-restart']));
+  expect(skipped).toContain('drop-quorum');
   for (const kept of ['all-brokers-crash', 'service-crashes', 'add-latency'])
     expect(skipped).not.toContain(kept);
 });

@@ -12,6 +12,9 @@ export const exceedsTolerance = ({ suites, method }: Experiment): boolean =>
       ['kill', 'stop', 'cut'].includes(fault) && /allOf|majorityOf|followersOf/.test(JSON.stringify(target)),
   );
 
+export const dropsQuorum = ({ method }: Experiment): boolean =>
+  listFaults(method).some(({ target }) => typeof target === 'object' && 'majorityOf' in target);
+
 /** It takes one broker away, and expects the others to take over. */
 export const needsFailover = ({ forcesOutage, method }: Experiment): boolean =>
   !forcesOutage &&

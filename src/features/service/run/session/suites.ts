@@ -28,6 +28,8 @@ export function explainUnsuitable(
     }
     if (instances < workload.service.instances) return `--instances ${instances} is too few`;
   }
+  if (flags.brokers === 1 && listFaults(method).some(({ fault }) => fault === 'move-leaders'))
+    return 'a single broker has no failover';
   return instances === 1 && listFaults(method).some(({ fault }) => fault === 'add-instance')
     ? '--instances 1 says that your service runs only once'
     : undefined;
