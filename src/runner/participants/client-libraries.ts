@@ -52,7 +52,8 @@ export const clientLibraries: ParticipantKind<Map<string, BuiltProgram>> = {
   async start(scene, join, programs) {
     const { workload } = scene.experiment;
     // A night names the ignored settings of the team's files once, before its first run.
-    const isKnown = workload.isLight && !scene.settings.producer && !scene.settings.consumer;
+    const { producer, consumer } = scene.settings;
+    const isKnown = workload.isLight && Object.keys({ ...producer, ...consumer }).length === 0;
     for (const ignored of listIgnoredSettings(listLibraries(workload), workload, scene.settings))
       (isKnown ? scene.emitQuietly : scene.emit)({ kind: 'note', what: describeIgnored(ignored) });
     let isIdle = false;
