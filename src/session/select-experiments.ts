@@ -23,6 +23,7 @@ import { loadKnownExperiments } from './project/known-experiments.ts';
 import type { Project } from './project/project.ts';
 import { includesNight, listMembers } from './project/suite-members.ts';
 import type { TeamSetup } from './team-setup.ts';
+import { readTeamTraits } from './team-traits.ts';
 
 export async function selectExperiments(
   request: RunRequest,
@@ -107,8 +108,11 @@ export function explainUnsuitable(
     workload.consumer !== false || service?.hasRecords || hasService(experiment) || hasConsumer;
   if (!hasGroup && listFaults(method).some(({ target }) => target === 'group-coordinator'))
     return 'kafka-chaos knows no consumer group of yours without --client or --input';
-  if (!hasConsumer && listFaults(method).some(({ fault }) => fault === 'kill-consumer'))
-    return 'there is no --client that consumes';
+  if (listFaults(method).some(({ fault }) => fault === 'kill-consumer')) {
+    if (!hasConsumer) return 'there is no --client that consumes';
+    if (readTeamTraits(request, files, project).isStaticMember)
+      return 'your consumers are static members, which the test consumers are not';
+  }
   if (
     experiment.suites.includes('essentials') &&
     experiment.sizes.zones &&

@@ -83,6 +83,9 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
         return { ...each, config: file?.path, settings: splitByRole(file?.settings, overrides) };
       }),
     }),
+    ...(hasService &&
+      hasClientFile &&
+      options.clientConfig === undefined && { serviceSettings: splitByRole({}, overrides) }),
     ...(unread.length > 0 && producer?.acks === undefined && { unreadProducers: formatSome(unread) }),
     hasZones: options.zones !== undefined,
     zoneWeakness: findZoneWeakness(files, broker, options, project),

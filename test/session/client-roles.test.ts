@@ -181,3 +181,19 @@ test.each([
 test('a repeated command keeps the file behind a version, and hides an unknown setting', () => {
   expect(maskCommand([client, 'consumer:my.setting=abc'])).toBe(`${client} 'consumer:my.setting=***'`);
 });
+
+test.each([
+  ['2.8.1', 'linger.ms=5', '1'],
+  ['2.8.1', 'acks=all', 'all'],
+  ['2.8.1', 'enable.idempotence=true', 'all'],
+  ['3.9.0', 'linger.ms=5', 'all'],
+])('a Java producer %s with %s is tested with acks=%s', async (version, text, acks) => {
+  writeFileSync('own.properties', text);
+  const { applications } = await equip({ client: `java:producer:${version}=own.properties` });
+  expect(applications[0]).toMatchObject({ acks });
+});
+
+test('one command tests the advice for all clients', async () => {
+  const { text } = await read(`recommend --max-outage 30s --topics topics.txt --client ${client}`);
+  expect(text.match(/ run broker-crashes [^=]*/g)).toEqual([expect.stringContaining('client-crashes')]);
+});

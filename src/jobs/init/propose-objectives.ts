@@ -26,7 +26,7 @@ export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluste
     clientFile: undefined,
     overrides: {},
     clients: [],
-    traits: { hasZones: zones.value !== undefined },
+    traits: { hasZones: zones.value !== undefined, provider: found.original.otherService },
   };
   const ofBrokers = { ...defaults, brokerFile: { path: '', settings } };
   const { client, clientConfig } = found;

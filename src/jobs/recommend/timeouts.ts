@@ -126,7 +126,8 @@ function listAssumptions(flags: RequestOf<typeof recommendCommand>, team: Omit<T
     provider !== undefined &&
       `The estimates assume that ${provider} replaces a failed broker as Apache Kafka does.`,
     clientConfig === undefined && "Without --client-config, it starts from the library's defaults.",
-    Boolean(hasService && clientConfig) && 'Your service is assumed to have the settings of --client-config.',
+    Boolean(hasService && flags.clientConfig) &&
+      'Your service is assumed to have the settings of --client-config.',
     transactions === undefined &&
       'If you use transactions, specify --expect exactly-once, because they need further settings.',
     seen !== undefined && 'Values that the requests of your service showed in its last run take precedence.',
@@ -173,19 +174,27 @@ const setupOptions = [
 const hasStreamsGroup = ({ situation }: Advice): boolean => findNewGroupProtocol(situation) === 'streams';
 
 /** The experiments that should pass with the advice; undefined for the whole suite. */
-function listProofs(advice: Advice, maxOutageMs: number, startsService: boolean): string[] | undefined {
-  const { outages, situation } = advice;
-  const skipsCrash = !startsService && hasStreamsGroup(advice);
+function listProofs(
+  all: readonly Advice[],
+  maxOutageMs: number,
+  startsService: boolean,
+): string[] | undefined {
   const listExperiments = ({ experiments, ofClients }: Failure): readonly string[] =>
     ofClients === undefined || startsService ? experiments : [ofClients];
-  const failing = outages.flatMap(({ failure, advisedMs }) =>
-    advisedMs > maxOutageMs || (skipsCrash && failure.isOfConsumer) ? listExperiments(failure) : [],
+  const failing = all.flatMap((advice) =>
+    advice.outages.flatMap(({ failure, advisedMs }) =>
+      advisedMs > maxOutageMs || (failure.isOfConsumer && !startsService && hasStreamsGroup(advice))
+        ? listExperiments(failure)
+        : [],
+    ),
   );
-  const fitsSuite = mayHaveTransactions(situation) && situation.pauseMs !== undefined && !situation.hasZones;
+  const fitsSuite = all.every(
+    ({ situation }) =>
+      mayHaveTransactions(situation) && situation.pauseMs !== undefined && !situation.hasZones,
+  );
   if (failing.length === 0 && fitsSuite) return undefined;
-  return [
-    ...new Set(outages.flatMap(({ failure }) => listExperiments(failure))).difference(new Set(failing)),
-  ];
+  const estimated = all.flatMap(({ outages }) => outages.flatMap(({ failure }) => listExperiments(failure)));
+  return [...new Set(estimated).difference(new Set(failing))];
 }
 
 function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, project }: Terminal): string[] {
@@ -194,15 +203,16 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
   const typedSettings = typed?.options.flatMap(([flag, value]) => (flag === '--set' ? value! : [])) ?? [];
   const lines = all.flatMap((advice) => {
     const { mode, pauseMs, library, owners } = advice.situation;
-    const experiments = listProofs(advice, maxOutageMs, startsService);
+    // The clients of a described team are tested together, because each may have only one role.
+    const team = advice.situation.describedClients?.filter((each) => readsClientFile(each.library));
+    const together = team ? all : [advice];
+    const experiments = listProofs(together, maxOutageMs, startsService);
     if (experiments?.length === 0 || owners.length === 0) return [];
     // Only the team's own service can test the other libraries.
     if (!readsClientFile(library) && !owners.includes('service')) return [];
-    // The clients of a described team are tested together, because each may have only one role.
-    const team = advice.situation.describedClients?.filter((each) => readsClientFile(each.library));
     const client =
       team?.map(formatClient).join() || (owners.find((name) => name.startsWith(library)) ?? library);
-    const tested = (team ? all : [advice]).flatMap(listTestedSettings);
+    const tested = together.flatMap(listTestedSettings);
     const pauses = pauseMs === undefined ? [] : ['broker-pauses'];
     const words = [
       ...['run', ...(experiments ? [...experiments, ...pauses] : ['--suite', 'timeout-advice'])],

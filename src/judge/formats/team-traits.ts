@@ -57,6 +57,12 @@ export const teamTraits = z
       )
       .optional()
       .describe('The clients of --client; missing unless one has a role, a version or its own file'),
+    serviceSettings: z
+      .record(z.string(), z.record(z.string(), z.string()))
+      .optional()
+      .describe(
+        'The client settings of --set, by role, if each client file belongs to a client and not to the service',
+      ),
     unreadProducers: z
       .string()
       .optional()

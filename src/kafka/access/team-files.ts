@@ -1,5 +1,6 @@
 import type { Say } from '../../base/say.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
+import { getLibrary } from '../../model/cluster/libraries/index.ts';
 import {
   type ClientOptions,
   clientRoles,
@@ -19,8 +20,27 @@ export const readTeamFiles = (options: ClientOptions, say?: Say): TeamFile[] =>
     const users = parseClients(options.client).filter(({ config }) => config === path);
     const isShared = path === options.clientConfig;
     const role = clientRoles.find((each) => !isShared && users.every(({ role }) => role === each));
-    return { ...readClientFile(path, say), path, role };
+    const file = readClientFile(path, say);
+    const producers = parseClients(options.client).filter(
+      (each) => (each.config ?? options.clientConfig) === path && hasRole(each, 'producer'),
+    );
+    return { ...file, settings: addWeakDefaults(file.settings, producers), path, role };
   });
+
+/** The test clients are current versions, which would hide the weaker defaults of an old version. */
+function addWeakDefaults(
+  settings: ClientFile['settings'],
+  producers: readonly TeamClient[],
+): ClientFile['settings'] {
+  const { acks, 'enable.idempotence': idempotence } = splitByRole(settings, {}).producer;
+  const isWeak = producers.length > 0 && producers.every(hasWeakAcks);
+  return isWeak && acks === undefined && idempotence !== 'true'
+    ? { ...settings, 'producer.acks': '1' }
+    : settings;
+}
+
+const hasWeakAcks = ({ library, version }: TeamClient): boolean =>
+  library === 'java' && version !== undefined && getLibrary(library, version).hasWeakAcks === true;
 
 export const findTeamFile = (
   files: readonly TeamFile[],

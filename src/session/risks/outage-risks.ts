@@ -2,7 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { type CurrentOutage, listCurrentOutages } from '../../judge/analysis/timeouts/current-outages.ts';
 import { slowFollower } from '../../judge/analysis/timeouts/failures.ts';
-import { canChange, type Setting } from '../../judge/analysis/timeouts/situation.ts';
+import { canChange, isService, type Setting } from '../../judge/analysis/timeouts/situation.ts';
 import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import type { Assessment, OutageRisk } from '../../judge/formats/risks.ts';
@@ -80,7 +80,7 @@ export function findOutageRisks(
     const { failure, situation, limitMs, atMostMs, atLeastMs } = longest;
     return {
       setting,
-      source: findSource(longest.setting, sources),
+      source: findSource(longest.setting, sources, isService(situation)),
       failure: failure.title,
       limitMs,
       atMostMs,
@@ -112,6 +112,7 @@ export function findPlannedOutageRisks(
 function findSource(
   { role, key, name, library, isForTransactions }: Setting,
   { brokerFile, clientFile, overrides, traits }: TimeoutSources,
+  isOfService: boolean,
 ): string {
   const has = (settings: Settings[Setting['role']]): boolean =>
     (settings?.[name] ?? settings?.[key]) !== undefined;
@@ -119,10 +120,10 @@ function findSource(
   if (role !== 'producer' && role !== 'consumer')
     return has(brokerFile?.settings) ? `in ${brokerFile!.path}` : "Kafka's default";
   const own = traits.describedClients?.find(
-    (each) => hasRole(each, role) && findAdvisedLibrary(each.library) === library,
+    (each) => !isOfService && hasRole(each, role) && findAdvisedLibrary(each.library) === library,
   );
-  if (has((own?.settings ?? splitByRole(clientFile?.settings, {}))[role]))
-    return `in ${own?.config ?? clientFile!.path}`;
+  const shared = (isOfService && traits.serviceSettings) || splitByRole(clientFile?.settings, {});
+  if (has((own?.settings ?? shared)[role])) return `in ${own?.config ?? clientFile!.path}`;
   if (isForTransactions && traits.transactions === 'streams') return 'the default of Kafka Streams';
   return `the default of ${library === 'java' ? 'the Java client' : library}`;
 }

@@ -232,3 +232,16 @@ test('a night that has the timeout as its cause does not repeat it, or deny it',
   expect(causes[0]!.title).toContain('zookeeper.session.timeout.ms');
   expect(notes.join()).not.toMatch(/No risk|zookeeper\.session/);
 });
+
+test("a service does not get the timeouts of a client's own file", async () => {
+  const project = `${service}\nservice-client: java\nclient: java:consumer=client.properties`;
+  expect(await dryRun(kraft, project, 'session.timeout.ms=10000')).toContain(
+    'session.timeout.ms=45000 (the default of the Java client): If a consumer crashes',
+  );
+});
+
+test('a night does not kill static members', async () => {
+  await dryRun(kraft, 'client: java:consumer=client.properties', 'group.instance.id=billing-0');
+  const { stderr } = await execute(['run', '--dry-run']);
+  expect(stderr).toContain('skipped client-crashes, because your consumers are static members');
+});

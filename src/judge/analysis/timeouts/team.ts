@@ -29,7 +29,11 @@ export function findAdvisedLibrary(name: string): AdvisedLibrary | undefined {
 }
 
 /** One for each library of the service. */
-export function listServiceSituations(team: Team): Situation[] {
+export function listServiceSituations(written: Team): Situation[] {
+  const { serviceSettings, settings } = written;
+  const team = serviceSettings
+    ? { ...written, settings: { ...settings, ...serviceSettings }, hasClientFile: false }
+    : written;
   const { hasService, serviceClient, serviceSoftware = [], serviceClients, silentRequest } = team;
   if (!hasService) return [];
   const clients: readonly ServiceClient[] =
