@@ -60,14 +60,22 @@ export function editClients(
         : `Check that no profile or environment variable of production overrides the new values in ${shortenPath(path)}.`,
     read: settings.read,
     readProfiles: (text) => readProfiles(path, toUnixLines(text), file),
-    parts: Array.from(Map.groupBy(own, findSubject), ([subject, same]) => ({
-      ...createPart(
-        subject,
-        same.flatMap((change) => spell(change, file)),
-        settings,
-      ),
-      covers: [...same.map(getChangeKey), ...(same.includes(safeAcks) ? ['weak-acks'] : [])],
-    })),
+    parts: Array.from(Map.groupBy(own, findSubject), ([subject, same]) => {
+      const lines = same.flatMap((change) => spell(change, file));
+      // Another library that reads this file can need the same line.
+      const shared = changes.filter(
+        ({ library = '', target, name, value }) =>
+          libraries.includes(library) &&
+          lines.some((line) => line.target === target && line.name === name && line.value === value),
+      );
+      return {
+        ...createPart(subject, lines, settings),
+        covers: [
+          ...[...same, ...shared].map(getChangeKey),
+          ...(same.includes(safeAcks) ? ['weak-acks'] : []),
+        ],
+      };
+    }),
   };
 }
 
