@@ -9,7 +9,6 @@ import { formatDuration } from '../../../base/text/words.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { namePartition } from '../../../model/cluster/partitions.ts';
 import type { Revise } from '../../../runner/loop/results.ts';
-import { commandSink } from '../sinks.ts';
 import { controlService } from './control-service.ts';
 import type { ServiceRun } from './current-run.ts';
 import { type FinishedRun, finishRun } from './finish-run.ts';
@@ -72,7 +71,7 @@ export async function keepRunning(warm: WarmService, cleanUp: AsyncDisposableSta
   };
   const resources = cleanUp.move();
   return {
-    reportLateDuplicates: async () => hasCommittedOutputs(warm) || (await reportLateDuplicates()),
+    reportLateDuplicates,
     ...controlService(state, topics),
     async prepareForFault(endsInstance) {
       const atMostMs = Math.max(0, settledAtMs - performance.now());
@@ -123,12 +122,6 @@ function hasCommitted({ currentRun, read }: WarmService): boolean {
   );
   return sources.length > 0 && sources.every((source) => committed.includes(source));
 }
-
-/** Outputs that were committed in one transaction with their offsets leave nothing to retry. */
-const hasCommittedOutputs = (service: WarmService): boolean =>
-  service.currentRun.getProgress().hasTransactionalCommits &&
-  hasCommitted(service) &&
-  !service.outputs.shapes.has(commandSink);
 
 const pauseUntil = (atMs: number, signal: AbortSignal): Promise<unknown> =>
   pause(Math.max(0, atMs - performance.now()), signal);
