@@ -88,12 +88,13 @@ export function trackLateOutputs(patienceMs: number) {
     /**
      * Revises the runs whose results have changed.
      * @param hasCaughtUp if not, a service that went back may not have reached the present run's inputs yet
+     * @param mayHaveMoved whether kafka-chaos may have moved leaders since the last run has ended
      * @returns how many duplicates of their inputs are due to the present run's fault
      */
-    async report(hasCaughtUp: boolean): Promise<number> {
+    async report(hasCaughtUp: boolean, mayHaveMoved = true): Promise<number> {
       const blamed = hasGoneBack ? 'present' : hasCaughtUp ? 'owner' : 'unknown';
       [isAfterFault, hasGoneBack] = [false, false];
-      const blamedBeforeFault = runs.some(hasGoneBackBetweenRuns) ? 'move' : 'owner';
+      const blamedBeforeFault = mayHaveMoved && runs.some(hasGoneBackBetweenRuns) ? 'move' : 'owner';
       const getBlamed = (each: LateOutput) => {
         if (!each.isRepeated) return 'owner';
         return each.isAfterFault ? blamed : blamedBeforeFault;

@@ -64,14 +64,14 @@ export async function keepRunning(warm: WarmService, cleanUp: AsyncDisposableSta
   const warmMembers = listMembers().length;
   let previous: FinishedRun = { isIntact: false, firstTrailing: 0, duplicatesUntilMs: 0 };
   let settledAtMs = 0;
-  const reportLateDuplicates = async (): Promise<boolean> => {
+  const reportLateDuplicates = async (mayHaveMoved: boolean): Promise<boolean> => {
     const isComplete = await waitForLateDuplicates(warm, previous.duplicatesUntilMs);
-    await currentRun.late.report(previous.isIntact);
+    await currentRun.late.report(previous.isIntact, mayHaveMoved);
     return isComplete;
   };
   const resources = cleanUp.move();
   return {
-    reportLateDuplicates,
+    reportLateDuplicates: () => reportLateDuplicates(false),
     ...controlService(state, topics),
     async prepareForFault(endsInstance) {
       const atMostMs = Math.max(0, settledAtMs - performance.now());
@@ -104,7 +104,7 @@ export async function keepRunning(warm: WarmService, cleanUp: AsyncDisposableSta
     async [Symbol.asyncDispose]() {
       await using _ = resources;
       await state.group?.[Symbol.asyncDispose]();
-      const isComplete = await reportLateDuplicates();
+      const isComplete = await reportLateDuplicates(true);
       const what = 'the wait for late duplicates could not be completed';
       if (!isComplete) await previous.revise?.([{ kind: 'trouble', what, task: 'environment' }]);
     },
