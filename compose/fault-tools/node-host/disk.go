@@ -100,8 +100,7 @@ func spaceOf(directory string, writeError error) space {
 	}
 	block := uint64(found.Bsize)
 	result := space{SizeBytes: found.Blocks * block, FreeBytes: found.Bavail * block}
-	var number syscall.Errno
-	if errors.As(writeError, &number) {
+	if number, ok := errors.AsType[syscall.Errno](writeError); ok {
 		result.WriteError = number.Error()
 	} else if writeError != nil {
 		result.WriteError = writeError.Error()

@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"slices"
 
 	"golang.org/x/net/http2"
 )
@@ -32,11 +33,9 @@ func serve(link net.Conn, addresses []string) {
 		MaxUploadBufferPerConnection: 1 << 30,
 	}
 	handler := func(response http.ResponseWriter, request *http.Request) {
-		for _, address := range addresses {
-			if request.Host == address {
-				forward(response, request)
-				return
-			}
+		if slices.Contains(addresses, request.Host) {
+			forward(response, request)
+			return
 		}
 		response.WriteHeader(http.StatusForbidden)
 	}

@@ -21,14 +21,14 @@ func mount(directory, rulesFile string) error {
 		return &node{fs.LoopbackNode{RootData: root}, r}
 	}
 	root.RootNode = root.NewNode(root, nil, "", nil)
-	_, err := fs.Mount(directory, root.RootNode, &fs.Options{MountOptions: fuse.MountOptions{
+	_, err := fs.Mount(directory, root.RootNode, &fs.Options{
 		// Without the fusermount program, which no image has.
 		DirectMountStrict: true,
 		FsName:            "kafka-chaos",
 		// The node runs as another user. The kernel checks the permissions of files.
 		AllowOther: true,
 		Options:    []string{"default_permissions"},
-	}})
+	})
 	return err
 }
 

@@ -73,7 +73,7 @@ func TestSurvivesRandomFiles(t *testing.T) {
 	random := rand.New(rand.NewSource(1))
 	words := []string{"200", "-1", "99999999999999999999", "stall", "writes", ".", "..", "end", " ", " ", "\n", "\x00"}
 	r := newRules(t, "")
-	for round := 0; round < 300; round++ {
+	for range 300 {
 		var content strings.Builder
 		for count := random.Intn(20); count > 0; count-- {
 			content.WriteString(words[random.Intn(len(words))])

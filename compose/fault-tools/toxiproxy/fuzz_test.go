@@ -63,7 +63,7 @@ func TestSurvivesDamagedFrames(t *testing.T) {
 	random := rand.New(rand.NewSource(1))
 	frames := seedFrames()
 	extremes := [][]byte{{0}, {0xff}, {0x7f, 0xff, 0xff, 0xff}, {0x80, 0, 0, 0}, bytes.Repeat([]byte{0xff}, 11)}
-	for round := 0; round < 3000; round++ {
+	for range 3000 {
 		data := join(frames[random.Intn(len(frames))], frames[random.Intn(len(frames))])
 		for changes := 1 + random.Intn(3); changes > 0; changes-- {
 			switch at := random.Intn(len(data)); random.Intn(4) {

@@ -24,7 +24,7 @@ func apiVersionsOf(client string) []byte {
 
 func TestBusyConnectionOutlivesTheIdleTimeAndTheHealing(t *testing.T) {
 	p := newIdlePipe(t)
-	for i := 0; i < 3; i++ {
+	for range 3 {
 		p.writeAfter(40*time.Minute, harmlessRequest)
 		p.expect(harmlessRequest)
 	}

@@ -147,8 +147,8 @@ func formatEvents(step int, events []event) (lines []string) {
 	for _, each := range events {
 		fields := event{}
 		for name, value := range each {
-			if strings.HasSuffix(name, "Ns") {
-				name, value = strings.TrimSuffix(name, "Ns")+"StepsAgo", step-int(value.(int64)/int64(stepDuration))
+			if before, ok := strings.CutSuffix(name, "Ns"); ok {
+				name, value = before+"StepsAgo", step-int(value.(int64)/int64(stepDuration))
 			}
 			fields[name] = value
 		}

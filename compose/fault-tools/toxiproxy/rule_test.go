@@ -96,7 +96,7 @@ func TestReportsWhatMatchedAndWhatPassed(t *testing.T) {
 
 func TestRemembersALimitedNumberOfClients(t *testing.T) {
 	r := newRule(t, `"apis": []`)
-	for index := 0; index < 1000; index++ {
+	for index := range 1000 {
 		r.take(from(fmt.Sprint(index)))
 	}
 	if len(r.passed) != maxPassedClients {

@@ -4,6 +4,7 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -172,9 +173,7 @@ func (p *party) note(kind string, fields event, keyParts ...any) event {
 			p.hasGap = true
 		}
 	}
-	for name, value := range fields {
-		found[name] = value
-	}
+	maps.Copy(found, fields)
 	return found
 }
 

@@ -228,7 +228,7 @@ func TestTapSkipsRawLogins(t *testing.T) {
 func TestTapOutputIsBoundedInTightLoop(t *testing.T) {
 	e := newEvidence()
 	for _, maxBytes := range []int{15_000, 500} {
-		for i := 0; i < 5000; i++ {
+		for range 5000 {
 			c := e.accept("broker-1", "")
 			c.addRequests(requestFrame(produce, 7, 1, fmt.Sprint(rand.Int()), encode(writeOf(1), 7, false)))
 			c.end(gaveUp)

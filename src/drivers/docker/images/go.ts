@@ -10,7 +10,7 @@ import { canUnpackFromDebian, unpackFromDebian } from './debian-packages.ts';
 import { definitionFolder } from './definition.ts';
 
 /** As in compose/fault-tools/go.mod. */
-export const goRelease = '1.26';
+export const goRelease = '1.27';
 
 export const goImage = `golang:${goRelease}-alpine`;
 

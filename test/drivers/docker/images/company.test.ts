@@ -108,8 +108,8 @@ test('the Go of this machine compiles for the engine', async () => {
 test.each([
   ['echo go version go1.19.8 linux/amd64', undefined],
   ['echo go version go1.9 linux/amd64', undefined],
-  ['echo "go.mod requires go >= 1.26.0" >&2; exit 1', undefined],
-  ['echo go version go1.26.0 linux/amd64', 'go'],
+  ['echo "go.mod requires go >= 1.27.0" >&2; exit 1', undefined],
+  ['echo go version go1.27.0 linux/amd64', 'go'],
   ['echo go version go1.100rc1 darwin/arm64', 'go'],
 ])('a Go that answers with %s is used only if it is recent', async (script, found) => {
   vi.stubEnv('XDG_CACHE_HOME', folder);

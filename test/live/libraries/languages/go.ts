@@ -13,7 +13,7 @@ export const go: Language = {
     const requires = [`${path}@${version}`, ...others].map(
       (each) => `require ${each.replace(/@v?/, ' v')}\n`,
     );
-    writeFileSync(join(cwd, 'go.mod'), `module billing\n\ngo 1.26.0\n\n${requires.join('')}`);
+    writeFileSync(join(cwd, 'go.mod'), `module billing\n\ngo 1.27.0\n\n${requires.join('')}`);
     const env = { ...process.env, CGO_ENABLED: '0' };
     await runCommand('go', ['build', '-mod=mod', '-buildvcs=false'], { cwd, env });
   },
