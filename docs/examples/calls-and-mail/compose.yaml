@@ -5,7 +5,7 @@ services:
     build:
       context: .
       args:
-        PYTHON_IMAGE: ${PYTHON_IMAGE:-python:3.13-slim}
+        PYTHON_IMAGE: ${PYTHON_IMAGE:-python:3.15-slim}
     command: python3 worker.py
     environment:
       KAFKA: kafka:9092

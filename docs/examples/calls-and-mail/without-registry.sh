@@ -10,7 +10,7 @@ docker image inspect $WIREMOCK_IMAGE $MAILPIT_IMAGE >/dev/null 2>&1 || (
   trap 'rm -rf "$folder"' EXIT
   cd "$folder"
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -n 1)
-  mmdebstrap --quiet --variant=essential --include=openjdk-21-jre-headless,curl trixie debian.tar "$mirror"
+  mmdebstrap --quiet --variant=essential --include=openjdk-25-jre-headless,curl trixie debian.tar "$mirror"
   docker import debian.tar $base
 
   mvn --batch-mode --quiet dependency:copy -Dartifact=org.wiremock:wiremock-standalone:3.13.2 -DoutputDirectory=jars

@@ -8,6 +8,9 @@
   <groupId>example</groupId>
   <artifactId>invoices</artifactId>
   <version>1</version>
+  <properties>
+    <java.version>25</java.version>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>

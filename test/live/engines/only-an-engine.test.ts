@@ -64,7 +64,7 @@ afterAll(() => cleanUp.disposeAsync());
 
 async function publishImages(): Promise<void> {
   await importJavaImages(engine);
-  for (const image of [mavenImage, officialJavaImage(17)]) {
+  for (const image of [mavenImage, officialJavaImage(17), officialJavaImage(25)]) {
     await push(engine, image, image);
     for (const each of [image, `${prefix}/${image}`]) await engine.docker.getImage(each).remove();
   }

@@ -9,12 +9,13 @@ import { importPackages } from './import-packages.ts';
 import { findLocalCopy, pullImage } from './pull.ts';
 import { tryInTurn } from './source.ts';
 
-type JavaMajor = 17 | 21 | 25;
+export const newestJava = 25;
+export type JavaMajor = 17 | 21 | typeof newestJava;
 
 /** Returns the newest Java that Debian has and that the Kafka version supports. */
 export function chooseJava(kafkaVersion: string): JavaMajor {
   const [major = 0, minor = 0] = kafkaVersion.split('.').map(Number);
-  if (major > 4 || (major === 4 && minor >= 2)) return 25;
+  if (major > 4 || (major === 4 && minor >= 2)) return newestJava;
   return major === 4 || (major === 3 && minor >= 9) ? 21 : 17;
 }
 

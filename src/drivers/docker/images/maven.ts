@@ -11,11 +11,11 @@ import { filesIn } from './definition.ts';
 import { readMavenSettings } from './maven-settings.ts';
 import { pullOrInstall, type ToolImage } from './tool-image.ts';
 
-export const mavenImage = 'maven:3.9.9-eclipse-temurin-17';
+export const mavenImage = 'maven:3.10.3-eclipse-temurin-25';
 
 const quiet = ['--batch-mode', '--no-transfer-progress', '-Dstyle.color=never'];
 const maven = { program: 'mvn', package: 'maven' };
-const compiler = { program: 'javac', package: 'default-jdk-headless' };
+const compiler = { program: 'javac', package: 'openjdk-25-jdk-headless' };
 
 /** Maven reports the cause first, and then many lines of advice. */
 const complaint = (output: string): string => /^\[ERROR\] (.*)$/m.exec(output)?.[1] ?? lastLines(output);

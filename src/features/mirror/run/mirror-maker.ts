@@ -8,6 +8,7 @@ import { waitUntil } from '../../../base/promises.ts';
 import type { Say } from '../../../base/say.ts';
 import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
 import { writeWholeFile } from '../../../base/write-files.ts';
+import { chooseJava } from '../../../drivers/docker/images/java-image.ts';
 import { findMaven } from '../../../drivers/docker/images/maven.ts';
 import { findJava } from '../../../drivers/java/find-java.ts';
 import { buildInCache, jvmOptions } from '../../../drivers/java/java-program.ts';
@@ -130,7 +131,7 @@ export async function findMirrorMaker(version: string, say: Say): Promise<BuiltP
     });
   });
   const options = [...jvmOptions, ...mirrorLogging, '-Duser.timezone=UTC'];
-  const { classPath, containers } = await findJava(built, say);
+  const { classPath, containers } = await findJava(built, chooseJava(version), say);
   return {
     command: ['java', ...options, '-cp', classPath, 'org.apache.kafka.connect.mirror.MirrorMaker'],
     containers,

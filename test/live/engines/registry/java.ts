@@ -24,26 +24,25 @@ async function unpackMaven(): Promise<void> {
   await runCommand('tar', ['--extract', '--file', `${distribution}-bin.tar.gz`], { cwd: context });
 }
 
-/** They have Debian's Java 17, and the same release of Maven as the official image. */
+/** They have Debian's Java, and the same release of Maven as the official image. */
 export async function importJavaImages({ docker }: StandIn): Promise<void> {
-  const javaHome = `/usr/lib/jvm/java-17-openjdk-${(await docker.version()).Arch}`;
-  const java = officialJavaImage(17);
-  const content = {
-    // Debian's runtime has the compiler's module, which is all that Maven needs.
-    packages: ['openjdk-17-jre-headless', 'base-files', 'coreutils', 'dash', 'grep', 'sed'],
-    path: `${javaHome}/bin:/usr/bin:/bin`,
-    debianRelease: 'bookworm',
-  };
-  await importPackages(
-    docker,
-    { definition: { reference: java, hash: 'stand-in' }, ...content },
-    console.log,
-  );
+  const { Arch } = await docker.version();
+  const getHome = (java: number) => `/usr/lib/jvm/java-${java}-openjdk-${Arch}`;
+  const releases = [
+    [17, 'jre', 'bookworm'],
+    [25, 'jdk', 'trixie'],
+  ] as const;
+  for (const [java, kind, debianRelease] of releases) {
+    const definition = { reference: officialJavaImage(java), hash: 'stand-in' };
+    const packages = [`openjdk-${java}-${kind}-headless`, 'base-files', 'coreutils', 'dash', 'grep', 'sed'];
+    const path = `${getHome(java)}/bin:/usr/bin:/bin`;
+    await importPackages(docker, { definition, packages, path, debianRelease }, console.log);
+  }
   await unpackMaven();
   const steps = [
-    `FROM ${java}`,
+    `FROM ${officialJavaImage(25)}`,
     `COPY ${distribution} /maven`,
-    `ENV JAVA_HOME=${javaHome} PATH=/maven/bin:$PATH`,
+    `ENV JAVA_HOME=${getHome(25)} PATH=/maven/bin:$PATH`,
   ];
   writeFileSync(join(context, 'Dockerfile'), steps.join('\n'));
   await buildImage(docker, { reference: mavenImage, context, labels: {} });

@@ -9,7 +9,7 @@
     <dependency>
       <groupId>software.amazon.msk</groupId>
       <artifactId>aws-msk-iam-auth</artifactId>
-      <version>2.3.2</version>
+      <version>2.4.0</version>
     </dependency>
   </dependencies>
 </project>

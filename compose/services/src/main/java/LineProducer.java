@@ -1,7 +1,5 @@
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -11,7 +9,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class LineProducer {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  public static void main(String[] args) throws IOException {
+  static void main() throws IOException {
     // Request timeouts are logged at this level.
     System.setProperty("org.slf4j.simpleLogger.log.org.apache.kafka.clients.NetworkClient", "info");
     var settings = Settings.access();
@@ -24,9 +22,8 @@ public final class LineProducer {
     var topic = System.getenv("KAFKA_TOPIC");
     try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
       producer.partitionsFor(topic);
-      System.out.println(JSON.createObjectNode().put("name", "startup_complete"));
-      var input = new BufferedReader(new InputStreamReader(System.in));
-      for (String line; (line = input.readLine()) != null; ) {
+      IO.println(JSON.createObjectNode().put("name", "startup_complete"));
+      for (String line; (line = IO.readln()) != null; ) {
         var wanted = JSON.readTree(line);
         var value = wanted.get("value").asText();
         var record = new ProducerRecord<String, String>(topic, wanted.get("partition").asInt(), null, value);
@@ -42,6 +39,6 @@ public final class LineProducer {
     } else {
       line.put("name", "producer_send_error").put("exception", error.getClass().getName()).put("message", error.getMessage());
     }
-    System.out.println(line);
+    IO.println(line);
   }
 }

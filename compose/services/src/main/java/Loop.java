@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class Loop {
   private static volatile boolean isStopped = false;
 
-  public static void main(String[] args) throws Exception {
+  static void main(String[] args) throws Exception {
     var hasTransactions = args[0].equals("transactions");
     var reading = Settings.access();
     reading.put("group.id", Settings.GROUP);
@@ -34,7 +34,7 @@ public final class Loop {
     }
     writing.putAll(Settings.ofProducer());
     var main = Thread.currentThread();
-    main.setUncaughtExceptionHandler((thread, error) -> {
+    main.setUncaughtExceptionHandler((_, error) -> {
       error.printStackTrace();
       Runtime.getRuntime().halt(1);
     });
@@ -66,7 +66,7 @@ public final class Loop {
   private static void commitIfPossible(KafkaConsumer<?, ?> consumer) {
     try {
       consumer.commitSync();
-    } catch (RebalanceInProgressException error) {
+    } catch (RebalanceInProgressException _) {
       System.err.println("the commit is postponed until the rebalance has ended");
     }
   }
@@ -88,7 +88,7 @@ public final class Loop {
     isStopped = true;
     try {
       main.join();
-    } catch (InterruptedException error) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

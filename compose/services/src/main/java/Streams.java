@@ -6,7 +6,7 @@ import org.apache.kafka.streams.kstream.Produced;
 
 /** Copies a topic with Kafka Streams. The argument is its processing.guarantee. */
 public final class Streams {
-  public static void main(String[] args) throws Exception {
+  static void main(String[] args) throws Exception {
     var settings = Settings.access();
     settings.put("application.id", Settings.GROUP);
     settings.put("processing.guarantee", args[0]);
@@ -19,7 +19,7 @@ public final class Streams {
     var builder = new StreamsBuilder();
     builder.stream(Settings.INPUT, Consumed.with(bytes, bytes)).to(Settings.OUTPUT, Produced.with(bytes, bytes));
     var streams = new KafkaStreams(builder.build(), settings);
-    streams.setStateListener((state, before) -> {
+    streams.setStateListener((state, _) -> {
       if (state == KafkaStreams.State.ERROR) Runtime.getRuntime().halt(1);
     });
     Runtime.getRuntime().addShutdownHook(new Thread(streams::close));

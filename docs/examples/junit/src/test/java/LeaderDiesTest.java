@@ -1,11 +1,8 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -14,6 +11,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A Java producer gets every message acknowledged, in order, although the leader dies. */
 class LeaderDiesTest {
@@ -36,15 +35,13 @@ class LeaderDiesTest {
 
   @AfterAll
   static void remove() throws Exception {
-    if (cluster != null) chaos("down", cluster.get("cluster").asText());
+    if (cluster != null) chaos("down", cluster.get("cluster").asString());
   }
 
   @Test
   void acknowledgesMessagesAlthoughTheLeaderDies() throws Exception {
-    var id = cluster.get("cluster").asText();
-    var servers = StreamSupport.stream(cluster.get("bootstrapServers").spliterator(), false)
-        .map(JsonNode::asText)
-        .toList();
+    var id = cluster.get("cluster").asString();
+    var servers = cluster.get("bootstrapServers").valueStream().map(JsonNode::asString).toList();
     Map<String, Object> config = Map.of("bootstrap.servers", servers);
     try (var admin = Admin.create(config);
         var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
