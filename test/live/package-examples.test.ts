@@ -55,7 +55,7 @@ describe('examples in other languages', () => {
 
   test.skipIf(isMissing('python3'))('pytest', () => {
     run('python3', '-m', 'venv', 'python');
-    run('python/bin/pip', 'install', '--quiet', 'pytest', 'kafka-python-ng');
+    run('python/bin/pip', 'install', '--quiet', 'pytest', 'kafka-python');
     run('python/bin/pytest', 'pytest');
   });
 

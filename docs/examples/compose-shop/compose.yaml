@@ -4,7 +4,7 @@ x-app: &app
   build:
     context: .
     args:
-      PYTHON_IMAGE: ${PYTHON_IMAGE:-python:3.13-slim}
+      PYTHON_IMAGE: ${PYTHON_IMAGE:-python:3.15-slim}
   environment:
     KAFKA: kafka:9092
     DATABASE_HOST: db

@@ -10,7 +10,7 @@ services:
 
   # A task fails when Kafka rejects one of its records, and Connect does not restart it.
   watchdog:
-    image: ${PYTHON_IMAGE:-python:3.13-slim}
+    image: ${PYTHON_IMAGE:-python:3.15-slim}
     command: python3 /watchdog.py
     volumes: ["./watchdog.py:/watchdog.py:ro"]
     stop_signal: SIGINT

@@ -3,4 +3,4 @@ export const areImagesBuilt = process.env.KAFKA_CHAOS_IMAGES === 'build';
 
 export const images = areImagesBuilt
   ? { python: 'compose-shop/python', postgres: 'compose-shop/postgres' }
-  : { python: 'python:3.13-slim', postgres: 'postgres:17' };
+  : { python: 'python:3.15-slim', postgres: 'postgres:17' };

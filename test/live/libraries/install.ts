@@ -42,7 +42,7 @@ export async function installService(
   program: string = library,
   others: readonly string[] = [],
 ): Promise<string> {
-  const [{ extension, needs, build, getCommand }, name] = packages[library];
+  const [{ extension, needs, build, getCommand }, name, current] = packages[library];
   const readSource = (file: string): string =>
     readFileSync(join(import.meta.dirname, 'services', `${file}.${extension}`), 'utf8');
   const sources = { billing: readSource(program), settings: readSource('settings') };
@@ -56,7 +56,7 @@ export async function installService(
     mkdirSync(folder, { recursive: true });
     for (const [file, text] of Object.entries(sources))
       writeFileSync(join(folder, `${file}.${extension}`), text);
-    await build(folder, name, version, others);
+    await build(folder, name, version, others, version !== current);
     writeFileSync(join(folder, 'installed'), '');
   });
   return formatCommand(getCommand(folder));

@@ -1,5 +1,5 @@
 /** Installs the software that the services need, once for each state of their folder. */
-import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheDirectory } from '../../../src/base/cache.ts';
 import { runCommand } from '../../../src/base/run-command.ts';
@@ -12,11 +12,13 @@ const springExample = join(import.meta.dirname, '../../../docs/examples/spring')
 const archives = {
   registry: 'io.apicurio:apicurio-registry-app:2.3.1.Final:tar.gz:all',
 };
+/** Quix Streams needs a confluent-kafka that has no build for Python 3.15. */
+const python = `python${readFileSync(join(import.meta.dirname, '../../../.python-version'), 'utf8').trim()}`;
 const needs = [
   { program: 'javac', package: 'default-jdk-headless' },
   { program: 'mvn', package: 'maven' },
   { program: 'pg_createcluster', package: 'postgresql' },
-  { program: 'python3', package: 'python3-venv' },
+  { program: python, package: `${python}-venv` },
 ];
 
 const hash = hashDefinition(source, ...Object.values(archives));
@@ -29,7 +31,7 @@ export async function installServices(): Promise<void> {
   rmSync(cwd, { recursive: true, force: true });
   cpSync(source, cwd, { recursive: true });
 
-  await runCommand('python3', ['-m', 'venv', '.venv'], { cwd });
+  await runCommand(python, ['-m', 'venv', '.venv'], { cwd });
   await runCommand('.venv/bin/pip', ['install', '--only-binary=:all:', '-r', 'requirements.txt'], { cwd });
   await runCommand('.venv/bin/python', ['-m', 'grpc_tools.protoc', '-I.', '--python_out=.', 'shop.proto'], {
     cwd,
