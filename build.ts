@@ -20,7 +20,7 @@ const root = import.meta.dirname;
 const dist = join(root, 'dist');
 /** Their types are no part of the API, and some of their declarations do not compile in a strict project. */
 const hiddenPackages =
-  /^import (?:\{ (.+) \} from )?'(?:@platformatic\/kafka|dockerode|kafkajs|tar-stream)';$/gm;
+  /^import (?:\{ (.+) \} from )?'(?:@platformatic\/kafka(?:\/apis)?|dockerode|kafkajs|tar-stream)';$/gm;
 /** Modules of src/ that are started or imported by their path. Only they remain files of their own. */
 const entryModules = [
   'cli',
@@ -85,8 +85,8 @@ async function compileHelpers(): Promise<void> {
  */
 function writeEntries(): void {
   const checkFirst = (complain: string, load: string) =>
-    `if (Number.parseInt(process.versions.node) < 24) {
-  const problem = \`kafka-chaos needs Node 24 or newer, not \${process.version}\`;
+    `if (Number.parseInt(process.versions.node) < 26) {
+  const problem = \`kafka-chaos needs Node 26 or newer, not \${process.version}\`;
   ${complain}
 }
 ${load}

@@ -37,9 +37,8 @@ import { fileURLToPath } from 'node:url';
  * probe on schedule.
  */
 const smallYoungGeneration = '--max-semi-space-size=8';
-/** The first release of Node 24 with long-term support. Some of the tools require it. */
-const oldestNode = '24.11.0';
-const isNodeModern = process.versions.node.localeCompare(oldestNode, 'en', { numeric: true }) >= 0;
+const oldestNode = 26;
+const isNodeModern = Number.parseInt(process.versions.node, 10) >= oldestNode;
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const lockFile = join(root, 'package-lock.json');
 const modules = join(root, 'node_modules');
@@ -140,10 +139,10 @@ async function installPackages(needsTestTools, lockDescriptor) {
 async function installNode(lockDescriptor) {
   const target = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`;
   const name = target === 'darwin-arm64' ? `node-bin-${target}` : `node-${target}`;
-  console.error('kafka-chaos: installing Node 24 into node_modules');
+  console.error(`kafka-chaos: installing Node ${oldestNode} into node_modules`);
   rmSync(nodeFolder, { recursive: true, force: true });
   const options = ['--prefix', relative(root, nodeFolder), '--no-bin-links', '--no-global'];
-  if (!(await runNpm([`${name}@24`, ...options], lockDescriptor))) return false;
+  if (!(await runNpm([`${name}@${oldestNode}`, ...options], lockDescriptor))) return false;
   renameSync(join(nodeFolder, 'node_modules', name, 'bin'), dirname(installedNode));
   return true;
 }
@@ -238,8 +237,9 @@ function runWithModernNode([first, ...rest]) {
     // Node keeps compiled modules there, which halves the time to load the program.
     NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache'),
     ...process.env,
-    // Child processes that the script starts as `node` get the same version.
-    PATH: [dirname(node), process.env.PATH].join(delimiter),
+    // Child processes that the script starts as `node` get the same version. The folder of the machine's own
+    // Node stays in its place: /usr/bin must not hide the Python of a virtual environment.
+    ...(needsInstalledNode && { PATH: [dirname(node), process.env.PATH].join(delimiter) }),
   };
   if (process.execve && process.platform !== 'win32') process.execve(node, [node, ...command], env);
   else runAsChild(node, command, env);

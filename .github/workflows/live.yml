@@ -13,7 +13,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - id: list
         run: >-
           node --print "'suites=' + JSON.stringify(require('./test/suites/suites.ts').slowSuites.map(({ name }) => name))"
@@ -33,22 +33,21 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - uses: actions/setup-java@v5
-        with: { distribution: temurin, java-version: 17 }
+        with: { distribution: temurin, java-version: 25 }
       - if: matrix.suite == 'faults' || matrix.suite == 'libraries' || matrix.suite == 'track-record'
         uses: actions/setup-go@v7
         with:
           go-version-file: docs/examples/go/go.mod
           cache-dependency-path: docs/examples/go/go.sum
-      # Old versions of confluent-kafka have no wheels for a newer Python.
-      - if: matrix.suite == 'track-record'
-        uses: actions/setup-python@v7
-        with: { python-version: "3.11" }
+      # 3.11 is for old releases of client libraries, and 3.14 for Quix Streams. The last is the default.
+      - uses: actions/setup-python@v7
+        with: { python-version: "3.11\n3.14\n3.15" }
       - if: matrix.suite == 'real-world'
         run: sudo apt-get update && sudo apt-get install --yes haproxy
       - if: matrix.suite == 'records'
-        run: sudo apt-get update && sudo apt-get install --yes postgresql python3-venv
+        run: sudo apt-get update && sudo apt-get install --yes postgresql
       - if: matrix.suite == 'kubernetes'
         run: |
           sudo apt-get update
@@ -64,7 +63,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       - uses: docker/setup-compose-action@v2
         with: { version: v2.26.1 }
       - run: npm run test:services -- test/live/services/{files,instances,machine}.test.ts
@@ -75,7 +74,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --cgroupns host --volume /tmp --volume /var/lib/docker
     steps:
       - uses: actions/checkout@v7
@@ -86,7 +85,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --cgroupns host --volume /tmp --volume /var/lib/docker
     steps:
       - uses: actions/checkout@v7

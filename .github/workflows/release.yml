@@ -15,10 +15,10 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version: 26 }
       # The package has the helper programs compiled.
       - uses: actions/setup-go@v7
-        with: { go-version: "1.26", check-latest: true, cache: false }
+        with: { go-version: "1.27", check-latest: true, cache: false }
       - run: npm run test:release -- --status
       - run: npm test
       # Trusted publishing needs npm 11.5.1 or newer.

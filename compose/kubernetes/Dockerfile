@@ -4,10 +4,10 @@
 # The Java clients come from this image.
 ARG KAFKA_IMAGE=apache/kafka:4.4.0
 ARG KUBECTL_IMAGE=registry.k8s.io/kubectl:v1.34.3
-ARG GO_IMAGE=golang:1.26-alpine
+ARG GO_IMAGE=golang:1.27-alpine
 # Its C library must not be newer than that of JAVA_IMAGE, in which Node runs.
-ARG NODE_IMAGE=node:24-bookworm
-ARG JAVA_IMAGE=eclipse-temurin:21-jre-noble
+ARG NODE_IMAGE=node:26-bookworm
+ARG JAVA_IMAGE=eclipse-temurin:25-jre-noble
 
 FROM ${KAFKA_IMAGE} AS kafka
 
@@ -31,6 +31,8 @@ USER 0:0
 COPY --from=kafka /opt/kafka/libs /opt/kafka/libs
 COPY --from=kubectl /bin/kubectl /usr/local/bin/
 COPY --from=node /usr/local/bin/node /usr/local/bin/
+# Node needs it, and JAVA_IMAGE lacks it.
+COPY --from=node /usr/lib/*-linux-gnu/libatomic.so.1* /usr/lib/
 COPY --from=node /opt/kafka-chaos /opt/kafka-chaos
 COPY --from=helper /out/toxiproxy /out/host /
 ENV PATH=/usr/local/bin:${PATH} HOME=/work TMPDIR=/work KAFKA_CHAOS_JARS=/opt/kafka/libs

@@ -5,10 +5,10 @@
 # in a clone of kafka-chaos builds that file.
 kafka-chaos:
   # A runner with Docker on its own machine keeps the images between nights. Use a Docker executor that
-  # mounts /var/run/docker.sock, or a shell executor with Node.js 24 and curl.
+  # mounts /var/run/docker.sock, or a shell executor with Node.js 26 and curl.
   # For docker:dind, enable the lines below.
   tags: [docker-host]
-  image: node:24
+  image: node:26
   # If you raise it, also raise RUNNER_SCRIPT_TIMEOUT.
   timeout: 2h
   # Each night builds on the one before it.

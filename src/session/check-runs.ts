@@ -36,8 +36,9 @@ export async function checkRuns(
     kafkaVersion: cluster.kafkaVersion,
     async readSettings(version, of) {
       const key = `${version} ${of}`;
-      if (!answers.has(key)) answers.set(key, readKafkaSettings(cluster, of, surroundings, version));
-      const known = await answers.get(key);
+      const known = await answers.getOrInsertComputed(key, () =>
+        readKafkaSettings(cluster, of, surroundings, version),
+      );
       if (known === undefined) missingImages.add(version);
       return known;
     },

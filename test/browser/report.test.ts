@@ -83,7 +83,7 @@ describe('the overview', () => {
       expect(await experiments(page)).toEqual(['kill-leader', 'pause-leader', 'stop-leader']);
       expect(new URL(page.url()).hash).toBe('#/?text=leader&sort=experiment');
       await page.getByRole('link', { name: 'kafka-chaos' }).click();
-      await page.waitForFunction('document.querySelectorAll(".entry").length > 5');
+      await page.locator('.entry').nth(5).waitFor();
     }));
 
   it('filters by words, outcome, mode and changes', () =>

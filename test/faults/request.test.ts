@@ -1,4 +1,5 @@
-import { metadataV9, metadataV12, protocolAPIsByName, protocolErrors, Reader } from '@platformatic/kafka';
+import { protocolAPIsByName, protocolErrors, Reader } from '@platformatic/kafka';
+import { metadataV9, metadataV12 } from '@platformatic/kafka/apis';
 import { expect, expectTypeOf, test } from 'vitest';
 import type { FaultContext } from '../../src/faults/fault.ts';
 import type { ParametersOf } from '../../src/faults/index.ts';

@@ -162,7 +162,7 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
         return [...lines, ...(name === simulation.elected ? [electionLine] : [])].join('\n');
       },
       async *follow(node, signal) {
-        for (let read = 0; !signal?.aborted; ) {
+        for (let read = 0; !signal?.aborted;) {
           const lines = (simulation.logs.get(node.name) ?? []).slice(read);
           read += lines.length;
           yield* lines;

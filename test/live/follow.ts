@@ -44,7 +44,7 @@ export function follow(child: ChildProcess): Running {
         };
         listeners.add(look);
         look();
-        ended.then(() => reject(new Error(`ended without saying ${pattern}:\n${stderr}${stdout}`)));
+        ended.then(() => reject(new Error(`ended without saying ${pattern}:\n${stderr}${stdout}`)), reject);
       }),
   };
 }

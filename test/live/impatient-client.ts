@@ -74,7 +74,7 @@ function ask(server: string, apiKey: number, version: number, body: Buffer, dead
   const socket = connect({ host: host!, port: Number(port), noDelay: true, signal: deadline } as never);
   const pieces: Buffer[] = [];
   socket.on('connect', () => socket.write(Buffer.concat([int32(header.length + body.length), header, body])));
-  socket.on('data', (piece) => {
+  socket.on('data', (piece: Buffer) => {
     pieces.push(piece);
     const all = Buffer.concat(pieces);
     if (all.length < 4 || all.length < 4 + all.readInt32BE()) return;

@@ -112,7 +112,7 @@ async function startTool(name: string, args: readonly string[], properties = '')
 /** Docker puts eight bytes before each piece of output: a stream number and the piece's length. */
 function textOf(raw: Buffer): string {
   const pieces: Buffer[] = [];
-  for (let at = 0; at + 8 <= raw.length; ) {
+  for (let at = 0; at + 8 <= raw.length;) {
     const length = raw.readUInt32BE(at + 4);
     pieces.push(raw.subarray(at + 8, at + 8 + length));
     at += 8 + length;

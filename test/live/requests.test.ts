@@ -2,7 +2,7 @@
  * The fault `request`, in a real Toxiproxy in front of a real broker, as single requests of a client library
  * feel it.
  */
-import * as kafka from '@platformatic/kafka';
+import * as kafka from '@platformatic/kafka/apis';
 import pRetry from 'p-retry';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../src/base/promises.ts';

@@ -20,7 +20,7 @@ export function usePackage(...packages: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-package-'));
   const run = runIn(folder);
   beforeAll(async () => {
-    await installTarball(folder, ['typescript@5', '@types/node@24', ...packages]);
+    await installTarball(folder, ['typescript@7', '@types/node@26', ...packages]);
     run('npm', 'pkg', 'set', 'type=module');
     cpSync(join(root, 'docs/examples'), folder, { recursive: true });
   });

@@ -52,19 +52,22 @@ export const slowSuites: readonly LiveSuite[] = [
     include: ['test/live/*.test.ts'],
     exclude: [quickFile],
   }),
-  suite('faults', 'the effect of every fault, and the examples (needs Go 1.26, a JDK and Maven)'),
-  suite('advice', 'risks against real failures, and advice followed to the letter (needs a JDK and Maven)'),
-  suite('teams', 'the example teams, with the packed package (needs Python, a JDK and Maven)', {
+  suite('faults', 'the effect of every fault, and the examples (needs Go 1.27, JDK 25 and Maven)'),
+  suite('advice', 'risks against real failures, and advice followed to the letter (needs JDK 25 and Maven)'),
+  suite('teams', 'the example teams, with the packed package (needs Python, JDK 25 and Maven)', {
     globalSetup: [removeLeftovers, 'test/live/teams/before.ts'],
     // One test runs all of `essentials`.
     timeoutMs: 4 * liveTimeoutMs,
   }),
-  suite('services', 'services in Compose: planted bugs, isolation, TLS and Debezium (needs a JDK and Maven)'),
+  suite(
+    'services',
+    'services in Compose: planted bugs, isolation, TLS and Debezium (needs JDK 25 and Maven)',
+  ),
   suite('load', 'runs under load: their numbers, verdicts and refusals'),
-  suite('records', 'Avro, Protobuf and dead letters (needs Python, PostgreSQL, a JDK and Maven)'),
+  suite('records', 'Avro, Protobuf and dead letters (needs Python, PostgreSQL, JDK 25 and Maven)'),
   suite(
     'libraries',
-    'causes and remedies for each client library (needs Go 1.26, Python 3.11, a JDK and Maven)',
+    'causes and remedies for each client library (needs Go 1.27, Python 3.11 and 3.15, JDK 25 and Maven)',
     {
       // One test builds a service, and runs three experiments twice.
       timeoutMs: 2 * liveTimeoutMs,
@@ -72,9 +75,9 @@ export const slowSuites: readonly LiveSuite[] = [
   ),
   suite(
     'track-record',
-    'public bugs, and the rest of the corpus (needs Go 1.26, Python 3.11, a JDK and Maven)',
+    'public bugs, and the rest of the corpus (needs Go 1.27, Python 3.11 and 3.15, JDK 25 and Maven)',
   ),
-  suite('regions', 'two clusters and MirrorMaker (needs a JDK and Maven)'),
+  suite('regions', 'two clusters and MirrorMaker (needs JDK 25 and Maven)'),
   suite('upgrades', 'upgrades, and a migration to KRaft and back'),
   suite('attached', 'existing clusters: Compose projects, and processes on this machine'),
   suite('in-use', 'the verdicts of watch on a cluster that people use (needs a JDK)'),

@@ -32,7 +32,7 @@ import { usualKafkaVersions } from './setup.ts';
 const afterSetup = `run "${programName} setup", and then "doctor" again`;
 const gibibyte = 2 ** 30;
 /** For six nodes of about 300 MiB, and the images of two versions. */
-const required = { node: 24, cores: 2, memoryBytes: 4 * gibibyte, diskBytes: 5 * gibibyte };
+const required = { node: 26, cores: 2, memoryBytes: 4 * gibibyte, diskBytes: 5 * gibibyte };
 
 /** Prints a line for each check. @returns the exit status: 2 if one of them failed */
 export const doctor: Command<'doctor'> = async () => {

@@ -11,7 +11,6 @@ import { maskLines } from '../../base/secrets/mask-text.ts';
 import { wrapText } from '../../base/text/words.ts';
 import { version } from '../../base/version.ts';
 import { findInterrupted } from '../../drivers/attached/damage-file.ts';
-import { deferValidators } from '../../kafka/clients/defer-validators.ts';
 import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from '../../session/options/command.ts';
 import {
@@ -43,7 +42,6 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
   const program = createProgram(async (name, { config, ...request }, typed) => {
     rememberSecrets(request);
     const { repairs, isQuick, readsResults, ignoresProject } = commands[name]!;
-    if ('dryRun' in request && request.dryRun) await deferValidators();
     if (!isQuick) await (readsResults ? loadResults() : loadExtensions());
     if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
     if (!isQuick) for (const each of extensions) await each.cleanUp?.(terminal.say);

@@ -68,7 +68,7 @@ try {
 } catch (error) {
   tell(failureOf(error));
   process.exitCode = 1;
-  if (process.connected) process.disconnect();
+  if (process.connected) process.disconnect?.();
 }
 
 async function serve(

@@ -10,10 +10,7 @@ import { findMembers } from '../../model/cluster/targets.ts';
 import type { NodeAnswer, Survey } from './survey-nodes.ts';
 
 export type NodeState =
-  | NodeAnswer['ping']
-  | 'cut off from the other nodes'
-  | 'cut off from the quorum'
-  | 'no answer to clients';
+  NodeAnswer['ping'] | 'cut off from the other nodes' | 'cut off from the quorum' | 'no answer to clients';
 
 export interface Health {
   /** By the name of the node. */

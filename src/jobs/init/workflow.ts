@@ -81,7 +81,7 @@ function listPreparations(service: CiService, path: string, options: JobOptions)
     serviceCommand !== undefined &&
       `The job does not build your service yet. At the comment about "service-command" in ${path}, install and build everything that "${serviceCommand}" needs.`,
     compose !== undefined &&
-      `At the comment about "service-command" in ${path}, add what ${nameFiles(compose)} needs besides the repository, such as a registry login or built files.${service === 'gitlab' ? ' The image node:24 has no Docker Compose, so install it there too.' : ''}`,
+      `At the comment about "service-command" in ${path}, add what ${nameFiles(compose)} needs besides the repository, such as a registry login or built files.${service === 'gitlab' ? ' The image node:26 has no Docker Compose, so install it there too.' : ''}`,
     ...parseClients(client)
       .map(({ library }) => library)
       .filter((name) => name.includes('/'))

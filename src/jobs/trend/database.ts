@@ -75,7 +75,7 @@ function loadDuckDB(): typeof import('@duckdb/node-api') {
 
 function explainError(file: string, error: Error): Error {
   const { message } = error;
-  if (!/^(IO|Serialization|Fatal|INTERNAL|TransactionContext|Invalid|Out of Memory) Error/.test(message)) {
+  if (!/^(IO|Data Corruption|Serialization|Fatal|INTERNAL|TransactionContext|Invalid|Out of Memory) Error/.test(message)) {
     return error;
   }
   const lock = /Conflicting lock is held.*?(?:\(PID (\d+)\)|$)/.exec(message);

@@ -18,8 +18,7 @@ export function shareSettings(config: EffectiveConfig): EffectiveConfig {
   const shared: EffectiveConfig = {};
   for (const [node, settings] of Object.entries(config)) {
     const names = Object.keys(settings).join();
-    const base = bases.get(names) ?? settings;
-    bases.set(names, base);
+    const base = bases.getOrInsert(names, settings);
     const changed = Object.entries(settings).filter(([name, value]) => value !== base[name]);
     const get = () => ({ ...base, ...Object.fromEntries(changed) });
     Object.defineProperty(shared, node, { get, enumerable: true });

@@ -48,7 +48,8 @@ export function createCrashGuard(report: OnCrash = () => {}): CrashGuard {
   };
 }
 
-function route(error: Error): void {
+function route(thrown: unknown): void {
+  const error = thrown as Error;
   const onCrash = owners.getStore();
   if (onCrash !== undefined) {
     owners.exit(() => onCrash(error));

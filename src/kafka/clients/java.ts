@@ -175,8 +175,7 @@ function trackPositions(onPosition: GroupReports['onPosition']) {
   const partitions = new Map<number, { next: number; ahead: Set<number> }>();
   return {
     add(partition: number, offset: number) {
-      const known = partitions.get(partition) ?? { next: 0, ahead: new Set() };
-      partitions.set(partition, known);
+      const known = partitions.getOrInsertComputed(partition, () => ({ next: 0, ahead: new Set() }));
       if (offset >= known.next) known.ahead.add(offset);
       while (known.ahead.delete(known.next)) known.next++;
       onPosition(partition, known.next);

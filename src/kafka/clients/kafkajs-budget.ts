@@ -24,8 +24,9 @@ const permits = new WeakMap<Connection, Permit>();
 Connection.prototype.connect = function () {
   if (!budgetedFactories.has(this.socketFactory) || this.isConnected()) return connect.call(this);
   // kafkajs would open a socket for each caller.
-  const shared = connecting.get(this) ?? connectInTurn(this).finally(() => connecting.delete(this));
-  connecting.set(this, shared);
+  const shared = connecting.getOrInsertComputed(this, () =>
+    connectInTurn(this).finally(() => connecting.delete(this)),
+  );
   return shared;
 };
 

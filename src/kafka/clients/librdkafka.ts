@@ -64,8 +64,7 @@ function findLibrdkafkaProblem(): string | undefined {
   const main = findLibrdkafka();
   if (main === undefined)
     return `needs a package: run "${describeInstallCommand(librdkafkaPackage, { hasInstallScript: true })}"`;
-  if (!problems.has(main)) problems.set(main, explainLoadFailure(main));
-  return problems.get(main);
+  return problems.getOrInsertComputed(main, explainLoadFailure);
 }
 
 const loadScript =

@@ -29,8 +29,9 @@ export function openAdminsInTurn(
       const server = inTurn.find((each) => !pending.has(each));
       if (server === undefined) return undefined;
       turn = servers.indexOf(server) + 1;
-      const admin = admins.get(server) ?? openAdmin(accessThrough(access, server), clientId, limits);
-      admins.set(server, admin);
+      const admin = admins.getOrInsertComputed(server, () =>
+        openAdmin(accessThrough(access, server), clientId, limits),
+      );
       pending.add(server);
       const state = await admin.topicState(topic).catch(() => undefined);
       pending.delete(server);

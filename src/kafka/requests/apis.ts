@@ -3,8 +3,8 @@
  * connection offers.
  */
 
-import type { Connection } from '@platformatic/kafka';
-import * as kafka from '@platformatic/kafka';
+import { type Connection, ResponseError } from '@platformatic/kafka';
+import * as kafka from '@platformatic/kafka/apis';
 import { electLeadersV2 } from './elect-leaders.ts';
 import { listFencedBrokersV2 } from './fenced-brokers.ts';
 import { listGroupsV1, offsetFetchV3, offsetFetchV5 } from './old-group-requests.ts';
@@ -112,8 +112,7 @@ export function fetchOffer(connection: Connection): Promise<Offer> {
     .async(connection, '', '')
     .catch((error: unknown) => {
       // MSK Serverless lists only versions 2 and 3.
-      if (!(error instanceof kafka.ResponseError) || error.response?.errorCode !== unsupportedVersion)
-        throw error;
+      if (!(error instanceof ResponseError) || error.response?.errorCode !== unsupportedVersion) throw error;
       return kafka.apiVersionsV2.api.async(connection, '', '');
     })
     .then(({ apiKeys }) => apiKeys);
@@ -183,10 +182,9 @@ export async function chooseVersion<Name extends ApiName>(
 export function createUnsupportedError(name: ApiName, missing: string): Error {
   const { key, version } = listVersions(name)[0]!;
   const message = `the broker does not support ${missing}`;
-  return Object.assign(
-    new kafka.ResponseError(key, version, { '/': [unsupportedVersion, message] }, undefined),
-    { message },
-  );
+  return Object.assign(new ResponseError(key, version, { '/': [unsupportedVersion, message] }, undefined), {
+    message,
+  });
 }
 
 /** @throws ResponseError if the response has an error, or the broker does not offer the request */

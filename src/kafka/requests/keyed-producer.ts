@@ -51,8 +51,7 @@ export async function openKeyedProducer(
     choosePartition: ({ topic, key }) => partitionOfKey(key, topics.get(topic)!),
     send(record) {
       const name = namePartition(record.topic, record.partition);
-      if (!senders.has(name)) senders.set(name, createBatchSender(leaders.get(record.topic)!));
-      return senders.get(name)!(record);
+      return senders.getOrInsertComputed(name, () => createBatchSender(leaders.get(record.topic)!))(record);
     },
     async close() {
       await Promise.all([...leaders.values()].map((each) => each.close()));

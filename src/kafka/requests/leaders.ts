@@ -90,8 +90,9 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
 
   const attemptAt = async (leader: Source, request: LeaderRequest): Promise<Attempt> => {
     const { server, partition } = leader;
-    if (!pools.has(server)) pools.set(server, new ConnectionPool(server, poolOptions));
-    const claim = pools.get(server)!.claim(partition);
+    const claim = pools
+      .getOrInsertComputed(server, () => new ConnectionPool(server, poolOptions))
+      .claim(partition);
     const sent: SentRequest[] = [];
     const { promise: givenUp, resolve } = Promise.withResolvers<Attempt>();
     const timer = setTimeout(() => {

@@ -2,11 +2,12 @@
  * Old versions of two requests about groups, which need further requests to give the response of the newer
  * versions.
  */
-import * as kafka from '@platformatic/kafka';
+import { ResponseError } from '@platformatic/kafka';
+import * as kafka from '@platformatic/kafka/apis';
 
 /** The library throws the whole response if one part of it has an error. */
 function getPartial<Response>(error: unknown): Response {
-  if (error instanceof kafka.ResponseError) return error.response as Response;
+  if (error instanceof ResponseError) return error.response as Response;
   throw error;
 }
 
@@ -49,7 +50,7 @@ const fetchEachGroup =
       ];
       return codes.filter((code) => code !== 0).map((code) => [groupId, [code, null]]);
     });
-    if (errors.length > 0) throw new kafka.ResponseError(key, version, Object.fromEntries(errors), response);
+    if (errors.length > 0) throw new ResponseError(key, version, Object.fromEntries(errors), response);
     return response;
   };
 

@@ -3,7 +3,8 @@
  * at once and checks no checksum, so one damaged batch would hide all others. Schema:
  * clients/src/main/resources/common/message/Fetch*.json in Kafka.
  */
-import { createAPI, fetchV4, fetchV11, fetchV13, type Reader, ResponseError } from '@platformatic/kafka';
+import { createAPI, type Reader, ResponseError } from '@platformatic/kafka';
+import { fetchV4, fetchV11, fetchV13 } from '@platformatic/kafka/apis';
 import type { AbortedTransaction } from './record-batches.ts';
 import { ThrottledError } from './throttling.ts';
 

@@ -3,7 +3,8 @@
  * which the load cannot afford.
  */
 import { randomBytes } from 'node:crypto';
-import { crc32c, createAPI, createRecord, produceV3, produceV7, Writer } from '@platformatic/kafka';
+import { crc32c, createAPI, createRecord, Writer } from '@platformatic/kafka';
+import { produceV3, produceV7 } from '@platformatic/kafka/apis';
 
 const allReplicas = -1;
 

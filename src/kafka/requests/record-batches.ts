@@ -97,7 +97,7 @@ export function readBatches(
  */
 export function findNextOffset(bytes: Buffer): number | undefined {
   let next: number | undefined;
-  for (let begin = 0; begin + at.records <= bytes.length; ) {
+  for (let begin = 0; begin + at.records <= bytes.length;) {
     const end = begin + at.leaderEpoch + bytes.readInt32BE(begin + at.length);
     if (end > bytes.length || end < begin + at.records) break;
     next = Number(bytes.readBigInt64BE(begin)) + bytes.readInt32BE(begin + at.lastOffsetDelta) + 1;

@@ -6,6 +6,7 @@
  * several attempts. So "connection refused" does not prove that nothing was sent.
  */
 import type { Socket } from 'node:net';
+import { protocolErrorsCodesById, Reader } from '@platformatic/kafka';
 import {
   produceV3,
   produceV4,
@@ -16,9 +17,7 @@ import {
   produceV9,
   produceV10,
   produceV11,
-  protocolErrorsCodesById,
-  Reader,
-} from '@platformatic/kafka';
+} from '@platformatic/kafka/apis';
 import type { ISocketFactory } from 'kafkajs';
 import type { SentRequest } from './attempt.ts';
 import { findPayloads } from './payload.ts';
@@ -53,7 +52,7 @@ export function requestLog() {
         const sent: Sent = { ...header, server, pending };
         pending.set(header.correlationId, sent);
         for (const { value } of findPayloads(bytes as Buffer)) {
-          requests.set(value, [...(requests.get(value) ?? []), sent]);
+          requests.getOrInsert(value, []).push(sent);
         }
       }
       return write(bytes, ...rest);

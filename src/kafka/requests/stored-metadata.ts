@@ -1,5 +1,6 @@
 /** The metadata of this moment, as the answers that a broker would give in each version of the request. */
-import { type metadataV12, Writer } from '@platformatic/kafka';
+import { Writer } from '@platformatic/kafka';
+import type { metadataV12 } from '@platformatic/kafka/apis';
 
 type Metadata = metadataV12.MetadataResponse;
 

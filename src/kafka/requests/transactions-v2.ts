@@ -1,5 +1,6 @@
 /** The requests of transactions of version 2 (KIP-890, Kafka 4.0), which @platformatic/kafka lacks. */
-import { createAPI, endTxnV4, produceV11, type Reader, ResponseError } from '@platformatic/kafka';
+import { createAPI, type Reader, ResponseError } from '@platformatic/kafka';
+import { endTxnV4, produceV11 } from '@platformatic/kafka/apis';
 
 export interface Epoch {
   producerId: bigint;

@@ -31,12 +31,7 @@ export interface ClusterDescription {
 
 /** Results store these names, so they cannot be reworded. */
 export type ClusterPart =
-  | 'settings of topics'
-  | 'settings of brokers'
-  | 'committed offsets'
-  | 'ACLs'
-  | 'quotas'
-  | 'SCRAM users';
+  'settings of topics' | 'settings of brokers' | 'committed offsets' | 'ACLs' | 'quotas' | 'SCRAM users';
 
 /** Everything that has to survive an upgrade or a migration. */
 export type Inventory = Pick<

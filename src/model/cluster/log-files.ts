@@ -20,7 +20,7 @@ const lastOffsetDeltaPosition = 23;
 
 export function findLastRecords(segment: Buffer): ByteRange | undefined {
   let last: ByteRange | undefined;
-  for (let position = 0; position + batchHeaderBytes <= segment.length; ) {
+  for (let position = 0; position + batchHeaderBytes <= segment.length;) {
     const end = position + batchHeaderBytes + segment.readInt32BE(position + 8);
     if (end > segment.length || end <= position + recordsPosition) break;
     last = { start: position + recordsPosition, end };
@@ -44,7 +44,7 @@ const transactionHeaderBytes = 12;
 /** Finds the last transaction of a ZooKeeper log. The rest of the file is zeros. */
 export function findLastTransaction(log: Buffer): ByteRange | undefined {
   let last: ByteRange | undefined;
-  for (let position = logHeaderBytes; position + transactionHeaderBytes <= log.length; ) {
+  for (let position = logHeaderBytes; position + transactionHeaderBytes <= log.length;) {
     const start = position + transactionHeaderBytes;
     const end = start + log.readInt32BE(position + 8);
     if (end <= start || end + 1 > log.length) break;

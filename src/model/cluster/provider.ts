@@ -1,10 +1,6 @@
 /** Results store these names, and the advice on timeouts looks them up, so they cannot be reworded. */
 export type Provider =
-  | 'Amazon MSK'
-  | 'Amazon MSK Serverless'
-  | 'Azure Event Hubs'
-  | 'Confluent Cloud'
-  | 'Redpanda';
+  'Amazon MSK' | 'Amazon MSK Serverless' | 'Azure Event Hubs' | 'Confluent Cloud' | 'Redpanda';
 
 /** The managed services that run Apache Kafka itself. */
 const kafkaProviders = ['Amazon MSK', 'Aiven', 'Google Cloud'] as const;

@@ -35,9 +35,10 @@ export type FromWorker =
 /** Each class comes before the one that it extends. */
 const classes = [StartError, EnvironmentError, UsageError, Interruption, Error];
 
-export interface PackedError
-  extends Pick<NodeJS.ErrnoException, 'name' | 'message' | 'stack' | 'code' | 'syscall'> {
+export interface PackedError extends Pick<Error, 'name' | 'message' | 'stack'> {
   classIndex: number;
+  code: string | undefined;
+  syscall: string | undefined;
   cause: PackedError | undefined;
 }
 

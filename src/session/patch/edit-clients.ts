@@ -35,8 +35,7 @@ export function editClients(
   const settings: SettingsFile<ClientChange> = {
     path,
     read(text) {
-      if (!known.has(text)) known.set(text, readValues(path, text));
-      return known.get(text)!;
+      return known.getOrInsertComputed(text, () => readValues(path, text));
     },
     findName: (change) => locate(change, file).name,
     isKeyOf: (key, change) => isKeyOf(key, change, file),

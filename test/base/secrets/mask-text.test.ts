@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { rememberNamedSecrets, rememberSecretsIn } from '../../../src/base/secrets/known-secrets.ts';
 import { maskCommand, maskText } from '../../../src/base/secrets/mask-text.ts';
@@ -125,13 +125,13 @@ test('finds a password from a list of settings when a program repeats it', () =>
   expect(maskText('refused Scram7x and Helm7xy')).toBe('refused *** and ***');
 });
 
-test('a shell reads a masked command as the same words, whatever the secret contains', () => {
+test('a shell reads a masked command as the same words, whatever the secret contains', async () => {
   const secrets = fc.string({ unit: fc.constantFrom(...' \'"\\$&;|*=@:a1') }).map((text) => `x${text}`);
   const toWords = (secret: string): string[] => [
     ...['sshpass', '-p', secret, 'curl', '-u', `me:${secret}`, '--password', secret],
     ...[`--token=${secret}`, `producer:vendor.unlock=${secret}`, 'a b'],
   ];
-  const commands = fc.sample(secrets, 200).map((secret) => maskCommand(toWords(secret)));
+  const commands = (await fc.sample(secrets, { numRuns: 200 })).map((secret) => maskCommand(toWords(secret)));
   const script = commands.map((command) => `printf '%s\\n' ${command}; echo`).join('\n');
   const printed = execFileSync('sh', ['-ec', script], { encoding: 'utf8' }).split('\n\n');
   for (const [i, command] of commands.entries()) {

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { readTextFile } from '../../../src/base/text/read-text-file.ts';
 import { readClusterFile } from '../../../src/drivers/attached/cluster-file.ts';
@@ -92,7 +92,7 @@ test.each<[string, string, (path: string) => unknown, object]>([
     (path) => readLongestPause([path]),
     { ms: 4_200, pauses: 2 },
   ],
-])('%s', (name, text, read, expected) => {
+])('%s', async (name, text, read, expected) => {
   const path = join(folder, name);
   const save = (content: string | Buffer) => {
     writeFileSync(path, content);
@@ -100,7 +100,7 @@ test.each<[string, string, (path: string) => unknown, object]>([
   };
   const clean = save(text);
   expect(clean).toMatchObject(expected);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.subarray(Object.keys(edits)),
       fc.constantFrom('\n', '\r\n', '\r'),

@@ -1,5 +1,5 @@
 import { ResponseError } from '@platformatic/kafka';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { explainLackOfSpace } from '../../../src/features/load/run/disk-space.ts';
 import type { SendToLeader } from '../../../src/features/load/run/leader-client.ts';
@@ -17,9 +17,9 @@ import { calm, shape } from './load-history.ts';
 vi.mock('../../../src/kafka/requests/apis.ts', () => ({ sendRequest: vi.fn() }));
 
 describe('the pace', () => {
-  test('makes every record due exactly once, at any rate', () => {
+  test('makes every record due exactly once, at any rate', async () => {
     const rates = fc.double({ min: 0.01, max: 20_000, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(rates, fc.double({ min: 0, max: 1e7, noNaN: true }), (perSecond, startMs) => {
         const pace = createPace(startMs, perSecond, 100);
         const due = pace.countDue(startMs + 59_950);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkService } from '../../../src/features/service/measure/index.ts';
 import { describeService, listServiceStatements } from '../../../src/features/service/statements.ts';
@@ -250,7 +250,7 @@ test('measures the time from input to output, and the longest silence', () => {
   expect(judge(3, [0, 1, 2])).toMatchObject({ before: { medianMs: 3_000, maxMs: 3_000 }, silenceMs: 3_000 });
 });
 
-test('counts what a random service does, and calls nothing lost before it has caught up', () => {
+test('counts what a random service does, and calls nothing lost before it has caught up', async () => {
   const property = fc.property(fc.array(fc.nat(3), { minLength: 1 }), (copies) => {
     const outputs = copies.flatMap((times, number) => Array<number>(times).fill(number));
     const missing = copies.filter((times) => times === 0).length;
@@ -262,5 +262,5 @@ test('counts what a random service does, and calls nothing lost before it has ca
     });
     expect(judge(copies.length, outputs, { state: 'behind' })).toMatchObject({ lost: null, late: missing });
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { maskData } from '../../../src/base/secrets/mask-data.ts';
@@ -66,17 +66,20 @@ test.each(['{"id":"{id}"}', '{"id":{"string":"{id}"}}'])('encodes %s with Avro',
   expect(`${formatOf({ record, recordSchema: 'order.avsc' }).create(5).value}`).toBe(`\x02\x1e${id}`);
 });
 
-test.each(['long.avsc', 'shop/shop.proto#Refund'])('finds an id that is a number in %s', (recordSchema) => {
-  const [prefixes, amounts] = [fc.integer({ min: 2e6, max: 9e6 - 1 }), fc.integer()];
-  fc.assert(
-    fc.property(prefixes, fc.nat(1e6), amounts, (prefix, number, amount) => {
-      const format = formatOf({ record: `{"id":{id},"amount":${amount}}`, recordSchema }, String(prefix));
-      const output = { ...format.create(number), headers: {} };
-      expect(format.findInOutput(output)).toEqual([number]);
-      expect(formatOf({}, String(prefix + 1)).findInOutput(output)).toEqual([]);
-    }),
-  );
-});
+test.each(['long.avsc', 'shop/shop.proto#Refund'])(
+  'finds an id that is a number in %s',
+  async (recordSchema) => {
+    const [prefixes, amounts] = [fc.integer({ min: 2e6, max: 9e6 - 1 }), fc.integer()];
+    await fc.assert(
+      fc.property(prefixes, fc.nat(1e6), amounts, (prefix, number, amount) => {
+        const format = formatOf({ record: `{"id":{id},"amount":${amount}}`, recordSchema }, String(prefix));
+        const output = { ...format.create(number), headers: {} };
+        expect(format.findInOutput(output)).toEqual([number]);
+        expect(formatOf({}, String(prefix + 1)).findInOutput(output)).toEqual([]);
+      }),
+    );
+  },
+);
 
 test.each([
   ['long.avsc', 'fits long.avsc (--record): amount must be of type "double"; id must be of type "long"'],

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createRecordFormat, toLineRecord } from '../../../src/features/service/run/records.ts';
 import {
@@ -25,8 +25,8 @@ const createFormat = (recordKey?: string, partitions = 1) =>
     '4711000',
   );
 
-test('a sum tells how often each input was added', () => {
-  fc.assert(
+test('a sum tells how often each input was added', async () => {
+  await fc.assert(
     fc.property(copiesOfKey, (copies) => {
       const sum = add(copies.map((each, position) => each * 100 ** position));
       expect(countInSum(copies.length, sum)).toEqual(copies);
@@ -35,12 +35,12 @@ test('a sum tells how often each input was added', () => {
   );
 });
 
-test('a count never shows more losses or duplicates than there are, and shows all if they do not cancel out', () => {
+test('a count never shows more losses or duplicates than there are, and shows all if they do not cancel out', async () => {
   const fates = fc.array(fc.record({ copies: fc.nat(3), isAcknowledged: fc.boolean() }), {
     minLength: 1,
     maxLength: 4,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fates, (all) => {
       const inputs = all.map(({ isAcknowledged }, number) =>
         toInput(number, { outcome: isAcknowledged ? 'ok' : 'unknown' }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { type Axis, grid, gridSize, readAxes, sample } from '../../../src/jobs/sweep/grid.ts';
@@ -55,8 +55,8 @@ describe('sample', () => {
       return { axes, size, seed, points: sample(axes, size, seed) };
     });
 
-  test('returns the requested number of different points', () => {
-    fc.assert(
+  test('returns the requested number of different points', async () => {
+    await fc.assert(
       fc.property(sampled, ({ axes, size, points }) => {
         const all = new Set(grid(axes).map((point) => point.join(' ')));
         const keys = points.map((point) => point.join(' '));
@@ -66,8 +66,8 @@ describe('sample', () => {
     );
   });
 
-  test('uses the values of a setting equally often', () => {
-    fc.assert(
+  test('uses the values of a setting equally often', async () => {
+    await fc.assert(
       fc.property(sampled, ({ axes, points }) => {
         axes.forEach(({ setting, values }, i) => {
           const counts = values.map(
@@ -79,8 +79,8 @@ describe('sample', () => {
     );
   });
 
-  test('returns the same points for the same seed', () => {
-    fc.assert(
+  test('returns the same points for the same seed', async () => {
+    await fc.assert(
       fc.property(sampled, ({ axes, size, seed, points }) => {
         expect(sample(axes, size, seed)).toEqual(points);
       }),

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { withDatabase } from '../../../src/jobs/trend/database.ts';
 import {
@@ -88,7 +88,7 @@ describe('runs of many nights', () => {
       maxLength: 4,
     });
     await fc.assert(
-      fc.asyncProperty(anyNights, async (nights) => {
+      fc.property(anyNights, async (nights) => {
         rmSync(root, { recursive: true });
         nights.forEach((runs, i) => {
           const own = runs.map((run, j) => ({ ...run, folder: `${j}` }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   computeSpread,
@@ -86,9 +86,9 @@ describe('times of several runs', () => {
     expect(formatSpread(computeSpread(ended(Infinity)))).toBe('not seen (1 run)');
   });
 
-  test('are ongoing from the first ongoing value on', () => {
+  test('are ongoing from the first ongoing value on', async () => {
     const lengths = fc.record({ ms: fc.nat(20), ongoing: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(lengths, { minLength: 1, maxLength: 9 }), (measured) => {
         const { median, from, to } = computeSpread(measured)!;
         for (const { ms, ongoing } of [from, to]) {

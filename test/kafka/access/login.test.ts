@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { stringify } from 'dot-properties';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { folder, read, readError } from './scene.ts';
 
@@ -40,7 +40,7 @@ test.each([
 test('reads every password that Java can write', async () => {
   const password = fc.string({ unit: 'binary-ascii', minLength: 1 });
   await fc.assert(
-    fc.asyncProperty(password, password, async (username, secret) => {
+    fc.property(password, password, async (username, secret) => {
       const quote = (text: string) =>
         JSON.stringify(text).replaceAll(
           /\\u00(..)/g,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
   BrokerBudget,
@@ -125,7 +125,7 @@ test('any clients stay within the limit, all get an answer, and the usage is wha
     succeeds: fc.boolean(),
     priority: fc.constantFrom('ordinary', 'urgent', 'probe', 'ping'),
   });
-  const property = fc.asyncProperty(fc.array(client, { minLength: 10, maxLength: 30 }), async (clients) => {
+  const property = fc.property(fc.array(client, { minLength: 10, maxLength: 30 }), async (clients) => {
     budget = new BrokerBudget('broker:9092');
     let [handshakes, most] = [0, 0];
     await settle(

@@ -1,4 +1,5 @@
-import { fetchV13, Reader } from '@platformatic/kafka';
+import { Reader } from '@platformatic/kafka';
+import { fetchV13 } from '@platformatic/kafka/apis';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Isolation } from '../../../src/kafka/requests/log-requests.ts';
 import { type LogRecord, readLog } from '../../../src/kafka/requests/partition-reader.ts';

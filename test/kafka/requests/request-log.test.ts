@@ -1,7 +1,8 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
-import * as platformatic from '@platformatic/kafka';
-import { produceV7, Writer } from '@platformatic/kafka';
+import { Writer } from '@platformatic/kafka';
+import * as platformatic from '@platformatic/kafka/apis';
+import { produceV7 } from '@platformatic/kafka/apis';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { encodePayload } from '../../../src/kafka/requests/payload.ts';
 import { parsers, type RequestLog, requestLog } from '../../../src/kafka/requests/request-log.ts';

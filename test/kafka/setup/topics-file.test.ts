@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { UsageError } from '../../../src/base/errors.ts';
@@ -49,8 +49,8 @@ const topics: fc.Arbitrary<TopicSpec[]> = fc.uniqueArray(
 );
 
 describe('the output of kafka-topics.sh', () => {
-  test('is read with any line ends', () => {
-    fc.assert(
+  test('is read with any line ends', async () => {
+    await fc.assert(
       fc.property(topics, fc.constantFrom('\n', '\r\n', '\n\n'), (all, lineEnd) => {
         expect(readTopics(all.map(description).join('\n').replaceAll('\n', lineEnd))).toEqual(all);
       }),
@@ -137,8 +137,8 @@ describe('the output of kafka-topics.sh', () => {
 });
 
 describe('a list of topics', () => {
-  test('can be YAML or JSON', () => {
-    fc.assert(
+  test('can be YAML or JSON', async () => {
+    await fc.assert(
       fc.property(topics, (all) => {
         expect(readTopics(stringify(all))).toEqual(all);
         expect(readTopics(JSON.stringify(all, null, 2))).toEqual(all);

@@ -9,15 +9,8 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ConnectionOptions } from 'node:tls';
-import {
-  Connection,
-  fetchV11,
-  listOffsetsV5,
-  type metadataV9,
-  metadataV12,
-  produceV7,
-  ResponseError,
-} from '@platformatic/kafka';
+import { Connection, ResponseError } from '@platformatic/kafka';
+import { fetchV11, listOffsetsV5, type metadataV9, metadataV12, produceV7 } from '@platformatic/kafka/apis';
 import type { Login } from '../../../src/model/cluster/access.ts';
 import { brokers, getPort, host as localHost, logins, spareBroker, topics } from './cluster/layout.ts';
 
@@ -263,7 +256,7 @@ async function countMissing(
   const count = async () => {
     const [start, end] = [await findOffset(-2n), await findOffset(-1n)];
     const keys = new Map<number, string>();
-    for (let next = Math.max(start, Math.min(...acknowledged.map(({ offset }) => offset))); next < end; ) {
+    for (let next = Math.max(start, Math.min(...acknowledged.map(({ offset }) => offset))); next < end;) {
       const from = { partition, fetchOffset: BigInt(next), currentLeaderEpoch: -1, lastFetchedEpoch: -1 };
       const wanted = [{ topicId: topic, partitions: [{ ...from, partitionMaxBytes: 20_000_000 }] }];
       const { responses } = await read((connection) =>

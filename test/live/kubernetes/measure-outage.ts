@@ -1,5 +1,5 @@
 /** Measures an outage independently of kafka-chaos, with a client that writes to a topic of another team. */
-import { metadataV12 } from '@platformatic/kafka';
+import { metadataV12 } from '@platformatic/kafka/apis';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { electPreferred } from '../../../src/kafka/requests/administration.ts';
 import { type Access, splitAddress } from '../../../src/model/cluster/access.ts';

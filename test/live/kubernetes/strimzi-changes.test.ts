@@ -50,7 +50,8 @@ async function startUploads(): Promise<AsyncDisposableStack> {
       await producer.send({ topic: 'uploads', messages: [{ value: Buffer.alloc(50_000) }] }).catch(() => {});
     await producer.disconnect();
   };
-  stack.adopt(upload(), (uploading) => uploading);
+  const uploading = upload();
+  stack.defer(() => uploading);
   return stack;
 }
 

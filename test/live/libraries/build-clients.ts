@@ -58,7 +58,7 @@ const spellings: Record<ServiceLibrary, Spelling> = {
 
 /** @param command starts the release's program of services/ */
 export async function expectAccepted(release: Release, command: string, count: number): Promise<void> {
-  const all = listAdvice(release, count);
+  const all = await listAdvice(release, count);
   expect(all).toHaveLength(count);
   const lines = all.flatMap((advice) => formatClients(advice, release.library));
   const folder = mkdtempSync(join(tmpdir(), 'advised-clients-'));
@@ -77,9 +77,12 @@ export async function expectAccepted(release: Release, command: string, count: n
 }
 
 /** Where a run has seen the service, its requests show the version, and some producers have acks=1. */
-function listAdvice({ library, version, isBasic, needsRun }: Release, count: number): Advice[] {
+async function listAdvice(
+  { library, version, isBasic, needsRun }: Release,
+  count: number,
+): Promise<Advice[]> {
   const { software } = spellings[library];
-  return generateSituations(6 * count, { libraries: [library] })
+  return (await generateSituations(6 * count, { libraries: [library] }))
     .filter(({ team, protocol }) => !isBasic || (protocol === 'classic' && team.transactions !== 'own'))
     .filter(({ team }) => !needsRun || team.serviceClients)
     .slice(0, count)

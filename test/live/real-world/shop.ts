@@ -3,7 +3,7 @@
  * rolling restarts.
  */
 import '../../../src/kafka/clients/kafkajs-fixes.ts';
-import { metadataV9 } from '@platformatic/kafka';
+import { metadataV9 } from '@platformatic/kafka/apis';
 import kafkajs from 'kafkajs';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
 import { startIndependentClient } from '../in-use/independent-client.ts';

@@ -1,7 +1,7 @@
 /** Counts the controllers that could decide, while something happens to a quorum. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describeQuorumV0 } from '@platformatic/kafka';
+import { describeQuorumV0 } from '@platformatic/kafka/apis';
 import { isServing } from '../../../src/model/cluster/process-life.ts';
 import type { Node } from '../../../src/model/cluster/topology.ts';
 import { eventually, type LiveScene } from '../scene.ts';

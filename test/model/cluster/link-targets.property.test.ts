@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findLinks, type LinkTarget } from '../../../src/model/cluster/link-targets.ts';
 import { modes } from '../../../src/model/cluster/mode.ts';
@@ -21,8 +21,8 @@ describe('in every topology', () => {
     }),
   );
 
-  test('an isolation cuts only links between isolated and other nodes', () => {
-    fc.assert(
+  test('an isolation cuts only links between isolated and other nodes', async () => {
+    await fc.assert(
       fc.property(withNodes, fc.boolean(), ({ topology, one, other }, withClients) => {
         const isolated = new Set([one.name, other.name]);
         const target: LinkTarget = { isolate: { any: 2, of: 'broker' }, clients: withClients };
@@ -35,8 +35,8 @@ describe('in every topology', () => {
     );
   });
 
-  test('the links between two nodes are those of both directions, in any order', () => {
-    fc.assert(
+  test('the links between two nodes are those of both directions, in any order', async () => {
+    await fc.assert(
       fc.property(withNodes, ({ topology, one, other }) => {
         const [a, b] = [node(one.name), node(other.name)];
         const between = new Set(linksIn({ between: a, and: b }, topology));
@@ -47,8 +47,8 @@ describe('in every topology', () => {
     );
   });
 
-  test('in a bridge or a ring, every node still reaches a member of its role', () => {
-    fc.assert(
+  test('in a bridge or a ring, every node still reaches a member of its role', async () => {
+    await fc.assert(
       fc.property(topologies, fc.constantFrom(...targetRoles), fc.boolean(), (topology, role, isRing) => {
         const members = new Set(findCandidates({ allOf: role }, topology).map(({ name }) => name));
         fc.pre(members.size > 2);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WallClock } from '../../../src/model/cluster/wall-clock.ts';
 import { startClock } from '../../../src/model/history/clock.ts';

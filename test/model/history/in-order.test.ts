@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Entry, Operation } from '../../../src/model/history/entry.ts';
 import { sortByTime } from '../../../src/model/history/in-order.ts';
@@ -21,7 +21,7 @@ describe('sorting by time', () => {
   it('loses no entry, and sorts entries that are up to two seconds late', async () => {
     const arrivals = fc.array(fc.record({ atMs: fc.nat(60_000), lateMs: fc.nat(1999) }), { maxLength: 200 });
     await fc.assert(
-      fc.asyncProperty(arrivals, async (planted) => {
+      fc.property(arrivals, async (planted) => {
         const written = planted
           .toSorted((a, b) => a.atMs + a.lateMs - b.atMs - b.lateMs)
           .map(({ atMs }) => operation(atMs, atMs));

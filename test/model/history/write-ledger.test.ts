@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createColumn,
@@ -25,8 +25,8 @@ describe('values', () => {
     fc.string(),
   );
 
-  it('have a row each, always the same, from which they can be restored', () => {
-    fc.assert(
+  it('have a row each, always the same, from which they can be restored', async () => {
+    await fc.assert(
       fc.property(fc.array(value, { maxLength: 200 }), (all) => {
         const values = createValueIndex();
         const rows = new Map(all.map((each) => [each, values.rowOf(each)]));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Shape, shape } from '../../../src/base/document/blocks.ts';
 import { toMarkup } from '../../../src/base/document/html.ts';
@@ -105,8 +105,8 @@ describe('svgFile', () => {
     expect(texts.filter((each) => each === escaped)).toHaveLength(3);
   });
 
-  it('is valid XML for any text', () => {
-    fc.assert(
+  it('is valid XML for any text', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         const { elements } = parsedXml(toMarkup(shape('text', { title: text }, text), 'svg'));
         expect(elements).toEqual(['text']);

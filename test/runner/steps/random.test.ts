@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defaultSizes, modes } from '../../../src/model/cluster/mode.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
@@ -25,8 +25,8 @@ const random = fc.record({
 });
 
 describe('random', () => {
-  test('gives the same faults for the same seed, and others for another seed', () => {
-    fc.assert(
+  test('gives the same faults for the same seed, and others for another seed', async () => {
+    await fc.assert(
       fc.property(seeds, random, (seed, step) => {
         expect(expandMethod([step], seed)).toEqual(expandMethod([step], seed));
       }),
@@ -43,8 +43,8 @@ describe('random', () => {
     expect(both.slice(first.length)).not.toEqual(first);
   });
 
-  test('limits the number of active faults, and heals all of them', () => {
-    fc.assert(
+  test('limits the number of active faults, and heals all of them', async () => {
+    await fc.assert(
       fc.property(seeds, random, (seed, step) => {
         const written = expandMethod([step], seed);
         expect(written.filter(isInject)).toHaveLength(step.rounds);
@@ -59,8 +59,8 @@ describe('random', () => {
     );
   });
 
-  test('uses only the given choices and waiting times', () => {
-    fc.assert(
+  test('uses only the given choices and waiting times', async () => {
+    await fc.assert(
       fc.property(seeds, random, (seed, step) => {
         const choices = step.choices ?? defaultChoices;
         for (const each of expandMethod([step], seed)) {

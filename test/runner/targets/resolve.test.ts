@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LinkTarget } from '../../../src/model/cluster/link-targets.ts';
 import {
@@ -124,7 +124,7 @@ describe.each(standingModes)('in %s', (mode) => {
     const damagedNodes = [broker(1)];
     const choices: NodeTarget[] = [{ followerOf: 0 }, { any: 2, of: 'broker' }, { majorityOf: 'broker' }];
     await fc.assert(
-      fc.asyncProperty(fc.integer(), fc.constantFrom(...choices), async (seed, target) => {
+      fc.property(fc.integer(), fc.constantFrom(...choices), async (seed, target) => {
         expect(namesOf((await hit(target, mode, { seed, damagedNodes })).nodes)).not.toContain(broker(1));
       }),
     );

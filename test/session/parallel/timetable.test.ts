@@ -1,5 +1,5 @@
 import { sum } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Demand, Phase } from '../../../src/model/cluster/turn.ts';
 import { createTimetable } from '../../../src/session/parallel/timetable.ts';
@@ -87,7 +87,7 @@ test('a fault that has to end waits for the busy run, and then goes first', () =
   expect([due, booting, other].map((each) => each.hasBegun())).toEqual([true, false, false]);
 });
 
-test('the processors are never overbooked, and every turn comes', () => {
+test('the processors are never overbooked, and every turn comes', async () => {
   const phases = fc.array(
     fc.record({
       demand: fc.constantFrom<Demand>('idle', 'calm', 'busy'),
@@ -96,7 +96,7 @@ test('the processors are never overbooked, and every turn comes', () => {
     { maxLength: 3 },
   );
   const turns = fc.array(fc.record({ phases, isDue: fc.boolean() }), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(1, 2, 5, 8), fc.array(turns, { maxLength: 5 }), (processors, runs) => {
       let nowMs = 0;
       const timetable = createTimetable(processors, () => nowMs);

@@ -1,5 +1,5 @@
 /** Random files of each format are patched with Git, and then read by the model in formats.ts. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import { applyPatch } from './apply-patch.ts';
@@ -93,7 +93,7 @@ const describeLayout = (text: string) => ({
   hasEnd: text.endsWith('\n'),
 });
 
-test.each(formats)('after the patch, exactly the listed values differ: $title', (format) => {
+test.each(formats)('after the patch, exactly the listed values differ: $title', async (format) => {
   const [option, timeouts, others] = format.isOfBrokers
     ? ['brokerConfig', ofBrokers, []]
     : ['clientConfig', ofClients, [acks]];
@@ -115,6 +115,6 @@ test.each(formats)('after the patch, exactly the listed values differ: $title', 
       if (unpatched.length === 0) complete++;
     },
   );
-  fc.assert(property, { numRuns });
+  await fc.assert(property, { numRuns });
   expect(complete).toBeGreaterThanOrEqual(format.hasProfiles ? numRuns / 5 : numRuns);
 });

@@ -1,6 +1,6 @@
 /** The written commands are applied to a model of a cluster, which knows nothing of the rules. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
 import { assessRisks } from '../../../src/session/risks/assess.ts';
@@ -125,7 +125,7 @@ function expectEvenLoad({ racks, ids, down, topics }: Cluster, after: Topic[]): 
   }
 }
 
-test('each plan removes its risk, adds none, and uses no broker that is down', () => {
+test('each plan removes its risk, adds none, and uses no broker that is down', async () => {
   enterProject({});
   const covered: string[] = [];
   const check = (cluster: Cluster): void => {
@@ -156,7 +156,7 @@ test('each plan removes its risk, adds none, and uses no broker that is down', (
     if (down.length > 0) covered.push('down');
     if (topics.some(({ isMoving }) => isMoving)) covered.push('moving');
   };
-  fc.assert(fc.property(clusters, check), { numRuns: 400 });
+  await fc.assert(fc.property(clusters, check), { numRuns: 400 });
   for (const kind of ['1 racks', '2 racks', '3 racks', '4 racks', 'down', 'moving'])
     expect(covered.filter((each) => each === kind).length, kind).toBeGreaterThan(9);
 });

@@ -1,6 +1,6 @@
 /** A value that cannot be interpreted is refused with its file and line, or listed as not checked. */
 import { writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { listAdvisedSettings } from '../../../src/judge/analysis/timeouts/advise.ts';
@@ -77,13 +77,13 @@ const spellings = [
   '$NAME',
 ];
 
-test.each(dangerous)('no spelling hides the risk of %s with %s=%s', (option, key, value, risk) => {
+test.each(dangerous)('no spelling hides the risk of %s with %s=%s', async (option, key, value, risk) => {
   const start =
     option === 'topics' ? 'Topic: orders PartitionCount: 1 ReplicationFactor: 3 Configs: ' : safe[option];
   expect(assess({}).state).toBe('none');
   expect(assess({ [option]: `${start}${key}=${value}` }).risks).toContain(risk);
   const texts = fc.tuple(fc.constantFrom(...spellings), fc.nat(3), fc.constantFrom('\n', '\r\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, ([spelling, blankLines, lineEnd]) => {
       const lines = `${'\n'.repeat(blankLines)}${start}${key}=${spelling.replace('V', value)}`.split('\n');
       try {

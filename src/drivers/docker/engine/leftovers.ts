@@ -28,8 +28,7 @@ export async function findClusterResources(docker: Docker): Promise<ClusterResou
     const [cluster, owner] = [labels?.[clusterLabel] ?? '', labels?.[ownerLabel] ?? ''];
     const key = `${cluster} ${owner}`;
     const empty = { cluster, owner, kept: false, containers: [], networks: [], volumes: [] };
-    if (!found.has(key)) found.set(key, empty);
-    return found.get(key)!;
+    return found.getOrInsert(key, empty);
   };
   for (const container of containers) resourcesOf(container.Labels).containers.push(container.Id);
   for (const network of networks) resourcesOf(network.Labels).networks.push(network.Id);

@@ -74,8 +74,7 @@ interface EngineInfo {
 const infos = new WeakMap<Docker, Promise<EngineInfo>>();
 
 function readInfo(docker: Docker): Promise<EngineInfo> {
-  const info = infos.get(docker) ?? docker.info();
-  infos.set(docker, info);
+  const info = infos.getOrInsertComputed(docker, () => docker.info());
   info.catch(() => infos.delete(docker));
   return info;
 }

@@ -34,7 +34,7 @@ export function listWaits(
   nowMs: number,
 ): [ms: number, records: number][] {
   const waits: [number, number][] = [];
-  for (let record = first; record < end; ) {
+  for (let record = first; record < end;) {
     const dueMs = pace.getDueMs(record);
     const next = Math.min(end, pace.countDue(dueMs));
     waits.push([Number((nowMs - dueMs).toPrecision(3)), next - record]);

@@ -34,7 +34,7 @@ export class LoadProducer {
 
   /** Writes records as fast as possible. */
   async fill(records: number): Promise<void> {
-    for (let left = records; left > 0; ) left -= await this.#write(left);
+    for (let left = records; left > 0;) left -= await this.#write(left);
   }
 
   /** Writes records when they are due, until the process ends. */

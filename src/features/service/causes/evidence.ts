@@ -61,8 +61,7 @@ const hasRequests = (evidence: CauseEvidence): evidence is WireEvidence => evide
 export function searchOnce<Result>(search: (evidence: CauseEvidence) => Result): typeof search {
   const results = new WeakMap<CauseEvidence, Result>();
   return (evidence) => {
-    if (!results.has(evidence)) results.set(evidence, search(evidence));
-    return results.get(evidence)!;
+    return results.getOrInsertComputed(evidence, search);
   };
 }
 

@@ -108,7 +108,7 @@ function traceWaits(stall: Span, evidence: WireEvidence): Requests[] {
     return isUnanswered(each) || isToAbsentBroker(each, evidence) || groupApis.includes(each.api);
   });
   const waits: Requests[] = [];
-  for (let untilNs = stall.toNs; untilNs > stall.fromNs + slowRequestNs; ) {
+  for (let untilNs = stall.toNs; untilNs > stall.fromNs + slowRequestNs;) {
     const ended = slow.filter(({ fromNs, toNs, outcome }) => {
       const endNs = outcome === 'open' && evidence.isStuck ? stall.toNs : toNs;
       return fromNs < untilNs && endNs > untilNs - reactionNs && endNs < untilNs + sliceNs;

@@ -66,8 +66,13 @@ export const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedIn
 export function createServiceLedger() {
   const rows = new Map<number, TrackedInput>();
   const rowOf = (number: number) => {
-    const row = rows.get(number) ?? { number, source: '', key: 0, sentNs: 0, copies: 0 };
-    rows.set(number, row);
+    const row = rows.getOrInsertComputed(number, () => ({
+      number,
+      source: '',
+      key: 0,
+      sentNs: 0,
+      copies: 0,
+    }));
     return row;
   };
   let began: EventOf<'pipeline-began'> | undefined;

@@ -83,7 +83,7 @@ export async function followOutputs(
     const place = format.hasFind || format.check || translation ? undefined : format.findPlace(record);
     const defect = shapes.get(sink)!.inspect(record, numbers, place);
     for (const number of numbers) {
-      reached.set(number, [...(reached.get(number) ?? []), sink]);
+      reached.getOrInsert(number, []).push(sink);
       if (!isPartial(reached.get(number)!, together)) progress.receive(number);
     }
     emit({ kind: 'output', ...output, numbers, ...(defect && { defect }) });

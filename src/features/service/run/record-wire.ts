@@ -68,7 +68,7 @@ export async function recordWire(
     }
   };
   const poll = async (signal: AbortSignal): Promise<void> => {
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       await pause(takeEveryMs, signal);
       isLast = signal.aborted;
       await take(isLast ? 'end' : 'poll');

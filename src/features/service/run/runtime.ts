@@ -114,8 +114,7 @@ export async function runInCompose(
   });
   const logs = new Map<string, ReturnType<typeof openLog>>();
   const onLine = (service: string, line: string): void => {
-    const log = logs.get(service) ?? openLog(service);
-    logs.set(service, log);
+    const log = logs.getOrInsertComputed(service, openLog);
     log.write(line);
     if (service === request.service) onServiceLine?.(line);
     // A store or a dependency complains about the faults that hit it.

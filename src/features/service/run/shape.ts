@@ -46,7 +46,7 @@ export function trackShape(): Shape {
       places.add(place);
       hasEmptyValues ||= output.value.length === 0;
       const seen = { checksum: crc32(output.value, crc32(output.key)), hasOtherIds: numbers.length > 1 };
-      for (const number of numbers) outputs.set(number, [...(outputs.get(number) ?? []), seen]);
+      for (const number of numbers) outputs.getOrInsert(number, []).push(seen);
       return undefined;
     },
     listMissing: (numbers) => numbers.filter((number) => !outputs.has(number)),

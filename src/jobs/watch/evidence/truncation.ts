@@ -120,7 +120,7 @@ export function trackTruncation(
       for (const partition of checked.intersection(suspects)) {
         const { name, topic } = partition;
         const count = countLost(getMark(partition)!, getEpochEnd(name)!, ends.get(name)!);
-        if (count > 0) truncated.set(topic, [...(truncated.get(topic) ?? []), { partition, count }]);
+        if (count > 0) truncated.getOrInsert(topic, []).push({ partition, count });
       }
       const isClose = clock.now() - lastSampleNs < 1e9;
       lastSampleNs = clock.now();

@@ -96,8 +96,7 @@ export function trackUnreadRecords(
     add(groups, starts) {
       updated = [];
       for (const [group, { offsets, caughtUp }] of groups) {
-        const known = positions.get(group) ?? new Map<string, Position>();
-        positions.set(group, known);
+        const known = positions.getOrInsertComputed(group, () => new Map<string, Position>());
         for (const [name, stored] of offsets) {
           const offset = caughtUp?.has(name) ? Math.max(stored, getEnd(name)) : stored;
           if (!isRepartitionTopic(getTopic(name))) consumed.add(name);

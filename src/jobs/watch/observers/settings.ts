@@ -27,8 +27,12 @@ export function recordRestrictions({ emit }: WatchScene, listTraffic: () => Traf
         known.set(text, getTraffic().filter(canStop).map(nameTraffic));
       return [text, { kind, isTargeted, stops: known.get(text)! }];
     });
-    if (!sources.has(source)) sources.set(source, trackChanges());
-    emit({ kind: 'restrictions', source, askedNs, found: sources.get(source)!(stored) });
+    emit({
+      kind: 'restrictions',
+      source,
+      askedNs,
+      found: sources.getOrInsertComputed(source, trackChanges)(stored),
+    });
   };
 }
 

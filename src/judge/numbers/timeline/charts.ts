@@ -77,8 +77,7 @@ export function countErrorsOverTime(): Fold<ErrorsOverTime> {
       if (entry.type !== 'operation' || entry.kind !== 'produce') return;
       if (entry.outcome === 'ok' || !isSent(entry)) return;
       const name = entry.error?.name ?? 'UNNAMED';
-      const counts = byName.get(name) ?? new Map<number, number>();
-      byName.set(name, counts);
+      const counts = byName.getOrInsertComputed(name, () => new Map<number, number>());
       const slice = getSlice(entry.completedNs);
       counts.set(slice, (counts.get(slice) ?? 0) + 1);
     },

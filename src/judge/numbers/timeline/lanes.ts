@@ -30,8 +30,11 @@ export function buildLanes(options: { intervalMs: number; partitions: readonly n
 
   function addAttempt(attempt: Operation): void {
     const { partition, scheduledNs, completedNs, outcome } = attempt;
-    const track = tracks.get(partition) ?? { firstNs: scheduledNs, lastNs: scheduledNs, slices: new Map() };
-    tracks.set(partition, track);
+    const track = tracks.getOrInsertComputed(partition, () => ({
+      firstNs: scheduledNs,
+      lastNs: scheduledNs,
+      slices: new Map(),
+    }));
     track.firstNs = Math.min(track.firstNs, scheduledNs);
     track.lastNs = Math.max(track.lastNs, scheduledNs);
     const isServed = outcome === 'ok' && completedNs - scheduledNs <= lateNs;

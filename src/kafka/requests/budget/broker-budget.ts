@@ -286,8 +286,7 @@ const budgets = new Map<string, BrokerBudget>();
 export function getBudget(server: string): BrokerBudget {
   const { host, port } = splitAddress(server);
   const key = `${host}:${port}`;
-  if (!budgets.has(key)) budgets.set(key, new BrokerBudget(server));
-  return budgets.get(key)!;
+  return budgets.getOrInsertComputed(key, () => new BrokerBudget(server));
 }
 
 /** Returns the highest usage of any of these brokers since the last call. By default, of all brokers. */

@@ -35,11 +35,7 @@ export type ClientRole = 'producer' | 'consumer';
 export type LibrarySettings = Record<ClientRole, Record<string, readonly [name: string, byDefault: number]>>;
 
 export type CompanionKey =
-  | 'metadata.max.age.ms'
-  | 'metadata.min.age.ms'
-  | 'produce.timeout.ms'
-  | 'enable.api.versions'
-  | 'retries';
+  'metadata.max.age.ms' | 'metadata.min.age.ms' | 'produce.timeout.ms' | 'enable.api.versions' | 'retries';
 
 /** How a library recovers from the failure of a broker, where that differs from the Java client. */
 export interface Recovery {

@@ -64,8 +64,12 @@ export const noSkips = defineChecker('no-skips', ({ writes, finalRead, findings 
     addOperation(operation) {
       const { kind, partition, offset, value } = operation;
       if (offset === undefined || (kind !== 'consume' && kind !== 'read')) return;
-      const progress = partitions.get(partition) ?? { highest: -1, gaps: [], nextGap: 0, readUpTo: -1 };
-      partitions.set(partition, progress);
+      const progress = partitions.getOrInsertComputed(partition, () => ({
+        highest: -1,
+        gaps: [],
+        nextGap: 0,
+        readUpTo: -1,
+      }));
       const { highest, gaps } = progress;
       if (kind === 'consume') {
         isAnyDelivered = true;

@@ -110,8 +110,7 @@ export function investigateLosses(
   return {
     add({ kind, partition, offset, value, leaderEpoch, broker }) {
       if (kind === 'read' && offset !== undefined) {
-        const log = logs.get(partition) ?? createOffsetIndex(writes);
-        logs.set(partition, log);
+        const log = logs.getOrInsertComputed(partition, () => createOffsetIndex(writes));
         log.put(offset, value, leaderEpoch);
       }
       if (kind !== 'replica-read') return;

@@ -117,8 +117,7 @@ export const noMisplacedRecords = defineChecker('no-misplaced-records', ({ write
       if (kind === 'consume') consumed.add(operation);
       if (kind !== 'read' || offset === undefined) return;
       read.add(operation);
-      if (!logs.has(partition)) logs.set(partition, createOffsetIndex(writes));
-      logs.get(partition)!.put(offset, value, undefined);
+      logs.getOrInsertComputed(partition, () => createOffsetIndex(writes)).put(offset, value, undefined);
     },
     finish(findings) {
       for (let row = 0; row < writes.rows(); row++) {

@@ -18,7 +18,7 @@ export const noTornTransactions = defineChecker('no-torn-transactions', ({ write
       if (kind === 'read') isInLog.set(writes.rowOf(value), 1);
       if (kind !== 'produce' || getWorkload(operation) !== transactionsWorkload) return;
       const number = getNumber(operation);
-      transactions.set(number, [...(transactions.get(number) ?? []), writes.rowOf(value)]);
+      transactions.getOrInsert(number, []).push(writes.rowOf(value));
     },
     finish(findings) {
       for (const rows of transactions.values()) {

@@ -42,8 +42,9 @@ export function measureConsumption({
   const counts = countOperations('consume');
   const tracks = new Map<number, Track>();
   const getTrack = (partition: number): Track => {
-    const track = tracks.get(partition) ?? createTrack(threshold, machine, includesWriteOutage);
-    tracks.set(partition, track);
+    const track = tracks.getOrInsertComputed(partition, () =>
+      createTrack(threshold, machine, includesWriteOutage),
+    );
     return track;
   };
   partitions?.forEach(getTrack);
@@ -146,8 +147,7 @@ export function countRedeliveries(values: ValueIndex): Fold<number> {
   return {
     add(entry) {
       if (entry.type !== 'operation' || entry.kind !== 'consume' || entry.offset === undefined) return;
-      const rows = delivered.get(entry.partition) ?? createColumn(Float64Array);
-      delivered.set(entry.partition, rows);
+      const rows = delivered.getOrInsertComputed(entry.partition, () => createColumn(Float64Array));
       const row = values.rowOf(entry.value) + 1;
       if (rows.get(entry.offset) === row) count++;
       else rows.set(entry.offset, row);

@@ -21,8 +21,7 @@ export function measureLag({ thresholdNs }: { thresholdNs: number }): Fold<Lag> 
   const baseline = build({ bitBucketSize: 64, numberOfSignificantValueDigits: 3 });
   const partitions = new Map<number, ReturnType<typeof trackWaitingRecords>>();
   const getWaiting = (partition: number) => {
-    const waiting = partitions.get(partition) ?? trackWaitingRecords();
-    partitions.set(partition, waiting);
+    const waiting = partitions.getOrInsertComputed(partition, trackWaitingRecords);
     return waiting;
   };
   const behind: Span[] = [];

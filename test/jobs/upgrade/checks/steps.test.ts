@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../../src/jobs/upgrade/checks/steps.ts';
 import { measureUnavailability } from '../../../../src/judge/verdicts/checks/unavailability.ts';
@@ -90,8 +90,8 @@ describe('outages of several partitions', () => {
     .record({ fromMs: fc.nat(5_000), atMostMs: fc.integer({ min: 250, max: 2_000 }), share: fc.nat(100) })
     .map(({ fromMs, atMostMs, share }) => window(fromMs, atMostMs, Math.floor((atMostMs * share) / 100)));
 
-  it('have a total between the longest outage and the sum of all', () => {
-    fc.assert(
+  it('have a total between the longest outage and the sum of all', async () => {
+    await fc.assert(
       fc.property(fc.array(anyWindow, { minLength: 1, maxLength: 8 }), (windows) => {
         // Outages of one partition never overlap, so each gets its own partition.
         const all = availability(...windows.map((each) => [each]));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   compareInventories as compare,
@@ -171,8 +171,8 @@ describe('compareInventories', () => {
     expect(compareInventories(changed, base())).toEqual(before);
   });
 
-  test('ignores the order', () => {
-    fc.assert(
+  test('ignores the order', async () => {
+    await fc.assert(
       fc.property(inventories, (inventory) => {
         const other = reverseKeys({ ...inventory, acls: inventory.acls?.toReversed() ?? null });
         expect(compareInventories(inventory, other)).toEqual([]);
@@ -180,8 +180,8 @@ describe('compareInventories', () => {
     );
   });
 
-  test('finds every difference once, in both directions', () => {
-    fc.assert(
+  test('finds every difference once, in both directions', async () => {
+    await fc.assert(
       fc.property(inventories, inventories, (before, after) => {
         const found = compareInventories(before, after);
         let isSame = true;
@@ -198,8 +198,8 @@ describe('compareInventories', () => {
     );
   });
 
-  test('finds a single added topic', () => {
-    fc.assert(
+  test('finds a single added topic', async () => {
+    await fc.assert(
       fc.property(inventories, name, (inventory, topic) => {
         fc.pre(!Object.hasOwn(inventory.topics, topic));
         const added = [topic, { id: 'N' }] as const;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defaultThreshold } from '../../../../src/judge/analysis/compare/compare.ts';
 import {
@@ -239,8 +239,8 @@ describe('for any values', () => {
     'no difference': 'no difference',
   };
 
-  test('swapping the sides reverses the verdict', () => {
-    fc.assert(
+  test('swapping the sides reverses the verdict', async () => {
+    await fc.assert(
       fc.property(sample, sample, (base, head) => {
         // A percentage would refer to another median after the swap.
         const absolute = { percent: 0, ms: 250 };
@@ -255,8 +255,8 @@ describe('for any values', () => {
     );
   });
 
-  test('a sample does not differ from itself', () => {
-    fc.assert(
+  test('a sample does not differ from itself', async () => {
+    await fc.assert(
       fc.property(sample, (values) => {
         expect(verdict(values, values)).toBe('no difference');
       }),

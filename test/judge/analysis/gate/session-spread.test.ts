@@ -1,5 +1,5 @@
 /** The same session timeout ends one outage earlier than the next. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareFolders, isRegression } from '../../../../src/judge/analysis/compare/compare.ts';
 import { advanceBaseline } from '../../../../src/judge/analysis/gate/baseline.ts';
@@ -69,14 +69,14 @@ function playNight(baseline: Results, run: Run): Results {
 const positions = fc.integer({ min: 0, max: 20 }).map((step) => step / 20);
 const settings = { seed: 1, numRuns: 100 };
 
-test('no night is a regression while the timeout is unchanged, wherever the objective is', () => {
+test('no night is a regression while the timeout is unchanged, wherever the objective is', async () => {
   const clusters = fc.record({
     mode: fc.constantFrom('zk', 'kraft'),
     sessionMs: fc.integer({ min: 4_000, max: 40_000 }),
     share: fc.constantFrom(0.7, 0.8, 0.9, 1, 1.1, 3),
   });
   const nights = fc.array(positions, { minLength: 6, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, nights, ({ share, ...rest }, all) => {
       const cluster = { ...rest, maxOutageMs: Math.round(share * rest.sessionMs) };
       let baseline = emptyBaseline;
@@ -93,7 +93,7 @@ test('no night is a regression while the timeout is unchanged, wherever the obje
   );
 });
 
-test('a doubled timeout is a regression, from every point of the spread to every other', () => {
+test('a doubled timeout is a regression, from every point of the spread to every other', async () => {
   // The spreads of shorter timeouts overlap with those of their doubles.
   const clusters = fc.record({
     mode: fc.constantFrom('zk', 'kraft'),
@@ -101,7 +101,7 @@ test('a doubled timeout is a regression, from every point of the spread to every
     maxOutageMs: fc.constantFrom(45_000, 100_000),
   });
   const earlier = fc.array(positions, { minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, earlier, positions, (cluster, all, position) => {
       const baseline = all.reduce(
         (sum, each) => advanceBaseline(sum, createNight(crashAt({ ...cluster, maxOutageMs: 100_000 }, each))),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { describe, expect, test } from 'vitest';
@@ -39,9 +39,9 @@ describe('the difference of two medians', () => {
     expect(medianDifference([1, 2, 3, 4, 5], [1, 2, 3, 4, Infinity])).toMatchObject({ value: 0 });
   });
 
-  test('has an interval between the extremes of the samples', () => {
+  test('has an interval between the extremes of the samples', async () => {
     const sample = fc.array(fc.integer({ min: 0, max: 60_000 }), { minLength: 1, maxLength: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(sample, sample, (base, head) => {
         const { from, to } = medianDifference(base, head);
         expect(from).toBeLessThanOrEqual(to);

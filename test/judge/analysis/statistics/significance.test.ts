@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   holm,
@@ -131,8 +131,8 @@ const sample = fc.array(fc.oneof(fc.integer({ min: 0, max: 12 }), fc.constant(In
 });
 
 describe('for any samples', () => {
-  test('p is at most 1 and at least the smallest possible p', () => {
-    fc.assert(
+  test('p is at most 1 and at least the smallest possible p', async () => {
+    await fc.assert(
       fc.property(sample, sample, (one, other) => {
         const { p } = mannWhitney(one, other);
         expect(p).toBeLessThanOrEqual(1);
@@ -141,8 +141,8 @@ describe('for any samples', () => {
     );
   });
 
-  test('swapping the samples gives the same p', () => {
-    fc.assert(
+  test('swapping the samples gives the same p', async () => {
+    await fc.assert(
       fc.property(sample, sample, (one, other) => {
         const [there, back] = [mannWhitney(one, other), mannWhitney(other, one)];
         expect(there.p).toBeCloseTo(back.p, 12);
@@ -151,9 +151,9 @@ describe('for any samples', () => {
     );
   });
 
-  test('only the order of the values matters', () => {
+  test('only the order of the values matters', async () => {
     const stretched = (values: number[]) => values.map((value) => Math.exp(value / 3) - 7);
-    fc.assert(
+    await fc.assert(
       fc.property(sample, sample, (one, other) => {
         expect(mannWhitney(stretched(one), stretched(other))).toEqual(mannWhitney(one, other));
       }),
@@ -188,9 +188,9 @@ test('the Holm correction keeps a single p and never exceeds 1', () => {
   expect(holm([])).toEqual([]);
 });
 
-test('the Holm correction keeps the order and stays between the original p and the Bonferroni correction', () => {
+test('the Holm correction keeps the order and stays between the original p and the Bonferroni correction', async () => {
   const p = fc.double({ min: 1e-9, max: 1, noNaN: true });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(p, { minLength: 1, maxLength: 20 }), (ps) => {
       const adjusted = holm(ps);
       for (const [i, one] of ps.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainSyntax } from '../../../../src/jobs/recommend/pages/lines.ts';
 import { formatAdvice } from '../../../../src/jobs/recommend/pages/text.ts';
@@ -95,7 +95,7 @@ const print = (team: Team): string =>
   formatAdvice(adviseTeam(team), { maxOutageMs: team.maxOutageMs, syntax: plainSyntax, lacksReplicas: false })
     .join(' ')
     .replaceAll(/\s+/g, ' ');
-const forAllTeams = (check: (team: Team) => void): void => fc.assert(fc.property(teams, check));
+const forAllTeams = (check: (team: Team) => void): Promise<void> => fc.assert(fc.property(teams, check));
 
 test('advice that is applied gives the promised outages, and asking again changes nothing', () =>
   forAllTeams((team) => {
@@ -183,8 +183,8 @@ test('the objective that a refusal offers is accepted', () =>
     );
   }));
 
-test('Kafka and the libraries accept the advice, and the sessions outlast a pause', () => {
-  fc.assert(
+test('Kafka and the libraries accept the advice, and the sessions outlast a pause', async () => {
+  await fc.assert(
     fc.property(teams, (team) => {
       fc.pre(team.client !== 'kafkajs' && team.adviceFor === 'all');
       const { broker, controller, zookeeper, producer, consumer } = resolve(follow(team)).settings;

@@ -1,5 +1,5 @@
 /** The advice respects the minimums of a provider, and for whom an outage is accepted. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { advise, isMet } from '../../../../src/judge/analysis/timeouts/advise.ts';
 import { brokerHang } from '../../../../src/judge/analysis/timeouts/failures.ts';
@@ -50,9 +50,9 @@ describe('providers', () => {
   test.each<[string, Record<string, number>]>([
     ['Azure Event Hubs', eventHubs],
     ['Amazon MSK', { 'request.timeout.ms': 10_000 }],
-  ])('no advised value is below a minimum of %s', (provider, minimums) => {
+  ])('no advised value is below a minimum of %s', async (provider, minimums) => {
     let tooLowElsewhere = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(teams, fc.integer({ min: 5_000, max: 90_000 }), (traits, limitMs) => {
         const listChanges = (more: Partial<Team>) =>
           advise({ ...team, ...traits, ...more }, limitMs)[0]!.changes;

@@ -1,5 +1,5 @@
 /** Seeded situations for the tests in which Kafka and the client libraries must accept the advice. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
 import {
   readsClientFile,
@@ -36,7 +36,7 @@ export interface Choices {
 export function generateSituations(
   count: number,
   { libraries = serviceLibraries, kafkaVersions = kafkaReleases }: Choices = {},
-): GeneratedSituation[] {
+): Promise<GeneratedSituation[]> {
   const situations = fc
     .tuple(fc.constantFrom(...libraries), fc.constantFrom(...kafkaVersions))
     .chain(([library, kafkaVersion]) =>
@@ -44,11 +44,7 @@ export function generateSituations(
         .constantFrom(...listProtocols(library, kafkaVersion))
         .chain((protocol) => generateSituation(library, kafkaVersion, protocol)),
     );
-  return fc.sample(situations, {
-    numRuns: count,
-    seed: Number(process.env.PROPERTY_SEED ?? 1),
-    unbiased: true,
-  });
+  return fc.sample(fc.noBias(situations), { numRuns: count, seed: Number(process.env.PROPERTY_SEED ?? 1) });
 }
 
 function listProtocols(library: ServiceLibrary, kafkaVersion: string): GroupProtocol[] {

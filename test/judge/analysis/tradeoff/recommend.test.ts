@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CompletePoint } from '../../../../src/judge/analysis/tradeoff/points.ts';
 import {
@@ -223,8 +223,8 @@ describe('the Pareto front', () => {
     maxLength: 20,
   });
 
-  it('dominates every other point', () => {
-    fc.assert(
+  it('dominates every other point', async () => {
+    await fc.assert(
       fc.property(trades, (pairs) => {
         const all = pairs.map(([outageMs, falseFailovers]) => trade(outageMs, falseFailovers));
         const front = paretoFront(all);
@@ -240,8 +240,8 @@ describe('the Pareto front', () => {
     );
   });
 
-  it('is sorted by outage and by false failovers', () => {
-    fc.assert(
+  it('is sorted by outage and by false failovers', async () => {
+    await fc.assert(
       fc.property(trades, (pairs) => {
         const front = paretoFront(pairs.map(([outageMs, failovers]) => trade(outageMs, failovers)));
         for (const [i, point] of front.entries()) {

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import type { PartitionState, TopicState } from '../../../../src/kafka/requests/admin.ts';
 import { mergeLeadership } from '../../../../src/kafka/requests/merge-leadership.ts';
@@ -92,9 +92,9 @@ describe('mergeLeadership', () => {
     expect(findChanges('b', topic([led(2, 1)]))).toEqual([led(2, 1)]);
   });
 
-  test('returns every change once and in order, with brokers of any delay', () => {
+  test('returns every change once and in order, with brokers of any delay', async () => {
     const step = fc.record({ newEpoch: fc.boolean(), isr: fc.subarray(replicas, { minLength: 1 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(step, { minLength: 1, maxLength: 12 }),
         fc.array(fc.nat(2), { maxLength: 60 }),

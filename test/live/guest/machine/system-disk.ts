@@ -12,7 +12,7 @@ const release = 'trixie';
 const packages = [
   ...['linux-image-cloud-amd64', 'systemd-sysv', 'dbus', 'udev', 'apparmor', 'docker.io', 'docker-cli'],
   // For Node.
-  'libstdc++6',
+  ...['libstdc++6', 'libatomic1'],
 ];
 const files = {
   'etc/hostname': 'guest\n',

@@ -2,7 +2,7 @@
  * Boots the cluster, and gives it the past that `restoreCluster` cannot: a broken partition, and data that
  * takes long to move.
  */
-import { unregisterBrokerV0 } from '@platformatic/kafka';
+import { unregisterBrokerV0 } from '@platformatic/kafka/apis';
 import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import {
   brokenPartition,

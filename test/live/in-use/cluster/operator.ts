@@ -3,8 +3,8 @@
  * effect is visible.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { type Acl, ScramMechanisms } from '@platformatic/kafka';
 import {
-  type Acl,
   alterClientQuotasV1,
   alterUserScramCredentialsV0,
   createPartitionsV3,
@@ -15,9 +15,8 @@ import {
   listOffsetsV7,
   offsetCommitV8,
   produceV7,
-  ScramMechanisms,
   updateFeaturesV1,
-} from '@platformatic/kafka';
+} from '@platformatic/kafka/apis';
 import { createAcls, deleteAcls } from '../../../../src/kafka/requests/acls.ts';
 import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import {

@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempDisposableSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { machine, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { EnvironmentError } from '../../../../src/base/errors.ts';
 import { packageFolder } from '../../../../src/base/installation.ts';
@@ -34,6 +34,8 @@ export async function buildJobImage(): Promise<void> {
 async function addTools(root: string): Promise<void> {
   copy(locate('kubectl'), join(root, 'usr/bin/kubectl'));
   copy(process.execPath, join(root, 'usr/local/bin/node'));
+  const libatomic = `/usr/lib/${machine()}-linux-gnu/libatomic.so.1`;
+  copy(libatomic, join(root, libatomic));
   copy(join(locate('npm'), '../..'), join(root, 'usr/local/lib/npm'));
   symlinkSync('../lib/npm/bin/npm-cli.js', join(root, 'usr/local/bin/npm'));
   copy((await runCommand('go', ['env', 'GOROOT'])).trim(), join(root, 'usr/local/go'));

@@ -14,9 +14,9 @@ import { applyChanges, type Configurations, isOfKafka } from './configurations.t
 export async function expectAccepted(version: string, count: number): Promise<void> {
   const kafkaVersions = [version];
   const situations = [
-    ...generateSituations(count / 2, { kafkaVersions }).map(addTestClient),
-    ...generateSituations(count / 2, { kafkaVersions, libraries: ['java'] }).map(addTestClient),
-  ];
+    ...(await generateSituations(count / 2, { kafkaVersions })),
+    ...(await generateSituations(count / 2, { kafkaVersions, libraries: ['java'] })),
+  ].map(addTestClient);
   const cases = situations.flatMap((situation) =>
     listAdvice(situation).map((changes) => ({
       situation,

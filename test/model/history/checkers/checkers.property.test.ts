@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CheckerVerdict, Witness } from '../../../../src/model/history/checkers/checker.ts';
 import { checkers } from '../../../../src/model/history/checkers/index.ts';
@@ -53,8 +53,10 @@ function pick<T>(from: readonly T[], choices: readonly number[]): T[] {
 }
 
 /** @param plant plants violations; undefined if the run has no place for them */
-function expectFound(plant: (run: Run, choices: number[], mode: number) => Plant | undefined): void {
-  fc.assert(
+async function expectFound(
+  plant: (run: Run, choices: number[], mode: number) => Plant | undefined,
+): Promise<void> {
+  await fc.assert(
     fc.property(runs, fc.array(fc.nat(), { minLength: 1, maxLength: 6 }), fc.nat(), (run, choices, mode) => {
       const planted = plant(run, choices, mode);
       fc.pre(planted !== undefined);
@@ -102,12 +104,12 @@ function findSkipped({ deliveries, reads }: Run): string[] {
 }
 
 describe('the checkers', () => {
-  it('find nothing in a clean run', () => {
-    expectFound((run) => ({ run, found: {} }));
+  it('find nothing in a clean run', async () => {
+    await expectFound((run) => ({ run, found: {} }));
   });
 
-  it('find all lost records, whether replicas still have them or not, and nothing else', () => {
-    expectFound((run, choices, mode) => {
+  it('find all lost records, whether replicas still have them or not, and nothing else', async () => {
+    await expectFound((run, choices, mode) => {
       const lost = pick(acknowledged(run), choices);
       const reads = run.reads.filter(isNoneOf(lost));
       if (reads.length === 0) return undefined;
@@ -125,8 +127,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all lost records whose offsets were reused, and name the new records', () => {
-    expectFound((run, choices) => {
+  it('find all lost records whose offsets were reused, and name the new records', async () => {
+    await expectFound((run, choices) => {
       const lost = pick(acknowledged(run), choices);
       const others = new Map(lost.map(({ value }, i) => [value, `later-0/${i}`]));
       const replaced = (operation: Operation) => {
@@ -146,8 +148,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all records that were not delivered, and which of them were skipped, and nothing else', () => {
-    expectFound((run, choices) => {
+  it('find all records that were not delivered, and which of them were skipped, and nothing else', async () => {
+    await expectFound((run, choices) => {
       const missed = pick(run.reads, choices);
       const deliveries = run.deliveries.filter(isNoneOf(missed));
       if (deliveries.length === 0) return undefined;
@@ -157,8 +159,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all records that were delivered after later ones, and nothing else', () => {
-    expectFound((run, choices) => {
+  it('find all records that were delivered after later ones, and nothing else', async () => {
+    await expectFound((run, choices) => {
       const late = pick(run.reads, choices);
       const isLate = isOneOf(late);
       const deliveries = run.deliveries.map((each) => {
@@ -171,8 +173,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all duplicates in any partition, and nothing else', () => {
-    expectFound((run, choices, mode) => {
+  it('find all duplicates in any partition, and nothing else', async () => {
+    await expectFound((run, choices, mode) => {
       const originals = pick(run.reads, choices);
       const planted = originals.reduce(
         (so, { value, partition }) => withRecordAtEnd(so, mode % 2 === 0 ? partition : mode % 3, value),
@@ -182,8 +184,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all reordered writes, and nothing else', () => {
-    expectFound((run, choices) => {
+  it('find all reordered writes, and nothing else', async () => {
+    await expectFound((run, choices) => {
       const [first] = pick(acknowledged(run), choices);
       const [second] = pick(
         acknowledged(run).filter(
@@ -224,8 +226,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all failed and aborted writes that are in the log, and nothing else', () => {
-    expectFound((run, choices) => {
+  it('find all failed and aborted writes that are in the log, and nothing else', async () => {
+    await expectFound((run, choices) => {
       const ghosts = pick(
         run.writes.filter(({ outcome }) => outcome === 'fail'),
         choices,
@@ -235,8 +237,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all damaged records on any replica or in deliveries, and nothing else', () => {
-    expectFound((run, choices, mode) => {
+  it('find all damaged records on any replica or in deliveries, and nothing else', async () => {
+    await expectFound((run, choices, mode) => {
       const damaged = pick(run.reads, choices);
       const isDamaged = isOneOf(damaged);
       const damage = (each: Operation) => (isDamaged(each) ? { ...each, corrupted: true as const } : each);
@@ -254,8 +256,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all offsets at which one replica differs from the others, and nothing else', () => {
-    expectFound((run, choices, mode) => {
+  it('find all offsets at which one replica differs from the others, and nothing else', async () => {
+    await expectFound((run, choices, mode) => {
       const broker = brokers[mode % 3];
       const isLast = (each: Operation) =>
         !run.reads.some(({ partition, offset }) => partition === each.partition && offset! > each.offset!);
@@ -278,8 +280,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find every replica that ends early or is empty, and nothing else', () => {
-    expectFound((run, choices, mode) => {
+  it('find every replica that ends early or is empty, and nothing else', async () => {
+    await expectFound((run, choices, mode) => {
       const partition = partitions[mode % 3];
       const here = run.reads.filter((each) => each.partition === partition);
       const short = pick(brokers, choices);
@@ -294,8 +296,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all aborted records that only the running consumer received, and nothing else', () => {
-    expectFound((run, choices, mode) => {
+  it('find all aborted records that only the running consumer received, and nothing else', async () => {
+    await expectFound((run, choices, mode) => {
       const aborted = pick(
         run.writes.filter(({ outcome }) => outcome === 'fail'),
         choices,
@@ -309,8 +311,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all timed-out writes that vanish after their delivery, and nothing else', () => {
-    expectFound((run, choices) => {
+  it('find all timed-out writes that vanish after their delivery, and nothing else', async () => {
+    await expectFound((run, choices) => {
       const vanished = pick(
         run.reads.filter((each) => writeOf(run, each).outcome === 'unknown'),
         choices,
@@ -325,8 +327,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find no transaction that is wholly visible or not at all, whatever the outcome of its commit', () => {
-    expectFound((run, choices) => {
+  it('find no transaction that is wholly visible or not at all, whatever the outcome of its commit', async () => {
+    await expectFound((run, choices) => {
       const kinds: [Operation['outcome'], number[]][] = [
         ['ok', partitions],
         ['fail', []],
@@ -338,8 +340,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find a transaction with an unknown outcome that is half visible, and nothing else', () => {
-    expectFound((run, choices) => {
+  it('find a transaction with an unknown outcome that is half visible, and nothing else', async () => {
+    await expectFound((run, choices) => {
       const visible = pick(partitions, choices);
       const missing = partitions.find((each) => !visible.includes(each));
       if (missing === undefined) return undefined;
@@ -348,8 +350,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all records that were acknowledged or delivered in another place, and nothing else', () => {
-    expectFound((run, choices, mode) => {
+  it('find all records that were acknowledged or delivered in another place, and nothing else', async () => {
+    await expectFound((run, choices, mode) => {
       const moved = pick(acknowledged(run), choices);
       const move = (change: (each: Operation) => Partial<Operation>) => (each: Operation) =>
         isOneOf(moved)(each) ? { ...each, ...change(each) } : each;
@@ -364,8 +366,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find all records that nobody wrote, and nothing else', () => {
-    expectFound((run, choices) => {
+  it('find all records that nobody wrote, and nothing else', async () => {
+    await expectFound((run, choices) => {
       // One looks like a record of the probe.
       const foreign = choices.map((choice, i) =>
         choice % 2 === 0 ? `stranger ${i}` : `probe-0/${9_000 + i}`,
@@ -375,8 +377,8 @@ describe('the checkers', () => {
     });
   });
 
-  it('find each hanging transaction, although it keeps the final read from completing', () => {
-    fc.assert(
+  it('find each hanging transaction, although it keeps the final read from completing', async () => {
+    await fc.assert(
       fc.property(runs, fc.constantFrom(...partitions), fc.nat(30), (run, partition, offset) => {
         const others = [
           ...run.others,
@@ -394,9 +396,9 @@ describe('the checkers', () => {
     );
   });
 
-  it('find each decrease of a committed offset, and nothing else', () => {
+  it('find each decrease of a committed offset, and nothing else', async () => {
     const offset = fc.nat(30);
-    fc.assert(
+    await fc.assert(
       fc.property(
         runs,
         fc.array(fc.tuple(fc.constantFrom(...partitions), offset), { minLength: 1 }),

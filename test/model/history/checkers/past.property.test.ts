@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareWithLedger } from '../../../../src/model/history/checkers/past.ts';
 import type { BodyOf } from '../../../../src/model/history/entry.ts';

@@ -2,7 +2,7 @@
  * Random runs without violations, in which property tests plant some: several clients write, requests
  * overlap, attempts fail, transactions leave markers, leaders change, and the consumer goes back once.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Entry, Event, Operation } from '../../../../src/model/history/entry.ts';
 import { consume, event, inTime, leadership, operation, phase, read } from '../literals.ts';
 import { administer, committed, replicaRead } from './literals.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sortByTime } from '../../../../src/model/history/in-order.ts';
 import { measureAvailability } from '../../../../src/model/history/measures/availability.ts';
@@ -79,7 +79,7 @@ function expectBoundsToHold(windows: Window[], planted: Outage[]): void {
 describe('availability of a simulated cluster', () => {
   test('finds every outage longer than the threshold, with its true length between the bounds', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.record({
           intervalMs: intervals,
           durationMs: fc.constant(durationMs),
@@ -104,7 +104,7 @@ describe('availability of a simulated cluster', () => {
 
   test('the upper bound is at most one interval and two answers too long', async () => {
     await fc.assert(
-      fc.asyncProperty(intervals, manners, seeds, async (intervalMs, manner, seed) => {
+      fc.property(intervals, manners, seeds, async (intervalMs, manner, seed) => {
         const outage: Outage = { fromMs: 1000, toMs: 3000, manner };
         const maxLatencyMs = 10;
         const [window] = await windowsOf({
@@ -125,7 +125,7 @@ describe('availability of a simulated cluster', () => {
 
   test('the bounds are right in spite of stalls, and outages that a stall may have hidden are reported', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.record({
           intervalMs: intervals,
           durationMs: fc.constant(durationMs),
@@ -175,7 +175,7 @@ describe('availability of a simulated cluster', () => {
 
   test('finds no window without an outage, with and without stalls', async () => {
     await fc.assert(
-      fc.asyncProperty(intervals, fc.constantFrom(2, 15, 60), stallsAnywhere, seeds, async (...planted) => {
+      fc.property(intervals, fc.constantFrom(2, 15, 60), stallsAnywhere, seeds, async (...planted) => {
         const [intervalMs, maxLatencyMs, stalls, seed] = planted;
         const result = await measure({ intervalMs, durationMs, maxLatencyMs, outages: [], stalls, seed });
         expect(result).toMatchObject({ longestMs: 0, unavailableMs: 0, fail: 0, unknown: 0 });
@@ -186,7 +186,7 @@ describe('availability of a simulated cluster', () => {
 
   test('marks an outage without an end as ongoing', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         intervals,
         manners,
         fc.double({ min: 1000, max: 4500, noNaN: true }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../../src/model/history/entry.ts';
 import { countRedeliveries, measureConsumption } from '../../../../src/model/history/measures/consumer.ts';
@@ -226,9 +226,9 @@ describe('the consumer has caught up', () => {
     expect(findCaughtUpNs(known([[1_000, 4_000]], 6_999), 2_000 * ms)).toBeUndefined();
   });
 
-  it('never within a period in which it was behind', () => {
+  it('never within a period in which it was behind', async () => {
     const stretch = fc.tuple(fc.nat(60_000), fc.integer({ min: 1, max: 5_000 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(stretch), fc.nat(20_000), (stretches, fromMs) => {
         const behindMs = stretches.map(([from, length]): [number, number] => [from, from + length]);
         const at = findCaughtUpNs(known(behindMs, 100_000), fromMs * ms);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '../../../../src/model/history/entry.ts';
 import { measureSteadyActivity } from '../../../../src/model/history/measures/steady.ts';
@@ -58,8 +58,8 @@ describe('service is back to normal', () => {
   });
 });
 
-test('finds the end of an outage within 130 ms', () => {
-  fc.assert(
+test('finds the end of an outage within 130 ms', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 8_000 }), (outageMs) => {
       const returnMs = 5_000 + outageMs;
       const run = [

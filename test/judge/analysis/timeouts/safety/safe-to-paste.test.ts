@@ -1,7 +1,7 @@
 /** Applying the advice weakens neither durability, nor order, nor the availability of a topic. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { formatChanges, plainSyntax } from '../../../../../src/jobs/recommend/pages/lines.ts';
 import { readTeam } from '../../../../../src/jobs/recommend/read-team.ts';
@@ -116,8 +116,7 @@ function paste(before: Production, sections: readonly string[]): Production {
   return after;
 }
 
-const generate = (numRuns: number): Setup[] =>
-  fc.sample(setups, { numRuns, seed: Number(process.env.PROPERTY_SEED ?? 1), unbiased: true });
+const generate = (numRuns: number): Promise<Setup[]> => fc.sample(fc.noBias(setups), { numRuns });
 
 /** Keeps one example of each weakening, and counts what the advice did, because no advice is safe, too. */
 function createTally() {
@@ -136,9 +135,9 @@ function createTally() {
   return { weakenings, counts, add };
 }
 
-test('the printed settings weaken nothing', () => {
+test('the printed settings weaken nothing', async () => {
   const { weakenings, counts, add } = createTally();
-  for (const setup of generate(300)) {
+  for (const setup of await generate(300)) {
     const before = createProduction(setup);
     for (const changes of listSelections(askAdvice(setup, before).advice))
       add(setup, before, paste(before, formatChanges(changes, plainSyntax, false)));
@@ -147,8 +146,8 @@ test('the printed settings weaken nothing', () => {
   for (const [name, count] of Object.entries(counts)) expect(count, name).toBeGreaterThan(20);
 });
 
-test('the loss of a zone has an estimate only if the cluster survives it with the advice', () => {
-  const answers = generate(150)
+test('the loss of a zone has an estimate only if the cluster survives it with the advice', async () => {
+  const answers = (await generate(150))
     .filter(({ zones, areTopicsShown }) => zones && areTopicsShown)
     .map((setup) => {
       const before = createProduction(setup);
@@ -161,9 +160,9 @@ test('the loss of a zone has an estimate only if the cluster survives it with th
   expect(new Set(answers).size).toBe(2);
 });
 
-test('the patch weakens nothing', () => {
+test('the patch weakens nothing', async () => {
   const { weakenings, counts, add } = createTally();
-  for (const setup of generate(150).filter(({ client }) => /^(java|librdkafka) /.test(client))) {
+  for (const setup of (await generate(150)).filter(({ client }) => /^(java|librdkafka) /.test(client))) {
     const before = createProduction(setup);
     const { advice, cwd, paths, files, library } = askAdvice(setup, before);
     const changes = advice.changes

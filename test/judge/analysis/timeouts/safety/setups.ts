@@ -1,5 +1,5 @@
 /** Generates a team's production as it really is, and the files and requests that show it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Production, producerDefaults, type Topic } from './weakenings.ts';
 
 const optional = <const T>(...values: T[]): fc.Arbitrary<T | undefined> =>
