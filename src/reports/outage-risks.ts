@@ -9,8 +9,8 @@ const isCertain = ({ atLeastMs = 0, limitMs }: OutageRisk): boolean => atLeastMs
 
 export const createOutageHeadline = (risks: readonly OutageRisk[]): string =>
   risks.some(isCertain)
-    ? 'Your objective cannot be met with your timeouts'
-    : 'Your timeouts allow a longer outage than your objective does';
+    ? 'Your limit for outages cannot be met with your timeouts'
+    : 'Your timeouts allow an outage that is longer than your limit';
 
 /** Ends the headline of a night that has met its objectives. */
 export const qualifyPass = ({ setting, atMostMs }: OutageRisk): string =>

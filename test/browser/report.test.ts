@@ -180,7 +180,7 @@ describe('the page of a run', () => {
       await page.locator('.entry:has(.is-passed)').first().click();
       await page.waitForSelector('.chart-events canvas');
       expect(await page.locator('h2').allTextContents()).toEqual([
-        ...['Timeline', 'After the fault', 'Expectations', 'Alerts', 'This run', 'Evidence'],
+        ...['Timeline', 'After the fault', 'Checks', 'Alerts', 'This run', 'Evidence'],
       ]);
       expect(await page.locator('.chart h3').allTextContents()).toEqual([
         ...[

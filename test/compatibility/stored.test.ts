@@ -265,10 +265,10 @@ test('a known failure of the service is not new because an earlier version calle
   );
   expect(listFailed([run]).map(({ name }) => name)).toEqual([
     expectGuarantee({ expect: 'at-least-once', output: 'invoices' } as Service).name,
-    `${labels.get('service.silenceMs')} (your objective)`,
+    `${labels.get('service.silenceMs')} (your limit)`,
     healthOutage.name,
     'the pipeline of our shop recovers',
-    'service.restarts (your objective)',
+    'service.restarts (your limit)',
     listServiceStatements({ ...run.service!, expect: 'exactly-once' }, {})[0]!.title,
     `Within the limit: ${labels.get('serviceHealth.longestMs')}`,
   ]);

@@ -50,7 +50,7 @@ test('an inconclusive check of a failed run is marked, with its reason', () => {
 test('the limit does not follow a longer session timeout, and the answer names that setting', () => {
   const predicted = { atMostMs: 20_200, because: '', setting: 'broker.session.timeout.ms=16000' };
   expect(summaryMd(toNight(judge(16_400, { predicted }), judge(0)))).toMatch(
-    /1 of 2 experiments misses your objectives.*1\. .*broker.session.timeout.ms=16000.*❌ \| failure-0 \| 16.4 s \| [^\n]* \| see 1/s,
+    /1 of 2 experiments fails your checks.*1\. .*broker.session.timeout.ms=16000.*❌ \| failure-0 \| 16.4 s \| [^\n]* \| see 1/s,
   );
 });
 

@@ -50,7 +50,7 @@ test('a red night says that the service lost nothing only if that is true, and n
   expect(answerNight({ ...night, results })!.notes.slice(0, 2)).toMatchInlineSnapshot(`
     [
       "Your service lost none of its 4,338 inputs.",
-      "Your service duplicated 146 inputs in service-dies-before-commit, which its guarantee allows.",
+      "Your service duplicated 146 inputs in service-dies-before-commit, which its delivery guarantee allows.",
     ]
   `);
 });

@@ -22,7 +22,7 @@ test.each([
 
 test('the answer of several runs keeps its headline and the loss', () => {
   const suite = readReference('teams/shop/red');
-  expect(formatAnswer(answerNight(suite)!, '', suite.results)).toMatch(/miss your objectives.*lost \d+ of/s);
+  expect(formatAnswer(answerNight(suite)!, '', suite.results)).toMatch(/fail your checks.*lost \d+ of/s);
 });
 
 test('the timeline names the kill', () => {

@@ -125,7 +125,7 @@ export const renameLabel: Rename = (text) =>
   text.replace(
     /^(Within the limit: |no |)(.*?)( \(your objective\)|)$/,
     (_, before: string, label: string, after: string) =>
-      `${before}${renameMeasurePart(renameText(label))}${after}`,
+      `${before}${renameMeasurePart(renameText(label))}${after && ' (your limit)'}`,
   );
 
 /** For a stored command line that repeats a run. */

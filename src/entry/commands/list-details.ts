@@ -43,9 +43,9 @@ export function detailExperiment(experiment: Experiment, all: readonly Experimen
 function describeCounterparts({ name }: Experiment, all: readonly Experiment[]): string[] {
   return findCounterparts(all).flatMap(({ ofNight, ofKafka }) => {
     if (name === ofKafka.name)
-      return `In a night, this failure is ${ofNight.name}, which is judged by your objectives.`;
+      return `In a night, this failure is ${ofNight.name}, which is judged by your own checks.`;
     if (name === ofNight.name)
-      return `${ofKafka.name} causes the same failure, but has fixed expectations about Kafka.`;
+      return `${ofKafka.name} causes the same failure, but has fixed checks of Kafka.`;
     return [];
   });
 }

@@ -23,7 +23,7 @@ export function formatOverview(experiments: readonly Experiment[], entries: read
     ),
     '',
     wrapForTerminal(
-      `Your nightly test, a "night", is "${programName} run" in a project, after "init". It runs the suite essentials with your own settings, clients, service and objectives. That suite has the failures above, and these:`,
+      `Your nightly test, a "night", is "${programName} run" in a project, after "init". It runs the suite essentials with your own settings, clients, service and limits. That suite has the failures above, and these:`,
     ),
     ...wrapText(night.join(', '), width - 2).map((line) => `  ${line}`),
     '',

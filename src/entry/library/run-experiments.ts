@@ -38,7 +38,7 @@ const projectOptions = [
 ];
 
 const optionsSchema = z.strictObject({
-  /** The path of a project file, with your setup, your service and your objectives. Options override it. */
+  /** The path of a project file, with your setup, your service and your limits. Options override it. */
   config: z.string().optional(),
   ...clusterOptions,
   /** Configuration by role, such as `{ controller: { 'broker.session.timeout.ms': '6000' } }`. */

@@ -108,7 +108,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
       return `the API left ${pluralize(service.requests.timedOut, 'request')} without an answer for ${answerWithinMs / 1_000} s`;
     if (field !== 'violations') return undefined;
     if (service.violations === null) return `could not check whether ${name}`;
-    return describeServiceFailure(service) ?? `expectation not met: ${name}`;
+    return describeServiceFailure(service) ?? `check failed: ${name}`;
   },
   describeService: listServiceFacts,
   countLost: ({ lost, lostByKafka }) => ({ own: [lost, lostByKafka] }),
@@ -141,7 +141,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
 
 const check: Check = {
   id: 'service-guarantee',
-  title: 'The service kept its guarantee',
+  title: 'The service kept its delivery guarantee',
   judge: (run) =>
     run.service
       ? listServiceStatements(run.service, getCircumstances(run), (field) =>

@@ -86,7 +86,7 @@ export function writeBugReport(found: Found, { run, logFolder, broken, repeats }
   const logs = readLogs(logFolder, run);
   const at = (ms: number | null) => (ms === null ? 'never' : formatDuration(ms));
   return [
-    '# A guarantee was violated',
+    '# A check failed',
     experiment.shows,
     broken === 0
       ? `The violation happened once, but could not be reproduced in ${pluralize(repeats, 'run')}, each on a different cluster.`

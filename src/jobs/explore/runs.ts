@@ -84,7 +84,7 @@ async function repeatFinding(
   const { hasService } = subject;
   const made = createExperiment(
     name,
-    `These faults violated a guarantee: ${what}.`,
+    `These faults made a check fail: ${what}.`,
     shortest?.faults ?? faults,
     // As in the search: not every fault is possible at its time in each run.
     { optional: true, healInOrder: shortest?.healInOrder ?? false, client, ...subject },

@@ -45,9 +45,7 @@ function describeFindings(search: Search): string {
   const { runs, findings } = search;
   if (findings.length > 0) return findings.map(describeFinding).join('\n\n');
   if (runs.length === 0) return 'No schedule has run yet.';
-  return hasResult(search)
-    ? 'No guarantee was violated.'
-    : 'No guarantee was checked, because every run was disturbed.';
+  return hasResult(search) ? 'No check failed.' : 'Nothing was checked, because every run was disturbed.';
 }
 
 function describeFinding(

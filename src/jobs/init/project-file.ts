@@ -78,7 +78,7 @@ const formatClients = (text: string | undefined): string =>
     ? ['client:', ...parseClients(text).map(formatFlow)].join('\n  - ')
     : formatEntry('client', { value: text });
 
-const exampleService = `# Your service, the topics that it reads and writes, and its guarantee.
+const exampleService = `# Your service, the topics that it reads and writes, and its delivery guarantee.
 # service-command: python invoices.py
 # service-client: librdkafka
 # input: orders
@@ -110,7 +110,7 @@ ${formatClients(client)}
 
 ${service}
 
-# Your objectives: the longest outage that you accept, and limits for other metrics.
+# Your limits: for the longest outage that you accept, and for other metrics.
 ${maxOutage}
 # The limit for rolling restarts, "upgrade" and "watch". A clean shutdown moves the leaders at once.
 max-planned-outage: 5s

@@ -49,7 +49,7 @@ export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluste
   const byCause = Map.groupBy(longer, ({ failure }) => failure.cause);
   const accept = Array.from(byCause.values(), ([longest]) => longest!);
   return {
-    maxOutage: `${explain([crash], 'To see which timeouts a lower objective needs, change it and run "kafka-chaos recommend".')}\nmax-outage: ${chooseLimitSeconds(crash)}s`,
+    maxOutage: `${explain([crash], 'To see which timeouts a lower limit needs, change it and run "kafka-chaos recommend".')}\nmax-outage: ${chooseLimitSeconds(crash)}s`,
     accept: accept.length > 0 ? proposeAcceptance(accept) : exampleAccept,
   };
 }

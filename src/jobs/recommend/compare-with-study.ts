@@ -15,7 +15,7 @@ import { findStudyOfSetting, nameSettingOfStudy, referenceFolder } from '../../s
 /** For the answer of a study. */
 export const mentionComputedAdvice = (study: string): string =>
   [
-    'A study does not know your settings or your clients. The advice for your own setup changes your current value only as far as your objective requires, so it can name another value. To get that advice, run:',
+    'A study does not know your settings or your clients. The advice for your own setup changes your current value only as far as your limit requires, so it can name another value. To get that advice, run:',
     `${programName} recommend ${nameSettingOfStudy(study)} --max-outage DURATION`,
   ].join('\n');
 
@@ -37,7 +37,7 @@ export function compareWithStudy(
   const { recommendation, points } = analyzeTradeoff(results, results.sweep!, limits);
   const tested = joinWithAnd(points.map((point) => point.name));
   if (recommendation.kind !== 'recommended')
-    return `The study ${study} measured ${tested}, and none of these values meets your objective.`;
+    return `The study ${study} measured ${tested}, and none of these values meets your limit.`;
 
   const measured = Number(recommendation.point.settings[0]!.value);
   const { current, advised: computed } = findValues(name, advice);
@@ -56,7 +56,7 @@ export function compareWithStudy(
   const lowest = computed > current ? computed : findValues(name, advise(team, 0)).advised;
   if (lowest > measured)
     return `${answer} The study ran with Kafka's defaults. With your setup and a safety margin for pauses, this advice does not go below ${lowest}.`;
-  return `${answer} The study looks for the shortest outage. This advice changes your current value only as far as your objective requires, which leaves more room for long pauses.`;
+  return `${answer} The study looks for the shortest outage. This advice changes your current value only as far as your limit requires, which leaves more room for long pauses.`;
 }
 
 /** The settings of the cluster have the same value in the advice for all libraries. */

@@ -5,7 +5,7 @@ import { advice, oneMode, racks } from '../../session/options/shared-options.ts'
 import { decimal, duration, oneOf, versions } from '../../session/options/values.ts';
 
 export const recommendCommand = {
-  summary: 'Recommend timeouts that keep outages within your objective.',
+  summary: 'Recommend timeouts that keep outages within your limit.',
   details:
     'It prints the settings to change for controllers, brokers, producers and consumers, and the command that tests them. With a study or the folder of a sweep, it chooses among the values that were measured there.',
   setup: { name: 'recommend', system: 'test-cluster', objectives: 'advice' },

@@ -73,11 +73,12 @@ function loadDuckDB(): typeof import('@duckdb/node-api') {
   }
 }
 
+const fileError =
+  /^(IO|Data Corruption|Serialization|Fatal|INTERNAL|TransactionContext|Invalid|Out of Memory) Error/;
+
 function explainError(file: string, error: Error): Error {
   const { message } = error;
-  if (!/^(IO|Data Corruption|Serialization|Fatal|INTERNAL|TransactionContext|Invalid|Out of Memory) Error/.test(message)) {
-    return error;
-  }
+  if (!fileError.test(message)) return error;
   const lock = /Conflicting lock is held.*?(?:\(PID (\d+)\)|$)/.exec(message);
   if (lock !== null) {
     const process = lock[1] === undefined ? '' : ` (process ${lock[1]})`;

@@ -21,7 +21,7 @@ export const trendCommand = {
     ),
     measure: text(
       '<name>',
-      'the metric to show, as named in run.json (default: the longest outage that your objectives judge, or else produce.longestMs)',
+      'the metric to show, as named in run.json (default: the longest outage that max-outage applies to, or else produce.longestMs)',
     ),
     mode: option('<modes>', 'show only these modes, such as zk,kraft', listOfModes),
     kafka: option('<version>', 'show only this Kafka version', versions),

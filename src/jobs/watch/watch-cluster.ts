@@ -41,7 +41,7 @@ const listProjectOptions = () => [
 ];
 
 const optionsSchema = z.strictObject({
-  /** The path of a project file, with your objectives and the section `watch`. Options override it. */
+  /** The path of a project file, with your limits and the section `watch`. Options override it. */
   config: z.string().optional(),
   /** Whether `result` first waits until Strimzi's operator has begun and finished its work. */
   waitForOperator: z.boolean().optional(),

@@ -50,7 +50,7 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
   if (flags.dryRun) {
     const { warnings } = await checkServices([plan], { signal: handleSignals(), dryRun: true });
     for (const warning of warnings) say(wrapForTerminal(warning));
-    for (const line of describeObjectives(plan.objectives)) say(wrapForTerminal(`objective: ${line}`));
+    for (const line of describeObjectives(plan.objectives)) say(wrapForTerminal(`limit: ${line}`));
     return exitStatus.passed;
   }
 

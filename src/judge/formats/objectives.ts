@@ -25,7 +25,7 @@ const acceptance = z.object({
 export const objectives = z
   .object({
     ...limits,
-    clients: z.array(z.string()).describe('The client libraries to which the objectives apply'),
+    clients: z.array(z.string()).describe('The client libraries to which the limits apply'),
     forcesOutage: z
       .boolean()
       .describe('The experiment decides how long its outage lasts, so no outage has a limit'),
@@ -76,7 +76,7 @@ export const setup = z
       )
       .describe('The topics of --topics that the test cluster had'),
   })
-  .describe("The user's own setup; missing if the run had neither a setup nor objectives");
+  .describe("The user's own setup; missing if the run had neither a setup nor limits");
 
 export const matchAcceptedTopics = (
   all: Pick<Objectives, 'accepted'> | undefined,

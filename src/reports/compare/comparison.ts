@@ -124,7 +124,7 @@ function guaranteeSection(cells: readonly ComparedCell[]): Table<string> {
       'worse',
     ]),
   );
-  return { title: 'Guarantees broken only in HEAD', heads: ['', 'violation', 'BASE', 'HEAD', ''], rows };
+  return { title: 'Violations only in HEAD', heads: ['', 'violation', 'BASE', 'HEAD', ''], rows };
 }
 
 function expectationSection(cells: readonly ComparedCell[]): Table<string> {
@@ -143,8 +143,8 @@ function expectationSection(cells: readonly ComparedCell[]): Table<string> {
     ]);
   });
   return {
-    title: 'Expectations that failed only in HEAD',
-    heads: ['', 'expectation', 'failed in HEAD', ''],
+    title: 'Checks that failed only in HEAD',
+    heads: ['', 'check', 'failed in HEAD', ''],
     rows,
   };
 }

@@ -124,7 +124,7 @@ export function describeRateChange({ rateChange }: ComparedFolders): string[] {
       : [
           `Your service is slower than before, when it handled at least ${formatInputRate(earlierCapacity)}.`,
         ]),
-    "The service's outages are compared only between runs with the same rate. Objectives and guarantees still count.",
+    "The service's outages are compared only between runs with the same rate. Your limits and its delivery guarantee are still checked.",
   ];
 }
 

@@ -140,7 +140,7 @@ function answer(compared: ComparedFolders): string {
   if (isRegression(compared))
     return `Worse than before: ${worse ? `${worse} of ${total}` : 'most outages are longer'}.${add(others)}`;
   if (red)
-    return `No regression, but ${red} of ${total} missed your objectives, which fails the gate.${add(others)}`;
+    return `No regression, but ${red} of ${total} failed your checks, which fails the gate.${add(others)}`;
   // This count leaves out the experiments that only a risk fails, so it would contradict the headline.
   if (failed && cells.length === 0)
     return `There is no baseline yet. A failed experiment still fails the gate.${add(gaps)}`;

@@ -124,7 +124,7 @@ function createHeadline(
 ): string {
   const { length: failed } = rows.filter(({ outcome }) => outcome === 'failed');
   const subject = rows.length === 1 ? rows[0]!.label : `${failed} of ${rows.length} experiments`;
-  const missed = `${subject} ${failed === 1 ? 'misses' : 'miss'} your objectives`;
+  const missed = `${subject} ${failed === 1 ? 'fails' : 'fail'} your checks`;
   // The summary of a single run and its first cause both name the damage already.
   if (damage !== undefined) return rows.length === 1 ? missed : `${missed}: ${damage}`;
   const all = runs.map((run) => run.objectives!);
@@ -161,7 +161,7 @@ function createHeadline(
   ];
   if (failed > 0) return `${missed} (${objectives.join(', ')})`;
   const others = accepted === 0 ? '' : `, and ${accepted} ${accepted === 1 ? 'is' : 'are'} accepted`;
-  return `${within} of ${pluralize(rows.length, 'experiment')} ${within === 1 ? 'meets' : 'meet'} your objectives (${objectives.join(', ')})${others}`;
+  return `${within} of ${pluralize(rows.length, 'experiment')} ${within === 1 ? 'passes' : 'pass'} your checks (${objectives.join(', ')})${others}`;
 }
 
 /** The changes follow the table, so the headline has to tell if they are the worst news. */

@@ -160,7 +160,7 @@ function showRuns(suite: Results): Content {
 }
 
 const aboutFaultDuration =
-  'fault:forMs sets the duration of the fault. Expectations that were written for a different duration are not checked, so they cannot fail the run. junit.xml lists them for each run.';
+  'fault:forMs sets the duration of the fault. Checks that were written for a different duration are skipped, so they cannot fail the run. junit.xml lists them for each run.';
 
 const aboutRepeats =
   'Repeated runs share a row, which shows the median and, in parentheses, its 95 % confidence interval (the minimum and maximum if there are fewer than six runs). Inconclusive runs are excluded from the median and the interval. Errors are counted per run, and records are totals over the repeated runs.';

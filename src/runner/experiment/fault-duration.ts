@@ -102,7 +102,7 @@ export function explainFixedDuration({ method, expectations }: Experiment): stri
   if (expectations.some((each) => isAboutRecords(each) && getMinimum(each) > 0))
     return 'it expects lost, duplicated or damaged records, and the number of these records can depend on the duration';
   if (!expectations.filter(isValidForAnyDuration).some(isGeneral))
-    return 'all its expectations can depend on the duration, so nothing would be checked (add "...intact" to the expectations in the experiment file)';
+    return 'all its checks can depend on the duration, so nothing would be checked (add "...intact" to the expectations in the experiment file)';
   return undefined;
 }
 
@@ -171,5 +171,5 @@ export function describeUnchecked(
     .map(({ name }) => `"${name}"`);
   if (names.length === 0) return undefined;
   const duration = formatSeconds(readDurationMs(settings)!);
-  return `with a fault duration of ${duration}, these expectations are not checked, because they were written for the original duration: ${names.join(', ')}`;
+  return `with a fault duration of ${duration}, these checks are skipped, because they were written for the original duration: ${names.join(', ')}`;
 }

@@ -2,7 +2,7 @@
 export const suitePurposes = {
   core: 'The basic failures, in ZooKeeper mode and in KRaft mode: a killed leader, a lost quorum, a full disk, a slow network and too few replicas.',
   essentials:
-    'The failures that a well-run cluster must survive, with your own settings, clients and objectives. This is your night: "run" uses this suite if there is a project file.',
+    'The failures that a well-run cluster must survive, with your own settings, clients and limits. This is your night: "run" uses this suite if there is a project file.',
   operations:
     'Is this release safe for you? Everyday administration with a failure in the middle, in a cluster with a past: reassignments, a topic that is created again, new settings, a failed disk, and brokers that come and go.',
   smoke: 'A quick check before a merge: a killed broker, a controlled shutdown and a killed controller.',

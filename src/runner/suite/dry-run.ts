@@ -35,7 +35,7 @@ export function dryRun(planned: readonly Planned[], cluster: WantedCluster, seed
 }
 
 function describeCommon({ preparation, checks }: Common): string[] {
-  const inAll = checks.find(({ isInAll }) => isInAll)?.lines ?? ['the expectations below'];
+  const inAll = checks.find(({ isInAll }) => isInAll)?.lines ?? ['the checks below'];
   return [
     ...preparation.map(({ lines, scope, isInAll }) =>
       formatSection(

@@ -148,7 +148,7 @@ function fitToSettings(experiment: Experiment, requested: Settings, say: Say): E
   const unchecked = expectations.filter(({ onlyWithDefaults }) => isChanged && onlyWithDefaults);
   if (unchecked.length === 0) return experiment;
   const names = unchecked.map((each) => `"${each.name}"`).join(', ');
-  say(`${name}: with your settings, these expectations are not checked: ${names}`);
+  say(`${name}: with your settings, these checks are skipped: ${names}`);
   return { ...experiment, expectations: expectations.filter((each) => !unchecked.includes(each)) };
 }
 

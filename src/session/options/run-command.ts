@@ -20,7 +20,7 @@ export const verbose = yes('show all details of each run; with --dry-run, show a
 export const runCommand = {
   summary: 'Run experiments and measure the impact on clients.',
   details:
-    'kafka-chaos starts a test cluster, injects the faults of the experiment, checks its expectations, and removes the cluster. With a project file and no experiment, it runs the suite essentials.',
+    'kafka-chaos starts a test cluster, injects the faults of the experiment, checks the result, and removes the cluster. With a project file and no experiment, it runs the suite essentials.',
   arguments: { '[experiment...]': 'experiment names (see "list"), or files such as ./mine.ts' },
   commonOptions: {
     suite: 'run a suite (default in a project: essentials)',
@@ -42,7 +42,7 @@ export const runCommand = {
       ),
       faultFor: option(
         '<duration>',
-        'heal the fault after this time, such as 20s. Expectations that were written for the original duration are not checked. The experiment must have exactly one period with a fault; a suite skips all other experiments',
+        'heal the fault after this time, such as 20s. Checks that were written for the original duration are skipped. The experiment must have exactly one period with a fault; a suite skips all other experiments',
         atMostOneDay,
       ),
       ...runOptions,
@@ -62,7 +62,7 @@ export const runCommand = {
     'Nightly runs:': {
       since: text(
         '<dir>',
-        'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 if something got worse, or if a risk or a missed objective is neither fixed nor accepted. On the first night, the folder must be empty, or contain --out',
+        'compare with the earlier results in this folder, repeat the runs that look worse, and exit with status 1 if something got worse, or if a risk or a failed check is neither fixed nor accepted. On the first night, the folder must be empty, or contain --out',
       ),
       lastFailed: yes(
         'run only the experiments that did not pass, did not run, or got worse in the newest results in results/ or --since. Repeat any other options that you used then',
@@ -77,7 +77,7 @@ export const runCommand = {
     'Your own cluster:': ownCluster,
     [setupHeading]: setup,
     'Clients:': clients,
-    'Your objectives:': {
+    'Your limits:': {
       maxOutage: option(
         '<duration>',
         'fail if Kafka, a library of --client or your service is unavailable for longer than this, such as 15s. With --service-health and without your setup, it limits only the service (default: no limit)',

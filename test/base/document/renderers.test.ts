@@ -32,7 +32,7 @@ const long =
   'Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.';
 
 const page = [
-  paragraph(mark('failed', ''), ' ', bold('1 of 2 experiments misses your objectives')),
+  paragraph(mark('failed', ''), ' ', bold('1 of 2 experiments fails your checks')),
   finding('failed', bold('The session timeout is too long'), [long, ['Run ', code('kafka-chaos run a')]], 1),
   table({
     title: 'outages',
@@ -55,7 +55,7 @@ const page = [
 
 test('a page in the terminal', () => {
   expect(renderTerminal(page)).toMatchInlineSnapshot(`
-    "✗ 1 of 2 experiments misses your objectives
+    "✗ 1 of 2 experiments fails your checks
 
       1. The session timeout is too long
          Writes were unavailable until the controller had fenced the broker, which
@@ -89,7 +89,7 @@ test('a page in the terminal', () => {
 
 test('a page in Markdown', () => {
   expect(renderMarkdown(page)).toMatchInlineSnapshot(`
-    "❌ **1 of 2 experiments misses your objectives**
+    "❌ **1 of 2 experiments fails your checks**
 
     1. **The session timeout is too long**
         - Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.
@@ -127,7 +127,7 @@ test('a page in Markdown', () => {
 
 test('a page in HTML', () => {
   expect(toHtml(page)).toMatchInlineSnapshot(`
-    "<p><span class="outcome is-failed"><span class="sign" aria-hidden="false">✗</span></span> <b>1 of 2 experiments misses your objectives</b></p>
+    "<p><span class="outcome is-failed"><span class="sign" aria-hidden="false">✗</span></span> <b>1 of 2 experiments fails your checks</b></p>
 
     <div class="reasons is-failed"><b>1.</b><ul><li><b>The session timeout is too long</b></li>
     <li>Writes were unavailable until the controller had fenced the broker, which took 9.2 s in this run.</li>

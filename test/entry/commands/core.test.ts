@@ -71,7 +71,7 @@ test.each(['--set topic:min.insync.replicas=1', '--acks 1'])(
   async (option) => {
     const { text } = await dryRun('not-enough-replicas', ...option.split(' '));
     expect(text).not.toContain('errors.NOT_ENOUGH_REPLICAS');
-    expect(text).toContain('not checked: "writes are rejected with NOT_ENOUGH_REPLICAS"');
+    expect(text).toContain('skipped: "writes are rejected with NOT_ENOUGH_REPLICAS"');
   },
 );
 

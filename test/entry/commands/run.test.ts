@@ -156,7 +156,7 @@ test('--fault-for is stored with each run, and the result lists the expectations
   const { planned } = vi.mocked(runAndReport).mock.lastCall![0];
   expect(planned.map(({ set }) => set)).toEqual([['fault:forMs=20000'], ['fault:forMs=20000']]);
   expect(printed.stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /Note kill-leader: with a fault duration of 20 s, .* not checked.*"a new leader is elected"/,
+    /Note kill-leader: with a fault duration of 20 s, .* skipped.*"a new leader is elected"/,
   );
 });
 

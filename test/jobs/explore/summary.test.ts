@@ -25,7 +25,7 @@ test('a search whose runs were all disturbed has checked nothing', () => {
   const search = createSearch({ seed: 5, kafkaVersion: '4.4.0', request: '{}' });
   search.runs.push({ faults: [kill], judgement: 'unknown', situations: [] });
   expect(hasResult(search)).toBe(false);
-  expect(summarizeSearch(search, [kill])).toMatch(/^No guarantee was checked/);
+  expect(summarizeSearch(search, [kill])).toMatch(/^Nothing was checked/);
 });
 
 test('the summary of a chain names the services that no fault has hit', () => {

@@ -40,7 +40,7 @@ test.each([
   ['broker.session.timeout.ms --longest-pause 7s --max-outage 40s', 'a safety margin for pauses'],
   [
     'zookeeper.session.timeout.ms --longest-pause 2s --max-outage 3s',
-    'none of these values meets your objective',
+    'none of these values meets your limit',
   ],
 ])('"recommend %s" says why the study differs', async (line, reason) => {
   expect(await recommend(line)).toContain(reason);

@@ -17,7 +17,7 @@ test('continues after kill -9 without repeating finished schedules', async () =>
   // The first schedule took longer than that.
   const { status, stdout, stderr } = await execute(search('1s'));
   expect(stderr).toContain('resuming after 1 schedule');
-  expect(stdout).toMatch(/No guarantee was violated\.\n\n1 schedule in /);
+  expect(stdout).toMatch(/No check failed\.\n\n1 schedule in /);
   expect(status, stderr).toBe(0);
   expect(readSearch(out, '{"mode":"kraft-combined","kafka":"4.4.0"}').runs).toHaveLength(1);
 }, 600_000);

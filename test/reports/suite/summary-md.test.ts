@@ -264,6 +264,6 @@ describe('the time of a suite', () => {
 
 test('summary.md says that a run with another fault duration checks fewer expectations', () => {
   const summarize = (set: string[]) => summaryMd(literalResults([literalResult({ set })]));
-  expect(summarize(['fault:forMs=20000'])).toContain('are not checked');
-  expect(summarize(['fault:delayMs=200'])).not.toContain('are not checked');
+  expect(summarize(['fault:forMs=20000'])).toContain('are skipped');
+  expect(summarize(['fault:delayMs=200'])).not.toContain('are skipped');
 });

@@ -126,6 +126,6 @@ function describeServiceRecords(runs: readonly Run[]): string[] {
       !hidesDuplicates(measured[0]!.results) &&
       `Your service lost none of its ${formatCount(total('inputs'))} inputs.`,
     duplicating.size > 0 &&
-      `Your service duplicated ${pluralize(total('duplicated'), 'input')} in ${shortenList([...duplicating].join(', '), 3)}, which its guarantee allows.`,
+      `Your service duplicated ${pluralize(total('duplicated'), 'input')} in ${shortenList([...duplicating].join(', '), 3)}, which its delivery guarantee allows.`,
   ].filter((line) => line !== false);
 }

@@ -166,7 +166,7 @@ export function describeSetting(
   const change = all.flatMap(({ changes }) => changes).find(isSame);
   if (change !== undefined) return `Set ${subject} to ${formatValue(library, key, change.value)}.`;
   return all.flatMap(({ kept }) => kept).some((each) => isSame(library ? each : { ...each, role }))
-    ? `${subject} is ${present}, which does not meet your objective.`
+    ? `${subject} is ${present}, which does not meet your limit.`
     : `Keep ${subject} at ${present}.`;
 }
 

@@ -95,7 +95,7 @@ export function nameJudgedOutages(
 ): string | undefined {
   const { length } = all.filter(({ experiment }) => judged.has(experiment));
   if (length === 0) return undefined;
-  const others = length < all.length ? '\nfor experiments without objectives: writes unavailable' : '';
+  const others = length < all.length ? '\nfor experiments without your limits: writes unavailable' : '';
   return `longest outage of Kafka, your clients or your service${others}`;
 }
 

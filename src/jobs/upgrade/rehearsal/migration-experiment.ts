@@ -48,7 +48,7 @@ export interface MigrationOptions {
   stuck?: { phase: ReversiblePhase; skippedNodes: string[]; withinMs: number } | undefined;
   /** Topics to seed the cluster with, instead of the default ones. */
   topics?: TopicSpec[] | undefined;
-  /** The longest acceptable time without writes, in addition to the objectives of the run. */
+  /** The longest acceptable time without writes, in addition to the limits of the run. */
   maxOutageMs?: number | undefined;
   /** How many nodes have to crash because of the injected faults; 0 by default. */
   crashes?: number;

@@ -24,7 +24,7 @@ export interface UpgradeOptions {
   mode: Mode;
   /** Roll back to the old version when these nodes are upgraded, and then upgrade completely. */
   rollbackAfter?: RollbackPoint | undefined;
-  /** The longest acceptable time without writes, in addition to the objectives of the run. */
+  /** The longest acceptable time without writes, in addition to the limits of the run. */
   maxOutageMs?: number | undefined;
   /** Topics to create before the upgrade, and to compare after it. */
   topics?: TopicSpec[] | undefined;

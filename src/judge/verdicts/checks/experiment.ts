@@ -26,7 +26,7 @@ export const experimentChecks: readonly Check[] = [
   { id: 'undisturbed', title: 'Nothing disturbed the run', judge: checkUndisturbed },
   {
     id: 'expectations',
-    title: 'All expectations met',
+    title: 'The checks of the experiment passed',
     judge: (run) => run.expectations.map((each) => checkExpected(each, run)),
   },
 ];

@@ -28,7 +28,7 @@ const isReplacedByLimit = ({ measure, equals }: Expectation, limits: readonly Ex
 
 const labelAsObjective = (limit: Expectation): Expectation => ({
   ...limit,
-  name: `${limit.name} (your objective)`,
+  name: `${limit.name} (your limit)`,
 });
 
 /** Fails a run whose failure would trigger a computed risk, even if the test cluster survives it. */

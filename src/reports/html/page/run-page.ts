@@ -139,9 +139,9 @@ function findings(run: PageRun): Child[] {
           ...elections,
         ),
       run.faults.length > 1 && elections.length > 0 && section('Elections', ...elections),
-      isExperiment(run) && section('Expectations', ...expectationTable(run)),
+      isExperiment(run) && section('Checks', ...expectationTable(run)),
     ),
-    hasViolations(run) && section('Guarantees for the test records', ...guaranteeTable(run)),
+    hasViolations(run) && section('Checks of the test records', ...guaranteeTable(run)),
     ...render(run.view.sections),
     listClients(run).length > 1 && section('Clients', clientTable(run)),
   ];
@@ -155,7 +155,7 @@ function evidence(data: PageData, run: PageRun, result: PageResult): HTMLElement
     Boolean(run.decision?.checklist.length) &&
       collapsible('Checks behind the verdict', checkTable(run.decision!)),
     !run.view.change && collapsible('Faults and actions', ...faultDetails(run)),
-    !hasViolations(run) && collapsible('Guarantees for the test records', ...guaranteeTable(run)),
+    !hasViolations(run) && collapsible('Checks of the test records', ...guaranteeTable(run)),
     listClients(run).length === 1 && collapsible('Writes and latency of the probe', clientTable(run)),
     outageTable(run),
     timeline !== undefined && eventTable(run, timeline),

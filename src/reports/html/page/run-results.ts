@@ -69,11 +69,11 @@ export function expectationTable({ expectations, predicted, view }: PageRun): Ch
     ]);
   return [
     rows.length === 0
-      ? aside('The experiment has no expectations.')
-      : table({ title: 'expectations', heads: ['expectation', 'expected', 'measured', ''], rows }),
+      ? aside('The experiment has no checks of its own.')
+      : table({ title: 'checks', heads: ['check', 'expected', 'measured', ''], rows }),
     view.answers.length > 0 &&
       aside(
-        'An expectation applies to the service only if it mentions the service. All other expectations apply to Kafka and the test records.',
+        'A check applies to the service only if it mentions the service. All other checks apply to Kafka and the test records.',
       ),
     predicted !== null &&
       collapsible(
@@ -93,7 +93,7 @@ export function guaranteeTable(run: PageRun): Child[] {
     h('span', outcomeMark(outcome), expectedText(expectedFindings.includes(guarantees[name]?.finding ?? ''))),
   ]);
   return [
-    table({ title: 'guarantees', heads: ['guarantee', 'violations', ''], rows }),
+    table({ title: 'checks of the test records', heads: ['check', 'violations', ''], rows }),
     ...describeFirstLoss(run).map((text) => h('p', `${text}.`)),
     ...sorted
       .filter(({ witnesses }) => witnesses.length > 0)

@@ -136,8 +136,8 @@ test('a miss after a lucky night fails the gate with its cause, and is no regres
     experiments: [{ isWorse: false }],
   });
   expect(listWorsened(compared)).toEqual([
-    'No regression, but 1 of 1 experiment missed your objectives, which fails the gate.',
-    'kill-leader zk: "writes unavailable (your objective)" failed in 2 of 2 runs, but the outage is within its usual spread',
+    'No regression, but 1 of 1 experiment failed your checks, which fails the gate.',
+    'kill-leader zk: "writes unavailable (your limit)" failed in 2 of 2 runs, but the outage is within its usual spread',
   ]);
 });
 
