@@ -4,7 +4,8 @@ import { statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { findProtocol, findSecurity } from '../../kafka/setup/broker-security.ts';
+import { readTeamFiles, type TeamFile } from '../../kafka/access/team-files.ts';
+import { findProtocol, findSecurity, listProtocols } from '../../kafka/setup/broker-security.ts';
 import { readSetup, type SetupFiles, type SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
@@ -30,7 +31,7 @@ export function referToFiles(sources: SetupPaths, say: Say): FoundSetup {
       (path) =>
         `${path} is outside your project. Make sure that your colleagues and your CI job have it, too.`,
     );
-  const original = describeOriginal(files);
+  const original = describeOriginal(files, readTeamFiles(sources));
   const { cluster, managed } = files.brokerConfig ?? {};
   if (cluster !== undefined)
     notes.push(`Strimzi's resources do not list the racks. If you have several, set "zones".`);
@@ -65,7 +66,7 @@ function refer(path: string | undefined): string | undefined {
   );
 }
 
-function describeOriginal(files: SetupFiles): Original {
+function describeOriginal(files: SetupFiles, clientFiles: readonly TeamFile[]): Original {
   const { brokerConfig, topics = [], internalTopics = [] } = files;
   const settings = brokerConfig?.settings ?? {};
   const { otherService, version, mode, brokers, voters, racks = {} } = findRealNodes(files);
@@ -76,6 +77,8 @@ function describeOriginal(files: SetupFiles): Original {
   const { zones = 0 } = brokerConfig?.managed ?? {};
   const knownRacks = zones > 0 ? Array.from({ length: zones }, (_, zone) => `${zone}`) : Object.values(racks);
   const protocolVersion = settings['inter.broker.protocol.version']?.match(/^\d+\.\d+/)?.[0];
+  const ofClients =
+    listProtocols(settings).length === 0 ? clientFiles.map(readClientSecurity).find(Boolean) : undefined;
   return {
     otherService,
     version,
@@ -86,6 +89,21 @@ function describeOriginal(files: SetupFiles): Original {
     voters,
     mostReplicas,
     racks: knownRacks.length > 0 ? knownRacks : settings['broker.rack'] ? 'unknown' : undefined,
-    security: findSecurity(settings) ?? findProtocol(settings),
+    security: ofClients ?? findSecurity(settings) ?? findProtocol(settings),
   };
+}
+
+/** @returns undefined for PLAINTEXT, and for a variable that only the application can resolve */
+function readClientSecurity({ names, get }: TeamFile): string | undefined {
+  const read = (pattern: RegExp): string | undefined => {
+    const name = names.find((each) => pattern.test(each));
+    try {
+      return name && get(name)?.trim().toUpperCase();
+    } catch {
+      return undefined;
+    }
+  };
+  const [protocol = '', mechanism] = [read(/security\.protocol$/), read(/sasl\.mechanisms?$/)];
+  if (!/^(SSL|SASL_SSL|SASL_PLAINTEXT)$/.test(protocol)) return undefined;
+  return protocol !== 'SSL' && /^[\w-]+$/.test(mechanism ?? '') ? `${protocol}:${mechanism}` : protocol;
 }

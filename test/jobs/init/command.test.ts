@@ -51,6 +51,22 @@ test("the project file refers to the team's files", async () => {
   expect(printed).toMatch(/3\.6\.2 is a guess.*ZooKeeper itself were not read.* run $/);
 });
 
+test.for([
+  ['security.protocol=sasl_ssl\nsasl.mechanisms=SCRAM-SHA-256', '', 'SASL_SSL:SCRAM-SHA-256'],
+  ['security.protocol=SSL\nsasl.mechanism=PLAIN', '', 'SSL'],
+  ['security.protocol=$' + '{PROTOCOL}', '', undefined],
+  ['security.protocol=SSL', 'listeners=PLAINTEXT://:9092', undefined],
+])("the clients' security counts unless the brokers list theirs: %s", async ([client, broker, security]) => {
+  const { files, printed } = await init(
+    '--broker-config server.properties --client-config client.properties',
+    {
+      'server.properties': `${team['server.properties']}${broker}\n`,
+      'client.properties': `acks=all\n${client}\n`,
+    },
+  );
+  expect(parse(files['kafka-chaos.yaml']!).security, printed).toBe(security);
+});
+
 test('from a cluster, it copies the client settings without the login', async () => {
   vi.mocked(readCluster).mockResolvedValue({
     id: 'a',
