@@ -2,6 +2,7 @@
 
 import { UsageError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
+import { shortenList } from '../base/text/words.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import { findFaultDurationMs, formatDurationSetting } from '../judge/formats/fault-duration.ts';
 import type { Results } from '../judge/formats/suite-json.ts';
@@ -157,7 +158,7 @@ async function listRuns(
     ? await planForEngine(fit, cluster, options, { say, signal, dryRun })
     : plan(fit, cluster, options);
   const whole = assignRisks(planned.filter(only ?? (() => true)), setup.assessment);
-  reportSkipped(skipped, say);
+  reportSkipped(skipped, say, request.verbose);
   if (whole.length === 0) {
     throw new UsageError(
       skipped.length > 0
@@ -205,9 +206,11 @@ const listSkipped = (
     return reason === undefined ? [] : { experiment: each.name, reason };
   });
 
-function reportSkipped(skipped: Skipped, say: Say): void {
-  for (const [reason, same] of Map.groupBy(skipped, (each) => each.reason))
-    say(wrapForTerminal(`skipped ${same.map(({ experiment }) => experiment).join(', ')}, because ${reason}`));
+function reportSkipped(skipped: Skipped, say: Say, isVerbose = false): void {
+  for (const [reason, same] of Map.groupBy(skipped, (each) => each.reason)) {
+    const names = same.map(({ experiment }) => experiment).join(', ');
+    say(wrapForTerminal(`skipped ${isVerbose ? names : shortenList(names)}, because ${reason}`));
+  }
 }
 
 /** `--fault-for` is the short form of a setting, which the results record. */
