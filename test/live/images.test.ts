@@ -12,6 +12,7 @@ import { ownerLabels } from '../../src/drivers/docker/engine/ownership.ts';
 import { buildImage } from '../../src/drivers/docker/images/build.ts';
 import { findKafkaImage, kafkaJvmOptions } from '../../src/drivers/docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
+import { runOnce } from '../../src/drivers/docker/run-once.ts';
 import { usualKafkaVersions } from '../../src/entry/commands/setup.ts';
 import { buildOfficialLike } from './official-like.ts';
 
@@ -52,6 +53,13 @@ describe.each(usualKafkaVersions)('the image of Kafka %s', (version) => {
     ]);
     expect(output).toContain(version);
     expect((await docker.getImage(image.id).inspect()).Config.User).toMatch(/^(1000|appuser)/);
+  });
+
+  it('lets a program without a network find its own host name, which a JVM would wait for', async () => {
+    const { reference } = await findKafkaImage(docker, { version, say });
+    const command = ['sh', '-c', 'grep -w "$(cat /etc/hostname)" /etc/hosts'];
+    const lines = await runOnce(docker, { image: reference, command, files: [] }, (ended) => ended.lines);
+    expect(lines.join('\n')).toContain('127.0.0.1');
   });
 
   it.runIf(canBuild)('takes its classes from the archive, with the heaps of all roles', async () => {
