@@ -197,7 +197,7 @@ describe('the page of a run', () => {
       );
       expect(await page.locator('.shows').textContent()).toBe(description);
       expect(
-        (await page.locator('[aria-label="expectations"] tbody tr').allTextContents()).map(plain),
+        (await page.locator('[aria-label="checks"] tbody tr').allTextContents()).map(plain),
       ).toEqual([
         'the outage is no longer than predicted≤ 20.0 s9.4 s✓passed',
         'no acknowledged record is lost= 00✓passed',

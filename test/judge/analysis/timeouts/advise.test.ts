@@ -95,7 +95,9 @@ const print = (team: Team): string =>
   formatAdvice(adviseTeam(team), { maxOutageMs: team.maxOutageMs, syntax: plainSyntax, lacksReplicas: false })
     .join(' ')
     .replaceAll(/\s+/g, ' ');
-const forAllTeams = (check: (team: Team) => void): Promise<void> => fc.assert(fc.property(teams, check));
+/** Each piece of advice is a search of about 50 ms. */
+const few = { numRuns: 30 };
+const forAllTeams = (check: (team: Team) => void) => fc.assert(fc.property(teams, check), few);
 
 test('advice that is applied gives the promised outages, and asking again changes nothing', () =>
   forAllTeams((team) => {
