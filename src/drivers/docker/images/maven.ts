@@ -17,8 +17,11 @@ const quiet = ['--batch-mode', '--no-transfer-progress', '-Dstyle.color=never'];
 const maven = { program: 'mvn', package: 'maven' };
 const compiler = { program: 'javac', package: 'openjdk-25-jdk-headless' };
 
-/** Maven reports the cause first, and then many lines of advice. */
-const complaint = (output: string): string => /^\[ERROR\] (.*)$/m.exec(output)?.[1] ?? lastLines(output);
+/** Maven reports the goal, the first artifact and its problem, and then further artifacts and advice. */
+function complaint(output: string): string {
+  const errors = output.split('-> [Help')[0]!.matchAll(/^\[ERROR\][ \t]+(?!BUILD FAILURE)(\S.*)$/gm);
+  return Array.from(errors.take(3), ([, line]) => line).join('; ') || lastLines(output);
+}
 
 /**
  * Builds the project in `folder`. Only results below its folder `target` are kept.
