@@ -5,7 +5,7 @@
   <artifactId>services</artifactId>
   <version>1</version>
   <properties>
-    <kafka.version>4.4.0</kafka.version>
+    <kafka.version>4.3.2</kafka.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
