@@ -196,9 +196,7 @@ describe('the page of a run', () => {
         'npm run chaos -- run kill-leader --mode zk --kafka 3.9.2 --seed 7',
       );
       expect(await page.locator('.shows').textContent()).toBe(description);
-      expect(
-        (await page.locator('[aria-label="checks"] tbody tr').allTextContents()).map(plain),
-      ).toEqual([
+      expect((await page.locator('[aria-label="checks"] tbody tr').allTextContents()).map(plain)).toEqual([
         'the outage is no longer than predicted≤ 20.0 s9.4 s✓passed',
         'no acknowledged record is lost= 00✓passed',
       ]);
