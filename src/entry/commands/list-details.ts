@@ -45,7 +45,7 @@ function describeCounterparts({ name }: Experiment, all: readonly Experiment[]):
     if (name === ofKafka.name)
       return `In a night, this failure is ${ofNight.name}, which is judged by your own checks.`;
     if (name === ofNight.name)
-      return `${ofKafka.name} causes the same failure, but has fixed checks of Kafka.`;
+      return `${ofKafka.name} causes the same failure, but checks Kafka's own behavior instead of your limits.`;
     return [];
   });
 }

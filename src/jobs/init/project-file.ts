@@ -110,7 +110,7 @@ ${formatClients(client)}
 
 ${service}
 
-# Your limits: for the longest outage that you accept, and for other metrics.
+# The longest outage that you accept, and your limits for other metrics.
 ${maxOutage}
 # The limit for rolling restarts, "upgrade" and "watch". A clean shutdown moves the leaders at once.
 max-planned-outage: 5s

@@ -60,9 +60,7 @@ const hasRequests = (evidence: CauseEvidence): evidence is WireEvidence => evide
 /** Makes a search run once, however many causes share it. */
 export function searchOnce<Result>(search: (evidence: CauseEvidence) => Result): typeof search {
   const results = new WeakMap<CauseEvidence, Result>();
-  return (evidence) => {
-    return results.getOrInsertComputed(evidence, search);
-  };
+  return (evidence) => results.getOrInsertComputed(evidence, search);
 }
 
 /** Makes a search that needs the service's requests. */

@@ -65,16 +65,8 @@ export const groupBySource = (inputs: readonly JudgedInput[]): [string, JudgedIn
 
 export function createServiceLedger() {
   const rows = new Map<number, TrackedInput>();
-  const rowOf = (number: number) => {
-    const row = rows.getOrInsertComputed(number, () => ({
-      number,
-      source: '',
-      key: 0,
-      sentNs: 0,
-      copies: 0,
-    }));
-    return row;
-  };
+  const rowOf = (number: number) =>
+    rows.getOrInsertComputed(number, () => ({ number, source: '', key: 0, sentNs: 0, copies: 0 }));
   let began: EventOf<'pipeline-began'> | undefined;
   let deleted = new Set<number>();
   let wasSlowed = false;
