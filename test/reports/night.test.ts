@@ -78,7 +78,7 @@ test('a night within its objectives has a red headline if it got worse', () => {
   const tonight = pair(judge(14_000));
   expect(answerNight(tonight, compareFolders(pair(judge(5_000)), tonight))).toMatchObject({
     outcome: 'failed',
-    headline: expect.stringMatching(/^Worse than before: .*14.0 s instead of 5.0 s/),
+    headline: expect.stringMatching(/^Worse than before: [^;]*14.0 s instead of 5.0 s[^;]*; 2 of 2/),
   });
 });
 

@@ -115,9 +115,12 @@ export const listExclusions = ({ excluded }: ComparedFolders): string[] =>
 const listJudged = ({ cells, newCells }: ComparedFolders): ComparedCell[] =>
   [...cells, ...newCells].filter(({ isAccepted }) => !isAccepted);
 
-/** Everything that fails the gate. */
-export const listWorsenings = (compared: ComparedFolders): string[] => [
-  ...describeCells('', listJudged(compared), listWorsenedOf),
+/**
+ * Everything that fails the gate.
+ * @param most how many findings of each experiment are named
+ */
+export const listWorsenings = (compared: ComparedFolders, most = Infinity): string[] => [
+  ...describeCells('', listJudged(compared), (each) => listWorsenedOf(each).slice(0, most)),
   ...listOverallWorse(compared).map(
     ({ measure, difference, cells }) =>
       `${measure.label}: ${formatMedianDifference(difference, measure, true)} across ${cells} experiments`,

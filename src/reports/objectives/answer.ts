@@ -178,7 +178,7 @@ function qualifyHeadline(
       : `${ofRuns}${causes.length > 0 ? ', apart from the risks below' : ''}`;
   if (verdict === 'incomplete') return `${headline}, but ${compared!.gaps.join(', and ')}`;
   if (verdict !== 'worse') return headline;
-  const [first, ...others] = listWorsenings(compared!);
+  const [first, ...others] = listWorsenings(compared!, 1);
   return `Worse than before: ${first}${others.length === 0 ? '' : `, and ${others.length} more`}; ${headline}`;
 }
 
