@@ -7,11 +7,14 @@ import { placeholder } from '../../base/secrets/names.ts';
 import { readLines } from '../../base/text/read-lines.ts';
 import { formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
+import type { ClientRole } from '../../model/cluster/libraries/library.ts';
 import type { Mode, Sizes } from '../../model/cluster/mode.ts';
 import { formatSettings, mergeSettings, type Settings } from '../../model/cluster/settings.ts';
+import { clientRoles } from '../../model/cluster/team-client.ts';
 import { createTopology } from '../../model/cluster/topology.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { describeTopic } from '../../runner/experiment/topic.ts';
+import type { Workload } from '../../runner/experiment/workload.ts';
 import { describeUse } from '../../runner/fault-use.ts';
 import { allSteps, findStepKind } from '../../runner/method.ts';
 import type { ScheduledFault } from '../../runner/steps/schedule.ts';
@@ -51,7 +54,7 @@ export function writeExperiment({ experiment, settings, sizes }: Found): string 
     modes: experiment.modes,
     sizes,
     topic: describeTopic(topic, mergeSettings(experiment.settings, settings)),
-    workload: { ...workload, clientSettings: { ...workload.clientSettings, ...producer, ...consumer } },
+    workload: addClientSettings(workload, { producer, consumer }),
     settings: Object.fromEntries(changed),
     method,
     ...(workload.service && { forcesOutage, allowOtherRoles, warmUpAtMostMs }),
@@ -63,6 +66,25 @@ export function writeExperiment({ experiment, settings, sizes }: Found): string 
   const source = `export default ${inspect(maskData(input), whole)};\n`;
   const advice = `// Before you run this, replace ${placeholder} with the values that were not stored.\n`;
   return source.includes(placeholder) ? advice + source : source;
+}
+
+/** Like `--set`, the values apply to one role, and also to the applications that have their own settings. */
+function addClientSettings(
+  workload: Workload,
+  byRole: Record<ClientRole, Readonly<Record<string, string>> | undefined>,
+): Workload {
+  const added = Object.fromEntries(
+    clientRoles.flatMap((role) =>
+      Object.entries(byRole[role] ?? {}).map(([name, value]) => [`${role}.${name}`, value]),
+    ),
+  );
+  return {
+    ...workload,
+    clientSettings: { ...workload.clientSettings, ...added },
+    applications: workload.applications.map((each) =>
+      each.clientSettings ? { ...each, clientSettings: { ...each.clientSettings, ...added } } : each,
+    ),
+  };
 }
 
 const mostLines = 80;
