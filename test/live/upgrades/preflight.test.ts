@@ -68,5 +68,5 @@ test('finds what prevents a migration', async () => {
   ]);
   expect(report).toMatch(/^# No-go.*generated id.*several log directories.*Gate works without ZooKeeper/s);
   expect(report.match(/^\d\. Blocking: /gm)).toHaveLength(2);
-  expect(report).toContain('Set num.partitions=4 on the controllers');
+  expect(report).toContain('Set num.partitions=4, super.users=User:kraft-node on the controllers');
 });
