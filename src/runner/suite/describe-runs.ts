@@ -91,9 +91,10 @@ export function describeObjectives(objectives: Objectives | undefined, topics?: 
   return [
     ...(topics === undefined ? [] : ['your topics can be written to while a broker is down']),
     ...(objectives === undefined ? [] : describeLimits(objectives)),
-    ...(objectives?.accepted ?? []).map((each) => {
+    ...(objectives?.accepted ?? []).flatMap((each) => {
       const ofTopics = each.topics.map((name) => `${name} may be unavailable`);
       const limits = describeLimits(each);
+      if (limits.length + ofTopics.length === 0) return [];
       const scope = each.isGeneral && limits.length > 0 ? ', but not for outages of Kafka itself' : '';
       return `accepted instead${scope}: ${[...limits, ...ofTopics].join(', ')} (${each.why})`;
     }),
