@@ -1,4 +1,7 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import killLeader from '../../../experiments/core/kill-leader.ts';
 import { testIf } from '../test-if.ts';
 import { startDocker, startPodman, startRootlessDocker } from './stand-ins/engines.ts';
 import { startIndependentClient } from './stand-ins/independent-client.ts';
@@ -23,7 +26,10 @@ describe.each([
 
   test('kill-leader reports the outage of an independent client', async () => {
     const user = logIn();
-    const running = user.start('run kill-leader --client java --mode kraft --no-retry --out results');
+    const shared = { name: 'the independent client writes too', measure: 'safety.foreign', atLeast: 1 };
+    const experiment = { ...killLeader, expectations: [...killLeader.expectations, shared] };
+    writeFileSync(join(user.home, 'kill-leader.mjs'), `export default ${JSON.stringify(experiment)}`);
+    const running = user.start('run ./kill-leader.mjs --client java --mode kraft --no-retry --out results');
     await running.says(/warming up/);
     const stopClient = await startIndependentClient(getEngine());
     const ports = (await getEngine().docker.listContainers()).flatMap(({ Ports }) => Ports ?? []);
