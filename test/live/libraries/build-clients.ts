@@ -113,6 +113,7 @@ function formatClients({ situation, changes }: Advice, library: ServiceLibrary):
   const own = [
     lingerMs && library !== 'kafkajs' && `linger.ms=${lingerMs}`,
     library === 'aiokafka' && situation.seen?.producer?.acks === 1 && 'acks=1',
+    library === 'sarama' && situation.seen?.producer?.acks === -1 && 'Producer.RequiredAcks=-1',
   ];
   const reading = [
     findNewGroupProtocol(situation) === 'consumer' && consumerProtocol,
