@@ -12,7 +12,7 @@ import type { Say } from '../../base/say.ts';
 import type { BuiltProgram } from '../../model/cluster/built-program.ts';
 import { definitionFolder, hashDefinition } from '../docker/images/definition.ts';
 import { newestJava } from '../docker/images/java-image.ts';
-import { findMaven } from '../docker/images/maven.ts';
+import { dependencyPlugin, findMaven } from '../docker/images/maven.ts';
 import { findJava } from './find-java.ts';
 
 /** They share the machine with the cluster: little memory, and little work for the compiler. */
@@ -25,11 +25,13 @@ export const javaProgram =
     const built = await buildInCache('services', [], async (folder) => {
       const maven = await findMaven(say, newestJava);
       say('building the built-in services (first time only, takes about a minute)');
-      await maven(['compile', 'dependency:copy-dependencies'], folder).catch(({ message }: Error) => {
-        throw new EnvironmentError(
-          `could not build the built-in services (the build needs Java ${newestJava} or newer): ${message}`,
-        );
-      });
+      await maven(['compile', `${dependencyPlugin}:copy-dependencies`], folder).catch(
+        ({ message }: Error) => {
+          throw new EnvironmentError(
+            `could not build the built-in services (the build needs Java ${newestJava} or newer): ${message}`,
+          );
+        },
+      );
     });
     const { classPath, containers } = await findJava(built, newestJava, say);
     return { command: ['java', ...jvmOptions, '-cp', classPath, mainClass, ...args], containers };

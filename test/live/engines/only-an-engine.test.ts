@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { findProgram, runCommand } from '../../../src/base/run-command.ts';
 import { officialJavaImage } from '../../../src/drivers/docker/images/java-image.ts';
-import { mavenImage } from '../../../src/drivers/docker/images/maven.ts';
+import { dependencyPlugin, mavenImage } from '../../../src/drivers/docker/images/maven.ts';
 import { toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
 import { runOnce } from '../../../src/drivers/docker/run-once.ts';
 import type { Machine } from '../machine.ts';
@@ -52,10 +52,10 @@ beforeAll(async () => {
   [, mavenSettings] = await Promise.all([
     publishImages(),
     startMavenRepository(engine, [
-      ['kafka', `-Dkafka.version=${version} dependency:copy-dependencies`],
-      ['mirror-maker', `-Dkafka.version=${version} dependency:copy-dependencies`],
-      ['services', 'compile dependency:copy-dependencies'],
-      ['prometheus', 'dependency:copy -Dartifact=io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1'],
+      ['kafka', `-Dkafka.version=${version} ${dependencyPlugin}:copy-dependencies`],
+      ['mirror-maker', `-Dkafka.version=${version} ${dependencyPlugin}:copy-dependencies`],
+      ['services', `compile ${dependencyPlugin}:copy-dependencies`],
+      ['prometheus', `${dependencyPlugin}:copy -Dartifact=io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1`],
     ]),
   ]);
 });

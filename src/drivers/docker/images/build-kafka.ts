@@ -8,7 +8,7 @@ import { withProgress } from '../../../base/text/progress.ts';
 import { buildImage, buildOnce } from './build.ts';
 import { definitionFolder, definitionLabel, hashDefinition, type ImageDefinition } from './definition.ts';
 import { chooseJava, defineJavaImage, findJavaImage } from './java-image.ts';
-import { findMaven, type Maven } from './maven.ts';
+import { dependencyPlugin, findMaven, type Maven } from './maven.ts';
 
 const log4jOfKafka40 = '2.24.3';
 
@@ -61,7 +61,7 @@ export async function buildKafkaImage(
 async function fetchKafkaJars(maven: Maven, kafkaVersion: string, folder: string): Promise<string> {
   const copyDependencies = async (pom: string, ...options: string[]): Promise<void> => {
     copyFileSync(join(definitionFolder('kafka'), pom), join(folder, pom));
-    await maven(['--file', pom, 'dependency:copy-dependencies', ...options], folder).catch(
+    await maven(['--file', pom, `${dependencyPlugin}:copy-dependencies`, ...options], folder).catch(
       ({ message }: Error) => {
         throw new EnvironmentError(`could not download the Kafka jars: ${message}`);
       },

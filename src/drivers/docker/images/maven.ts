@@ -13,6 +13,9 @@ import { pullOrInstall, type ToolImage } from './tool-image.ts';
 
 export const mavenImage = 'maven:3.10.3-eclipse-temurin-25';
 
+/** With only the prefix "dependency", Maven 3.10 takes whichever version is the newest on that day. */
+export const dependencyPlugin = 'org.apache.maven.plugins:maven-dependency-plugin:3.11.0';
+
 const quiet = ['--batch-mode', '--no-transfer-progress', '-Dstyle.color=never'];
 const maven = { program: 'mvn', package: 'maven' };
 const compiler = { program: 'javac', package: 'openjdk-25-jdk-headless' };
@@ -68,7 +71,10 @@ export function findJar(
     const maven = await findMaven(say);
     const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-jar-'));
     try {
-      await maven(['dependency:copy', `-Dartifact=${coordinates}`, '-DoutputDirectory=target'], folder);
+      await maven(
+        [`${dependencyPlugin}:copy`, `-Dartifact=${coordinates}`, '-DoutputDirectory=target'],
+        folder,
+      );
       return readFileSync(join(folder, 'target', name));
     } catch (error) {
       throw new EnvironmentError(`could not download ${name}: ${(error as Error).message}`);

@@ -9,7 +9,7 @@ import type { Say } from '../../../base/say.ts';
 import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
 import { writeWholeFile } from '../../../base/write-files.ts';
 import { chooseJava } from '../../../drivers/docker/images/java-image.ts';
-import { findMaven } from '../../../drivers/docker/images/maven.ts';
+import { dependencyPlugin, findMaven } from '../../../drivers/docker/images/maven.ts';
 import { findJava } from '../../../drivers/java/find-java.ts';
 import { buildInCache, jvmOptions } from '../../../drivers/java/java-program.ts';
 import { formatProperties } from '../../../kafka/access/client-files.ts';
@@ -123,7 +123,7 @@ export async function findMirrorMaker(version: string, say: Say): Promise<BuiltP
   const built = await buildInCache('mirror-maker', [version], async (folder) => {
     const maven = await findMaven(say);
     say(`downloading MirrorMaker ${version} (first time only)`);
-    const args = [`-Dkafka.version=${version}`, 'dependency:copy-dependencies'];
+    const args = [`-Dkafka.version=${version}`, `${dependencyPlugin}:copy-dependencies`];
     await maven(args, folder).catch(({ message }: Error) => {
       throw new StartError(
         `could not download MirrorMaker ${version}: ${message}; if that version does not exist, choose another version with --mirror-version`,
