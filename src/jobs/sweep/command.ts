@@ -69,8 +69,10 @@ export const sweep: CommandOf<typeof sweepCommand> = async (flags, terminal) => 
     planned.filter(({ experiment }) => experiments.some(({ name }) => name === experiment.name));
   refuseUnmeasured(requested.measure, selectRuns(speed), cluster);
   for (const alarm of requested.alarms) refuseUnmeasured(alarm, selectRuns(steadiness), cluster);
+  // The results name one seed, which must repeat all of their runs.
+  const resumable = seed === before?.seed ? planned : [];
   const completed =
-    before && findCompletedRuns(planned, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
+    before && findCompletedRuns(resumable, cluster.kafkaVersion, { ...before, folder: out!, kind: 'sweep' });
   const wanted = { what, out, seed, isResumed: before !== undefined, planned, cluster };
   const about = { sweep: maskData(describeSweep(requested, points)), startedAt: before?.startedAt };
   const isAdaptive = flags.repeat === undefined && repeat > leastRuns && canRecommend(about.sweep);
