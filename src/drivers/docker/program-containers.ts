@@ -37,7 +37,7 @@ async function create(
     Image: reference,
     Entrypoint: [...command],
     Env: Object.entries(variables).map(([name, value]) => `${name}=${value}`),
-    Labels: ownerLabels('java-programs'),
+    Labels: ownerLabels(),
     OpenStdin: true,
     StdinOnce: true,
     StopTimeout: graceSeconds,

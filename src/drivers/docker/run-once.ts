@@ -34,7 +34,7 @@ export async function runOnce<Result>(
     Entrypoint: [command[0]!],
     Cmd: command.slice(1),
     Env: Object.entries(env).map(([name, value]) => `${name}=${value}`),
-    Labels: ownerLabels('facts'),
+    Labels: ownerLabels(),
     // A JVM looks up its own host name. Without a network, only this name needs no name server.
     ...(network === 'none' && { Hostname: 'localhost' }),
     HostConfig: { NetworkMode: network, ...readableLog, ...permissions },

@@ -49,6 +49,12 @@ test('reports a cluster that an earlier run of the same process kept', async () 
   expect(notes).toEqual([expect.stringContaining('another cluster (kept)')]);
 });
 
+test('does not take the one-off container of another command for a cluster', async () => {
+  const Labels = { ...ownerLabels(), [ownerLabel]: '{"pid":1}' };
+  const engine = { listContainers: async () => [{ Labels }], listVolumes: async () => ({ Volumes: [] }) };
+  expect(await driverOf(engine).findOtherClusters()).toEqual([]);
+});
+
 test('ignores errors of the Docker engine', async () => {
   const notes: string[] = [];
   const listContainers = () => Promise.reject(new Error('connect ECONNREFUSED'));

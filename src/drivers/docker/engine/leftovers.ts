@@ -4,7 +4,7 @@ import { EnvironmentError } from '../../../base/errors.ts';
 import { isOwnerDead, isSelfOrSibling } from '../../../base/process-owner.ts';
 import { programName } from '../../../base/program-name.ts';
 import { type DockerError, ignoreStatus } from './docker-error.ts';
-import { clusterLabel, keptLabel, ownerLabel, ownerLabels } from './ownership.ts';
+import { clusterLabel, keptLabel, noCluster, ownerLabel, ownerLabels } from './ownership.ts';
 
 export interface ClusterResources {
   cluster: string;
@@ -61,7 +61,8 @@ export async function findOtherClusters(
   const others = running.filter(
     ({ Labels }) => !isSelfOrSibling(Labels[ownerLabel]!) || kept.has(Labels[clusterLabel]),
   );
-  return [...new Set(others.map(({ Labels }) => Labels[clusterLabel] ?? '(unnamed)'))].sort();
+  const names = new Set(others.map(({ Labels }) => Labels[clusterLabel] ?? noCluster));
+  return [...names].filter((name) => name !== noCluster).sort();
 }
 
 /**

@@ -9,6 +9,9 @@ export const clusterLabel = 'kafka-chaos.cluster';
 /** The label of an empty volume that marks a cluster which outlives its process (`up`, `--keep`). */
 export const keptLabel = 'kafka-chaos.kept';
 
-export function ownerLabels(cluster: string): Record<string, string> {
+/** The cluster label of a container that belongs to no cluster, such as one that downloads jars. */
+export const noCluster = 'none';
+
+export function ownerLabels(cluster: string = noCluster): Record<string, string> {
   return { [ownerLabel]: getOwnLabel(), [clusterLabel]: cluster };
 }

@@ -34,7 +34,7 @@ async function searchImage(docker: Docker, { reference, details }: NamedImage): 
   const container = await docker.createContainer({
     Image: details.Id,
     Entrypoint: ['java'],
-    Labels: ownerLabels('images'),
+    Labels: ownerLabels(),
     HostConfig: { NetworkMode: 'none' },
   });
   try {
