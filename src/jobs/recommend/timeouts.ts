@@ -125,7 +125,8 @@ function listAssumptions(flags: RequestOf<typeof recommendCommand>, team: Omit<T
     brokerConfig === undefined && "Without --broker-config, the advice starts from Kafka's defaults.",
     provider !== undefined &&
       `The estimates assume that ${provider} replaces a failed broker as Apache Kafka does.`,
-    clientConfig === undefined && "Without --client-config, it starts from the library's defaults.",
+    clientConfig === undefined &&
+      'Without --client-config, the advice starts from the defaults of your client library.',
     Boolean(hasService && flags.clientConfig) &&
       'Your service is assumed to have the settings of --client-config.',
     transactions === undefined &&
@@ -169,6 +170,9 @@ const setupOptions = [
   '--advice-for',
   '--zones',
 ];
+
+/** A project can have a smaller test cluster, which is quicker for the tests of a service. */
+const brokersForFailover = 3;
 
 /** No built-in consumer joins such a group, so its crash would not test the advice. */
 const hasStreamsGroup = ({ situation }: Advice): boolean => findNewGroupProtocol(situation) === 'streams';
@@ -217,6 +221,7 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
     const words = [
       ...['run', ...(experiments ? [...experiments, ...pauses] : ['--suite', 'timeout-advice'])],
       ...['--mode', mode, ...(readsClientFile(library) ? ['--client', client] : [])],
+      ...((project?.brokers ?? Infinity) < brokersForFailover ? ['--brokers', `${brokersForFailover}`] : []),
       ...['--max-outage', `${maxOutageMs / 1_000}s`],
       ...(pauseMs === undefined ? [] : ['--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`]),
       ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),

@@ -14,6 +14,8 @@ export interface Project {
   maxPlannedOutageMs?: number | undefined;
   /** The command of the team's service, or its name in Compose. Also for commands that do not start it. */
   service?: string | undefined;
+  /** The number of brokers in the test cluster of `run`. Also for commands that boot none. */
+  brokers?: number | undefined;
   /** Every value of `client`: in any section of the file, and on the command line. */
   clientOptions?: readonly string[];
   /** The keys and settings of the file that have no effect on this command. */

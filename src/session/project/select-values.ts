@@ -84,10 +84,8 @@ export async function selectValues(
     limits,
     accept,
     maxPlannedOutageMs: planned?.value as number | undefined,
-    service: file.entries.findLast(
-      ({ name, section = topLevelCommand }) =>
-        section === topLevelCommand && ['serviceCommand', 'service'].includes(name),
-    )?.value as string | undefined,
+    service: findValueOfRun(file, ['serviceCommand', 'service']) as string | undefined,
+    brokers: findValueOfRun(file, ['brokers']) as number | undefined,
     ...(clientOptions.length > 0 && { clientOptions }),
     unused,
   };
@@ -95,6 +93,11 @@ export async function selectValues(
   if (use.objectives === 'change') await (await import('./limited-names.ts')).checkLimitedNames(project);
   return { values: omit(values, unset), used: entries.filter(isUsed), project };
 }
+
+const findValueOfRun = ({ entries }: ProjectFile, names: readonly string[]): unknown =>
+  entries.findLast(
+    ({ name, section = topLevelCommand }) => section === topLevelCommand && names.includes(name),
+  )?.value;
 
 const isJudged = ({ objectives }: CommandUse): boolean =>
   objectives === 'failures' || objectives === 'change';

@@ -86,6 +86,12 @@ test('with a project file, it starts from the values of the team and shows only 
   expect(prose).not.toContain('replica.lag.time.max.ms');
 });
 
+test('the test command also works in a project whose test cluster has one broker', async () => {
+  const file = save('one-broker.yaml', 'brokers: 1\nmode: kraft-combined\n');
+  const { stdout } = await recommend(`--config ${file} --max-outage 20s`);
+  expect(await execute([...readProofCommand(stdout), '--dry-run'])).toMatchObject({ status: 0 });
+});
+
 test('kafkajs gets no promise for a broker that hangs, and is tested with its own services', async () => {
   const { status, stdout } = await recommend('--max-outage 70s --client kafkajs --expect exactly-once');
   expect(status).toBe(1);

@@ -152,7 +152,7 @@ test('recommend says why it asks for more than init, and does not lengthen a ses
   expect(parse(readFileSync('kafka-chaos.yaml', 'utf8'))['max-outage']).toBe('45s');
   expect(await read('recommend --max-outage 300s')).not.toContain('maxSessionTimeout');
   const { stdout } = await execute(['recommend']);
-  expect(stdout).toMatch(/A night with this setup has no experiment for "a consumer crashes"/);
+  expect(stdout).toMatch(/The nightly run does not test "a consumer crashes"/);
 });
 
 test.each([

@@ -137,7 +137,7 @@ function explainUntested(all: readonly Advice[], { assumesClient }: Presentation
   if (titles.length === 0) return [];
   const cases = joinWithAnd([...new Set(titles)].map((title) => `"${title}"`));
   return [
-    `A night with this setup has no experiment for ${cases}, so init and the dry run give no warning there.`,
+    `The nightly run does not test ${cases} with this setup, so it can pass although this outage is too long.`,
   ];
 }
 
