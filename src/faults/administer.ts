@@ -12,6 +12,7 @@ export const administer = defineFault({
   isMomentary: true,
   leavesTraces: true,
   needs: [],
+  needsPast: true,
   sparesService: () => true,
   explainHarm: () => 'it needs a past, which changes the settings of all brokers',
   parameters: z.strictObject({

@@ -7,6 +7,7 @@ import type { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { AddedControls, AddedFaultTraits } from '../base/extension-types.ts';
 import type { OperationName } from '../kafka/past/operations.ts';
+import type { OpenTransaction } from '../kafka/past/transactions.ts';
 import type { Admin } from '../kafka/requests/admin.ts';
 import type { Gate } from '../kafka/requests/gate.ts';
 import type { RunningGroup } from '../kafka/workloads/consumer.ts';
@@ -52,6 +53,8 @@ export interface FaultContext<Needs extends AbilityName = never> extends AddedCo
 export interface Past {
   /** Begins when the operations before it have ended. @returns what was done */
   administer(operation: OperationName): Promise<string>;
+  /** Writes to a new topic with this many replicas, and leaves the transaction open. */
+  openTransaction(replicas: number): Promise<OpenTransaction>;
   /**
    * Gives each broker its roles back, moves replicas, and waits until every kind of work has succeeded. What
    * fails is recorded. Call it while all replicas are in sync.
@@ -119,6 +122,8 @@ export interface Fault<
   demands?: Record<'active' | 'healing', Demand>;
   /** What the cluster must be able to do. */
   needs: readonly AbilityName[];
+  /** Whether the experiment must have `workload.past`. */
+  needsPast?: true;
   /** What it must be able to do for some parameters, in addition. */
   needsFor?(parameters: z.output<Parameters>): readonly Need[];
   /**

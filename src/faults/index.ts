@@ -27,6 +27,7 @@ import { killConsumer } from './kill-consumer.ts';
 import { latency } from './latency.ts';
 import { limitData } from './limit-data.ts';
 import { loseMetadata } from './lose-metadata.ts';
+import { openTransaction } from './open-transaction.ts';
 import { outOfMemory } from './out-of-memory.ts';
 import { packetLoss } from './packet-loss.ts';
 import { partition } from './partition.ts';
@@ -89,6 +90,7 @@ const catalogue = [
   electPreferred,
   reconfigure,
   administer,
+  openTransaction,
   quota,
   unregister,
   expireCertificate,

@@ -36,13 +36,13 @@ test('the cases cover every fault, with its kind of target', () => {
     // What `request` does happens inside of Toxiproxy: test/live/requests.test.ts.
     // Those of services hit real processes: test/features/service/service-faults.test.ts.
     // So does kill-mirror: test/live/regions.
-    // administer needs a cluster with a past: the suite `operations`.
+    // The suite `operations` has those that need a cluster with a past.
     // Those of pods have pods.test.ts.
     Object.fromEntries(
       faults
         .filter(
-          ({ kind, needs, needsService }) =>
-            !needsService && !/^request$|^administer$|-mirror$/.test(kind) && !needs.includes('pods'),
+          ({ kind, needs, needsService, needsPast }) =>
+            !needsService && !needsPast && !/^request$|-mirror$/.test(kind) && !needs.includes('pods'),
         )
         .map(({ kind, target }) => [kind, target]),
     ),

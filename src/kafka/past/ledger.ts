@@ -96,7 +96,11 @@ export async function produce(
 }
 
 /** Brokers learn of a new partition a moment after the controller, and a follower can be away. */
-const passing = ['UNKNOWN_TOPIC_OR_PARTITION', 'NOT_ENOUGH_REPLICAS', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'];
+export const passingWriteErrors = [
+  'UNKNOWN_TOPIC_OR_PARTITION',
+  'NOT_ENOUGH_REPLICAS',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+];
 
 /** @throws EnvironmentError if Kafka has not acknowledged them within a minute */
 export function store(
@@ -110,7 +114,7 @@ export function store(
     retryRequest(
       `topic ${entries[0]!.topic} cannot be written`,
       () => produce(admin, entries, { ageMs }),
-      passing,
+      passingWriteErrors,
     ),
   );
 }

@@ -7,13 +7,14 @@ import type { Admin } from '../requests/admin.ts';
 import { registeredBrokers } from '../requests/administration.ts';
 import { describeConfig } from '../requests/configuration.ts';
 import { endOffsets } from '../requests/final-reader.ts';
+import { isTransactionHanging } from '../requests/open-transactions.ts';
 import { listOffsets, logPositions } from '../requests/partition-offsets.ts';
 import { decodeText, readLog } from '../requests/partition-reader.ts';
 import { fetchClusterState } from '../requests/partitions.ts';
 import { retryRequest } from '../requests/request.ts';
 import { type Office, settingsPlace } from './operations.ts';
 
-type Read = BodyOf<'past-read' | 'past-unread'>;
+type Read = BodyOf<'past-read' | 'past-unread' | 'past-hanging'>;
 
 export async function readBack({ admin, ledger }: Office): Promise<Read[]> {
   const ofTopics = Map.groupBy(ledger.entries, ({ topic }) => topic);
@@ -46,8 +47,15 @@ async function readTopic(admin: Admin, topic: string, indexes: ReadonlySet<numbe
   const isolation = 'read_committed';
   const highWatermarks = await endOffsets(admin, topic);
   const ends = await endOffsets(admin, topic, isolation);
-  if ([...ends].some(([partition, end]) => end < highWatermarks.get(partition)!))
-    throw new EnvironmentError('a transaction has not ended');
+  const blocked = [...ends].filter(([partition, end]) => end < highWatermarks.get(partition)!);
+  if (blocked.length > 0)
+    return await Array.fromAsync(
+      blocked,
+      async ([partition, offset]): Promise<Read> =>
+        (await isTransactionHanging(admin, topic, partition))
+          ? { kind: 'past-hanging', topic, partition, offset }
+          : { kind: 'past-unread', topic, why: 'a transaction has not ended' },
+    );
   const { brokers, partitions } = await retryRequest('the cluster cannot be described', () =>
     connections.sendToAny(fetchClusterState),
   );

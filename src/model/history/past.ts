@@ -40,6 +40,8 @@ export type PastEvent =
   | ({ kind: 'past-read'; broker: number | null; values: Record<string, string> } & Place)
   /** A part of the past could not be read to its end, so it is not judged. */
   | { kind: 'past-unread'; topic: string; why: string }
+  /** No coordinator will end the open transaction that begins at this offset. */
+  | ({ kind: 'past-hanging'; offset: number } & Place)
   /** Work failed since `fromNs`, with all replicas in sync. `when` is null before the first step. */
   | {
       kind: 'work-stalled';

@@ -45,6 +45,7 @@ const eventFields: EventFields<Exclude<EventBody, AddedEvents[keyof AddedEvents]
   'past-write': { origin: origins, entries: 'array', outcome: outcomes },
   'past-read': { topic: 'string', partition: 'number', broker: 'number or null', values: 'object' },
   'past-unread': { topic: 'string', why: 'string' },
+  'past-hanging': { topic: 'string', partition: 'number', offset: 'number' },
   'work-stalled': {
     work: 'string',
     when: 'string or null',

@@ -38,6 +38,7 @@ const faultVerbs: Record<string, string> = {
   latency: 'delayed',
   'limit-data': 'limited the bytes per connection of',
   'lose-metadata': 'deleted the metadata log of',
+  'open-transaction': 'began a transaction',
   'out-of-memory': 'caused an out-of-memory error in',
   'packet-loss': 'dropped packets of',
   partition: 'partitioned',

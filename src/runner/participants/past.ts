@@ -2,19 +2,15 @@
 
 import { range } from 'd3-array';
 import { unlessAborted } from '../../base/promises.ts';
+import { findFault } from '../../faults/index.ts';
 import { createPast, pastSettings } from '../../kafka/past/create-past.ts';
 import { openLedger } from '../../kafka/past/ledger.ts';
 import { type Office, type OperationName, operations } from '../../kafka/past/operations.ts';
 import { exercise, proveWork } from '../../kafka/past/prove-work.ts';
 import { readBack } from '../../kafka/past/read-back.ts';
 import { createTieredTopic, moveToRemoteStore } from '../../kafka/past/tiered-work.ts';
-import {
-  chooseTransactionalIds,
-  type Round,
-  runTransactions,
-  startProducers,
-  writeKeys,
-} from '../../kafka/past/work.ts';
+import { chooseTransactionalIds, openTransaction, runTransactions } from '../../kafka/past/transactions.ts';
+import { type Round, startProducers, writeKeys } from '../../kafka/past/work.ts';
 import { startWorker } from '../../kafka/past/worker.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
 import { listMembers } from '../../model/cluster/cluster.ts';
@@ -33,10 +29,11 @@ export const past: ParticipantKind = {
       extraMs: 8_000,
       refusals: { attached: 'a past changes the settings of all brokers' },
     },
-  validate: ({ workload, method }) =>
-    workload.past === undefined && listFaults(method).some(({ fault }) => fault === 'administer')
-      ? 'administer: the cluster has no past; set workload.past'
-      : undefined,
+  validate({ workload, method }) {
+    if (workload.past !== undefined) return undefined;
+    const use = listFaults(method).find(({ fault }) => findFault(fault).needsPast);
+    return use && `${use.fault}: the cluster has no past; set workload.past`;
+  },
   async start(scene, join) {
     const { cluster, admin, signal, emitQuietly } = scene;
     const wanted = scene.experiment.workload.past;
@@ -51,6 +48,7 @@ export const past: ParticipantKind = {
     const stop = async (): Promise<void> => void (await Promise.all(workers.map((each) => each.stop())));
     const proof = { office, workers, clock: scene.clock, emit: scene.emit, signal };
     let isHealthy = false;
+    let openTransactions = 0;
     // Two operations on the same topic would leave its content unknown.
     let earlier: Promise<unknown> = Promise.resolve();
     const administer = (operation: OperationName): Promise<string> => {
@@ -64,7 +62,13 @@ export const past: ParticipantKind = {
       proof.workers = proof.workers.filter(({ name }) => !stalled.includes(name));
     };
     join({
-      controls: { past: { administer, exercise: exerciseRest } },
+      controls: {
+        past: {
+          administer,
+          openTransaction: (replicas) => openTransaction(office, ++openTransactions, replicas),
+          exercise: exerciseRest,
+        },
+      },
       // The team's settings can rule out a kind of work.
       prepareForFault: () => exerciseRest(null),
       checkRecovery() {

@@ -153,7 +153,7 @@ describe('what is possible', () => {
       expect.arrayContaining(['kill', 'pause', 'disconnect', 'partition', 'packet-loss', 'dns']),
     );
     expect(Object.fromEntries(impossible)).toEqual({
-      'it needs a past, which changes the settings of all brokers': 'administer',
+      'it needs a past, which changes the settings of all brokers': 'administer, open-transaction',
       'it writes a record that can break the other consumers of your input topic': 'odd-record',
       'it permanently changes the topics of your service':
         'add-partitions, move-leaders, expire-inputs, delete-input-topic',

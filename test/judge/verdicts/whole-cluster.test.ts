@@ -277,6 +277,12 @@ describe('the past', () => {
       'inconclusive',
       'work could not be read: X',
     ],
+    [
+      'a transaction hangs',
+      [write({}), s(400, { kind: 'past-hanging', topic: 'work', partition: 0, offset: 7 })],
+      'broken',
+      'never got its marker in work-0',
+    ],
     ['nothing was read', [write({})], 'not-checked', 'the run ended early'],
     [
       'a follower lacks a record',

@@ -24,4 +24,4 @@ export const addLogged = (clause: string, logged: string | null): string =>
   logged === null ? clause : `${clause}, and logged ${logged}`;
 
 export const adviceOnDefect =
-  'Unless your settings explain this, it is a defect of Kafka: try a newer release. The logs are in the folder nodes/ of the run.';
+  'Unless your settings explain this, it is a defect of Kafka: try another release. The logs are in the folder nodes/ of the run.';

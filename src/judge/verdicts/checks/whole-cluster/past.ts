@@ -10,8 +10,12 @@ export const pastIsKept = defineClusterCheck({
   subject: 'records',
   judge({ past }) {
     if (past === undefined) return undefined;
-    const { problems, reusedProducerIds, replicas, acknowledged } = past;
-    const failures = [...describeReuse(reusedProducerIds), ...problems.map(describeProblem)];
+    const { problems, reusedProducerIds, replicas, acknowledged, hanging = [] } = past;
+    const failures = [
+      ...describeReuse(reusedProducerIds),
+      ...describeHanging(hanging),
+      ...problems.map(describeProblem),
+    ];
     const doubts = past.unread.slice(0, 1);
     if (failures.length > 0 || doubts.length > 0)
       return {
@@ -31,6 +35,13 @@ const describeReuse = ([first, ...others]: readonly number[]): string[] => {
   const more = others.length === 0 ? '' : ` and ${pluralize(others.length, 'other id')}`;
   return first === undefined ? [] : [`Kafka gave the producer id ${first}${more} to a second producer`];
 };
+
+const describeHanging = (partitions: readonly string[]): string[] =>
+  partitions.length === 0
+    ? []
+    : [
+        `a transaction never got its marker in ${joinWithAnd(partitions)}, so it hangs and blocks read_committed consumers`,
+      ];
 
 /** What a key is, and the rest of its description. */
 const names: Record<Origin, [noun: string, rest: string]> = {

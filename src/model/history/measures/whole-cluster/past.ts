@@ -3,6 +3,7 @@
 import { sum } from 'd3-array';
 import { z } from 'zod';
 import { quoteError } from '../../../cluster/logged-errors.ts';
+import { namePartition } from '../../../cluster/partitions.ts';
 import { isRoutineError } from '../../../cluster/routine-errors.ts';
 import {
   compareWithLedger,
@@ -50,6 +51,10 @@ export const past = z
     revived: findings('Deleted keys of the past that have a value again in a replica'),
     problems: z.array(problem),
     unread: z.array(z.string()).describe('Why parts of the past could not be read'),
+    hanging: z
+      .array(z.string())
+      .optional()
+      .describe('The partitions with a transaction that no coordinator will end'),
     reusedProducerIds: z.array(z.number()).describe('The ids that Kafka gave to more than one producer'),
     tiered: count('Those of the acknowledged records that were written to a tiered topic').optional(),
     stalledWork: count('The kinds of work that failed, also before the first step').optional(),
@@ -70,10 +75,11 @@ export function measurePast(nodes: readonly NamedNode[]): Fold<PastFindings | un
     writes: listEvents('past-write'),
     reads: listEvents('past-read'),
     unread: listEvents('past-unread'),
+    hanging: listEvents('past-hanging'),
     stalled: listEvents('work-stalled'),
     errors: listEvents('node-error'),
   });
-  return mapResult(folds, ({ faults, writes, reads, unread, stalled, errors }) => {
+  return mapResult(folds, ({ faults, writes, reads, unread, hanging, stalled, errors }) => {
     if (writes.length === 0) return undefined;
     const describeStall = ({
       work,
@@ -109,6 +115,9 @@ export function measurePast(nodes: readonly NamedNode[]): Fold<PastFindings | un
         describeProblem(same, nodes),
       ),
       unread: unread.map(({ topic, why }) => `${topic} could not be read: ${why}`),
+      ...(hanging.length > 0 && {
+        hanging: hanging.map(({ topic, partition }) => namePartition(topic, partition)),
+      }),
       reusedProducerIds: findReusedProducerIds(writes),
       tiered: writes.filter(({ origin, outcome }) => origin === 'remote segment' && outcome === 'ok').length,
       stalledWork: new Set(stalled.map(({ work }) => work)).size,
