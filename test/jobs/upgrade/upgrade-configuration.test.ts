@@ -101,12 +101,13 @@ test('goes on if the only setting of the file was removed', async () => {
   expect(settings.broker).toEqual({});
   expect(configuration.preflight?.findings).toMatchObject([
     { remedy: expect.stringMatching(/^upgrade to/) },
+    { problem: expect.stringContaining('KAFKA-20734') },
     { severity: 'optional', remedy: 'remove it' },
   ]);
 });
 
 test('adds nothing to the verdict without files', async () => {
-  const { configuration } = await checkConfiguration({ ...request, to: '4.4.0' }, {}, environment, say);
+  const { configuration } = await checkConfiguration({ ...request, to: '4.2.2' }, {}, environment, say);
   expect(configuration.preflight).toBeUndefined();
 });
 

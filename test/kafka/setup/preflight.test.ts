@@ -12,7 +12,8 @@ import { readDescribedPartitions } from '../../../src/kafka/setup/described-part
 import type { SetupFiles } from '../../../src/kafka/setup/read-setup.ts';
 import { assessRisks } from '../../../src/session/risks/assess.ts';
 
-const upgrade: Upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' };
+/** The new version has no known bug. */
+const upgrade: Upgrade = { from: '3.9.2', to: '4.4.1', mode: 'kraft' };
 const migration: Upgrade = { ...upgrade, mode: 'zk-to-kraft' };
 const withBrokers = (settings: Properties): SetupFiles => ({
   brokerConfig: { path: 'a.properties', settings },
@@ -231,7 +232,7 @@ describe('with the jars', () => {
     const { findings } = await inspect({ 'a.ms': '1', 'b.ms': '2' }, release(ofBoth));
     expect(findings).toMatchObject([
       { severity: 'blocking', edit: { 'a.ms': null } },
-      { severity: 'blocking', problem: 'no broker starts with Kafka 4.4.0: b.ms must be odd' },
+      { severity: 'blocking', problem: 'no broker starts with Kafka 4.4.1: b.ms must be odd' },
     ]);
   });
 

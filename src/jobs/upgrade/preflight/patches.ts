@@ -98,8 +98,31 @@ const knownBugs: readonly KnownBug[] = [
   },
 ];
 
+/** No release has their fix yet, so they cannot require a change. */
+const openBugs = [
+  {
+    id: 'KAFKA-20734',
+    versions: /^4\.(3\.[0-2]|4\.0)$/,
+    effect: 'if a transaction ends while one of its partitions has no leader, it hangs in that partition',
+    workaround: 'after a partition was offline, run "kafka-transactions.sh find-hanging"',
+  },
+];
+
 /** Finds newer patches of the chosen versions, and known bugs that the test cluster may not run into. */
-export function checkPatches(settings: Properties, upgrade: Upgrade): SetupProblem[] {
+export const checkPatches = (settings: Properties, upgrade: Upgrade): SetupProblem[] => [
+  ...findFixedBugs(settings, upgrade),
+  ...openBugs
+    .filter(({ versions }) => versions.test(upgrade.to))
+    .map(
+      ({ id, effect, workaround }): SetupProblem => ({
+        severity: 'optional',
+        problem: `Kafka ${upgrade.to} has the bug ${id}: ${effect}`,
+        remedy: workaround,
+      }),
+    ),
+];
+
+function findFixedBugs(settings: Properties, upgrade: Upgrade): SetupProblem[] {
   const { from, via = from, to, mode } = upgrade;
   // A rolling upgrade leaves the old version, but a migration runs on it.
   const migratesOn = mode === 'zk-to-kraft' ? via : undefined;

@@ -8,7 +8,8 @@ import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-set
 import { checkPatches } from '../../../../src/jobs/upgrade/preflight/patches.ts';
 import { findSecurity } from '../../../../src/kafka/setup/broker-security.ts';
 
-const upgrade: Upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' };
+/** The new version has no known bug. */
+const upgrade: Upgrade = { from: '3.9.2', to: '4.4.1', mode: 'kraft' };
 const migration: Upgrade = { ...upgrade, mode: 'zk-to-kraft' };
 const withBrokers = (settings: Properties) => ({ brokerConfig: { path: 'a.properties', settings } });
 const sasl = {
@@ -96,6 +97,16 @@ test.each<[from: string, to: string, Upgrade['mode'], Properties, bugs: number[]
       problem: expect.stringContaining(`Kafka ${to} has the bug KAFKA-${number}: `),
       remedy: `upgrade to ${version} instead`,
     })),
+  );
+});
+
+test.each([
+  ['4.2.2', 0],
+  ['4.3.2', 1],
+  ['4.4.0', 1],
+])('a bug without a fixed release is named, and requires no change: %s', (to, count) => {
+  expect(checkPatches({}, { from: '4.1.2', to, mode: 'kraft' })).toMatchObject(
+    Array(count).fill({ severity: 'optional', problem: expect.stringContaining('KAFKA-20734') }),
   );
 });
 

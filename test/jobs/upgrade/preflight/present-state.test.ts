@@ -9,7 +9,8 @@ import type { CopyOrigin } from '../../../../src/kafka/setup/origin.ts';
 import type { SetupFiles } from '../../../../src/kafka/setup/read-setup.ts';
 import { getRelease, newestKafkaVersion } from '../../../../src/model/cluster/mode.ts';
 
-const upgrade: Upgrade = { from: '3.9.2', to: '4.4.0', mode: 'kraft' };
+/** The new version has no known bug. */
+const upgrade: Upgrade = { from: '3.9.2', to: '4.4.1', mode: 'kraft' };
 const patch: Upgrade = { from: '3.9.1', to: '3.9.2', mode: 'kraft' };
 const migration: Upgrade = { ...upgrade, mode: 'zk-to-kraft' };
 

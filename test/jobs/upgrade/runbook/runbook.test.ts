@@ -280,7 +280,7 @@ describe('the output of kafka-configs.sh', () => {
       ['metric.reporters', 'com.example.Reporter', 'DYNAMIC_DEFAULT'],
       ['min.insync.replicas', '2', 'DYNAMIC_DEFAULT'],
     );
-    expect(inspectFiles(files, rolling)).toHaveLength(1);
+    expect(inspectFiles(files, rolling).filter(({ edit }) => edit)).toHaveLength(1);
     const runbook = write(rolling, {}, files);
     expect(findStep(runbook, 'Check the cluster')).toContain(
       'to metric.reporters, in the dynamic configuration',
