@@ -55,9 +55,12 @@ interface RiskOptions {
   hasReport?: boolean;
   /** What was not checked is summarized if one step closes all of these gaps. */
   isBrief?: boolean;
+  /** Where the reader finds the remedies of risks that fail no check. Several of them are then only named. */
+  remediesIn?: string | undefined;
 }
 
-export function answerRisks(assessment: Assessment, { hasReport, isBrief }: RiskOptions = {}): RiskAnswer {
+export function answerRisks(assessment: Assessment, options: RiskOptions = {}): RiskAnswer {
+  const { hasReport, isBrief, remediesIn } = options;
   const { risks, isJudged, basis, notChecked, otherService } = assessment;
   const { length: open } = risks.filter(isOpenRisk);
   const { outageRisks = [] } = assessment;
@@ -65,6 +68,9 @@ export function answerRisks(assessment: Assessment, { hasReport, isBrief }: Risk
   const items = [...ofOutages, ...risks.map(describeRisk)].sort(
     (a, b) => states.indexOf(a.state) - states.indexOf(b.state),
   );
+  const lesser = items.filter((item) => item.state === 'listed' && !ofOutages.includes(item));
+  const named = remediesIn !== undefined && lesser.length > 1 ? lesser : [];
+  const titles = [...new Set(named.map(({ title }) => title))].join(', ');
   const howToAccept = isJudged
     ? 'To accept a risk, add its name and "why" under "accept" in the project file.'
     : 'Without a project file, risks do not change the exit status.';
@@ -76,8 +82,9 @@ export function answerRisks(assessment: Assessment, { hasReport, isBrief }: Risk
       open === 0 && outageRisks.length > 0
         ? createOutageHeadline(outageRisks)
         : createHeadline(assessment, hasUnreadValues),
-    items,
+    items: items.filter((item) => !named.includes(item)),
     notes: [
+      ...(named.length > 0 ? [`Lesser risks: ${titles}. For their remedies, see ${remediesIn}.`] : []),
       ...describeReassignment(assessment),
       basis,
       ...(hasReport || (isBrief && summary.length === 1) ? summary : notChecked.map(describeGap)),
@@ -96,15 +103,12 @@ function describeReassignment({ reassignment }: Assessment): string[] {
 }
 
 /** For an answer that has the missed risks among its causes, and lists the outage risks and gaps itself. */
-export function listRiskNotes(assessment: Assessment): string[] {
+export function listRiskNotes(assessment: Assessment, { remediesIn }: RiskOptions = {}): string[] {
   const { risks, basis } = assessment;
   const missed = listMissedRisks(assessment);
   const gaps = assessment.notChecked.map(describeGap);
-  const { headline, items, notes } = answerRisks({
-    ...assessment,
-    risks: risks.filter((risk) => !missed.includes(risk)),
-    outageRisks: [],
-  });
+  const others = { ...assessment, risks: risks.filter((risk) => !missed.includes(risk)), outageRisks: [] };
+  const { headline, items, notes } = answerRisks(others, { remediesIn });
   return [
     ...items.map(({ title, lines }) => `Risk ${title}: ${lines.join(' ')}`),
     missed.length > 0 || assessment.outageRisks?.length

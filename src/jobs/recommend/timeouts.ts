@@ -50,8 +50,10 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
     .flatMap((owner) => noteMissingAdvice(team, owner) ?? [])
     .map(describeRemark);
   const assumesClient = flags.client === undefined && !team.hasClientFile && !team.hasService;
+  const remediesIn = terminal.project && `"${programName} run --dry-run"`;
   const paragraphs = [
-    hasRisks && `${formatRisks({ ...assessment, isJudged })}No timeout removes these risks.`,
+    hasRisks &&
+      `${formatRisks({ ...assessment, isJudged }, [], { remediesIn })}No timeout removes these risks.`,
     weakDefaults && wrapParagraph(weakDefaults),
     ...gaps.map((gap) => wrapParagraph(gap)),
     hasUnreadStreams && wrapParagraph(unreadStreams),

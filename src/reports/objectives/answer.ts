@@ -49,7 +49,7 @@ export interface ObjectivesAnswer {
   changes?: string[];
   /** What the answer does not cover. */
   notes: Text[];
-  /** The same for the terminal, with only a summary of what was not checked. */
+  /** The same for the terminal, with only a summary of the lesser risks, and of what was not checked. */
   briefNotes: Text[];
 }
 
@@ -98,16 +98,21 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
     errors: formatErrors(addUpErrors(runs.filter((run) => !hasLeftCluster(run))), 5),
     legend: explainRows(rows),
     ...(compared && { changes: listChanges(diagnosis, compared) }),
-    notes: listNotes(diagnosis, suite, runs, added, [...new Set(gaps.map(describeUnchecked))]),
-    briefNotes: listNotes(diagnosis, suite, runs, added, summarizeGaps(gaps)),
+    notes: listNotes(diagnosis, suite, runs, added, { gaps, isBrief: false }),
+    briefNotes: listNotes(diagnosis, suite, runs, added, { gaps, isBrief: true }),
   };
 }
 
-/** Those whose setting no cause of this night changes. */
-const listOutageRisks = ({ changes }: Diagnosis, { assessment }: Results): OutageRisk[] =>
-  (assessment?.outageRisks ?? []).filter(({ setting }) =>
-    changes.every(({ name }) => !setting.startsWith(`${name}=`)),
+/** Those whose setting no cause of this night names already. */
+function listOutageRisks({ changes, causes }: Diagnosis, { assessment }: Results): OutageRisk[] {
+  const withheld = causes
+    .flatMap(({ remarks }) => remarks)
+    .flatMap((remark) => (remark.kind === 'withheld' ? remark.names : []));
+  const names = [...changes.map(({ name }) => name), ...withheld];
+  return (assessment?.outageRisks ?? []).filter(({ setting }) =>
+    names.every((name) => !setting.startsWith(`${name}=`)),
   );
+}
 
 const explainRows = (rows: readonly AnswerRow[]): string[] =>
   [
@@ -241,7 +246,7 @@ function listNotes(
   suite: Results,
   runs: readonly Run[],
   added: Required<Qualifications>,
-  gaps: readonly string[],
+  { gaps, isBrief }: { gaps: ListedGap[]; isBrief: boolean },
 ): Text[] {
   const { causes, parties, interrupted } = diagnosis;
   const { skipped = [], assessment } = suite;
@@ -258,9 +263,9 @@ function listNotes(
         `Skipped ${shortenList(same.map(({ experiment }) => experiment).join(', '))}: ${reason}.`,
     ),
     ...added.tolerated,
-    ...(assessment ? listRiskNotes(assessment) : []),
+    ...(assessment ? listRiskNotes(assessment, isBrief ? { remediesIn: 'the report' } : {}) : []),
     ...(isSingleExperiment(suite) ? [] : describeMissingTopics(runs, parties)),
-    ...gaps,
+    ...(isBrief ? summarizeGaps(gaps) : new Set(gaps.map(describeUnchecked))),
     ...listNextSteps(causes, suite, interrupted.length > 0),
   ];
 }

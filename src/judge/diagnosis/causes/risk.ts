@@ -1,6 +1,7 @@
 /** Which misses follow from a computed risk of the team's cluster. */
 
 import type { Risk } from '../../formats/risks.ts';
+import { findShortage } from '../../numbers/until-healed.ts';
 import type { Explained, Miss } from '../misses.ts';
 import { blockingTopic, fragileTopics } from './cluster-weaknesses.ts';
 
@@ -9,6 +10,12 @@ export function explainsMiss(risk: Risk, { kind, miss, fitsWeakAcks }: Explained
   if (miss === undefined) return false;
   if (risk.name === 'weak-acks')
     return Boolean(miss.run.replication.leaderChanges) && (fitsWeakAcks ?? isLossOfWeakAcks(miss));
+  if (risk.name === 'weak-quorum')
+    return (
+      kind === 'standstill' &&
+      findShortage(miss.run)?.of === 'voters' &&
+      Boolean(miss.run.objectives?.risks?.triggered.includes(risk.name))
+    );
   const blocking = kind === 'blocking-topic' ? blockingTopic.find(miss)?.evidence.topic : undefined;
   const topics = fragileTopics.find(miss)?.evidence.topics ?? (blocking && [blocking]);
   return (

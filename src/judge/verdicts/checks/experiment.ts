@@ -1,4 +1,4 @@
-import { pluralize, shortenList } from '../../../base/text/words.ts';
+import { joinWithAnd, pluralize, shortenList } from '../../../base/text/words.ts';
 import { describeReplication } from '../../../model/cluster/min-isr.ts';
 import { merge, toSpan } from '../../../model/history/measures/time.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
@@ -123,8 +123,11 @@ export const weaknesses: Partial<Record<Measure, (run: MeasuredRun) => string>> 
   'risks.triggered': ({ objectives }) =>
     `your own cluster does not survive this failure (${objectives?.risks?.triggered.join(', ')})`,
   'outages.untilHealed': (run) =>
-    `${shortenList(listUnavailableUntilHealed(run).map(nameUnavailable).join(', '))} stayed unavailable until the fault was healed${explainShortage(findShortage(run))}`,
+    `${nameAll(listUnavailableUntilHealed(run))} stayed unavailable until the fault was healed${explainShortage(findShortage(run))}`,
 };
+
+const nameAll = (all: readonly Unavailable[]): string =>
+  all.length > 5 ? shortenList(all.map(nameUnavailable).join(', ')) : joinWithAnd(all.map(nameUnavailable));
 
 const nameUnavailable = ({ kind, topic }: Unavailable): string =>
   ({ writes: 'writes', reads: 'reads', admin: 'admin requests', topic: `topic ${topic}` })[kind];
