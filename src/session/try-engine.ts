@@ -1,10 +1,6 @@
 /** Tries whether the engine can cause the faults of a plan, before any cluster boots. */
 import { EnvironmentError } from '../base/errors.ts';
 import { connectEngine, type EngineConnection, reachEngine } from '../drivers/docker/engine/engine.ts';
-import {
-  featuresOfAttachedContainers,
-  featuresOfBootedClusters,
-} from '../drivers/docker/engine/kernel-features.ts';
 import { findMissingAbilities } from '../drivers/docker/engine/traits.ts';
 import { prepareEnvironment } from '../drivers/docker/environment.ts';
 import {
@@ -12,7 +8,11 @@ import {
   hasToxiproxyImage,
   toxiproxyReference,
 } from '../drivers/docker/images/toxiproxy-image.ts';
-import { findUnmetNeeds } from '../drivers/docker/try-kernel.ts';
+import {
+  featuresOfAttachedContainers,
+  featuresOfBootedClusters,
+  findUnmetNeeds,
+} from '../drivers/docker/try-kernel.ts';
 import type { MissingAbilities } from '../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { listClusterNeeds } from '../runner/participants/index.ts';

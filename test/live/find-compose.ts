@@ -5,7 +5,7 @@
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { cacheDirectory } from '../../src/base/cache.ts';
 import { findProgram, runCommand } from '../../src/base/run-command.ts';
-import { canUnpackFromDebian, unpackFromDebian } from '../../src/drivers/docker/images/debian-packages.ts';
+import { canUnpackFromDebian, unpackFromDebian } from '../../src/drivers/docker/images/go.ts';
 import { forbidSkipInCi } from '../missing-tools.ts';
 
 type Command = readonly [string, ...string[]];

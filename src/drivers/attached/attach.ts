@@ -11,13 +11,12 @@ import { connectEngine } from '../docker/engine/engine.ts';
 import { accessAt } from './access.ts';
 import { ask } from './ask.ts';
 import type { ClusterFile } from './cluster-file.ts';
-import { describeNode, discoverCluster, downError } from './discover.ts';
+import { describeNode, discoverCluster, downError, findUnregisteredBrokers } from './discover.ts';
 import { findContainers, findDoors, isAnyAddress } from './find-containers.ts';
 import { lookAtPods } from './kubernetes/attach-pods.ts';
 import { findNamespaceAccess, type WantedCluster } from './kubernetes/namespace-access.ts';
 import { NotReadyError, pingBroker } from './reach.ts';
 import { listRunning, type RunningContainer } from './running-containers.ts';
-import { findUnregisteredBrokers } from './unregistered-brokers.ts';
 import { type Look, startsWithinMs, waitUntilComplete } from './wait-until-complete.ts';
 
 /**

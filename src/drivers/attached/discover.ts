@@ -7,8 +7,7 @@ import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
 import { fetchOffer } from '../../kafka/requests/apis.ts';
 import { type Config, describeConfig } from '../../kafka/requests/configuration.ts';
-import { findRelease, hasQuorum } from '../../kafka/requests/kafka-version.ts';
-import { findOtherService } from '../../kafka/requests/other-services.ts';
+import { findOtherService, findRelease, hasQuorum } from '../../kafka/requests/kafka-version.ts';
 import { fetchQuorum, type Quorum } from '../../kafka/requests/quorum.ts';
 import { errorNamesOf, fetchMetadata } from '../../kafka/requests/request.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -17,6 +16,7 @@ import type { PortKind, Role } from '../../model/cluster/topology.ts';
 import type { AttachedNode, ClusterFile } from './cluster-file.ts';
 import { readListeners } from './listeners.ts';
 import { NotReadyError, pingBroker, requireReachable } from './reach.ts';
+import type { RunningContainer } from './running-containers.ts';
 
 /** A node, and where it can be reached. */
 export interface FoundNode {
@@ -186,4 +186,32 @@ function readEnsemble(config: Config): FoundNode[] {
       const ports = { zookeeper: Number(port), ...ensemblePorts };
       return { id: index + 1, roles: ['zookeeper'], host, ports };
     });
+}
+
+/** The ids of controllers. */
+export interface UnregisteredBrokers {
+  /** Their containers are configured as brokers, too. */
+  certain: number[];
+  /** Their roles are unknown, and other controllers are brokers, too. */
+  possible: number[];
+}
+
+/**
+ * A combined node joins the quorum before it registers as a broker. Until then, Kafka shows it like a
+ * dedicated controller.
+ */
+export function findUnregisteredBrokers<Node extends Pick<FoundNode, 'id' | 'roles'>>(
+  nodes: readonly Node[],
+  containers: ReadonlyMap<Node, Pick<RunningContainer, 'processRoles'>>,
+): UnregisteredBrokers {
+  const controllers = nodes
+    .filter(({ roles }) => roles.join() === 'controller')
+    .map((node) => ({ id: node.id, isBroker: containers.get(node)?.processRoles?.includes('broker') }));
+  const hasCombinedNodes = nodes.some(({ roles }) => roles.length > 1);
+  return {
+    certain: controllers.filter(({ isBroker }) => isBroker).map(({ id }) => id),
+    possible: controllers
+      .filter(({ isBroker }) => isBroker === undefined && hasCombinedNodes)
+      .map(({ id }) => id),
+  };
 }

@@ -1,11 +1,17 @@
+import { UsageError } from '../../base/errors.ts';
 import type { RemoteProgram } from '../../base/remote-program.ts';
 import type { Abilities } from '../../model/cluster/abilities/index.ts';
 import type { Direction, Lookup, Network } from '../../model/cluster/abilities/network.ts';
 import type { PingOptions, PingResult } from '../../model/cluster/ping.ts';
 import type { Link, Node, Topology } from '../../model/cluster/topology.ts';
-import { controlPackets, type HoldRules, type PacketRules, rulesOfLink } from '../docker/packets.ts';
-import { controlResolver } from '../docker/resolver.ts';
-import { type Addresses, getProxyPort, matchLink } from './link-rules.ts';
+import { clients } from '../../model/cluster/topology.ts';
+import {
+  controlPackets,
+  controlResolver,
+  type HoldRules,
+  type PacketRules,
+  rulesOfLink,
+} from '../docker/packets.ts';
 
 export interface Ping {
   address: string;
@@ -109,4 +115,37 @@ export function damagePackets(networks: NodeNetworks, topology: Topology): Packe
         damage(links, `loses ${percent} % of its packets`, `lose=${percent}`, direction),
     },
   };
+}
+
+/** The addresses of each node, by its name. A dead node has none. */
+export type Addresses = ReadonlyMap<string, readonly string[]>;
+
+/** Below the ports that Linux gives to connections, and far from those that people give to Kafka. */
+const firstProxyPort = 27_400;
+
+export const getProxyPort = ({ links }: Topology, { name, destination }: Link): number =>
+  firstProxyPort +
+  links.filter((link) => link.destination === destination).findIndex((link) => link.name === name);
+
+/**
+ * @returns conditions such as `to-port=9092 from=10.0.0.2`, of which a request meets one. Clients are all who
+ *   are no node.
+ * @throws UsageError if the port is not known
+ */
+export function matchLink(
+  { source, destination, service }: Link,
+  port: number,
+  addresses: Addresses,
+): string[] {
+  if (port === 0) throw new UsageError(`cluster.yaml has no "${service}" port for ${destination}`);
+  const from =
+    source === clients
+      ? [
+          [...addresses.values()]
+            .flat()
+            .map((address) => `not-from=${address}`)
+            .join(' '),
+        ]
+      : addresses.get(source)!.map((address) => `from=${address}`);
+  return from.map((each) => `to-port=${port} ${each}`);
 }

@@ -9,8 +9,13 @@ import type { Link, Node, Topology } from '../../model/cluster/topology.ts';
 import type { ToxicServers } from '../docker/link-control.ts';
 import { answersToxic } from '../docker/links.ts';
 import type { ToxicBody } from '../docker/proxies.ts';
-import { type Addresses, getProxyPort, matchLink } from './link-rules.ts';
-import { listAddresses, type NodeNetworks } from './node-networks.ts';
+import {
+  type Addresses,
+  getProxyPort,
+  listAddresses,
+  matchLink,
+  type NodeNetworks,
+} from './node-networks.ts';
 
 export interface AttachedProxies extends ToxicServers {
   /**

@@ -20,11 +20,9 @@ import {
   type Node,
 } from '../../model/cluster/topology.ts';
 import { type BootOptions, installedAddOns } from './boot-options.ts';
-import { controlCapacity } from './capacity.ts';
 import { containerName } from './container.ts';
 import { controlCpus, controlPausing, controlProcesses } from './container-control.ts';
 import { accessFiles, controlDisks } from './disk.ts';
-import { featuresOfBootedClusters } from './engine/kernel-features.ts';
 import { keepCluster, removeCluster } from './engine/leftovers.ts';
 import { startSensor } from './engine/sensor.ts';
 import { helpersOf } from './helpers.ts';
@@ -32,18 +30,17 @@ import { lookUpFrom, pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
 import { javaClients } from './java-clients.ts';
 import { javaTools } from './java-tools.ts';
-import { controlIdleConnections, controlLinks, controlRequests } from './link-control.ts';
+import { controlCapacity, controlIdleConnections, controlLinks, controlRequests } from './link-control.ts';
 import { followLog, readLog } from './logs.ts';
 import { controlMemory } from './memory.ts';
-import { controlPackets, holdRulesInContainers, rulesOfLink } from './packets.ts';
+import { controlPackets, controlResolver, holdRulesInContainers, rulesOfLink } from './packets.ts';
 import type { NodeProcesses } from './processes.ts';
 import type { Proxies } from './proxies.ts';
-import { controlResolver } from './resolver.ts';
 import { controlCertificates, controlLogins } from './security/control-secrets.ts';
 import { applicationUser, type Protection, triedUsers } from './security/protection.ts';
 import { controlSlowDisks } from './slow-disks.ts';
 import { readTap } from './tap.ts';
-import { findUnmetNeeds } from './try-kernel.ts';
+import { featuresOfBootedClusters, findUnmetNeeds } from './try-kernel.ts';
 
 interface BootedParts extends BootOptions {
   id: string;

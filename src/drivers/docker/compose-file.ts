@@ -9,7 +9,6 @@ import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import { clients, isService, type Node } from '../../model/cluster/topology.ts';
 import { addressRange, type ComposeFileOptions, composeComment } from './compose-comment.ts';
 import { configurationDirectory, dataDirectory } from './configuration.ts';
-import { ensembleNames } from './ensemble-names.ts';
 import { dnsOptions } from './hosts.ts';
 import { kafkaJvmOptions } from './images/kafka-image.ts';
 import { jarFolders, usualJarFolder } from './images/kafka-jars.ts';
@@ -25,7 +24,7 @@ import {
   toxiproxyCommand,
 } from './links.ts';
 import { loggingFor } from './logs.ts';
-import { nodeCommand, propertiesFile, propertiesPath } from './node-command.ts';
+import { ensembleNames, nodeCommand, propertiesFile, propertiesPath } from './node-command.ts';
 import { dataFiles } from './storage.ts';
 import type { ContainerFile } from './tar.ts';
 

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type {
+  Capacity,
   Direction,
   IdleConnections,
   Links,
@@ -12,7 +13,8 @@ import type {
 import type { Switches } from '../../model/cluster/abilities/switches.ts';
 import type { RequestReport } from '../../model/cluster/requests.ts';
 import type { Link } from '../../model/cluster/topology.ts';
-import { answersToxic } from './links.ts';
+import { findNodes, type Topology } from '../../model/cluster/topology.ts';
+import { answersToxic, capacityToxic } from './links.ts';
 import type { Proxies, ToxicBody } from './proxies.ts';
 
 /** The toxics of links, in one Toxiproxy server or in several. */
@@ -126,3 +128,35 @@ const uniqueName = () => `kafka-chaos-${randomBytes(4).toString('hex')}`;
 const forEachLink = (links: readonly Link[], change: (link: string) => Promise<void>) => async () => {
   await allSettledOrThrow(links.map((link) => change(link.name)));
 };
+
+/**
+ * Limits the network of each broker. All of its links share the limit
+ * (compose/fault-tools/toxiproxy/capacity-toxic.go).
+ */
+export function controlCapacity(topology: Topology, proxies: Pick<Proxies, 'addToxic'>): Capacity {
+  const brokers = new Set(findNodes(topology, 'broker').map(({ name }) => name));
+  return {
+    async limit(bytesPerSecond) {
+      const limitLinks = topology.links.map(async ({ name: link, source, destination }) => {
+        const hops = [
+          ['upstream', source, 'sends'],
+          ['upstream', destination, 'receives'],
+          ['downstream', destination, 'sends'],
+          ['downstream', source, 'receives'],
+        ] as const;
+        for (const [stream, node, direction] of hops.filter(([, node]) => brokers.has(node))) {
+          const attributes = { wire: `${node} ${direction}`, bytesPerSecond };
+          const toxic = {
+            name: `${stream}-${direction}`,
+            type: capacityToxic,
+            stream,
+            toxicity: 1,
+            attributes,
+          };
+          await proxies.addToxic(link, toxic as unknown as ToxicBody);
+        }
+      });
+      await allSettledOrThrow(limitLinks);
+    },
+  };
+}

@@ -9,7 +9,12 @@ import { sum } from 'd3-array';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
-import type { Direction, PacketSwitches } from '../../model/cluster/abilities/network.ts';
+import type {
+  Direction,
+  DnsDamage,
+  PacketSwitches,
+  Resolver,
+} from '../../model/cluster/abilities/network.ts';
 import type { Link } from '../../model/cluster/topology.ts';
 import { startContainer } from './container.ts';
 import { hostProgram } from './links.ts';
@@ -123,3 +128,32 @@ export function rulesOfLink(
     ...(direction === 'requests' ? [] : [`${ofAnswers} ${verdict} ${answers}`]),
   ];
 }
+
+interface ResolverNetwork extends Omit<Resolver, 'damage'> {
+  holdRules(rules: readonly string[]): Promise<HeldRules>;
+}
+
+/**
+ * Breaks and tests the DNS lookups of one network with the host program
+ * (compose/fault-tools/node-host/dns.go).
+ */
+export function controlResolver({ holdRules, ...network }: ResolverNetwork): Resolver {
+  return {
+    ...network,
+    damage(damage) {
+      let held: HeldRules | undefined;
+      return {
+        async on() {
+          held = await holdRules([formatRule(damage)]);
+        },
+        async off() {
+          await held?.release();
+          held = undefined;
+        },
+      };
+    },
+  };
+}
+
+const formatRule = ({ lookups, delayMs }: DnsDamage): string =>
+  ({ 'time-out': 'dns lose', fail: 'dns reject', slow: `dns delay=${delayMs}` })[lookups];

@@ -9,18 +9,18 @@ import { programName } from '../../base/program-name.ts';
 import { pluralize, wrapText } from '../../base/text/words.ts';
 import { useAddress } from '../../drivers/docker/engine/address.ts';
 import { adviseInstall, type EngineConnection, reachEngine } from '../../drivers/docker/engine/engine.ts';
-import {
-  type FeaturesByNeed,
-  featuresOfAttachedContainers,
-  featuresOfBootedClusters,
-} from '../../drivers/docker/engine/kernel-features.ts';
 import { findLeftovers } from '../../drivers/docker/engine/leftovers.ts';
 import { findMissingAbilities, isPodman } from '../../drivers/docker/engine/traits.ts';
 import { findLocalKafkaImage } from '../../drivers/docker/images/kafka-image.ts';
 import { imageSourceVariable } from '../../drivers/docker/images/source.ts';
 import { hasToxiproxyImage, toxiproxyReference } from '../../drivers/docker/images/toxiproxy-image.ts';
 import { tryEngine } from '../../drivers/docker/trial.ts';
-import { findUnmetNeeds } from '../../drivers/docker/try-kernel.ts';
+import {
+  type FeaturesByNeed,
+  featuresOfAttachedContainers,
+  featuresOfBootedClusters,
+  findUnmetNeeds,
+} from '../../drivers/docker/try-kernel.ts';
 import { explainUnmet, type MissingAbilities, type Need } from '../../model/cluster/abilities/index.ts';
 import { adviseOnOffset, describeOffset } from '../../model/cluster/clock-offset.ts';
 import { loadAllExperiments } from '../../runner/experiment/load.ts';

@@ -9,6 +9,7 @@ import {
   type WantedCluster,
 } from '../../drivers/attached/kubernetes/namespace-access.ts';
 import { findKafka, listParts } from '../../drivers/attached/kubernetes/strimzi/resources.ts';
+import { findVisibility } from '../../kafka/requests/acls.ts';
 import { type Admin, openAdmin } from '../../kafka/requests/admin.ts';
 import { sendRequest } from '../../kafka/requests/apis.ts';
 import type { BrokerConnections } from '../../kafka/requests/broker-connections.ts';
@@ -23,7 +24,6 @@ import {
 import { fetchFeatures } from '../../kafka/requests/features.ts';
 import { hasKafkaController } from '../../kafka/requests/kafka-version.ts';
 import { ifAvailable, sendWithRetries } from '../../kafka/requests/request.ts';
-import { findVisibility } from '../../kafka/requests/visibility.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
 import type { ClusterState } from '../../kafka/setup/cluster-state.ts';
 import type { StrimziCluster } from '../../kafka/setup/strimzi/kafka.ts';

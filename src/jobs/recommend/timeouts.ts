@@ -13,7 +13,7 @@ import { noteMissingAdvice } from '../../judge/analysis/timeouts/remarks.ts';
 import { mayHaveTransactions, type Setting } from '../../judge/analysis/timeouts/situation.ts';
 import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { isOpenRisk, listMissedRisks } from '../../judge/formats/risks.ts';
-import { ofClassicGroups } from '../../kafka/clients/java-overrides.ts';
+import { ofClassicGroups } from '../../kafka/clients/java-settings.ts';
 import { formatValue, readsClientFile } from '../../model/cluster/libraries/index.ts';
 import { omitOverridden } from '../../model/cluster/settings.ts';
 import { formatClient, listClientPaths } from '../../model/cluster/team-client.ts';

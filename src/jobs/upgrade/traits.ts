@@ -6,8 +6,8 @@
  */
 
 import type { Gap } from '../../base/gap.ts';
+import type { TestCluster } from '../../kafka/setup/broker-config.ts';
 import { listProtocols } from '../../kafka/setup/broker-security.ts';
-import type { TestCluster } from '../../kafka/setup/own-settings.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes, type RealNodes } from '../../kafka/setup/real-nodes.ts';
 import { findRealState, type RealState } from '../../kafka/setup/real-state.ts';

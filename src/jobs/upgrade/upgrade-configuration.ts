@@ -11,6 +11,7 @@ import {
 } from '../../drivers/docker/images/kafka-image.ts';
 import type { Assessment } from '../../judge/formats/risks.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
+import type { TestCluster } from '../../kafka/setup/broker-config.ts';
 import {
   type BrokerConfig,
   findNewDefaults,
@@ -26,7 +27,6 @@ import {
   listLeftOut,
   spreadOverRoles,
 } from '../../kafka/setup/fit-setup.ts';
-import type { TestCluster } from '../../kafka/setup/own-settings.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { addHiddenSettings, findRealState } from '../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';

@@ -1,5 +1,5 @@
 /** Finds the settings that have no effect on a client library, for the dry run and the run alike. */
-import { isJavaSetting } from './java-setting-names.ts';
+import { isJavaSetting } from './java-settings.ts';
 import type { ClientLibrary, ClientRole, ClientSettings } from './library.ts';
 import { hasSetting, librdkafkaPrefix, toOwnNames } from './library-settings.ts';
 

@@ -8,9 +8,14 @@ import { withAbilities } from '../../model/cluster/cluster.ts';
 import { java as described } from '../../model/cluster/libraries/java.ts';
 import { compareVersions, newestKafkaVersion } from '../../model/cluster/mode.ts';
 import { type JavaWorkload, javaValuePrefixes } from '../requests/payload.ts';
-import { followLoggedConfig, listDifferences } from './java-logged-config.ts';
 import { javaOperations } from './java-operations.ts';
-import { explainJavaOverride, findGroupProtocol, type GroupProtocol } from './java-overrides.ts';
+import {
+  explainJavaOverride,
+  findGroupProtocol,
+  followLoggedConfig,
+  type GroupProtocol,
+  listDifferences,
+} from './java-settings.ts';
 import type { ClientLibrary, GroupReports, Reading, ReadOptions, Running, WriteOptions } from './library.ts';
 import { omitOverridden } from './library-settings.ts';
 import { findPartitionCycle, parseClientLine } from './verifiable-lines.ts';

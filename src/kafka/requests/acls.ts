@@ -1,4 +1,6 @@
 /** Access control lists: who may do what. */
+
+import { randomUUID } from 'node:crypto';
 import {
   type Acl,
   AclOperations,
@@ -11,7 +13,9 @@ import type { Access } from '../../model/cluster/access.ts';
 import { type AclRule, type ByName, formatAcl } from '../../model/cluster/description.ts';
 import { type Admin, openAdmin } from './admin.ts';
 import { sendRequest } from './apis.ts';
-import { errorNamesOf, fetchMetadata, type Request, sendWithRetries } from './request.ts';
+import type { BrokerConnections } from './broker-connections.ts';
+import { fetchOffsets } from './group-offsets.ts';
+import { errorNamesOf, fetchMetadata, ifAllowed, type Request, sendWithRetries } from './request.ts';
 
 const { LITERAL, PREFIXED } = ResourcePatternTypes;
 type Operation = keyof typeof AclOperations;
@@ -137,4 +141,24 @@ export const toAclRule = (acl: Acl): AclRule => ({
 /** The name of a value in one of the library's enumerations; an unknown value stays a number. */
 export function nameIn(names: ByName<number>, value: number): string {
   return Object.keys(names).find((name) => names[name] === value) ?? String(value);
+}
+
+/**
+ * What a login can see. Kafka leaves the topics and groups that it may not describe out of its lists, without
+ * an error.
+ */
+export interface Visibility {
+  allTopics: boolean;
+  allGroups: boolean;
+}
+
+/** Asks for a topic and a group that do not exist. Only a permission for all names can cover them. */
+export async function findVisibility(connections: BrokerConnections): Promise<Visibility> {
+  const name = randomUUID();
+  const { topics } = await connections.sendToAny((connection) => fetchMetadata(connection, [name]));
+  // A broker checks the permission before it finds that it is not the coordinator.
+  const offsets = await ifAllowed(
+    connections.sendToAny((connection) => fetchOffsets(connection, name)),
+  ).catch(() => []);
+  return { allTopics: topics[0]?.errorCode !== topicAuthorizationFailed, allGroups: offsets !== undefined };
 }

@@ -20,8 +20,7 @@ import { listReplicas, toItems } from './compare-inventory.ts';
 import { type Config, type ConfigResource, fetchConfigs, fetchTopicConfigs } from './configuration.ts';
 import { fetchFeatures } from './features.ts';
 import { fetchOffsetsOfGroups, listGroups, requestCommit, sendToCoordinator } from './group-offsets.ts';
-import { findRelease } from './kafka-version.ts';
-import { findOtherService } from './other-services.ts';
+import { findOtherService, findRelease } from './kafka-version.ts';
 import { fetchQuotas } from './quotas.ts';
 import {
   errorNamesOf,

@@ -1,6 +1,7 @@
-/** Tells the version of a broker from the requests that it knows: no response has the version itself. */
+/** Tells which software a broker runs, and its version from the requests that it knows: no response has it. */
 
 import { unknownRelease } from '../../model/cluster/mode.ts';
+import type { Provider } from '../../model/cluster/provider.ts';
 import { isOffered, type Offer } from './apis.ts';
 
 /**
@@ -48,3 +49,22 @@ export const hasKafkaController = (offer: Offer): boolean =>
 
 /** Whether a broker belongs to a KRaft cluster: only there it knows DescribeQuorum. */
 export const hasQuorum = (offer: Offer): boolean => isOffered(offer, 'DescribeQuorum');
+
+interface Identity {
+  clusterId?: string | null | undefined;
+  /** Their advertised hosts, which also identify a service behind an alias for the bootstrap server. */
+  brokers: readonly { host: string }[];
+}
+
+/** Recognizes services that speak Kafka's protocol, but do not run a release of Apache Kafka. */
+const services: readonly { name: Provider; id?: RegExp; host?: RegExp }[] = [
+  { name: 'Redpanda', id: /^redpanda\./ },
+  { name: 'Azure Event Hubs', host: /\.servicebus\.(windows\.net|usgovcloudapi\.net|chinacloudapi\.cn)$/i },
+  { name: 'Amazon MSK Serverless', host: /\.kafka-serverless\.[\w-]+\.amazonaws\.com$/i },
+  { name: 'Confluent Cloud', host: /\.confluent\.cloud$/i },
+];
+
+/** @returns its name; undefined for Apache Kafka, and for a service that is not recognized */
+export const findOtherService = ({ clusterId, brokers }: Identity): string | undefined =>
+  services.find(({ id, host }) => id?.test(clusterId ?? '') || brokers.some((each) => host?.test(each.host)))
+    ?.name;

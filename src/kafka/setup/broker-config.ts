@@ -1,6 +1,8 @@
 import { UsageError } from '../../base/errors.ts';
 import { listMaskedSettings, maskSetting } from '../../base/secrets/mask-settings.ts';
+import { hasAuthorizer } from '../../model/cluster/cluster-settings.ts';
 import { defaultSizes } from '../../model/cluster/mode.ts';
+import { getSecurity } from '../../model/cluster/security.ts';
 import {
   authorizerKeys,
   type DocumentedSettings,
@@ -10,8 +12,8 @@ import {
   topicDefaultKeys,
 } from '../../model/cluster/settings.ts';
 import { hasTieredStorage, isSetForTiers } from '../../model/cluster/tiered-storage.ts';
-import { findSecurity } from './broker-security.ts';
-import { belongsToCluster, hasOwnValue, type TestCluster } from './own-settings.ts';
+import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
+import { findSecurity, securitySettings } from './broker-security.ts';
 
 export interface BrokerConfig {
   /** What the test brokers get: the user's values, and those that were fitted to a smaller cluster. */
@@ -163,4 +165,32 @@ export function listControllerSettings(written: Readonly<Record<string, string>>
     ([key]) => topicDefaultKeys.includes(key) || alsoOfControllers.test(key),
   );
   return listMaskedSettings({ ...Object.fromEntries(others), ...selectControllerSettings(written) });
+}
+
+export type TestCluster = Pick<WantedCluster, 'modes' | 'sizes' | 'settings'>;
+
+/** A migration is switched on phase by phase. */
+const migrationKey = 'zookeeper.metadata.migration.enable';
+
+/** One broker's rack would put all brokers into one zone. */
+export const belongsToCluster = (key: string): boolean =>
+  reservedKafkaKeys.has(key) || securitySettings.test(key) || key === 'broker.rack' || key === migrationKey;
+
+const withoutCounterpart = ['metadata.log.dir', 'control.plane.listener.name', 'early.start.listeners'];
+
+/**
+ * Whether the test cluster has its own value for a setting that belongs to a cluster. Otherwise it runs
+ * without the setting.
+ */
+function hasOwnValue(key: string, { modes, sizes, settings }: TestCluster): boolean {
+  const { protocol, mechanism } = getSecurity(settings);
+  const name = key.replace(/^listener\.name\.[^.]+\.([^.]+\.(?=sasl\.))?/, '');
+  if (/^(authorizer\.class\.name|super\.users)$/.test(name))
+    return modes.some((mode) => hasAuthorizer(mode, settings));
+  if (/^ssl\.(key|keystore|truststore)\./.test(name)) return protocol.endsWith('SSL');
+  if (/^ssl\.(client\.auth|principal\.mapping\.rules)$/.test(name)) return protocol === 'SSL';
+  if (/^sasl\.(enabled\.mechanisms|jaas\.config|mechanism\.)/.test(name)) return mechanism !== undefined;
+  if (key === 'zookeeper.set.acl') return protocol !== 'PLAINTEXT';
+  if (key === 'broker.rack') return sizes.zones !== undefined;
+  return !securitySettings.test(key) && !withoutCounterpart.includes(key);
 }

@@ -9,8 +9,8 @@ import {
 } from '../../model/cluster/settings.ts';
 import { hasTieredStorage } from '../../model/cluster/tiered-storage.ts';
 import type { TopicSpec } from '../requests/topics.ts';
+import type { TestCluster } from './broker-config.ts';
 import { type BrokerConfig, findRefusedValues, fitBrokerConfig } from './broker-config.ts';
-import type { TestCluster } from './own-settings.ts';
 import type { SetupFiles } from './read-setup.ts';
 import { fitTopicReplicas } from './representative-topics.ts';
 

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
 import type { KafkaProvider, Provider } from '../../model/cluster/provider.ts';
 import { readPropertiesFile } from '../access/properties-file.ts';
-import { findOtherService } from '../requests/other-services.ts';
+import { findOtherService } from '../requests/kafka-version.ts';
 import type { SetupFiles } from './setup-files.ts';
 
 const managedHosts: Record<KafkaProvider, RegExp> = {

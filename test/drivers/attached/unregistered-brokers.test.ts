@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FoundNode } from '../../../src/drivers/attached/discover.ts';
+import { findUnregisteredBrokers } from '../../../src/drivers/attached/discover.ts';
 import { readContainers } from '../../../src/drivers/attached/running-containers.ts';
-import { findUnregisteredBrokers } from '../../../src/drivers/attached/unregistered-brokers.ts';
 
 /** Node 3 looks like a controller, and its container has these environment variables. */
 function find(rolesOfOthers: FoundNode['roles'], Env?: string[]) {

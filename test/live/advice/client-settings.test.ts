@@ -3,7 +3,7 @@ import { globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { isJavaSetting } from '../../../src/kafka/clients/java-setting-names.ts';
+import { isJavaSetting } from '../../../src/kafka/clients/java-settings.ts';
 import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import { execute } from '../../entry/commands/execute.ts';
 

@@ -2,9 +2,8 @@
 import { UsageError } from '../../../base/errors.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { ClusterFile, KubernetesSection } from '../cluster-file.ts';
-import { describeNode, discoverCluster } from '../discover.ts';
+import { describeNode, discoverCluster, findUnregisteredBrokers } from '../discover.ts';
 import { NotReadyError } from '../reach.ts';
-import { findUnregisteredBrokers } from '../unregistered-brokers.ts';
 import type { Look } from '../wait-until-complete.ts';
 import { findPods } from './find-pods.ts';
 import { type Kubectl, nameContext } from './kubectl.ts';

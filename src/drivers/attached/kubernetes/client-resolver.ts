@@ -6,7 +6,7 @@ import { isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import type { Resolver } from '../../../model/cluster/abilities/network.ts';
 import { splitAddress } from '../../../model/cluster/access.ts';
-import { controlResolver } from '../../docker/resolver.ts';
+import { controlResolver } from '../../docker/packets.ts';
 import { type ClusterFile, type PodContainer, serversOf } from '../cluster-file.ts';
 import { addHelper } from './helper-containers.ts';
 import type { Kubectl, KubectlError } from './kubectl.ts';

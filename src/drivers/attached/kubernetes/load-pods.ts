@@ -4,7 +4,7 @@
  */
 import { StartError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
-import type { LoadPods } from '../../../model/cluster/load-control.ts';
+import type { LoadPods } from '../../../model/cluster/abilities/pods.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { Pod } from './pod.ts';
 

@@ -4,23 +4,26 @@
  * the node counts as down. Without a helper container, a node can only be restarted.
  */
 
+import type { RemoteProgram } from '../../../base/remote-program.ts';
 import {
   NotRunningError,
   type ProcessChange,
   type Processes,
   type ProcessState,
+  RefusedError,
 } from '../../../model/cluster/abilities/processes.ts';
 import { waitForExitBy } from '../../../model/cluster/process-life.ts';
 import { getSteadyMs } from '../../../model/cluster/steady-time.ts';
 import type { Node, Topology } from '../../../model/cluster/topology.ts';
 import { isCrashCode } from '../../../model/history/measures/whole-cluster/deaths.ts';
 import type { HeldRules } from '../../docker/packets.ts';
-import { getProxyPort } from '../link-rules.ts';
+import type { PodContainer } from '../cluster-file.ts';
 import type { NodeNetworks } from '../node-networks.ts';
+import { getProxyPort } from '../node-networks.ts';
 import { type ContainerStatus, findStatus, type Pod, type Termination } from './pod.ts';
 import type { PodContext } from './pod-context.ts';
 import type { PodPausing } from './pod-pausing.ts';
-import { sendSignal } from './pod-signals.ts';
+import { formatScript } from './scripts.ts';
 
 /** A node from the signal that ends it until it is started. */
 interface Absence {
@@ -227,4 +230,34 @@ function explainBackOff(uid: string, status: ContainerStatus | undefined): strin
     expiredRestarts.set(uid, restartCount - 1);
   if (restartCount - (expiredRestarts.get(uid) ?? 0) < maxRestarts) return undefined;
   return `its container has restarted ${restartCount} times, so Kubernetes may delay the next restart for minutes (CrashLoopBackOff); try again in ${Math.ceil(leftMs / 60_000)} min`;
+}
+
+export type Signal = 'SIGKILL' | 'SIGTERM' | 'SIGQUIT';
+
+/**
+ * @returns after the signal was sent, the program that has sent it. After SIGTERM, that program ends with the
+ *   process.
+ * @throws EnvironmentError if the signal was not sent
+ */
+async function sendSignal(context: PodContext, place: PodContainer, signal: Signal): Promise<RemoteProgram> {
+  const program = await startSender(context, place, signal);
+  await program.readFirstLine().catch((cause: Error) => {
+    const message = `cannot send ${signal} to Kafka in pod ${place.name}: ${cause.message}`;
+    // The container can end before the output has arrived.
+    if (!/exit code 137/.test(cause.message)) throw new RefusedError(message, { cause });
+  });
+  return program;
+}
+
+/** The JVM has handlers for the other signals, so even process 1 gets them. */
+async function startSender(
+  { kubectl, helpers, limits }: PodContext,
+  place: PodContainer,
+  signal: Signal,
+): Promise<RemoteProgram> {
+  const execute = (script: string[]) => kubectl.execute(place.name, place.container, script);
+  if (signal !== 'SIGKILL' || !limits.firstProcesses.has(place.name))
+    return execute(formatScript('signal', signal.replace('SIG', '')));
+  if (limits.helpers.includes('process')) return await helpers.start(place, 'process', ['kill', '1']);
+  return execute(formatScript('exhaustCpuTime'));
 }

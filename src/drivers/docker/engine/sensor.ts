@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import { EnvironmentError } from '../../../base/errors.ts';
-import { readLinuxBootId } from '../../../base/machine-boots.ts';
+import { readLinuxBootId } from '../../../base/process-owner.ts';
 import type { EngineSensor } from '../../../model/cluster/abilities/surroundings.ts';
 import { hostProgram } from '../links.ts';
 import { startIn } from '../streams.ts';

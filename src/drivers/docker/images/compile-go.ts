@@ -11,9 +11,8 @@ import { withLock } from '../../../base/lock.ts';
 import { runCommand } from '../../../base/run-command.ts';
 import { runOnce } from '../run-once.ts';
 import { readArchive } from '../tar.ts';
-import { readArchitecture } from './architecture.ts';
-import { definitionFolder, filesIn, isForContributors } from './definition.ts';
-import { readProxies } from './download-proxies.ts';
+import { definitionFolder, filesIn, isForContributors, readArchitecture } from './definition.ts';
+import { readProxies } from './docker-config.ts';
 import { readGoProxy } from './go.ts';
 
 /** The folders of compose/fault-tools, with one program each. */

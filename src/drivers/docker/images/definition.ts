@@ -70,3 +70,19 @@ export async function findBuiltImage(
   const image = await findImage(docker, reference);
   return image?.Config?.Labels?.[definitionLabel] === hash ? image : undefined;
 }
+
+/** The name of this machine's architecture in Docker and Go. */
+export const localArchitecture: string = process.arch === 'x64' ? 'amd64' : process.arch;
+
+/**
+ * Images are built for the CPUs of the engine, which may run on another machine.
+ * @returns the name that Docker and Go use, such as amd64 or arm64
+ */
+export async function readArchitecture(docker: Docker): Promise<string> {
+  return (await docker.version()).Arch;
+}
+
+export async function readDebianArchitecture(docker: Docker): Promise<string> {
+  const architecture = await readArchitecture(docker);
+  return architecture === 'ppc64le' ? 'ppc64el' : architecture;
+}

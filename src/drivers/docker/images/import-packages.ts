@@ -7,9 +7,8 @@ import type { Say } from '../../../base/say.ts';
 import { withProgress } from '../../../base/text/progress.ts';
 import { ensurePrograms, isDebianLike, thisMachine } from '../engine/install.ts';
 import { formatSources, readAptSources } from './apt-sources.ts';
-import { readDebianArchitecture } from './architecture.ts';
 import { followEngine, nameImage, removeIfUnused } from './build.ts';
-import { definitionLabel, type ImageDefinition } from './definition.ts';
+import { definitionLabel, type ImageDefinition, readDebianArchitecture } from './definition.ts';
 
 interface PackageRequest {
   definition: ImageDefinition;

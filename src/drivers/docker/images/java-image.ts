@@ -2,9 +2,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { Say } from '../../../base/say.ts';
-import { readDebianArchitecture } from './architecture.ts';
 import { buildOnce } from './build.ts';
-import { definitionFolder, findBuiltImage, hashDefinition, type ImageDefinition } from './definition.ts';
+import {
+  definitionFolder,
+  findBuiltImage,
+  hashDefinition,
+  type ImageDefinition,
+  readDebianArchitecture,
+} from './definition.ts';
 import { importPackages } from './import-packages.ts';
 import { findLocalCopy, pullImage } from './pull.ts';
 import { tryInTurn } from './source.ts';

@@ -10,9 +10,14 @@ import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
 import { buildKafkaImage, defineKafkaImage, kafkaVersionLabel } from './build-kafka.ts';
 import { findBuiltImage } from './definition.ts';
 import { findKafkaJars, usualJarFolder } from './kafka-jars.ts';
-import { listMirrorNames } from './names.ts';
 import { findLocalCopy, type NamedImage, pullImage } from './pull.ts';
-import { type ImageSource, imageSourceVariable, readImageSources, tryInTurn } from './source.ts';
+import {
+  type ImageSource,
+  imageSourceVariable,
+  listMirrorNames,
+  readImageSources,
+  tryInTurn,
+} from './source.ts';
 
 /** Apache has published no images of earlier versions. */
 const firstOfficialVersion = '3.7.0';

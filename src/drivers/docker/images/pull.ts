@@ -5,8 +5,8 @@ import type { Say } from '../../../base/say.ts';
 import { withProgress } from '../../../base/text/progress.ts';
 import { type EngineMessage, followEngine } from './build.ts';
 import { findImage } from './definition.ts';
-import { dockerHub, findRegistry, listMirrorNames } from './names.ts';
 import { findLogin } from './registry-login.ts';
+import { dockerHub, findRegistry, listMirrorNames } from './source.ts';
 
 export interface NamedImage {
   /** Its name on the engine, which may start with the prefix of the mirror. */

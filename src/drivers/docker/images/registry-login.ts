@@ -9,7 +9,7 @@ import { launch } from '../../../base/launch.ts';
 import type { Say } from '../../../base/say.ts';
 import { rememberSecret } from '../../../base/secrets/known-secrets.ts';
 import { type DockerConfig, dockerConfigPath, readAuthVariable, readDockerConfig } from './docker-config.ts';
-import { dockerHub } from './names.ts';
+import { dockerHub } from './source.ts';
 
 type Credentials = { username: string; password: string } | { identitytoken: string };
 

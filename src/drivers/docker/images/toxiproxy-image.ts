@@ -11,7 +11,6 @@ import { EnvironmentError } from '../../../base/errors.ts';
 import { isInstalled, packageFolder } from '../../../base/installation.ts';
 import type { Say } from '../../../base/say.ts';
 import { withProgress } from '../../../base/text/progress.ts';
-import { localArchitecture, readArchitecture } from './architecture.ts';
 import { buildImage, buildOnce, nameImage } from './build.ts';
 import { compileInImage, compileLocally, goPrograms } from './compile-go.ts';
 import {
@@ -20,11 +19,12 @@ import {
   findBuiltImage,
   hashDefinition,
   type ImageDefinition,
+  localArchitecture,
+  readArchitecture,
 } from './definition.ts';
 import { findGo, findOrInstallGo, goImage } from './go.ts';
-import { listMirrorNames } from './names.ts';
 import { findLocalCopy, pullImage } from './pull.ts';
-import { readImageSources, tryInTurn } from './source.ts';
+import { listMirrorNames, readImageSources, tryInTurn } from './source.ts';
 
 /** Users' scripts name it, so the tag has only the major version of Toxiproxy. */
 export const toxiproxyReference = 'kafka-chaos/toxiproxy:2';

@@ -1,6 +1,7 @@
 /** Reports the brokers that are down in the user's cluster. In the test cluster, all are running. */
-import { findBrokerStates } from '../../../kafka/setup/broker-states.ts';
+
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findBrokerStates } from '../../../kafka/setup/real-nodes.ts';
 import { type DescribedPartition, listHosts } from '../../../model/cluster/description.ts';
 import { listNames, type SetupProblem, type Upgrade } from './finding.ts';
 

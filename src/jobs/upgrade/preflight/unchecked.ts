@@ -1,9 +1,9 @@
 /** The parts of the user's files that neither the rehearsal nor Kafka's parser can check. */
 
 import type { Gap } from '../../../base/gap.ts';
+import { belongsToCluster } from '../../../kafka/setup/broker-config.ts';
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { securitySettings } from '../../../kafka/setup/broker-security.ts';
-import { belongsToCluster } from '../../../kafka/setup/own-settings.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import type { Releases } from './ask-kafka.ts';
 import { listClasses } from './classes.ts';

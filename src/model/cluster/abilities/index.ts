@@ -4,7 +4,6 @@
  */
 
 import type { AddedAbilities } from '../../../base/extension-types.ts';
-import type { LoadPods } from '../load-control.ts';
 import type { Java, JavaClients } from './java.ts';
 import type {
   Capacity,
@@ -19,7 +18,7 @@ import type {
   Toxics,
   Wire,
 } from './network.ts';
-import type { Drains, Evictions, PodDeletion, Pods } from './pods.ts';
+import type { Drains, Evictions, LoadPods, PodDeletion, Pods } from './pods.ts';
 import type { Cpus, Logs, Memory, Pausing, Processes, Replacement } from './processes.ts';
 import type { Acls, Certificates, Logins, Quotas } from './security.ts';
 import type { Disks, Files, SlowDisks } from './storage.ts';

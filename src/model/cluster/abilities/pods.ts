@@ -1,3 +1,4 @@
+import type { RemoteProgram } from '../../../base/remote-program.ts';
 import type { Node } from '../topology.ts';
 import type { Switches } from './switches.ts';
 
@@ -46,4 +47,16 @@ export interface Drains {
     isDrained(): Promise<boolean>;
   };
   uncordon(host: string): Promise<void>;
+}
+
+export interface LoadPods {
+  /**
+   * Starts load generators inside the cluster's Kubernetes. Disposing of the result deletes their pods.
+   * @throws StartError if they cannot start
+   */
+  start(
+    image: string,
+    count: number,
+    signal: AbortSignal,
+  ): Promise<AsyncDisposable & { programs: RemoteProgram[] }>;
 }

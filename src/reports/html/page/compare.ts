@@ -29,15 +29,16 @@ import { isLossExpected, listExpectedFindings } from '../../run/expected-finding
 import { findMilestones, nameElection, toMeasuredTime } from '../../run/milestones.ts';
 import { listRecoverySteps, nameCluster } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
-import { answerList, hasOwnResults } from './answers.ts';
 import { type Child, h, list, section, table } from './dom.ts';
 import { breadcrumb } from './filter.ts';
 import { judgedOutages } from './outage-bars.ts';
 import { recoveryText } from './recovery.ts';
 import {
+  answerList,
   descriptionOf,
   expectedText,
   findingText,
+  hasOwnResults,
   listFindings,
   outageLabel,
   outageOf,

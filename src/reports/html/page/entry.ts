@@ -5,13 +5,13 @@ import { filterConclusive, getFinalResults, isFinalAttempt } from '../../../judg
 import { getLongestOutage, type MeasuredTime } from '../../../model/history/measures/outages.ts';
 import { listExpectedFindings } from '../../run/expected-findings.ts';
 import type { ImpactRow, PageData, PageResult, PageRun } from '../page-data.ts';
-import { listAnswers } from './answers.ts';
 import { changeOf } from './changes.ts';
 import { type Child, h } from './dom.ts';
 import { bar, percent } from './outage-bars.ts';
 import {
   errorNote,
   experimentAddress,
+  listAnswers,
   listFindings,
   lossCell,
   outcomeTotals,

@@ -1,10 +1,12 @@
 /** The steps after a fault, as a staircase: each step begins where the previous step ended. */
 
+import { sum } from 'd3-array';
 import { formatDuration } from '../../../base/text/words.ts';
 import { findMilestones, nameElection } from '../../run/milestones.ts';
 import { listRecoverySteps } from '../../run/names.ts';
 import type { PageRun } from '../page-data.ts';
-import { h } from './dom.ts';
+import type { RunView } from '../run-view.ts';
+import { h, table } from './dom.ts';
 
 /** "after 13.4 s"; "not observed", or "–" if the step was not necessary. */
 export function recoveryText(run: PageRun, step: keyof PageRun['recovery']): string {
@@ -40,4 +42,34 @@ export function recoveryStairs(run: PageRun): HTMLElement {
     .map(([step, name]) => row('missed', name, h('td', { colspan: '3' }, recoveryText(run, step))));
   const caption = h('caption', { class: 'unseen' }, 'steps after the fault, measured from its start');
   return h('div', { class: 'stairs' }, h('table', caption, h('tbody', ...completed, ...missed)));
+}
+
+/**
+ * Why a client or the user's application was unavailable for longer than Kafka: the breakdown that
+ * `--explain` prints.
+ */
+export function delayBreakdown(delay: RunView['delays'][number]): HTMLElement {
+  const { client, parts, conclusion } = delay;
+  // Very short parts are left out, so their sum can differ from the outage in the timeline.
+  const totalMs = delay.toMs === null ? sum(parts, ({ ms }) => ms) : delay.toMs - delay.fromMs;
+  const kindOf = (isOfClient: boolean) => (isOfClient ? 'of-client' : 'of-kafka');
+  const rows = parts.map(({ ms, text, isOfClient }) => [
+    formatDuration(ms),
+    h('span', h('i', { class: `swatch ${kindOf(isOfClient)}` }), isOfClient ? 'client' : 'Kafka'),
+    text,
+  ]);
+  const kind = { writes: 'write outage', reads: 'read outage', serves: 'outage' }[delay.does];
+  const title = `Why the longest ${kind} of ${client} lasted ${delay.toMs === null ? 'at least ' : ''}${formatDuration(totalMs)}`;
+  return h(
+    'div',
+    { class: 'breakdown' },
+    h('h3', title),
+    h(
+      'div',
+      { class: 'share', 'aria-hidden': 'true' },
+      ...parts.map(({ ms, isOfClient }) => h('i', { class: kindOf(isOfClient), style: `flex-grow:${ms}` })),
+    ),
+    table({ title, heads: ['duration', 'spent in', 'cause'], rows }),
+    h('p', conclusion),
+  );
 }

@@ -11,7 +11,6 @@ import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';
 import { nameCluster } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
-import { answerList, hasOwnResults } from './answers.ts';
 import { changeOf } from './changes.ts';
 import {
   aside,
@@ -29,8 +28,7 @@ import { breadcrumb } from './filter.ts';
 import { causeBoxesOfRun } from './objectives.ts';
 import { judgedOutages } from './outage-bars.ts';
 import { pictureSection } from './picture.ts';
-import { recoveryStairs } from './recovery.ts';
-import { delayBreakdown } from './run-delays.ts';
+import { delayBreakdown, recoveryStairs } from './recovery.ts';
 import { eventTable, nodeConfigs, nodeLogs, outageTable, testMachineNotes } from './run-events.ts';
 import {
   checkTable,
@@ -40,7 +38,15 @@ import {
   faultDetails,
   guaranteeTable,
 } from './run-results.ts';
-import { descriptionOf, experimentAddress, resultMark, runAddress, runCommand } from './run-text.ts';
+import {
+  answerList,
+  descriptionOf,
+  experimentAddress,
+  hasOwnResults,
+  resultMark,
+  runAddress,
+  runCommand,
+} from './run-text.ts';
 import { chartHelp, timelineCharts } from './timeline.ts';
 
 export function runPage(data: PageData, result: PageResult, signal: AbortSignal): HTMLElement {

@@ -1,6 +1,7 @@
 import { mark, type Shape } from '../../../base/document/blocks.ts';
 import { renderHtmlText } from '../../../base/document/html.ts';
 import { formatCount } from '../../../base/text/words.ts';
+import type { Answer } from '../../../judge/extensions/view.ts';
 import type { Activity } from '../../../judge/numbers/activities.ts';
 import { findRecoveredAtMs } from '../../../judge/numbers/recovery-time.ts';
 import { findLongestOutage } from '../../../judge/verdicts/checks/unavailability.ts';
@@ -8,6 +9,7 @@ import { type AnyOutcome, outcomeOrder } from '../../../judge/verdicts/outcomes.
 import { defaultSizes } from '../../../model/cluster/mode.ts';
 import { formatTime, isOngoing } from '../../../model/history/measures/outages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
+import { isSaid } from '../../objectives/omit-repeated.ts';
 import { findFaultStartMs } from '../../run/milestones.ts';
 import { findingNames, outageLabels } from '../../run/names.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
@@ -175,3 +177,23 @@ function workloadOptions({ workload: { applications, acks, partitions } }: PageR
 export const errorNote = (errors: string): Child =>
   !['none', '–'].includes(errors) &&
   h('small', { class: 'errors' }, errors.replaceAll(/(?<=\d) /g, '\u00a0'));
+
+export const listAnswers = ({ view }: PageRun): Answer[] => view.answers;
+
+/** Whether the run says more about the user's system than the probe does. */
+export const hasOwnResults = ({ view }: PageRun): boolean => view.answers.length + view.outages.length > 0;
+
+/** In large type. A damage that the `reasons` above have named already is left out. */
+export function answerList(run: PageRun | undefined, reasons: readonly string[] = []): Child {
+  const answers = (run === undefined ? [] : listAnswers(run)).filter(
+    ({ text, isHarmed }) => !(isHarmed && isSaid(text, reasons)),
+  );
+  const items = answers.map(({ subject, text, note, isHarmed }) =>
+    h(
+      'div',
+      h('dt', subject),
+      h('dd', h('b', { class: isHarmed ? 'harmed' : '' }, text), note && h('small', note)),
+    ),
+  );
+  return items.length > 0 && h('dl', { class: 'answers' }, ...items);
+}

@@ -27,12 +27,12 @@ import {
   stateNames,
   steadyMs,
 } from './event-rows.ts';
-import { lineChart } from './line-chart.ts';
 import {
   errorChart,
   isrChart,
   lagChart,
   latencyChart,
+  lineChart,
   type Scales,
   scalesOf,
   stepChart,

@@ -1,8 +1,8 @@
 /** What a topic needs to survive the loss of a broker or a rack, or why the cluster cannot provide it. */
 import { pluralize } from '../../../base/text/words.ts';
-import { findBrokerStates } from '../../../kafka/setup/broker-states.ts';
 import { placementKey } from '../../../kafka/setup/described-partitions.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { findBrokerStates } from '../../../kafka/setup/real-nodes.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
 import type { DescribedPartition } from '../../../model/cluster/description.ts';
 import { mapRacks, type Racks } from '../impacts.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Inspection } from '../../../../src/drivers/attached/kubernetes/inspect-pod.ts';
+import type { Refusals } from '../../../../src/drivers/attached/kubernetes/limits.ts';
 import { decideLimits } from '../../../../src/drivers/attached/kubernetes/limits.ts';
-import type { Refusals } from '../../../../src/drivers/attached/kubernetes/permissions.ts';
 import type { Pod } from '../../../../src/drivers/attached/kubernetes/pod.ts';
 import { listNeeds } from '../../../../src/faults/fault.ts';
 import { faults, findFault } from '../../../../src/faults/index.ts';

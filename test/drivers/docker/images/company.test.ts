@@ -7,10 +7,10 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { maskText } from '../../../../src/base/secrets/mask-text.ts';
 import { compileLocally } from '../../../../src/drivers/docker/images/compile-go.ts';
 import type { DockerConfig } from '../../../../src/drivers/docker/images/docker-config.ts';
-import { readProxies } from '../../../../src/drivers/docker/images/download-proxies.ts';
+import { readProxies } from '../../../../src/drivers/docker/images/docker-config.ts';
 import { findGo, readGoProxy } from '../../../../src/drivers/docker/images/go.ts';
-import { listMirrorNames } from '../../../../src/drivers/docker/images/names.ts';
 import { findLogin } from '../../../../src/drivers/docker/images/registry-login.ts';
+import { listMirrorNames } from '../../../../src/drivers/docker/images/source.ts';
 
 const say = vi.fn();
 let folder: string;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { readMavenSettings } from '../../../../src/drivers/docker/images/maven-settings.ts';
+import { readMavenSettings } from '../../../../src/drivers/docker/images/maven.ts';
 
 let home: string;
 beforeEach(() => {

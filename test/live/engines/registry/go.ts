@@ -3,9 +3,8 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { runCommand } from '../../../../src/base/run-command.ts';
 import { followEngine } from '../../../../src/drivers/docker/images/build.ts';
-import { unpackFromDebian } from '../../../../src/drivers/docker/images/debian-packages.ts';
 import { definitionFolder } from '../../../../src/drivers/docker/images/definition.ts';
-import { findOrInstallGo, goImage } from '../../../../src/drivers/docker/images/go.ts';
+import { findOrInstallGo, goImage, unpackFromDebian } from '../../../../src/drivers/docker/images/go.ts';
 import { engineAddress, type StandIn, stateFolder } from '../stand-ins/engines.ts';
 
 const folder = join(stateFolder, 'busybox');

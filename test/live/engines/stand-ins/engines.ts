@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import Docker from 'dockerode';
 import { ensurePrograms } from '../../../../src/drivers/docker/engine/install.ts';
-import { unpackFromDebian } from '../../../../src/drivers/docker/images/debian-packages.ts';
+import { unpackFromDebian } from '../../../../src/drivers/docker/images/go.ts';
 import { createAuthority } from '../../../../src/drivers/docker/security/certificates.ts';
 import { waitFor } from '../../in-use/cluster/wait-for.ts';
 import { ip, type Machine, startMachine } from '../../machine.ts';
