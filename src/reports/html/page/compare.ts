@@ -98,27 +98,25 @@ function comparisonTable(title: string, groups: readonly FinishedResult[][]): HT
     ? [['fullIsrMs', 'full ISR (measured from the first fault)']]
     : listRecoverySteps(nameElection(groups.flat().map(({ run }) => run)));
   const names = [
-    ...[
-      'outcome',
-      'fault',
-      'cluster startup',
-      outageLabel('writes'),
-      'lower bound of the write outage',
-      outageLabel('reads'),
-      outageLabel('administration'),
-      'recovery',
-      'node start (depends on the machine)',
-      'producer errors per run',
-      'latency during a fault that slows',
-    ],
-    ...['predicted maximum outage', ...steps.map(([, name]) => name)],
-    ...[
-      'test records acknowledged',
-      'test records rejected',
-      'test records with an unknown outcome',
-      'test records lost',
-      'test records duplicated',
-    ],
+    'outcome',
+    'fault',
+    'cluster startup',
+    outageLabel('writes'),
+    'lower bound of the write outage',
+    outageLabel('reads'),
+    outageLabel('administration'),
+    'recovery',
+    'node start (depends on the machine)',
+    'producer errors per run',
+    'latency during a fault that slows',
+    'predicted maximum outage',
+    ...steps.map(([, name]) => name),
+
+    'test records acknowledged',
+    'test records rejected',
+    'test records with an unknown outcome',
+    'test records lost',
+    'test records duplicated',
   ];
   const columns = groups.map((group) => comparisonColumn(group, steps));
   const heads = ['', ...groups.map(([first, second]) => (second ? nameVariant(first!) : runLink(first!)))];

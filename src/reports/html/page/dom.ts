@@ -39,6 +39,15 @@ export const verbatim = (text: string): Node => document.createTextNode(text);
 /** A paragraph in small print. */
 export const aside = (...children: Children) => h('p', { class: 'aside' }, ...children);
 
+/** The key of a chart: each name after a sample that has this CSS class. */
+export const legend = (entries: readonly (readonly [style: string, name: string])[], ...notes: Children) =>
+  h(
+    'span',
+    { class: 'key' },
+    ...entries.map(([style, name]) => [h('i', { class: style }), `${name} `]),
+    ...notes,
+  );
+
 export function list(items: readonly Child[], attributes: Attributes = {}): HTMLElement {
   return h('ul', attributes, ...items.map((item) => h('li', item)));
 }
@@ -86,9 +95,7 @@ export function collapsedTable(title: string, makeTable: () => HTMLElement): HTM
   return details;
 }
 
-/** @param level of the outermost headings */
-export const render = (content: Content, level = 2): Element[] =>
-  renderHtml(content, level).map((each) => toElement(each));
+export const render = (content: Content): Element[] => renderHtml(content).map((each) => toElement(each));
 
 export function toElement({ name, attributes, children }: Shape, parent?: Element): Element {
   const namespace = name === 'svg' ? 'http://www.w3.org/2000/svg' : parent?.namespaceURI;

@@ -11,7 +11,6 @@ import { bar, percent } from './outage-bars.ts';
 import {
   errorNote,
   experimentAddress,
-  listAnswers,
   listFindings,
   lossCell,
   outcomeTotals,
@@ -73,7 +72,7 @@ function listNotes(data: PageData, { worst, all, remarks, errors }: Entry, final
   const spread = final.length > 1 && spreadWriteOutages(final);
   const change = changeOf(data, worst);
   const texts = [
-    ...(run ? listAnswers(run) : []).map(
+    ...(run?.view.answers ?? []).map(
       ({ subject, text }) => `${subject}${final.length > 1 ? ` in repeat ${n}` : ''}: ${text}`,
     ),
     run?.view.afterSwitch && `outage after the switch: ${run.view.afterSwitch.text}`,

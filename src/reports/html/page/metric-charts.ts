@@ -1,3 +1,4 @@
+import { minIndex } from 'd3-array';
 import { formatBytes, formatRate } from '../../../base/text/bytes.ts';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import type { LineChart, StepChart } from '../../../judge/extensions/view.ts';
@@ -5,7 +6,7 @@ import type { Timeline } from '../../../judge/formats/timeline-json.ts';
 import type { DrawnTimeline } from '../run-view.ts';
 import { colour, type Pen, seriesColour } from './canvas.ts';
 import type { Chart } from './chart.ts';
-import { h } from './dom.ts';
+import { legend } from './dom.ts';
 
 /** The greatest values. Runs that are compared have the same scales. */
 export interface Scales {
@@ -43,13 +44,8 @@ export function latencyChart({ latency }: Timeline, scales: Scales): Chart | nul
   return {
     name: 'latency',
     title: 'Latency of test writes',
-    note: h(
-      'span',
-      { class: 'key' },
-      ...Object.entries(outcomeNames).flatMap(([each, name]) => [
-        h('i', { class: `dot-${each}` }),
-        `${name} `,
-      ]),
+    note: legend(
+      Object.entries(outcomeNames).map(([each, name]) => [`dot-${each}`, name]),
       `– latency is measured from the scheduled send time; the chart shows the fastest, median and slowest write in each interval of ${formatDuration(binMs)} (${formatCount(attempts)} writes in total)`,
     ),
     height: 170,
@@ -60,17 +56,12 @@ export function latencyChart({ latency }: Timeline, scales: Scales): Chart | nul
         drawAttempt(pen, pen.x(ms), pen.y(Math.max(minMs, tookMs[i]!)), outcome[i]!);
     },
     read(ms) {
-      const nearest = indexOfNearest(atMs, ms);
+      const nearest = minIndex(atMs, (each) => Math.abs(each - ms));
       if (Math.abs(atMs[nearest]! - ms) > 4 * binMs) return '';
       const took = formatDuration(tookMs[nearest]!);
       return `${took}, ${outcomeNames[outcome[nearest]!]}, partition ${partition[nearest]}`;
     },
   };
-}
-
-function indexOfNearest(values: readonly number[], wanted: number): number {
-  const distances = values.map((value) => Math.abs(value - wanted));
-  return distances.indexOf(distances.reduce((a, b) => Math.min(a, b)));
 }
 
 /** A dot, a cross or a square. */
@@ -148,13 +139,13 @@ export function isrChart({ leadership, lanes, durationMs }: Timeline): Chart | n
   const stepsOf = (partition: number) => leadership.filter((step) => step.partition === partition);
   const max = Math.max(0, ...leadership.map(({ isr }) => isr.length));
   if (max === 0) return null;
-  const key = partitions
-    .slice(0, dashes.length)
-    .flatMap((partition, i) => [h('i', { class: `line-${i}` }), `partition ${partition} `]);
+
   return {
     name: 'isr',
     title: 'In-sync replicas',
-    note: h('span', { class: 'key' }, ...key),
+    note: legend(
+      partitions.slice(0, dashes.length).map((partition, i) => [`line-${i}`, `partition ${partition}`]),
+    ),
     height: 90,
     y: { min: 0, max: max + 0.5 },
     labels: Array.from({ length: max + 1 }, (_, at) => ({ at, text: String(at) })),
@@ -272,11 +263,7 @@ export function lineChart(chart: LineChart): Chart {
   return {
     name,
     title,
-    note: h(
-      'span',
-      { class: 'key' },
-      ...lines.flatMap(([label], i) => [h('i', { class: `line-${i}` }), `${label} `]),
-    ),
+    note: legend(lines.map(([label], i) => [`line-${i}`, label])),
     height: 110,
     y: { min, max: isLog ? 1.5 * 10 ** Math.ceil(Math.log10(most)) : most * 1.05, log: isLog },
     unit,

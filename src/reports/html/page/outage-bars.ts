@@ -12,6 +12,16 @@ export const percent = (ms: number, scaleMs: number): string =>
 export const bar = (...parts: Child[]): HTMLElement =>
   h('span', { class: 'bar', 'aria-hidden': 'true' }, ...parts);
 
+/** The parts of a whole. The kind of a part is its CSS class. */
+export const shareBar = (parts: readonly { kind: string; size: number }[]): HTMLElement =>
+  h(
+    'div',
+    { class: 'share', 'aria-hidden': 'true' },
+    parts
+      .filter(({ size }) => size > 0)
+      .map(({ kind, size }) => h('i', { class: kind, style: `flex-grow:${size}` })),
+  );
+
 export const getScaleMs = (outages: readonly (OutageBar | null)[]): number =>
   Math.max(1, ...outages.flatMap((each) => [each?.ms ?? 0, 1.1 * (each?.limitMs ?? 0)]));
 

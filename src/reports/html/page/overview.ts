@@ -9,6 +9,7 @@ import { aside, type Child, h, list, render, section, table } from './dom.ts';
 import { type Entry, entryRows, spreadWriteOutages } from './entry.ts';
 import { filterBar, isShown, setSortColumn, sortColumn } from './filter.ts';
 import { objectivesSection } from './objectives.ts';
+import { shareBar } from './outage-bars.ts';
 import { outcomeMark, tallyResults } from './run-text.ts';
 import { sweepSection } from './sweep.ts';
 
@@ -112,15 +113,6 @@ function outcomeShares(data: PageData): HTMLElement {
         item(worse, h('span', { class: 'change worse' }, 'worse than before')),
     ),
     shareBar(totals.map(({ outcome, times }) => ({ kind: statusClass(outcome), size: times }))),
-  );
-}
-
-function shareBar(parts: { kind: string; size: number }[]): HTMLElement {
-  const visible = parts.filter(({ size }) => size > 0);
-  return h(
-    'div',
-    { class: 'share', 'aria-hidden': 'true' },
-    ...visible.map(({ kind, size }) => h('i', { class: kind, style: `flex-grow:${size}` })),
   );
 }
 

@@ -25,7 +25,7 @@ export function laneRow(lane: ServiceLane, timeline: Timeline): EventRow {
         fromMs = gap.toMs;
       }
       if (measured.toMs > fromMs) drawState(pen, fromMs, measured.toMs, middle, 'available');
-      writeAbove(pen, gaps.toSorted(byLength), y, 'ink');
+      writeAbove(pen, gaps.toSorted(byLength), y);
     },
     read(ms) {
       if (gaps.some((gap) => isWithin(ms, gap))) return `${label}: ${down}`;
@@ -46,7 +46,7 @@ export function findingRow({ label, marks, isLoss }: MarkLane): EventRow {
       for (const { fromMs, toMs } of marks) {
         context.fillRect(x(fromMs), y, Math.max(3 * ratio, x(toMs) - x(fromMs)), 12 * ratio);
       }
-      writeAbove(pen, marks, y, 'ink');
+      writeAbove(pen, marks, y);
     },
     read: (ms) =>
       marks.find(({ fromMs, toMs }) =>
@@ -59,13 +59,13 @@ export function findingRow({ label, marks, isLoss }: MarkLane): EventRow {
  * Labels the visible spans, and keeps the labels inside the chart. Where labels would overlap, the first in
  * the list wins.
  */
-function writeAbove(pen: Pen, spans: readonly LabelledPeriod[], y: number, ink: string): void {
+function writeAbove(pen: Pen, spans: readonly LabelledPeriod[], y: number): void {
   const { context, x, box, ratio } = pen;
   const write = textWriter(pen);
   const right = box.left + box.width;
   for (const { fromMs, toMs, text } of spans) {
     if (text === '' || x(toMs) < box.left || x(fromMs) > right) continue;
     const latest = right - context.measureText(text).width - 4 * ratio;
-    write(text, Math.max(box.left, Math.min(x(fromMs), latest)), [y - 8 * ratio], ink);
+    write(text, Math.max(box.left, Math.min(x(fromMs), latest)), [y - 8 * ratio], 'ink');
   }
 }

@@ -7,6 +7,7 @@ import { listRecoverySteps } from '../../run/names.ts';
 import type { PageRun } from '../page-data.ts';
 import type { RunView } from '../run-view.ts';
 import { h, table } from './dom.ts';
+import { percent, shareBar } from './outage-bars.ts';
 
 /** "after 13.4 s"; "not observed", or "–" if the step was not necessary. */
 export function recoveryText(run: PageRun, step: keyof PageRun['recovery']): string {
@@ -19,8 +20,8 @@ export function recoveryText(run: PageRun, step: keyof PageRun['recovery']): str
 
 export function recoveryStairs(run: PageRun): HTMLElement {
   const [milestones, recoverySteps] = [findMilestones(run), listRecoverySteps(nameElection([run]))];
-  const scaleMs = Math.max(0, ...Object.values(milestones).map((ms) => ms ?? 0));
-  const percent = (ms: number) => `${((100 * ms) / Math.max(1, scaleMs)).toFixed(2)}%`;
+  const scaleMs = Math.max(1, ...Object.values(milestones).map((ms) => ms ?? 0));
+
   const row = (kind: string, name: string, ...cells: HTMLElement[]) =>
     h('tr', { class: kind }, h('th', { scope: 'row' }, name), ...cells);
   const completed = recoverySteps
@@ -28,7 +29,9 @@ export function recoveryStairs(run: PageRun): HTMLElement {
     .toSorted((a, b) => a.ms - b.ms)
     .map(({ name, ms }, index, steps) => {
       const previousMs = steps[index - 1]?.ms ?? 0;
-      const bar = h('i', { style: `left:${percent(previousMs)};width:${percent(ms - previousMs)}` });
+      const bar = h('i', {
+        style: `left:${percent(previousMs, scaleMs)};width:${percent(ms - previousMs, scaleMs)}`,
+      });
       return row(
         '',
         name,
@@ -64,11 +67,7 @@ export function delayBreakdown(delay: RunView['delays'][number]): HTMLElement {
     'div',
     { class: 'breakdown' },
     h('h3', title),
-    h(
-      'div',
-      { class: 'share', 'aria-hidden': 'true' },
-      ...parts.map(({ ms, isOfClient }) => h('i', { class: kindOf(isOfClient), style: `flex-grow:${ms}` })),
-    ),
+    shareBar(parts.map(({ ms, isOfClient }) => ({ kind: kindOf(isOfClient), size: ms }))),
     table({ title, heads: ['duration', 'spent in', 'cause'], rows }),
     h('p', conclusion),
   );

@@ -1,4 +1,4 @@
-import { formatCount, formatCounts, formatDuration } from '../../../base/text/words.ts';
+import { formatCount, formatCounts, formatDuration, formatKnown } from '../../../base/text/words.ts';
 import { guarantees } from '../../../judge/numbers/guarantees.ts';
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
@@ -130,7 +130,9 @@ function witnessOf(run: PageRun, witness: PageRun['verdicts'][number]['witnesses
 export function clientTable(run: PageRun): Child {
   const clients = listClients(run);
   const after = (ms: number | null = null) => (ms === null ? '–' : `after ${formatDuration(ms)}`);
-  const latency = (ms: number | null) => (ms === null ? '–' : formatDuration(ms));
+  const latency = (ms: number | null) => formatKnown(ms, formatDuration, '–');
+  const formatFinding = (found: number | null | undefined) =>
+    found === undefined ? '–' : findingText(found);
   const sinceFault: ClientRow[] = [
     ['all partitions writable', (each) => after(findMilestones(run, each).firstAckMs)],
     ['back to normal', (each) => after(findMilestones(run, each).steadyMs)],
@@ -146,18 +148,9 @@ export function clientTable(run: PageRun): Child {
           ? '–'
           : `${findingText(safety.lost)}${expectedText(isLossExpected(run) && safety.lost !== 0)}`,
     ],
-    [
-      'test records dropped',
-      (each) => (each.safety?.dropped === undefined ? '–' : findingText(each.safety.dropped)),
-    ],
-    [
-      'test records duplicated',
-      (each) => (each.safety === undefined ? '–' : findingText(each.safety.duplicates)),
-    ],
-    [
-      'test records out of order',
-      (each) => (each.safety === undefined ? '–' : findingText(each.safety.reordered)),
-    ],
+    ['test records dropped', ({ safety }) => formatFinding(safety?.dropped)],
+    ['test records duplicated', ({ safety }) => formatFinding(safety?.duplicates)],
+    ['test records out of order', ({ safety }) => formatFinding(safety?.reordered)],
   ];
   const rows: ClientRow[] = [
     ['how it sends', ({ sends }) => sends],

@@ -1,7 +1,6 @@
 import { mark, type Shape } from '../../../base/document/blocks.ts';
 import { renderHtmlText } from '../../../base/document/html.ts';
 import { formatCount } from '../../../base/text/words.ts';
-import type { Answer } from '../../../judge/extensions/view.ts';
 import type { Activity } from '../../../judge/numbers/activities.ts';
 import { findRecoveredAtMs } from '../../../judge/numbers/recovery-time.ts';
 import { findLongestOutage } from '../../../judge/verdicts/checks/unavailability.ts';
@@ -178,14 +177,12 @@ export const errorNote = (errors: string): Child =>
   !['none', '–'].includes(errors) &&
   h('small', { class: 'errors' }, errors.replaceAll(/(?<=\d) /g, '\u00a0'));
 
-export const listAnswers = ({ view }: PageRun): Answer[] => view.answers;
-
 /** Whether the run says more about the user's system than the probe does. */
 export const hasOwnResults = ({ view }: PageRun): boolean => view.answers.length + view.outages.length > 0;
 
 /** In large type. A damage that the `reasons` above have named already is left out. */
 export function answerList(run: PageRun | undefined, reasons: readonly string[] = []): Child {
-  const answers = (run === undefined ? [] : listAnswers(run)).filter(
+  const answers = (run?.view.answers ?? []).filter(
     ({ text, isHarmed }) => !(isHarmed && isSaid(text, reasons)),
   );
   const items = answers.map(({ subject, text, note, isHarmed }) =>

@@ -1,3 +1,4 @@
+import { statusClass } from '../../../base/document/html.ts';
 import type { HeatMap } from '../../tradeoff/tables.ts';
 import type { PageTradeoff } from '../page-data.ts';
 import { aside, collapsible, h, list, section, table, toElement } from './dom.ts';
@@ -44,13 +45,11 @@ export function sweepSection(tradeoff: PageTradeoff): HTMLElement {
   );
 }
 
-const stateClass = (state: string) => `is-${state.replace(' ', '-')}`;
-
 /** The darker a cell, the greater its number. */
 function heatTable({ title, down, across, columns, rows }: HeatMap): HTMLElement {
   const cell = ({ text, share, state }: HeatMap['rows'][number]['cells'][number]) => {
     const shade = share === null ? {} : { style: `--share:${Math.round(100 * share)}%` };
-    return h('td', { class: stateClass(state), ...shade }, text);
+    return h('td', { class: statusClass(state), ...shade }, text);
   };
   return h(
     'div',

@@ -11,7 +11,7 @@ import type { PageRun } from '../page-data.ts';
 import type { DrawnTimeline } from '../run-view.ts';
 import { colour, type Pen } from './canvas.ts';
 import { type Backdrop, type Chart, chartGroup } from './chart.ts';
-import { aside, h } from './dom.ts';
+import { aside, h, legend } from './dom.ts';
 import {
   type Bands,
   consumerRow,
@@ -183,11 +183,7 @@ function ownChart(run: PageRun, timeline: DrawnTimeline, bands: Bands): Chart | 
 }
 
 const stateKey = (names: Readonly<Record<string, string>>) =>
-  h(
-    'span',
-    { class: 'key' },
-    ...Object.entries(names).flatMap(([state, name]) => [h('i', { class: `key-${state}` }), `${name} `]),
-  );
+  legend(Object.entries(names).map(([state, name]) => [`key-${state}`, name]));
 
 function eventChart(run: PageRun, timeline: DrawnTimeline, bands: Bands): Chart {
   const rows = [
