@@ -71,3 +71,13 @@ export function nameInErrors<T>(name: string, work: () => T): T {
     throw error;
   }
 }
+
+/** @returns undefined after a UsageError: the command that needs the file or the value reports its mistakes */
+export function ifReadable<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { parseJsonIfValid } from './text/parse-json.ts';
 
 export function readIfExists(path: string): string | undefined {
   try {
@@ -9,10 +10,4 @@ export function readIfExists(path: string): string | undefined {
 }
 
 /** Returns undefined for a missing or invalid file. */
-export function readJsonIfValid(path: string) {
-  try {
-    return JSON.parse(readFileSync(path, 'utf8'));
-  } catch {
-    return undefined;
-  }
-}
+export const readJsonIfValid = (path: string) => parseJsonIfValid(readIfExists(path) ?? '');

@@ -9,7 +9,7 @@ export interface Shape {
 
 export type Inline =
   | string
-  | { kind: 'bold' | 'code' | 'small'; text: string }
+  | { kind: 'bold' | 'code'; text: string }
   | { kind: 'link'; text: string; href: string }
   | { kind: 'mark'; text: string; status: Status }
   | { kind: 'drawn'; text: string; shape: Shape };
@@ -142,8 +142,6 @@ export const bold = (text: string): Inline => ({ kind: 'bold', text });
 
 /** It stays on one line, so that it can be copied. */
 export const code = (text: string): Inline => ({ kind: 'code', text });
-
-export const small = (text: string): Inline => ({ kind: 'small', text });
 
 export const link = (text: string, href: string): Inline => ({ kind: 'link', text, href });
 

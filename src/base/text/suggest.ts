@@ -1,5 +1,6 @@
 /** Help for mistyped names. */
 import { distance as editDistance } from 'fastest-levenshtein';
+import { joinWithOr } from './words.ts';
 
 const maxSuggestions = 3;
 
@@ -20,7 +21,5 @@ export function suggestNames(name: string, known: readonly string[]): string {
 /** Asks about the first few names, each once; empty if there are none. */
 export function formatSuggestions(names: readonly string[]): string {
   const first = [...new Set(names)].slice(0, maxSuggestions);
-  return first.length === 0 ? '' : `did you mean ${formatter.format(first)}?`;
+  return first.length === 0 ? '' : `did you mean ${joinWithOr(first)}?`;
 }
-
-const formatter = new Intl.ListFormat('en-GB', { type: 'disjunction' });

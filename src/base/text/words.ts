@@ -24,6 +24,9 @@ export function pluralize(number: number, noun: string): string {
 
 export const joinWithAnd = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
+export const joinWithOr = (items: readonly string[]): string =>
+  new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(items);
+
 export function formatKnown<T>(value: T | null, format: (value: T) => string, unknown = 'unknown'): string {
   return value === null ? unknown : format(value);
 }

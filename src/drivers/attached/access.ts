@@ -20,7 +20,10 @@ export const accessTo = (file: ClusterFile, say: Say): Promise<Access> =>
 
 /** The same for a cluster that has no file yet. */
 export async function accessAt(bootstrapServers: string[], sources: Sources, say: Say): Promise<Access> {
-  return { bootstrapServers, ...(await getFirstToken(await readSources(sources, bootstrapServers, say))) };
+  const security = await readSources(sources, bootstrapServers, say);
+  // The first token can take longer than a connection waits.
+  await security.tokenLogin?.getToken();
+  return { bootstrapServers, ...security };
 }
 
 /** Only the kind of login is certain, which decides about some faults. A run reports what cannot be read. */
@@ -47,10 +50,4 @@ export async function readSources(
       say,
     );
   return clientConfig === undefined ? {} : await readClientConfig(clientConfig, say, servers);
-}
-
-/** The first token can take longer than a connection waits. */
-async function getFirstToken(security: Security): Promise<Security> {
-  await security.tokenLogin?.getToken();
-  return security;
 }

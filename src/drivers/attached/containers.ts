@@ -42,8 +42,7 @@ export function reachContainerNetworks(
       Entrypoint: [hostProgram],
       HostConfig: { NetworkMode: `container:${Id}` },
     };
-    pingers.set(key, pingers.get(key) ?? startContainer(docker, id, name, create));
-    return await pingers.get(key)!;
+    return await pingers.getOrInsertComputed(key, () => startContainer(docker, id, name, create));
   };
 
   /**

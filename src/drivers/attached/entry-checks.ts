@@ -7,7 +7,7 @@ import type { Admin } from '../../kafka/requests/admin.ts';
 import { waitUntilForgotten } from '../../kafka/requests/own-resources.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
-import { isServing } from '../../model/cluster/process-life.ts';
+import { findDownNodes } from '../../model/cluster/process-life.ts';
 import { findNodes } from '../../model/cluster/topology.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { discoverCluster, type FoundNode } from './discover.ts';
@@ -52,8 +52,7 @@ export async function requireHealthy(
   const { nodes } = cluster.topology;
   let wrong = '';
   const isHealthy = async () => {
-    const serving = await Promise.all(nodes.map((node) => isServing(cluster, node)));
-    const down = nodes.filter((_, index) => !serving[index]).map(({ name }) => name);
+    const down = (await findDownNodes(cluster, nodes)).map(({ name }) => name);
     if (down.length > 0) {
       wrong = `${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} not ready`;
       return false;

@@ -9,6 +9,7 @@ import { launch } from '../../base/launch.ts';
 import { runCommand } from '../../base/run-command.ts';
 import type { Say } from '../../base/say.ts';
 import type { JavaClients, JavaProgram } from '../../model/cluster/abilities/java.ts';
+import { getRelease } from '../../model/cluster/mode.ts';
 import { type DocumentedSettings, parseDocumentedSettings } from '../../model/cluster/settings.ts';
 import { documentation } from '../docker/image-facts.ts';
 import { describeJavaClient, followUntilReady, propertiesFile } from '../docker/java-clients.ts';
@@ -35,6 +36,7 @@ export function findLocalJava(folder = process.env[jarsVariable]): LocalJava | u
     start: (program) => startClient(classPath, program),
     requireVersion(version, say) {
       const own = readVersion(folder);
+      // A cluster reports only its release, such as 3.9, and not its patch version.
       if (getRelease(own) !== getRelease(version)) {
         throw new UsageError(
           `a Java client of Kafka ${getRelease(version)} is needed, but ${folder} has the jars of Kafka ${own}; choose another client, or other jars (KAFKA_IMAGE when you build the image, or ${jarsVariable})`,
@@ -48,9 +50,6 @@ export function findLocalJava(folder = process.env[jarsVariable]): LocalJava | u
       ),
   };
 }
-
-/** A cluster reports only its release, such as 3.9, and not its patch version. */
-const getRelease = (version: string) => version.split('.').slice(0, 2).join('.');
 
 function readVersion(folder: string): string {
   const [jar, ...others] = globSync('kafka-clients-*[0-9].jar', { cwd: folder });

@@ -2,7 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { RemoteProgram } from '../../base/remote-program.ts';
 import type { Abilities } from '../../model/cluster/abilities/index.ts';
 import type { Direction, Lookup, Network } from '../../model/cluster/abilities/network.ts';
-import type { PingOptions, PingResult } from '../../model/cluster/ping.ts';
+import type { Ping, PingOptions, PingResult } from '../../model/cluster/ping.ts';
 import type { Link, Node, Topology } from '../../model/cluster/topology.ts';
 import { clients } from '../../model/cluster/topology.ts';
 import {
@@ -12,11 +12,6 @@ import {
   type PacketRules,
   rulesOfLink,
 } from '../docker/packets.ts';
-
-export interface Ping {
-  address: string;
-  request: Buffer;
-}
 
 /**
  * Runs the host program (compose/fault-tools/node-host/) in the network of a node. Nodes are given by name.

@@ -2,28 +2,23 @@ import type Docker from 'dockerode';
 import type { AddedAbilities } from '../../base/extension-types.ts';
 import type { MissingAbilities } from '../../model/cluster/abilities/index.ts';
 import type { Access } from '../../model/cluster/access.ts';
-import type { Settings } from '../../model/cluster/settings.ts';
-import type { Topology } from '../../model/cluster/topology.ts';
+import type { ClusterRequest } from '../../model/cluster/driver.ts';
 import type { Host } from './hosts.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import type { startNodeProcess } from './node-process.ts';
 import type { Proxies } from './proxies.ts';
 import type { ContainerFile } from './tar.ts';
 
-export interface BootOptions {
-  topology: Topology;
+export interface BootOptions
+  extends Pick<
+    ClusterRequest,
+    'topology' | 'settings' | 'nodeSettings' | 'diskBytes' | 'slowDisks' | 'hasLocalService'
+  > {
   image: KafkaImage;
   /** Images of other Kafka versions, by version, for upgrades and for clients. */
   images?: ReadonlyMap<string, KafkaImage> | undefined;
   toxiproxyImage: string;
-  settings: Settings;
-  /** The size of each node's data directory, which is then in memory and can fill up. Default: no limit. */
-  diskBytes?: number | undefined;
-  /** The names of the nodes whose disks can be slow. */
-  slowDisks?: readonly string[] | undefined;
-  /** See `ClusterRequest`. */
-  nodeSettings?: Readonly<Record<string, string>>;
-  hasLocalService?: true;
+
   addOns?: readonly ClusterAddOn[];
   /** Starts the process of a node. The boot benchmark compares other ways. */
   launch?: typeof startNodeProcess;

@@ -5,7 +5,12 @@
 import { posix } from 'node:path';
 import { stringify } from 'dot-properties';
 import { hasAuthorizer, hasDynamicQuorum, listLogDirectories } from '../../model/cluster/cluster-settings.ts';
-import { type Coordination, getInitialCoordination } from '../../model/cluster/migration.ts';
+import {
+  type Coordination,
+  getInitialCoordination,
+  kraftAuthorizer,
+  zooKeeperAuthorizer,
+} from '../../model/cluster/migration.ts';
 import { keysRemovedInKRaft, type Settings, topicDefaultKeys } from '../../model/cluster/settings.ts';
 import {
   clients,
@@ -201,9 +206,7 @@ function mapListeners({ links }: Topology, protocol: string): string {
 /** Enables ACLs, and allows everything to everybody. A cluster with logins overrides these values. */
 function authorization(inKRaft: boolean): Record<string, string> {
   return {
-    'authorizer.class.name': inKRaft
-      ? 'org.apache.kafka.metadata.authorizer.StandardAuthorizer'
-      : 'kafka.security.authorizer.AclAuthorizer',
+    'authorizer.class.name': inKRaft ? kraftAuthorizer : zooKeeperAuthorizer,
     'super.users': 'User:ANONYMOUS',
     'allow.everyone.if.no.acl.found': 'true',
   };

@@ -7,6 +7,7 @@ import { EnvironmentError } from '../../base/errors.ts';
 import type { Lookup, Pings } from '../../model/cluster/abilities/network.ts';
 import {
   getMainPortKind,
+  type Ping,
   type PingOptions,
   type PingResult,
   pingRequest,
@@ -41,7 +42,7 @@ export async function runHostProgram(
 /** Pings addresses from the network of a container, all at the same time. */
 export async function pingFrom(
   container: Docker.Container,
-  pings: readonly { address: string; request: Buffer }[],
+  pings: readonly Ping[],
   times: Omit<PingOptions, 'request'>,
 ): Promise<PingResult[]> {
   return (await runHostProgram(container, formatPingCommand(pings, times))) as PingResult[];
@@ -61,7 +62,7 @@ export function formatLookupCommand(name: string, timeoutMs: number): string[] {
 }
 
 export function formatPingCommand(
-  pings: readonly { address: string; request: Buffer }[],
+  pings: readonly Ping[],
   { timeoutMs, idleMs, waitMs }: Omit<PingOptions, 'request'>,
 ): string[] {
   const targets = pings.map(({ address, request }) => `${address}=${request.toString('hex')}`);

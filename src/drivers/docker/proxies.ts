@@ -102,7 +102,7 @@ export async function startProxies(
     },
     /** Disables a link: it refuses connections and closes the present ones. `by` identifies the caller. */
     switchOff: (link: string, by: string) => {
-      offBy.set(link, (offBy.get(link) ?? new Set()).add(by));
+      offBy.getOrInsert(link, new Set()).add(by);
       return setEnabled(link);
     },
     /** Enables a link again, unless another caller still keeps it disabled. */

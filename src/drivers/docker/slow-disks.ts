@@ -59,7 +59,7 @@ export function controlSlowDisks(containerOf: FindContainer): SlowDisks {
   };
   const switchRule = (node: Node, rule: Rule): Switches => ({
     async on() {
-      active.set(node.name, (active.get(node.name) ?? new Set()).add(rule));
+      active.getOrInsert(node.name, new Set()).add(rule);
       await writeRules(node);
     },
     async off() {

@@ -4,13 +4,7 @@ import { join } from 'node:path';
 import { stringify } from 'dot-properties';
 import { rememberNamedSecrets } from '../../base/secrets/known-secrets.ts';
 import { type Access, getProtocol, type Mechanism } from '../../model/cluster/access.ts';
-import { formatJaas } from './jaas.ts';
-
-const loginModules: Record<Mechanism, string> = {
-  PLAIN: 'org.apache.kafka.common.security.plain.PlainLoginModule',
-  'SCRAM-SHA-256': 'org.apache.kafka.common.security.scram.ScramLoginModule',
-  'SCRAM-SHA-512': 'org.apache.kafka.common.security.scram.ScramLoginModule',
-};
+import { formatLogin } from './jaas.ts';
 
 /** The settings of a Java client, without any other file. None for an open cluster. */
 export function javaSecurity(access: Access): Record<string, string> {
@@ -22,10 +16,7 @@ export function javaSecurity(access: Access): Record<string, string> {
     ...(protocol !== 'PLAINTEXT' && { 'security.protocol': protocol }),
     ...(login !== undefined && {
       'sasl.mechanism': login.mechanism,
-      'sasl.jaas.config': formatJaas(loginModules[login.mechanism], {
-        username: login.username,
-        password: login.password,
-      }),
+      'sasl.jaas.config': formatLogin(login),
     }),
     ...tokenLogin?.getClientSettings('java'),
     ...(tls !== undefined && {

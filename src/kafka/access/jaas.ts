@@ -1,5 +1,7 @@
 /** The value of `sasl.jaas.config`: a login module with its options. */
 
+import type { Login } from '../../model/cluster/access.ts';
+
 export type JaasOptions = Readonly<Record<string, string>>;
 
 const escapes: Record<string, string> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
@@ -29,4 +31,10 @@ export function formatJaas(module: string, options: JaasOptions): string {
   const quote = (text: string) => `"${text.replaceAll(/["\\]/g, '\\$&')}"`;
   const pairs = Object.entries(options).map(([name, value]) => `${name}=${quote(value)}`);
   return `${module} required ${pairs.join(' ')};`;
+}
+
+/** @param others further options of the login module */
+export function formatLogin({ mechanism, username, password }: Login, others: JaasOptions = {}): string {
+  const module = mechanism === 'PLAIN' ? 'plain.PlainLoginModule' : 'scram.ScramLoginModule';
+  return formatJaas(`org.apache.kafka.common.security.${module}`, { username, password, ...others });
 }

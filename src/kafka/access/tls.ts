@@ -4,6 +4,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { getCACertificates } from 'node:tls';
 import { UsageError } from '../../base/errors.ts';
+import { once } from '../../base/memoize.ts';
 import type { Say } from '../../base/say.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
 import type { Tls } from '../../model/cluster/access.ts';
@@ -39,7 +40,7 @@ export type Trust = Pick<Tls, 'ca' | 'checksHostName'>;
 export async function readTls(settings: PropertiesFile, say: Say, defaultTrust?: Trust): Promise<Tls> {
   const given = await readStores(settings, trustNames, 'ssl.truststore.password');
   const trust = given.length > 0 ? undefined : defaultTrust;
-  const trusted = given.length > 0 ? given : [trust ? readPem(trust.ca, 'the CA') : readUsualAuthorities()];
+  const trusted = given.length > 0 ? given : [trust ? readPem(trust.ca, 'the CA') : readDefaultAuthorities()];
   const own = await readStores(settings, identityNames, 'ssl.keystore.password');
   // librdkafka calls it "none".
   const check =
@@ -54,15 +55,14 @@ export async function readTls(settings: PropertiesFile, say: Say, defaultTrust?:
   };
 }
 
-/** Hundreds of certificates, which Node also reads only once. */
-let usualAuthorities: X509Certificate[] | undefined;
-
-/** Java and Node have a list of their own, and companies install their authority in the system. */
-function readUsualAuthorities(): KeyStore {
+/**
+ * Java and Node have a list of their own, and companies install their authority in the system. These are
+ * hundreds of certificates, which Node also reads only once.
+ */
+const readDefaultAuthorities = once((): KeyStore => {
   const all = [...getCACertificates('default'), ...getCACertificates('system')];
-  usualAuthorities ??= all.map((pem) => new X509Certificate(pem));
-  return { certificates: usualAuthorities, readKeys: () => [] };
-}
+  return { certificates: all.map((pem) => new X509Certificate(pem)), readKeys: () => [] };
+});
 
 function readStores(settings: PropertiesFile, names: string[], passwordName: string): Promise<KeyStore[]> {
   // For librdkafka, "probe" stands for the CAs of the machine.

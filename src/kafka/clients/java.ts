@@ -16,7 +16,15 @@ import {
   type GroupProtocol,
   listDifferences,
 } from './java-settings.ts';
-import type { ClientLibrary, GroupReports, Reading, ReadOptions, Running, WriteOptions } from './library.ts';
+import type {
+  ClientLibrary,
+  ClientRole,
+  GroupReports,
+  Reading,
+  ReadOptions,
+  Running,
+  WriteOptions,
+} from './library.ts';
 import { omitOverridden } from './library-settings.ts';
 import { findPartitionCycle, parseClientLine } from './verifiable-lines.ts';
 
@@ -77,7 +85,9 @@ export const javaLibraries = [java, java4, newGroups, shareGroups];
 const gracePeriodMs = 2_000;
 const tools = 'org.apache.kafka.tools';
 
-const isSince = (kafkaVersion: string, version: string) => compareVersions(kafkaVersion, version) >= 0;
+/** Kafka 4.2 has renamed the option for the file with the settings. */
+const nameConfigOption = (kafkaVersion: string, role: ClientRole): string =>
+  compareVersions(kafkaVersion, '4.2') >= 0 ? '--command-config' : `--${role}.config`;
 
 async function writeWith(
   name: JavaWorkload,
@@ -103,7 +113,7 @@ async function writeWith(
     args: [
       ...['--topic', topic, '--acks', String(acks), '--throughput', String(perSecond)],
       ...['--value-prefix', String(javaValuePrefixes[name]), '--repeating-keys', String(cycle.length)],
-      isSince(kafkaVersion, '4.2') ? '--command-config' : '--producer.config',
+      nameConfigOption(kafkaVersion, 'producer'),
       javaClients.propertiesPath,
     ],
     settings: {
@@ -159,7 +169,7 @@ async function readInGroup(
 }
 
 async function readInShareGroup(options: ReadOptions): Promise<Reading> {
-  const positions = trackPositions(options.onPosition);
+  const addPosition = trackPositions(options.onPosition);
   return await readWith(options, shareGroups, {
     tool: 'VerifiableShareConsumer',
     args: ['--group-id', options.groupId, '--offset-reset-strategy', 'earliest'],
@@ -168,7 +178,7 @@ async function readInShareGroup(options: ReadOptions): Promise<Reading> {
       ...options,
       onDelivery(delivery) {
         options.onDelivery(delivery);
-        positions.add(delivery.partition, delivery.offset);
+        addPosition(delivery.partition, delivery.offset);
       },
       onPosition() {},
     },
@@ -178,13 +188,11 @@ async function readInShareGroup(options: ReadOptions): Promise<Reading> {
 /** A share group delivers records in any order: its position is below the first record that is missing. */
 function trackPositions(onPosition: GroupReports['onPosition']) {
   const partitions = new Map<number, { next: number; ahead: Set<number> }>();
-  return {
-    add(partition: number, offset: number) {
-      const known = partitions.getOrInsertComputed(partition, () => ({ next: 0, ahead: new Set() }));
-      if (offset >= known.next) known.ahead.add(offset);
-      while (known.ahead.delete(known.next)) known.next++;
-      onPosition(partition, known.next);
-    },
+  return (partition: number, offset: number): void => {
+    const known = partitions.getOrInsertComputed(partition, () => ({ next: 0, ahead: new Set() }));
+    if (offset >= known.next) known.ahead.add(offset);
+    while (known.ahead.delete(known.next)) known.next++;
+    onPosition(partition, known.next);
   };
 }
 
@@ -215,7 +223,7 @@ async function readWith(
     access,
     args: [
       ...['--topic', topic, '--verbose', ...consumer.args],
-      isSince(kafkaVersion, '4.2') ? '--command-config' : '--consumer.config',
+      nameConfigOption(kafkaVersion, 'consumer'),
       javaClients.propertiesPath,
     ],
     settings: { 'client.id': clientId, ...consumer.settings, ...wanted },

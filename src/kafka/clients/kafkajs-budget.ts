@@ -24,10 +24,9 @@ const permits = new WeakMap<Connection, Permit>();
 Connection.prototype.connect = function () {
   if (!budgetedFactories.has(this.socketFactory) || this.isConnected()) return connect.call(this);
   // kafkajs would open a socket for each caller.
-  const shared = connecting.getOrInsertComputed(this, () =>
+  return connecting.getOrInsertComputed(this, () =>
     connectInTurn(this).finally(() => connecting.delete(this)),
   );
-  return shared;
 };
 
 async function connectInTurn(connection: Connection): Promise<void> {

@@ -24,10 +24,6 @@ const common = {
   log_level: 6,
 };
 
-function drop(settings: Record<string, string | undefined>): Record<string, string> {
-  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)) as never;
-}
-
 interface LibraryError {
   code: number;
   message: string;
@@ -43,7 +39,7 @@ function nameOf({ code }: LibraryError): string {
 function produce(): void {
   const producer = new Producer({
     acks: env.KAFKA_ACKS === 'all' ? -1 : Number(env.KAFKA_ACKS),
-    ...drop({ 'enable.idempotence': env.KAFKA_ENABLE_IDEMPOTENCE }),
+    ...(env.KAFKA_ENABLE_IDEMPOTENCE !== undefined && { 'enable.idempotence': env.KAFKA_ENABLE_IDEMPOTENCE }),
     ...common,
     dr_cb: true,
     'delivery.report.only.error': false,

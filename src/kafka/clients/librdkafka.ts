@@ -54,12 +54,13 @@ export const librdkafka: ClientLibrary = {
   },
 };
 
-/** Checks that librdkafka can be used. Its package gets the binary from an install script. */
-
 /** By the path of the package. Every planned run asks, and the answer needs a process. */
 const problems = new Map<string, string | undefined>();
 
-/** @returns the cause and the remedy, to follow the word "librdkafka"; undefined if it can be used */
+/**
+ * The package gets its binary from an install script, which may not have run.
+ * @returns the cause and the remedy, to follow the word "librdkafka"; undefined if it can be used
+ */
 function findLibrdkafkaProblem(): string | undefined {
   const main = findLibrdkafka();
   if (main === undefined)

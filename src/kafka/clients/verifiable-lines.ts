@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
+import { parseJsonIfValid } from '../../base/text/parse-json.ts';
 import type { OperationError } from '../../model/history/entry.ts';
 import { errorsByException } from '../../model/history/errors/kafka-errors.ts';
 import { toKafkaStyle } from '../../model/history/errors/spellings.ts';
@@ -56,7 +57,7 @@ const required: Readonly<Record<string, z.ZodObject>> = {
  * @throws UsageError that names the line if it lacks something
  */
 export function parseClientLine(line: string): ClientLine | undefined {
-  const read = parse(line);
+  const read: Printed | undefined = line.startsWith('{') ? parseJsonIfValid(line) : undefined;
   if (read === undefined) return undefined;
   const checked = required[read.name]?.safeParse(read);
   if (checked?.success === false) {
@@ -87,15 +88,6 @@ export function parseClientLine(line: string): ClientLine | undefined {
       return { name: 'group', change: { what: 'commit-failed', error: printed.error ?? 'UNKNOWN' } };
     default:
       return undefined;
-  }
-}
-
-function parse(line: string): Printed | undefined {
-  if (!line.startsWith('{')) return undefined;
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
   }
 }
 

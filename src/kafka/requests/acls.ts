@@ -10,6 +10,7 @@ import {
   ResourceTypes,
 } from '@platformatic/kafka';
 import type { Access } from '../../model/cluster/access.ts';
+import { errorCodes } from '../../model/cluster/broker-errors.ts';
 import { type AclRule, type ByName, formatAcl } from '../../model/cluster/description.ts';
 import { type Admin, openAdmin } from './admin.ts';
 import { sendRequest } from './apis.ts';
@@ -49,8 +50,6 @@ export const aclsOfApplications = (principal: string): Acl[] =>
     operations.map((operation) => acl(principal, ['ALLOW', operation], [resource, '*'])),
   );
 
-const topicAuthorizationFailed = 29;
-
 /** Brokers report this if their version of Metadata has no permissions. */
 const notReported = -(2 ** 31);
 
@@ -64,7 +63,7 @@ export async function listAllowed(access: Access, topic: string): Promise<Operat
     const { topics } = await fetchMetadata(connection, [topic], { listAllowed: true });
     const [found] = topics;
     // Every other permission for a topic includes this one: to describe it. The topic need not exist.
-    return found === undefined || found.errorCode === topicAuthorizationFailed
+    return found === undefined || found.errorCode === errorCodes.TOPIC_AUTHORIZATION_FAILED
       ? 0
       : found.topicAuthorizedOperations;
   });
@@ -160,5 +159,8 @@ export async function findVisibility(connections: BrokerConnections): Promise<Vi
   const offsets = await ifAllowed(
     connections.sendToAny((connection) => fetchOffsets(connection, name)),
   ).catch(() => []);
-  return { allTopics: topics[0]?.errorCode !== topicAuthorizationFailed, allGroups: offsets !== undefined };
+  return {
+    allTopics: topics[0]?.errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED,
+    allGroups: offsets !== undefined,
+  };
 }

@@ -5,6 +5,7 @@
 
 import { type Connection, ResponseError } from '@platformatic/kafka';
 import * as kafka from '@platformatic/kafka/apis';
+import { joinWithOr } from '../../base/text/words.ts';
 import { electLeadersV2 } from './elect-leaders.ts';
 import { listFencedBrokersV2 } from './fenced-brokers.ts';
 import { listGroupsV1, offsetFetchV3, offsetFetchV5 } from './old-group-requests.ts';
@@ -158,7 +159,7 @@ export function describeMissing(offer: Offer, name: ApiName): string {
     .map(({ version }) => version)
     .sort((a, b) => a - b)
     .map(String);
-  return `${name} requests in version ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(versions)}`;
+  return `${name} requests in version ${joinWithOr(versions)}`;
 }
 
 const unsupportedVersion = 35;

@@ -1,5 +1,5 @@
 /** Translates errors of client libraries to Kafka's error names, or to own names without a response. */
-import { ProtocolError, protocolErrorsCodesById } from '@platformatic/kafka';
+import { ProtocolError, protocolErrorsCodesById, ResponseError } from '@platformatic/kafka';
 import type { OperationError } from '../../model/history/entry.ts';
 
 type LibraryError = Error & {
@@ -51,4 +51,13 @@ export function platformaticError(thrown: Error): OperationError {
   if (/requires TLS/.test(message)) return { name: 'TLS_REQUIRED' };
   if (/connection closed/i.test(message)) return { name: 'CONNECTION_CLOSED' };
   return { name: code === undefined ? name : String(code) };
+}
+
+/**
+ * The library throws the whole response if one part of it has an error, such as "no leader". This returns the
+ * response.
+ */
+export function getResponse<Response>(error: unknown): Response {
+  if (!(error instanceof ResponseError) || error.response === undefined) throw error;
+  return error.response as Response;
 }

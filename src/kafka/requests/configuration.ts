@@ -1,7 +1,8 @@
 import type { Connection } from '@platformatic/kafka';
 import type { Admin } from './admin.ts';
 import { createUnsupportedError, type ResponseOf, sendRequest } from './apis.ts';
-import { errorNamesOf, getResponse, ifOffered, sendWithRetries } from './request.ts';
+import { getResponse } from './client-errors.ts';
+import { errorNamesOf, ifOffered, sendWithRetries } from './request.ts';
 
 /** A topic, one broker, the levels of its loggers, or the dynamic default of all brokers. */
 export type ConfigResource = { topic: string } | { broker: number } | { loggersOf: number } | 'all-brokers';
@@ -49,29 +50,35 @@ export async function fetchConfigs(
   resources: readonly ConfigResource[],
   configurationKeys?: string[],
 ): Promise<Config[]> {
-  const wanted = resources.map(toWire);
-  const { results } = await sendRequest(
-    connection,
-    'DescribeConfigs',
-    wanted.map(({ resourceType, resourceName }) => ({
-      resourceType,
-      resourceName,
-      ...(configurationKeys && { configurationKeys }),
-    })),
-    false,
-    false,
-  ).catch((error: unknown) => {
-    // Azure Event Hubs treats every resource as a topic.
-    const hasTopic = resources.some((each) => each !== 'all-brokers' && 'topic' in each);
-    if (hasTopic || !errorNamesOf(error).includes('UNKNOWN_TOPIC_OR_PARTITION')) throw error;
-    throw createUnsupportedError('DescribeConfigs', 'DescribeConfigs requests for broker settings');
-  });
-  return wanted.map(({ resourceName, dynamicSource }) =>
-    toConfig(results.find((each) => each.resourceName === resourceName)!, dynamicSource),
+  const { results } = await requestConfigs(connection, resources, configurationKeys).catch(
+    (error: unknown) => {
+      // Azure Event Hubs treats every resource as a topic.
+      const hasTopic = resources.some((each) => each !== 'all-brokers' && 'topic' in each);
+      if (hasTopic || !errorNamesOf(error).includes('UNKNOWN_TOPIC_OR_PARTITION')) throw error;
+      throw createUnsupportedError('DescribeConfigs', 'DescribeConfigs requests for broker settings');
+    },
   );
+  return resources
+    .map(toWire)
+    .map(({ resourceName, dynamicSource }) =>
+      toConfig(results.find((each) => each.resourceName === resourceName)!, dynamicSource),
+    );
 }
 
 type Described = ResponseOf<'DescribeConfigs'>;
+
+function requestConfigs(
+  connection: Connection,
+  resources: readonly ConfigResource[],
+  configurationKeys?: string[],
+): Promise<Described> {
+  const wanted = resources.map(toWire).map(({ resourceType, resourceName }) => ({
+    resourceType,
+    resourceName,
+    ...(configurationKeys && { configurationKeys }),
+  }));
+  return sendRequest(connection, 'DescribeConfigs', wanted, false, false);
+}
 const [staticSource, defaultSource] = [4, 5];
 
 const toConfig = ({ configs }: Described['results'][number], dynamicSource: number): Config =>
@@ -96,14 +103,10 @@ export async function fetchTopicConfigs(
   topics: readonly string[],
   configurationKeys?: string[],
 ): Promise<Map<string, Config>> {
-  const { resourceType, dynamicSource } = toWire({ topic: '' });
-  const wanted = topics.map((resourceName) => ({
-    resourceType,
-    resourceName,
-    ...(configurationKeys && { configurationKeys }),
-  }));
+  const { dynamicSource } = toWire({ topic: '' });
+  const resources = topics.map((topic) => ({ topic }));
   const response = await ifOffered(
-    sendRequest(connection, 'DescribeConfigs', wanted, false, false).catch(getResponse<Described>),
+    requestConfigs(connection, resources, configurationKeys).catch(getResponse<Described>),
   );
   const readable = (response?.results ?? []).filter(({ errorCode }) => errorCode === 0);
   return new Map(readable.map((each) => [each.resourceName, toConfig(each, dynamicSource)]));

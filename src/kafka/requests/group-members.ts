@@ -4,7 +4,8 @@ import kafkajs from 'kafkajs';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
 import { namePartition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
-import { errorNamesOf, getResponse, ifOffered } from './request.ts';
+import { getResponse } from './client-errors.ts';
+import { errorNamesOf, ifOffered } from './request.ts';
 
 export interface GroupMembers {
   id: string;

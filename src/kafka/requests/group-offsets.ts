@@ -4,7 +4,8 @@ import type { Connection } from '@platformatic/kafka';
 import type { CommittedOffset } from '../../model/cluster/description.ts';
 import { type ArgumentsOf, type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import { errorNamesOf, getResponse, ifAllowed, type Request } from './request.ts';
+import { getResponse } from './client-errors.ts';
+import { errorNamesOf, ifAllowed, type Request } from './request.ts';
 
 /**
  * Returns the id and the address of the broker that coordinates a group or a transactional id.

@@ -8,7 +8,8 @@ import type { Connection } from '@platformatic/kafka';
 import { namePartition } from '../../model/cluster/partitions.ts';
 import type { Admin } from './admin.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
-import { getResponse, sendWithRetries } from './request.ts';
+import { getResponse } from './client-errors.ts';
+import { sendWithRetries } from './request.ts';
 
 export interface LogDirectories {
   /** In bytes, by partition. */

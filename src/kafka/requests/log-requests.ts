@@ -75,7 +75,7 @@ export function fetchEndOffset(
 }
 
 const latestOffset = -1n;
-const consumerReplica = -1;
+export const consumerReplica = -1;
 const fetchBytes = 1_048_576;
 /** Short, because other requests on the connection wait as long. */
 export const shortWaitMs = 100;

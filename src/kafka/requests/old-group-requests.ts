@@ -4,12 +4,7 @@
  */
 import { ResponseError } from '@platformatic/kafka';
 import * as kafka from '@platformatic/kafka/apis';
-
-/** The library throws the whole response if one part of it has an error. */
-function getPartial<Response>(error: unknown): Response {
-  if (error instanceof ResponseError) return error.response as Response;
-  throw error;
-}
+import { getResponse } from './client-errors.ts';
 
 /**
  * Before Kafka 2.6, only DescribeGroups has the state of a group. It is empty for a group that the login may
@@ -20,7 +15,7 @@ const listGroups: typeof kafka.listGroupsV4.api.async = async (connection, wante
   const ids = listed.groups.map(({ groupId }) => groupId);
   const described = await kafka.describeGroupsV1.api
     .async(connection, ids, false)
-    .catch(getPartial<kafka.describeGroupsV1.DescribeGroupsResponse>);
+    .catch(getResponse<kafka.describeGroupsV1.DescribeGroupsResponse>);
   const states = new Map(described.groups.map(({ groupId, groupState }) => [groupId, groupState]));
   const groups = listed.groups
     .map((group) => ({ ...group, groupState: states.get(group.groupId) ?? '' }))
@@ -37,7 +32,7 @@ const fetchEachGroup =
     const groups = await Promise.all(
       wanted.map(async (group) => {
         const { topics, errorCode } = await send(connection, [group], false).catch(
-          getPartial<kafka.offsetFetchV3.OffsetFetchResponse>,
+          getResponse<kafka.offsetFetchV3.OffsetFetchResponse>,
         );
         return { groupId: group.groupId, topics, errorCode };
       }),

@@ -12,13 +12,11 @@ import {
 } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
-import { type Isolation, isolationLevels } from './log-requests.ts';
-import { getResponse } from './request.ts';
+import { getResponse } from './client-errors.ts';
+import { consumerReplica, type Isolation, isolationLevels } from './log-requests.ts';
 
 /** The values that ListOffsets takes instead of a time. */
 export const logPositions = { highWatermark: -1, logStart: -2, localLogStart: -4 } as const;
-
-const consumerReplica = -1;
 
 export interface Leaders extends Pick<ClusterState, 'brokers'> {
   connections: BrokerConnections;

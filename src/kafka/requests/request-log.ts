@@ -20,8 +20,8 @@ import {
 } from '@platformatic/kafka/apis';
 import type { ISocketFactory } from 'kafkajs';
 import type { SentRequest } from './attempt.ts';
+import { getResponse } from './client-errors.ts';
 import { findPayloads } from './payload.ts';
-import { getResponse } from './request.ts';
 import { openSocket } from './security.ts';
 
 export type RequestLog = ReturnType<typeof requestLog>;

@@ -3,6 +3,7 @@ import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
+import { getResponse } from './client-errors.ts';
 
 export type Request<T> = (connection: Connection) => Promise<T>;
 
@@ -148,15 +149,6 @@ export function describeError(error: Error): string {
   return errorNamesOf(error)
     .map((name, index) => [name, messages[index]].filter(Boolean).join(', '))
     .join('; ');
-}
-
-/**
- * The library throws the whole response if one part of it has an error, such as "no leader". This returns the
- * response.
- */
-export function getResponse<Response>(error: unknown): Response {
-  if (!(error instanceof ResponseError) || error.response === undefined) throw error;
-  return error.response as Response;
 }
 
 /** Fetches the metadata of these topics, or of all (null), also if some of them have errors. */

@@ -3,6 +3,7 @@ import { TimeoutError } from '@platformatic/kafka';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../model/cluster/access.ts';
+import type { SetupTopic } from '../../model/cluster/setup.ts';
 import { fetchOffer, sendRequest } from './apis.ts';
 import type { Attempt } from './attempt.ts';
 import { type BrokerConnections, brokerConnections } from './broker-connections.ts';
@@ -18,11 +19,7 @@ import {
   sendWithRetries,
 } from './request.ts';
 
-export interface TopicSpec {
-  name: string;
-  partitions: number;
-  replicationFactor: number;
-  config: Readonly<Record<string, string>>;
+export interface TopicSpec extends SetupTopic {
   /**
    * The brokers of each partition, its leader first. Only for clusters of kafka-chaos: see
    * watch/placement.ts.

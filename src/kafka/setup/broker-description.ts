@@ -80,17 +80,13 @@ export function readBrokerDescription(text: string): BrokerSettings {
 
 /** Every broker reports these among its hundreds of settings, in no particular order. */
 const alwaysReported = [
-  ...[
-    'default.replication.factor',
-    'min.insync.replicas',
-    'unclean.leader.election.enable',
-    'message.max.bytes',
-  ],
-  ...[
-    'offsets.topic.replication.factor',
-    'transaction.state.log.replication.factor',
-    'transaction.state.log.min.isr',
-  ],
+  'default.replication.factor',
+  'min.insync.replicas',
+  'unclean.leader.election.enable',
+  'message.max.bytes',
+  'offsets.topic.replication.factor',
+  'transaction.state.log.replication.factor',
+  'transaction.state.log.min.isr',
 ];
 
 /** A list with fewer defaults was filtered on purpose. */

@@ -8,6 +8,7 @@ import { UsageError } from '../../base/errors.ts';
 import { gapSchema } from '../../base/gap.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
 import { clusterStateSchema } from './cluster-state.ts';
+import { nodePoolSchema } from './strimzi/kafka.ts';
 import { maxTopicsMegabytes } from './topics-file.ts';
 
 export const originName = 'origin.json';
@@ -35,17 +36,7 @@ const originSchema = z.object({
     voters: z.int().optional(),
     /** The ids of the voters that are also brokers. */
     combined: z.array(z.string()),
-    pools: z
-      .array(
-        z.object({
-          name: z.string(),
-          replicas: z.int(),
-          isBroker: z.boolean(),
-          isController: z.boolean(),
-          isEphemeral: z.boolean(),
-        }),
-      )
-      .optional(),
+    pools: z.array(nodePoolSchema).optional(),
     hasLogsInTmp: z.boolean(),
     /** Of the broker that has the most; missing if no broker has several. */
     logDirectories: z.int().optional(),

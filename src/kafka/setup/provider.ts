@@ -1,7 +1,7 @@
 /** Recognizes the managed service that a team's files belong to. */
 
 import { statSync } from 'node:fs';
-import { UsageError } from '../../base/errors.ts';
+import { ifReadable } from '../../base/errors.ts';
 import type { KafkaProvider, Provider } from '../../model/cluster/provider.ts';
 import { readPropertiesFile } from '../access/properties-file.ts';
 import { findOtherService } from '../requests/kafka-version.ts';
@@ -44,14 +44,4 @@ function findInClientFile(path: string): string | undefined {
   // Only Event Hubs has this user name. The login cannot be read as a value if its password is a placeholder.
   const hasConnectionString = sources.some(({ text }) => /^[^#\n]*\$ConnectionString\b/m.test(text));
   return hasConnectionString ? ('Azure Event Hubs' satisfies Provider) : undefined;
-}
-
-/** The command that needs the file or the value reports its mistakes. */
-export function ifReadable(read: () => string | undefined): string | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
 }

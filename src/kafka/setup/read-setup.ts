@@ -95,9 +95,10 @@ export function findTestVersion({ cluster, managed }: BrokerFile): string | unde
 export const findMode = ({ settings, cluster, managed }: BrokerFile): StandingMode | undefined =>
   cluster?.mode ?? managed?.mode ?? findCoordination(settings).mode;
 
-/** Kafka's tools print their errors after the part of the answer that they already have. */
-
-/** Log4j also reports errors of its own, such as a log file that it cannot write. They do not stop a tool. */
+/**
+ * Kafka's tools print their errors after the part of the answer that they already have. Log4j also reports
+ * errors of its own, such as a log file that it cannot write. They do not stop a tool.
+ */
 const failure =
   /^[ \t]*(Error while executing |Error from server|Exception in thread |command terminated with exit code |(\[[^\]\n]{1,40}\] )?ERROR (org\.apache\.kafka|java)\.[\w.]+(Exception|Error)\b)/m;
 

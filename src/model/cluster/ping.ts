@@ -22,6 +22,11 @@ export interface PingResult {
   text: string;
 }
 
+export interface Ping {
+  address: string;
+  request: Buffer;
+}
+
 export interface PingOptions {
   timeoutMs: number;
   /** An answer is complete when no bytes have arrived for this long. */

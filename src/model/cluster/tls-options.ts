@@ -7,17 +7,15 @@ const contexts = new WeakMap<Tls, SecureContext>();
 
 function getContext(tls: Tls): SecureContext {
   const { ca, certificate, key } = tls;
-  const secureContext =
-    contexts.get(tls) ??
+  return contexts.getOrInsertComputed(tls, () =>
     createSecureContext({
       ca,
       // Like Java, which trusts a store that has only an intermediate authority.
       allowPartialTrustChain: true,
       ...(certificate !== undefined && { cert: certificate }),
       ...(key !== undefined && { key }),
-    });
-  contexts.set(tls, secureContext);
-  return secureContext;
+    }),
+  );
 }
 
 /**

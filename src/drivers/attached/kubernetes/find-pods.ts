@@ -30,9 +30,11 @@ export async function matchPods(
 ): Promise<Map<FoundNode, PodContainer>> {
   const inspections = new Map<Pod, ReturnType<typeof findKafka>>();
   const match = async (node: FoundNode): Promise<[FoundNode, PodContainer][]> => {
-    const candidates = listCandidates(pods, namespace, node);
-    for (const pod of candidates) inspections.set(pod, inspections.get(pod) ?? findKafka(pod, inspect));
-    const inspected = await Promise.all(candidates.map((pod) => inspections.get(pod)));
+    const inspected = await Promise.all(
+      listCandidates(pods, namespace, node).map((pod) =>
+        inspections.getOrInsertComputed(pod, () => findKafka(pod, inspect)),
+      ),
+    );
     const found = inspected.flatMap((each) =>
       each && isNode(each.inspection, node, cluster) ? each.place : [],
     );

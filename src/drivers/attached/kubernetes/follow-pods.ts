@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
+import { parseJsonIfValid } from '../../../base/text/parse-json.ts';
 import type { Kubectl } from './kubectl.ts';
 import { formatPodPath, listPods, type Pod } from './pod.ts';
 
@@ -42,7 +43,8 @@ export async function followPods(kubectl: Kubectl): Promise<FollowedPods> {
       `${formatPodPath(kubectl)}?watch=1&resourceVersion=${version}`,
     ]);
     program.onLine((line) => {
-      const { type, object } = parseEvent(line);
+      // The last line of a watch that was ended can be incomplete.
+      const { type, object }: { type?: string; object?: Pod } = parseJsonIfValid(line) ?? {};
       if (type === 'DELETED') pods.delete(object!.metadata.name);
       if (type === 'ADDED' || type === 'MODIFIED') pods.set(object!.metadata.name, object!);
       notify();
@@ -74,13 +76,4 @@ export async function followPods(kubectl: Kubectl): Promise<FollowedPods> {
       await following;
     },
   };
-}
-
-/** The last line of a watch that was ended can be incomplete. */
-function parseEvent(line: string): { type?: string; object?: Pod } {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return {};
-  }
 }

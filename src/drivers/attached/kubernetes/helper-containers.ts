@@ -55,11 +55,9 @@ export function useHelperContainers(kubectl: Kubectl, pods: FollowedPods, image:
   };
   const provide = async (place: PodContainer, kind: HelperKind) => {
     const key = `${place.name} ${kind}`;
-    const helper = findRunningHelper(pods.get(place.name), kind, image) ?? starting.get(key);
-    if (helper !== undefined) return await helper;
-    const started = startHelper(place, kind).finally(() => starting.delete(key));
-    starting.set(key, started);
-    return await started;
+    const start = () => startHelper(place, kind).finally(() => starting.delete(key));
+    return await (findRunningHelper(pods.get(place.name), kind, image) ??
+      starting.getOrInsertComputed(key, start));
   };
   return {
     start: async (place, kind, command) =>

@@ -1,7 +1,7 @@
 /** Reads which Kafka node runs in a container, from the files that its process has open. */
 import type { PodContainer } from '../cluster-file.ts';
 import type { Kubectl, KubectlError } from './kubectl.ts';
-import { formatScript } from './scripts.ts';
+import { runScript } from './scripts.ts';
 
 export interface Inspection {
   clusterId: string | undefined;
@@ -21,22 +21,20 @@ export interface Inspection {
  */
 export async function inspectPod(
   kubectl: Kubectl,
-  { name, container }: PodContainer,
+  place: PodContainer,
   onFailure?: (reason: string) => void,
 ): Promise<Inspection | undefined> {
-  return await kubectl
-    .run(['exec', `--container=${container}`, name, '--', ...formatScript('inspect')])
-    .then(parseInspection, (error: KubectlError) => {
-      if (error.reason === 'Forbidden' || error.detail.includes('is forbidden')) throw error;
-      const reason = /\bbash\b.*(not found|no such file)/i.test(error.detail)
-        ? 'its image has no bash; add bash to the image, or use "watch", which runs nothing in the pods'
-        : `${error.message}; check the pod, --namespace and --context`;
-      onFailure?.(`cannot inspect the container ${container} of pod ${name}: ${reason}`);
-      return undefined;
-    });
+  return await runScript(kubectl, place, 'inspect').then(parseInspection, (error: KubectlError) => {
+    if (error.reason === 'Forbidden' || error.detail.includes('is forbidden')) throw error;
+    const reason = /\bbash\b.*(not found|no such file)/i.test(error.detail)
+      ? 'its image has no bash; add bash to the image, or use "watch", which runs nothing in the pods'
+      : `${error.message}; check the pod, --namespace and --context`;
+    onFailure?.(`cannot inspect the container ${place.container} of pod ${place.name}: ${reason}`);
+    return undefined;
+  });
 }
 
-export function parseInspection(text: string): Inspection {
+function parseInspection(text: string): Inspection {
   const read = (name: string) =>
     text
       .split('\n')

@@ -5,7 +5,7 @@ import { formatLookupCommand, formatPingCommand } from '../../docker/host-progra
 import { unreachable } from '../ask.ts';
 import type { NodeNetworks } from '../node-networks.ts';
 import { guardProgram, type PodContext } from './pod-context.ts';
-import { formatScript } from './scripts.ts';
+import { runScript } from './scripts.ts';
 
 /** Every Kubernetes has this service. As in the names of Kafka's pods, a search domain completes the name. */
 const knownName = 'kubernetes.default.svc';
@@ -15,6 +15,10 @@ export function reachPodNetworks(context: PodContext): NodeNetworks {
   const findPod = (node: string) => pods.get(places.get(node)!.name);
   const start = (node: string, command: readonly string[]) =>
     helpers.start(places.get(node)!, 'network', command);
+  const readResult = async (node: string, command: readonly string[]) => {
+    const program = await start(node, command);
+    return JSON.parse(await program.readFirstLine().finally(program.end));
+  };
   return {
     async readAddresses(node) {
       const address = findPod(node)?.status.podIP;
@@ -26,25 +30,16 @@ export function reachPodNetworks(context: PodContext): NodeNetworks {
         ? undefined
         : pod?.status.podIP && `${pod.metadata.uid} ${pod.status.podIP}`;
     },
-    async pingFrom(node, pings, times) {
-      const program = await start(node, formatPingCommand(pings, times));
-      return JSON.parse(await program.readFirstLine().finally(program.end));
-    },
+    pingFrom: (node, pings, times) => readResult(node, formatPingCommand(pings, times)),
     // Without a helper, so that controllers can be checked in every cluster.
     async pingInside(node, { address, request }, { timeoutMs }) {
-      const { name, container } = places.get(node)!;
       const { host, port } = splitAddress(address);
       const escaped = request.toString('hex').replaceAll(/../g, '\\x$&');
-      const script = formatScript('ping', host, String(port), escaped, String(timeoutMs / 1_000));
-      const answer = await kubectl
-        .run(['exec', `--container=${container}`, name, '--', ...script])
-        .catch(() => '');
+      const args = [host, String(port), escaped, String(timeoutMs / 1_000)];
+      const answer = await runScript(kubectl, places.get(node)!, 'ping', ...args).catch(() => '');
       return answer === '' ? unreachable : { ...unreachable, answer: answer as PingResult['answer'] };
     },
-    async lookUp(node, timeoutMs) {
-      const program = await start(node, formatLookupCommand(knownName, timeoutMs));
-      return JSON.parse(await program.readFirstLine().finally(program.end));
-    },
+    lookUp: (node, timeoutMs) => readResult(node, formatLookupCommand(knownName, timeoutMs)),
     async holdRules(node, rules) {
       const program = await start(node, ['packets', ...rules]);
       let lost = 0;

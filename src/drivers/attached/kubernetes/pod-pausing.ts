@@ -4,7 +4,7 @@ import type { RemoteProgram } from '../../../base/remote-program.ts';
 import type { Pausing } from '../../../model/cluster/abilities/processes.ts';
 import type { Node } from '../../../model/cluster/topology.ts';
 import { guardProgram, type PodContext } from './pod-context.ts';
-import { formatScript } from './scripts.ts';
+import { formatScript, runScript } from './scripts.ts';
 
 export interface PodPausing extends Pausing {
   isPaused(node: Node): boolean;
@@ -30,9 +30,7 @@ export function controlPodPausing(context: PodContext): PodPausing {
       if (program?.hasEnded() === false) return await program.end();
       // The script of a killed run may still be waiting for its heartbeat. This fails if Kafka is not
       // running, which needs no signal.
-      await kubectl
-        .run(['exec', `--container=${place.container}`, place.name, '--', ...formatScript('resume')])
-        .catch(() => {});
+      await runScript(kubectl, place, 'resume').catch(() => {});
     },
   };
 }

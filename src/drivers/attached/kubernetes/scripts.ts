@@ -2,7 +2,9 @@
  * What kafka-chaos runs in the container of a Kafka node. Kafka's own start scripts need bash, so every image
  * has it. The scripts use little else, because images have few other programs.
  */
-import { silenceMs } from './kubectl.ts';
+
+import type { PodContainer } from '../cluster-file.ts';
+import { type Kubectl, silenceMs } from './kubectl.ts';
 
 /**
  * Kafka locks each of its data directories. With a shared process namespace, `/proc` also has the processes
@@ -75,3 +77,15 @@ export const formatScript = (name: keyof typeof scripts, ...args: string[]): str
   `kafka-chaos-${name}`,
   ...args,
 ];
+
+/**
+ * Runs a script until it ends.
+ * @returns its standard output
+ * @throws KubectlError
+ */
+export const runScript = (
+  kubectl: Kubectl,
+  { name, container }: PodContainer,
+  ...script: Parameters<typeof formatScript>
+): Promise<string> =>
+  kubectl.run(['exec', `--container=${container}`, name, '--', ...formatScript(...script)]);

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unescape as decode } from 'node:querystring';
@@ -72,17 +72,15 @@ export function findJar(
   const coordinates = `${group}:${artifact}:${version}:jar${classifier ? `:${classifier}` : ''}`;
   return cached(name, async () => {
     const maven = await findMaven(say);
-    const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-jar-'));
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-jar-'));
     try {
       await maven(
         [`${dependencyPlugin}:copy`, `-Dartifact=${coordinates}`, '-DoutputDirectory=target'],
-        folder,
+        folder.path,
       );
-      return readFileSync(join(folder, 'target', name));
+      return readFileSync(join(folder.path, 'target', name));
     } catch (error) {
       throw new EnvironmentError(`could not download ${name}: ${(error as Error).message}`);
-    } finally {
-      rmSync(folder, { recursive: true });
     }
   });
 }

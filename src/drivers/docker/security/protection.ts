@@ -4,9 +4,11 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { TlsOptions } from 'node:tls';
+import { formatLogin } from '../../../kafka/access/jaas.ts';
 import type { Listener } from '../../../model/cluster/abilities/security.ts';
 import type { Access, Login, Mechanism, SecurityProtocol } from '../../../model/cluster/access.ts';
 import type { Coordination } from '../../../model/cluster/migration.ts';
+import { kraftAuthorizer, zooKeeperAuthorizer } from '../../../model/cluster/migration.ts';
 import type { Security } from '../../../model/cluster/security.ts';
 import { listZones, type Node } from '../../../model/cluster/topology.ts';
 import type { ContainerFile } from '../tar.ts';
@@ -113,13 +115,13 @@ export async function protect(
     },
     toolLogin(node, to) {
       const used = mechanism && to === 'controller' ? 'PLAIN' : mechanism;
-      const module = used === 'PLAIN' ? plainModule : scramModule;
+
       return {
         'security.protocol': protocol,
         ...(hasTls && locateStores(node)),
         ...(used !== undefined && {
           'sasl.mechanism': used,
-          'sasl.jaas.config': `${module} required username="kafka" password="${passwords.kafka}";`,
+          'sasl.jaas.config': formatLogin({ mechanism: used, username: 'kafka', password: passwords.kafka }),
         }),
       };
     },
@@ -191,15 +193,10 @@ const locateStores = (node: Node): Record<string, string> => ({
   'ssl.truststore.location': authorityPath,
 });
 
-const plainModule = 'org.apache.kafka.common.security.plain.PlainLoginModule';
-const scramModule = 'org.apache.kafka.common.security.scram.ScramLoginModule';
-
 /** Nobody may do anything that was not granted, except the nodes and kafka-chaos. */
 function authorization(inKRaft: boolean): Record<string, string> {
   return {
-    'authorizer.class.name': inKRaft
-      ? 'org.apache.kafka.metadata.authorizer.StandardAuthorizer'
-      : 'kafka.security.authorizer.AclAuthorizer',
+    'authorizer.class.name': inKRaft ? kraftAuthorizer : zooKeeperAuthorizer,
     'super.users': superUsers.map((user) => `User:${user}`).join(';'),
     'allow.everyone.if.no.acl.found': 'false',
   };
@@ -214,10 +211,10 @@ function logins(
   passwords: Readonly<Record<User, string>>,
   clientListeners: readonly string[],
 ): Record<string, string> {
-  const own = `username="kafka" password="${passwords.kafka}"`;
-  const known = users.map((user) => `user_${user}="${passwords[user]}"`).join(' ');
-  const plain = `${plainModule} required ${own} ${known};`;
-  const login = mechanism === 'PLAIN' ? plain : `${scramModule} required ${own};`;
+  const own = { username: 'kafka', password: passwords.kafka };
+  const known = Object.fromEntries(users.map((user) => [`user_${user}`, passwords[user]]));
+  const plain = formatLogin({ mechanism: 'PLAIN', ...own }, known);
+  const login = mechanism === 'PLAIN' ? plain : formatLogin({ mechanism, ...own });
   const key = `${mechanism.toLowerCase()}.sasl.jaas.config`;
   return {
     'sasl.enabled.mechanisms': mechanism,

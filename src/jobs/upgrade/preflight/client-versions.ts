@@ -1,6 +1,6 @@
+import { ifReadable } from '../../../base/errors.ts';
 import { findAdvisedLibrary } from '../../../judge/analysis/timeouts/team.ts';
 import { findTeamFile, readTeamFiles } from '../../../kafka/access/team-files.ts';
-import { ifReadable } from '../../../kafka/setup/provider.ts';
 import { getLibrary } from '../../../model/cluster/libraries/index.ts';
 import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';
 import { type ClientOptions, parseClients, type TeamClient } from '../../../model/cluster/team-client.ts';

@@ -3,6 +3,7 @@ import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
 import { shortenList } from '../../../base/text/words.ts';
 import type { SettingValues, UnreadPart } from '../client-properties.ts';
+import { formatJaas, type JaasOptions } from '../jaas.ts';
 import { relaxName, type SpringDocument, type SpringProperty } from './config-files.ts';
 import {
   type Convert,
@@ -141,10 +142,7 @@ function readJaas(properties: SpringDocument): SettingValues {
   const module = read('login-module') || 'com.sun.security.auth.module.Krb5LoginModule';
   const options = readMap(properties, 'spring.kafka.jaas.options');
   const error = [isEnabled, module, ...Object.values(options)].find((value) => value instanceof UsageError);
-  const pairs = Object.entries(options).map(
-    ([name, value]) => `${name}="${String(value).replaceAll(/["\\]/g, '\\$&')}"`,
-  );
-  return { 'sasl.jaas.config': error ?? `${module} required ${pairs.join(' ')};` };
+  return { 'sasl.jaas.config': error ?? formatJaas(module as string, options as JaasOptions) };
 }
 
 /** The parts of `spring.kafka` that are read as a whole, or that do not configure a client. */

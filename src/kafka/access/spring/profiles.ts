@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { UsageError } from '../../../base/errors.ts';
+import { ifReadable } from '../../../base/errors.ts';
 import type { Gap } from '../../../base/gap.ts';
 import type { Say } from '../../../base/say.ts';
 import { readTextFile } from '../../../base/text/read-text-file.ts';
@@ -117,14 +117,8 @@ export function listProfileFiles(path: string): { name: string; profile: string 
   });
 }
 
-function readIfValid(path: string): SpringDocument | undefined {
-  try {
-    return merge(parseSpringFile(readTextFile(path, { allowLatin1: true, allowEmpty: true }), path));
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
-}
+const readIfValid = (path: string): SpringDocument | undefined =>
+  ifReadable(() => merge(parseSpringFile(readTextFile(path, { allowLatin1: true, allowEmpty: true }), path)));
 
 /**
  * The properties of each profile on its own, whether it is active or not. A condition such as `prod & eu`

@@ -1,6 +1,7 @@
 /** What every source of tokens provides. */
 import { z } from 'zod';
 import { rememberSecret } from '../../../base/secrets/known-secrets.ts';
+import { parseJsonIfValid } from '../../../base/text/parse-json.ts';
 import { TokenError } from '../../../model/cluster/token-login.ts';
 
 export interface Token {
@@ -61,11 +62,6 @@ function readJwtExpiry(token: string): number | undefined {
   return typeof expiry === 'number' ? expiry * 1_000 : undefined;
 }
 
-/** @returns undefined if the text is no JSON object; the parser's own error would quote the text */
-export function parseJson(text: string): Record<string, unknown> | undefined {
-  try {
-    return z.looseObject({}).parse(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
-}
+/** @returns undefined if the text is no JSON object */
+export const parseJson = (text: string): Record<string, unknown> | undefined =>
+  z.looseObject({}).safeParse(parseJsonIfValid(text)).data;

@@ -42,14 +42,16 @@ export interface StrimziCluster {
   operator?: OperatorStatus | undefined;
 }
 
-export interface NodePool {
-  name: string;
-  replicas: number;
-  isBroker: boolean;
-  isController: boolean;
+export const nodePoolSchema = z.object({
+  name: z.string(),
+  replicas: z.int(),
+  isBroker: z.boolean(),
+  isController: z.boolean(),
   /** Whether a new pod begins with an empty disk. */
-  isEphemeral: boolean;
-}
+  isEphemeral: z.boolean(),
+});
+
+export type NodePool = z.output<typeof nodePoolSchema>;
 
 const zookeeperTimeout = /^(tickTime|(init|sync)Limit|(min|max)SessionTimeout)$/;
 

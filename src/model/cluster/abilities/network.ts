@@ -93,7 +93,6 @@ export interface Network {
   connect(node: Node): Promise<void>;
 }
 
-/** The links between nodes and clients, and DNS. */
 export const dnsFailures = ['time-out', 'fail', 'slow'] as const;
 
 export interface DnsDamage {
