@@ -50,7 +50,6 @@ export function isOwnUser(label: string): boolean {
   return owner?.host === host && owner.pids === pids && owner.user === user;
 }
 
-/** The owner label of this process. */
 export function getOwnLabel(): string {
   return JSON.stringify(getSelf());
 }

@@ -1,4 +1,3 @@
-/** Help for mistyped names. */
 import { distance as editDistance } from 'fastest-levenshtein';
 import { joinWithOr } from './words.ts';
 

@@ -2,7 +2,6 @@ import { PassThrough, type Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 
-/** Runs commands in running containers. */
 export async function executeIn(
   container: Docker.Container,
   command: readonly string[],

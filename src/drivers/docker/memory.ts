@@ -1,4 +1,3 @@
-/** Measures and limits the memory of nodes. */
 import type Docker from 'dockerode';
 import type { Memory } from '../../model/cluster/abilities/processes.ts';
 import type { Node } from '../../model/cluster/topology.ts';

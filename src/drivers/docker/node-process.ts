@@ -23,7 +23,6 @@ export async function startNodeProcess(
     image: KafkaImage;
     context: ConfigurationContext;
     addOns: readonly { files?: readonly ContainerFile[]; jvmOptions?: readonly string[] }[];
-    /** Whether the disk of the node can be slow. */
     hasSlowDisk?: boolean;
     /** By path in the data directory. */
     data: readonly ContainerFile[];

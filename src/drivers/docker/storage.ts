@@ -13,7 +13,6 @@ import type { Node } from '../../model/cluster/topology.ts';
 import { randomUuid } from '../../model/cluster/uuid.ts';
 import type { ContainerFile } from './tar.ts';
 
-/** Whether a node needs a directory formatted for KRaft. */
 export function needsFormatting(node: Node, coordinatedBy: Coordination): boolean {
   if (node.roles.includes('zookeeper')) return false;
   return coordinatedBy === 'quorum' || node.roles.includes('controller');

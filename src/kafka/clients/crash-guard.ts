@@ -8,7 +8,6 @@ import { unlessAborted } from '../../base/promises.ts';
 
 type OnCrash = (error: Error) => void;
 
-/** Guards one client. */
 export interface CrashGuard {
   /**
    * Calls the library. Uncaught errors of all that it starts, now or later, reach no listener of the process.

@@ -101,7 +101,6 @@ export interface Running {
   stop(): Promise<void>;
 }
 
-/** What a group reports while it reads. */
 export interface GroupReports {
   onDelivery(delivery: Delivery): void;
   /**

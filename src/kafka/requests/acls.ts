@@ -1,5 +1,3 @@
-/** Access control lists: who may do what. */
-
 import { randomUUID } from 'node:crypto';
 import {
   type Acl,

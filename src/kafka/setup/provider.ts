@@ -1,5 +1,3 @@
-/** Recognizes the managed service that a team's files belong to. */
-
 import { statSync } from 'node:fs';
 import { ifReadable } from '../../base/errors.ts';
 import type { KafkaProvider, Provider } from '../../model/cluster/provider.ts';

@@ -1,4 +1,3 @@
-/** A member of a consumer group. */
 export interface GroupMember {
   /** The member id. It changes when an instance restarts, or when the group has removed the member. */
   id: string;

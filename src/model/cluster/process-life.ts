@@ -5,7 +5,6 @@ import { NotRunningError, type Processes, type ProcessState } from './abilities/
 import type { Cluster, ClusterWith } from './cluster.ts';
 import type { Node } from './topology.ts';
 
-/** The exit code of a process that was killed with SIGKILL. */
 export const sigkillExitCode = 128 + 9;
 
 /** A lost packet, or a load balancer that has not learned of a new pod yet, fails single pings. */

@@ -1,5 +1,3 @@
-/** The numbers and verdicts of a comparison as text. */
-
 import { formatCount, formatDuration, formatInterval, pluralize } from '../../base/text/words.ts';
 import { getPatienceMs } from '../../judge/analysis/compare/cells.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';

@@ -23,7 +23,6 @@ export interface PageBundle {
   style: string;
 }
 
-/** The text of report.html. */
 export function reportHtml(
   results: Results,
   {

@@ -177,7 +177,6 @@ function refuseKafka(topology: Topology, node: string): string[] {
   return [...new Set(rules)];
 }
 
-/** Reads the state of a process from the status of its container. */
 function readProcessState(status: ContainerStatus | undefined): ProcessState {
   const { running, terminated = status?.lastState?.terminated } = status?.state ?? {};
   if (running !== undefined) return { running: true, paused: false, startedAt: running.startedAt };

@@ -160,7 +160,6 @@ function listSideEffects({ kubectl, pods, places, limits }: PodContext, needs: r
 /** kubectl fails at once while a container is starting, and must not be repeated in a busy loop. */
 const retryMs = 500;
 
-/** Follows the log of Kafka in a pod. */
 async function* followPodLog(
   kubectl: Kubectl,
   { name, container }: PodContainer,

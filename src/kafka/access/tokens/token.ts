@@ -1,4 +1,3 @@
-/** What every source of tokens provides. */
 import { z } from 'zod';
 import { rememberSecret } from '../../../base/secrets/known-secrets.ts';
 import { parseJsonIfValid } from '../../../base/text/parse-json.ts';

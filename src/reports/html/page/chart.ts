@@ -38,7 +38,6 @@ export interface TimeSpan extends Span {
   originMs: number;
 }
 
-/** What the charts of a group have in common. */
 interface Group {
   backdrop: Backdrop;
   originMs: number;

@@ -1,5 +1,3 @@
-/** The rows of events in the timeline of a run. */
-
 import { formatDuration } from '../../../base/text/words.ts';
 import type { Signals } from '../../../judge/extensions/view.ts';
 import { listStarts } from '../../../judge/numbers/recovery-time.ts';

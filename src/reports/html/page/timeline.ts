@@ -40,7 +40,6 @@ import {
 import { findingRow, laneRow } from './own-rows.ts';
 import { nameOrigin, originMs } from './run-text.ts';
 
-/** A run with a timeline. */
 interface DrawnRun {
   run: PageRun;
   timeline: DrawnTimeline;
