@@ -12,12 +12,12 @@ import { accessAt } from './access.ts';
 import { ask } from './ask.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { describeNode, discoverCluster, downError, findUnregisteredBrokers } from './discover.ts';
-import { findContainers, findDoors, isAnyAddress } from './find-containers.ts';
-import { lookAtPods } from './kubernetes/attach-pods.ts';
+import { findContainers, findContainersAt, isAnyAddress } from './find-containers.ts';
+import { readPodCluster } from './kubernetes/attach-pods.ts';
 import { findNamespaceAccess, type WantedCluster } from './kubernetes/namespace-access.ts';
 import { NotReadyError, pingBroker } from './reach.ts';
 import { listRunning, type RunningContainer } from './running-containers.ts';
-import { type Look, startsWithinMs, waitUntilComplete } from './wait-until-complete.ts';
+import { type ClusterView, startsWithinMs, waitUntilComplete } from './wait-until-complete.ts';
 
 /**
  * Waits for nodes that are starting.
@@ -30,17 +30,17 @@ export async function describeRunningCluster(
   signal?: AbortSignal,
 ): Promise<ClusterFile> {
   const { namespace, clientConfig } = wanted;
-  const lookAgain =
+  const readCluster =
     namespace === undefined
       ? await prepareContainers(wanted, say)
       : await preparePods(namespace, wanted, say);
-  const file = await waitUntilComplete(lookAgain, say, signal);
+  const file = await waitUntilComplete(readCluster, say, signal);
   return { ...file, ...(clientConfig !== undefined && { clientConfig: resolve(clientConfig) }) };
 }
 
-type Looker = () => Promise<Look<ClusterFile>>;
+type ClusterReader = () => Promise<ClusterView<ClusterFile>>;
 
-async function prepareContainers(wanted: WantedCluster, say: Say): Promise<Looker> {
+async function prepareContainers(wanted: WantedCluster, say: Say): Promise<ClusterReader> {
   const { address, clientConfig, context, kafkaUser, helperImage, allowDrain } = wanted;
   if ((context ?? kafkaUser ?? helperImage) !== undefined || allowDrain)
     throw new UsageError(
@@ -53,16 +53,20 @@ async function prepareContainers(wanted: WantedCluster, say: Say): Promise<Looke
   const access = await accessAt([address], { clientConfig }, say);
   // Without an engine, every node needs commands.
   const docker = await connectEngine({ install: false, say }).catch(() => undefined);
-  return () => look(docker, address, access);
+  return () => readContainerCluster(docker, address, access);
 }
 
-async function preparePods(namespace: string, wanted: WantedCluster, say: Say): Promise<Looker> {
+async function preparePods(namespace: string, wanted: WantedCluster, say: Say): Promise<ClusterReader> {
   const { kubectl, kubernetes, access } = await findNamespaceAccess(namespace, wanted, say);
-  return () => lookAtPods(kubectl, kubernetes, access);
+  return () => readPodCluster(kubectl, kubernetes, access);
 }
 
 /** What the cluster looks like now, and which of its nodes are still starting. */
-async function look(docker: Docker | undefined, address: string, access: Access): Promise<Look<ClusterFile>> {
+async function readContainerCluster(
+  docker: Docker | undefined,
+  address: string,
+  access: Access,
+): Promise<ClusterView<ClusterFile>> {
   const running = docker === undefined ? [] : await listRunning(docker);
   const { found, containers, silent, possibleBrokers } = await describe(
     docker,
@@ -70,20 +74,20 @@ async function look(docker: Docker | undefined, address: string, access: Access)
     address,
     access,
   ).catch((found: Error): Description => ({ found, containers: [], silent: [], possibleBrokers: [] }));
-  const doors = docker === undefined ? [] : await findDoors(docker, running, address);
-  if (doors.length === 0) {
+  const atAddress = docker === undefined ? [] : await findContainersAt(docker, running, address);
+  if (atAddress.length === 0) {
     // Only Kafka can tell what is missing.
     const missing = found instanceof NotReadyError && found.missing !== undefined ? [found.missing] : [];
     return { found, missing, possibleBrokers, isYoung: possibleBrokers.length > 0 };
   }
-  const siblings = running.filter((each) => doors.some((door) => isSibling(each, door)));
+  const siblings = running.filter((each) => atAddress.some((other) => isSibling(each, other)));
   const isYoung = ({ startedAtMs }: RunningContainer) => Date.now() - startedAtMs < startsWithinMs;
-  const strangers = siblings.filter((each) => isYoung(each) && !containers.includes(each));
-  const areStarting = await Promise.all(strangers.map((each) => isStarting(each, address, access)));
-  const starting = [...strangers.filter((_, index) => areStarting[index]), ...silent.filter(isYoung)];
+  const unknown = siblings.filter((each) => isYoung(each) && !containers.includes(each));
+  const areStarting = await Promise.all(unknown.map((each) => isStarting(each, address, access)));
+  const starting = [...unknown.filter((_, index) => areStarting[index]), ...silent.filter(isYoung)];
   const areYoung = [...siblings, ...containers, ...silent].some(isYoung);
   const names = [...new Set(starting.map(({ name }) => name))].sort();
-  if (areYoung && names.length === 0 && found instanceof Error && isPassing(found))
+  if (areYoung && names.length === 0 && found instanceof Error && isTransient(found))
     names.push((found as NotReadyError).missing ?? `a broker at ${address}`);
   return { found, missing: names, possibleBrokers, isYoung: areYoung };
 }
@@ -116,7 +120,7 @@ async function describe(
 }
 
 /** Every other error is the answer of a broker, or needs somebody to change something. */
-const isPassing = (error: Error) =>
+const isTransient = (error: Error) =>
   error instanceof NotReadyError || !(error instanceof UsageError || error instanceof EnvironmentError);
 
 /** Brokers of one cluster nearly always have the same image, perhaps in several versions. */

@@ -27,7 +27,7 @@ import { damagePackets, type PacketAbilities } from './node-networks.ts';
 import { createPings } from './pings.ts';
 import { controlNodes } from './process-control.ts';
 import { type AttachedProxies, attachProxies } from './proxies.ts';
-import { findTemporary } from './temporary-data.ts';
+import { explainDataLoss } from './temporary-data.ts';
 
 /** The same cluster without any connection to Kafka, to see what it can do. */
 export async function previewCluster(file: ClusterFile): Promise<Cluster> {
@@ -37,7 +37,7 @@ export async function previewCluster(file: ClusterFile): Promise<Cluster> {
     ? await connectEngine({ install: false, say: () => {} }).catch(() => undefined)
     : undefined;
   const access = await previewAccess(file);
-  const temporary = docker && (await findTemporary(docker, file));
+  const temporary = docker && (await explainDataLoss(docker, file));
   await using pods = await previewPods(file);
   return createAttachedCluster('preview', file, access, engine, { journal: noJournal, temporary, pods });
 }

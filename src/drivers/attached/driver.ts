@@ -22,13 +22,13 @@ import { createAttachedCluster } from './attached-cluster.ts';
 import { type ClusterFile, topologyOf } from './cluster-file.ts';
 import type { Engine } from './containers.ts';
 import { openRepairJournal } from './damage-file.ts';
-import { checkContainers, requireExpected, requireHealthy, requireOwnNodes } from './entry-checks.ts';
+import { checkContainers, requireExpectedCluster, requireHealthy, requireOwnNodes } from './entry-checks.ts';
 import { checkPods } from './kubernetes/attach-pods.ts';
 import { connectKubernetes } from './kubernetes/kubectl.ts';
 import { findLimits } from './kubernetes/limits.ts';
 import { reachPods } from './kubernetes/reach-pods.ts';
 import { findLocalJava } from './local-java.ts';
-import { findTemporary } from './temporary-data.ts';
+import { explainDataLoss } from './temporary-data.ts';
 
 /** Between runs, replicas have to catch up. Before the first, nothing should be wrong. */
 const healthyWithinMs = { first: 5_000, later: 120_000 };
@@ -51,11 +51,11 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     const kubectl = file.kubernetes && (await connectKubernetes(file.kubernetes));
     await using admin = openAdmin(access, 'kafka-chaos');
     // Before the journal, whose repair deletes topics: these may belong to another run.
-    await requireExpected(admin, file);
+    await requireExpectedCluster(admin, file);
     if (engine) await requireOwnNodes(() => checkContainers(engine.docker, file, access), withinMs, signal);
     if (kubectl) await requireOwnNodes(() => checkPods(kubectl, file, access), withinMs, signal);
     const limits = kubectl && (await findLimits(kubectl, file));
-    const temporary = engine && (await findTemporary(engine.docker, file));
+    const temporary = engine && (await explainDataLoss(engine.docker, file));
     // Every command begins with the repairs in the journals of dead processes.
     const watchdog = cleanAfterThisProcess();
     const journal = openRepairJournal(id, file);

@@ -16,7 +16,7 @@ import { NotReadyError } from './reach.ts';
 import { listRunning } from './running-containers.ts';
 
 /** @throws UsageError if this is not the cluster of the file, or has more nodes, or another run uses it */
-export async function requireExpected(admin: Admin, file: ClusterFile): Promise<void> {
+export async function requireExpectedCluster(admin: Admin, file: ClusterFile): Promise<void> {
   const id = await admin.clusterId().catch((cause) => {
     throw new EnvironmentError(`no broker in the cluster is responding: ${(cause as Error).message}`, {
       cause,
@@ -28,10 +28,10 @@ export async function requireExpected(admin: Admin, file: ClusterFile): Promise<
     );
   }
   const { brokers } = await admin.topicState('');
-  const stranger = brokers.find((each) => !file.nodes.some((node) => node.id === each.id));
-  if (stranger !== undefined) {
+  const unlisted = brokers.find((each) => !file.nodes.some((node) => node.id === each.id));
+  if (unlisted !== undefined) {
     throw new UsageError(
-      `broker ${stranger.id} (${stranger.server}) is part of the cluster but is not listed in cluster.yaml; kafka-chaos injects faults only if the file lists every broker`,
+      `broker ${unlisted.id} (${unlisted.server}) is part of the cluster but is not listed in cluster.yaml; kafka-chaos injects faults only if the file lists every broker`,
     );
   }
   const topic = await waitUntilForgotten(admin);
@@ -105,9 +105,9 @@ export async function checkContainers(docker: Docker, file: ClusterFile, access:
     }
     if (silent.includes(own)) throw new NotReadyError(`${name} is not listening on its port yet`);
     // Kafka does not know the ids of ZooKeeper servers.
-    const isIts = (node: FoundNode) =>
+    const isSameNode = (node: FoundNode) =>
       node.roles.some((role) => roles.includes(role)) && (node.id === id || roles.includes('zookeeper'));
-    if ([...containers].some(([node, found]) => found === own && isIts(node))) continue;
+    if ([...containers].some(([node, found]) => found === own && isSameNode(node))) continue;
     throw new UsageError(
       `${name} is not running in container ${container}, so no fault was injected; run "attach" again, or replace the "container" field of this node in cluster.yaml with shell commands`,
     );

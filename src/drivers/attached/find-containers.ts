@@ -35,7 +35,7 @@ export async function findContainers(
 }
 
 /** The containers through which clients of this machine reach an address. */
-export async function findDoors(
+export async function findContainersAt(
   docker: Docker,
   running: readonly RunningContainer[],
   address: string,
@@ -59,13 +59,13 @@ export async function matchContainers(
     const { host, port } = splitAddress(node.address!);
     // A proxy publishes a port, too, but nearly never that of Kafka's listener.
     const candidates = (await look(host, port)).filter((each) => each.port === node.ports.client);
-    const isIts = await Promise.all(
+    const isSameNode = await Promise.all(
       candidates.map((each) => isAlone(each.container) || isListening(each.container, each.port, false)),
     );
     choose(
       containers,
       node,
-      candidates.filter((_, index) => isIts[index]),
+      candidates.filter((_, index) => isSameNode[index]),
     );
   }
   // A container with several brokers is a proxy.

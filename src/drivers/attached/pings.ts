@@ -72,7 +72,7 @@ export function createPings(
         );
         const answers = inside.pingFrom(source, pings, times);
         for (const [index, link] of own.entries()) {
-          const result = answers.then((all) => likeProxy(all[index]!, link));
+          const result = answers.then((all) => treatAsProxied(all[index]!, link));
           results.set(link, result);
         }
       }
@@ -85,5 +85,5 @@ export function createPings(
  * Only the leader of an ensemble listens for its peers. A proxy would accept the connection to a follower,
  * and nobody would answer.
  */
-const likeProxy = (result: PingResult, { service }: Link): PingResult =>
+const treatAsProxied = (result: PingResult, { service }: Link): PingResult =>
   service === 'zookeeper-peer' && result.answer === 'refused' ? { ...result, answer: 'silent' } : result;

@@ -20,7 +20,7 @@ import { findEngine } from './driver.ts';
 import { connectKubernetes } from './kubernetes/kubectl.ts';
 import { noLimits } from './kubernetes/limits.ts';
 import { reachPods } from './kubernetes/reach-pods.ts';
-import { findTemporary } from './temporary-data.ts';
+import { explainDataLoss } from './temporary-data.ts';
 
 const servesWithinMs = 120_000;
 
@@ -100,7 +100,7 @@ async function repair(
   for (const each of ofNodes.filter((each) => each.do === 'register')) {
     const isRegistered = async () => (await registeredBrokers(admin)).includes(nodeOf(each).id);
     if (await isRegistered()) continue;
-    if (engine !== undefined && (await findTemporary(engine.docker, file)) !== undefined) {
+    if (engine !== undefined && (await explainDataLoss(engine.docker, file)) !== undefined) {
       throw new EnvironmentError(`${each.node} is not registered; restart it`);
     }
     await forceRestart(cluster as ClusterWith<'processes'>, nodeOf(each));

@@ -7,7 +7,7 @@ import type { ClusterFile } from './cluster-file.ts';
 const dataFile = /^(meta\.properties|version-2)$/m;
 
 /** @returns what would happen to the node, and what to change; undefined if all nodes keep their data */
-export async function findTemporary(docker: Docker, { nodes }: ClusterFile): Promise<string | undefined> {
+export async function explainDataLoss(docker: Docker, { nodes }: ClusterFile): Promise<string | undefined> {
   for (const { name, container: id } of nodes) {
     if (id === undefined) continue;
     const container = docker.getContainer(id);

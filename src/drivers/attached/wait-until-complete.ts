@@ -14,7 +14,7 @@ const unchangedForMs = 5_000;
 const registersWithinMs = 30_000;
 const pollMs = 1_000;
 
-export interface Look<T> {
+export interface ClusterView<T> {
   /** What the cluster is now, or why nobody can say it. */
   found: T | Error;
   /** The nodes that are still to come. */
@@ -30,7 +30,7 @@ export interface Look<T> {
  * @throws the error that was found, or an EnvironmentError that names the nodes which did not come
  */
 export async function waitUntilComplete<T>(
-  look: () => Promise<Look<T>>,
+  look: () => Promise<ClusterView<T>>,
   say: Say,
   signal?: AbortSignal,
 ): Promise<T> {

@@ -18,7 +18,7 @@ export interface BootTimes {
 
 const electedLine = /Becoming the active controller at epoch|LEADING - LEADER ELECTION TOOK/;
 
-export function bootClock(quorum: readonly string[]) {
+export function startBootClock(quorum: readonly string[]) {
   const start = performance.now();
   const elapsedMs = () => performance.now() - start;
   const silent = new Set(quorum);

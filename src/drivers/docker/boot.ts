@@ -29,7 +29,7 @@ import {
   type Topology,
 } from '../../model/cluster/topology.ts';
 import { randomUuid } from '../../model/cluster/uuid.ts';
-import { type BootTimes, bootClock } from './boot-clock.ts';
+import { type BootTimes, startBootClock } from './boot-clock.ts';
 import type { BootOptions } from './boot-options.ts';
 import { createCluster } from './booted-cluster.ts';
 import { removeCluster } from './engine/leftovers.ts';
@@ -41,7 +41,7 @@ import { followLog } from './logs.ts';
 import { createProcesses } from './processes.ts';
 import { startProxies } from './proxies.ts';
 import { createRemoteStore } from './remote-store.ts';
-import { endTls } from './security/end-tls.ts';
+import { terminateTls } from './security/end-tls.ts';
 import { applicationUser, protect } from './security/protection.ts';
 import { createZooKeeperUsers } from './security/zookeeper-users.ts';
 
@@ -109,7 +109,7 @@ async function boot(
   const brokers = initial.filter((node) => !isInQuorum(node));
   const failure = new AbortController();
   const anyAbort = AbortSignal.any([signal, failure.signal]);
-  const clock = bootClock(quorum.map((node) => node.name));
+  const clock = startBootClock(quorum.map((node) => node.name));
   const silent = new Set(quorum);
   const quorumLogs = Promise.withResolvers<void>();
   quorumLogs.promise.catch(() => {});
@@ -133,7 +133,7 @@ async function boot(
     const end = AbortSignal.any([failure.signal, released.signal]);
     for (const { name, destination } of linksFrom(decrypted)) {
       const tls = protection!.tlsOf(findNode(topology, destination));
-      clientPorts.set(name, await endTls(tls, clientPorts.get(name)!, end));
+      clientPorts.set(name, await terminateTls(tls, clientPorts.get(name)!, end));
     }
     for (const { name } of options.hasLocalService ? [serviceCommand, decrypted].flatMap(linksFrom) : [])
       clientPorts.set(name, await serviceLinks.addLocalPort(name, clientPorts.get(name)!, end));

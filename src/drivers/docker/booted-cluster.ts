@@ -25,7 +25,7 @@ import { controlCpus, controlPausing, controlProcesses } from './container-contr
 import { accessFiles, controlDisks } from './disk.ts';
 import { keepCluster, removeCluster } from './engine/leftovers.ts';
 import { startSensor } from './engine/sensor.ts';
-import { helpersOf } from './helpers.ts';
+import { watchHelpers } from './helpers.ts';
 import { lookUpFrom, pingHosts } from './host-program.ts';
 import { controlNetwork, type Host } from './hosts.ts';
 import { javaClients } from './java-clients.ts';
@@ -198,7 +198,7 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     ...(hasStandby(topology) && {
       standby: { remoteAccess: accessOf('admin', mirrorMaker), boot: parts.bootStandby },
     }),
-    helpers: helpersOf(docker, id, topology),
+    helpers: watchHelpers(docker, id, topology),
     engine: { runs: () => true, processors: parts.processors, startSensor: () => startSensor(proxies) },
     ...(proxies.relay && { relay: proxies.relay }),
   };

@@ -11,7 +11,7 @@ import { addressRange, type ComposeFileOptions, composeComment } from './compose
 import { configurationDirectory, dataDirectory } from './configuration.ts';
 import { dnsOptions } from './hosts.ts';
 import { kafkaJvmOptions } from './images/kafka-image.ts';
-import { jarFolders, usualJarFolder } from './images/kafka-jars.ts';
+import { defaultJarFolder, jarFolders } from './images/kafka-jars.ts';
 import { toxiproxyReference } from './images/toxiproxy-image.ts';
 import {
   apiPort,
@@ -24,7 +24,7 @@ import {
   toxiproxyCommand,
 } from './links.ts';
 import { loggingFor } from './logs.ts';
-import { ensembleNames, nodeCommand, propertiesFile, propertiesPath } from './node-command.ts';
+import { createHostsFile, nodeCommand, propertiesFile, propertiesPath } from './node-command.ts';
 import { dataFiles } from './storage.ts';
 import type { ContainerFile } from './tar.ts';
 
@@ -62,7 +62,7 @@ export function composeFile(options: ComposeFileOptions): string {
     ...propertiesFile(node, { topology, settings, clientPorts }),
   });
   const names = (node: Node) =>
-    ensembleNames(topology, node, kafkaVersion, subnets.get(node.name)!.toxiproxy);
+    createHostsFile(topology, node, kafkaVersion, subnets.get(node.name)!.toxiproxy);
   const dataConfigs = (node: Node): Config[] =>
     dataFiles(node, getInitialCoordination(topology, node), clusterId, []).map(({ name, content }) => ({
       key: `${node.name}.${name}`,
@@ -77,7 +77,7 @@ export function composeFile(options: ComposeFileOptions): string {
 
   const kafkaImage = variable('KAFKA_IMAGE', images?.kafka ?? `apache/kafka:${kafkaVersion}`);
   // The file is written without an engine, so it lists every folder in which a given image may have its jars.
-  const folders = images?.kafka === undefined ? [usualJarFolder] : jarFolders;
+  const folders = images?.kafka === undefined ? [defaultJarFolder] : jarFolders;
   const javaArguments = ['-cp', folders.map((folder) => `${folder}/*`).join(':'), ...kafkaJvmOptions];
   const toxiproxyImage = variable('TOXIPROXY_IMAGE', images?.toxiproxy ?? toxiproxyReference);
   const toxiproxy = {

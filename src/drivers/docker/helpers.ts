@@ -11,7 +11,7 @@ import { exitEvents } from './engine/traits.ts';
 const engineStopsWithinMs = 1_500;
 
 /** Watches Toxiproxy, the host containers of the nodes, and the Docker engine. */
-export function helpersOf(docker: Docker, cluster: string, topology: Topology): Helpers {
+export function watchHelpers(docker: Docker, cluster: string, topology: Topology): Helpers {
   const names = new Map([
     [containerName(cluster, 'toxiproxy'), 'Toxiproxy'],
     ...topology.nodes.map(

@@ -59,7 +59,7 @@ export function propertiesPath(node: Node): string {
  * sends the name. So these servers resolve names with a file that lacks their own.
  * @param toxiproxyAddress Toxiproxy's address in the network of the node
  */
-export function ensembleNames(
+export function createHostsFile(
   topology: Topology,
   node: Node,
   kafkaVersion: string,

@@ -8,7 +8,7 @@ import { startContainer } from './container.ts';
 import { bindDisk, type Host } from './hosts.ts';
 import type { KafkaImage } from './images/kafka-image.ts';
 import { loggingFor } from './logs.ts';
-import { ensembleNames, nodeCommand, propertiesFile } from './node-command.ts';
+import { createHostsFile, nodeCommand, propertiesFile } from './node-command.ts';
 import { connectRemoteStore } from './remote-store.ts';
 import { withSlowDisk } from './slow-disks.ts';
 import type { ContainerFile } from './tar.ts';
@@ -32,7 +32,7 @@ export async function startNodeProcess(
   // The controllers' metrics show the progress of a migration.
   const needsJmx = context.topology.mode === 'zk-to-kraft' && node.roles.includes('controller');
   const coordinatedBy = context.coordinatedBy ?? getInitialCoordination(context.topology, node);
-  const names = ensembleNames(context.topology, node, image.kafkaVersion, host.toxiproxyAddress);
+  const names = createHostsFile(context.topology, node, image.kafkaVersion, host.toxiproxyAddress);
   const store =
     hasTieredStorage(context.settings) && !node.roles.includes('zookeeper')
       ? await connectRemoteStore(cluster, node, image.kafkaVersion, context)

@@ -20,13 +20,13 @@ function requireSetting(role: ClientRole, name: string, libraries: readonly Clie
 /**
  * Checks the settings of `--set`.
  * @param libraries those of the applications
- * @param ofEveryRun the library of the group that every run has
+ * @param defaultLibrary the library of the group that every run has
  * @throws UsageError if no library has such a setting, or the value is not a number
  */
 export function checkClientSettings(
   settings: Partial<Record<ClientRole, ClientSettings>>,
   libraries: readonly ClientLibrary[],
-  ofEveryRun: ClientLibrary,
+  defaultLibrary: ClientLibrary,
 ): void {
   const writers = libraries.filter(({ write }) => write !== undefined);
   if (Object.keys(settings.producer ?? {}).length > 0 && writers.length === 0) {
@@ -34,7 +34,7 @@ export function checkClientSettings(
       '--set producer:… has no effect, because no client library in this run produces records; add one with --client',
     );
   }
-  const users = { producer: writers, consumer: [...new Set([ofEveryRun, ...libraries])] };
+  const users = { producer: writers, consumer: [...new Set([defaultLibrary, ...libraries])] };
   for (const role of clientRoles) {
     for (const [name, value] of Object.entries(settings[role] ?? {})) {
       requireSetting(role, name, users[role]);

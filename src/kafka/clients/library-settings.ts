@@ -71,8 +71,8 @@ export function readTimeouts(
 ): Record<string, number> {
   const own = omitOverridden(library, toOwnNames(library, changed));
   const timeouts = Object.entries(library.settings[role]).flatMap(
-    ([key, [name, usual]]): [string, number][] => {
-      const value = own[name] === undefined ? usual : Number(own[name]);
+    ([key, [name, defaultValue]]): [string, number][] => {
+      const value = own[name] === undefined ? defaultValue : Number(own[name]);
       return key.endsWith('.ms') && value !== null ? [[key, value]] : [];
     },
   );

@@ -19,7 +19,7 @@ import { type ClientLine, parseClientLine } from './verifiable-lines.ts';
 
 const graceMs = 2_000;
 /** Of its output, to find the error in them. */
-const mostLines = 30;
+const maxLines = 30;
 const startsWithinMs = 30_000;
 const ended: Attempt = { outcome: 'unknown', error: { name: 'PROGRAM_ENDED' } };
 
@@ -90,7 +90,7 @@ async function start(
     log(line);
     if (isError(line)) latestError = line;
     if (line.trim() !== '') last.push(line);
-    if (last.length > mostLines) last.shift();
+    if (last.length > maxLines) last.shift();
   };
   createInterface({ input: child.stderr! }).on('line', note);
   let mistake: string | undefined;

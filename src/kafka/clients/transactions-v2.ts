@@ -19,7 +19,7 @@ import { judgeFailedEnd, type TransactionalProducer, type TransactionalRecord } 
 /** As the Java client has them. */
 const requestTimeoutMs = 30_000;
 const transactionTimeoutMs = 60_000;
-const passing = [
+const transientErrors = [
   'CONCURRENT_TRANSACTIONS',
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',
@@ -34,7 +34,8 @@ export async function transactionsV2(options: {
   const { access, topic, transactionalId } = options;
   const admin = openAdmin(access, 'kafka-chaos-transactions', { requestTimeoutMs });
   const { connections } = admin;
-  const retry = <T>(attempt: () => Promise<T>) => retryRequest('the transaction failed', attempt, passing);
+  const retry = <T>(attempt: () => Promise<T>) =>
+    retryRequest('the transaction failed', attempt, transientErrors);
   const askCoordinator = <T>(request: Request<T>) =>
     retry(async () =>
       connections.send((await findCoordinator(connections, 'transaction', transactionalId)).server, request),

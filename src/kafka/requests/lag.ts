@@ -8,7 +8,7 @@ import { listOffsets, logPositions } from './partition-offsets.ts';
 import { fetchClusterState } from './partitions.ts';
 
 /** The history has the lag of no more groups than this, the first in alphabetical order. */
-const mostGroups = 50;
+const maxGroups = 50;
 
 /** @returns the sum over all partitions, by group */
 export async function readLags({ connections }: Admin): Promise<Map<string, number>> {
@@ -30,7 +30,7 @@ export function sumLags(
   return new Map(
     names
       .sort()
-      .slice(0, mostGroups)
+      .slice(0, maxGroups)
       .map((name) => [name, sumLag(groups.get(name)!.offsets, ends)]),
   );
 }

@@ -60,7 +60,7 @@ const connectionTimeoutMs = 30_000;
 /** Returns when the leader of every partition is known. @throws EnvironmentError if no broker answers */
 export async function connectToLeaders(options: LeaderOptions): Promise<Leaders> {
   const { access, clientId, giveUpAfterMs, isGentle, maxConnections = defaultMaxConnections } = options;
-  const leaders = await leaderTable(options);
+  const leaders = await trackLeaders(options);
   const throttling = trackThrottling();
   const pools = new Map<string, ConnectionPool>();
   const poolOptions: PoolOptions = {
@@ -141,7 +141,7 @@ const firstAnswerRetries = { retries: 10, minTimeout: 100, maxTimeout: 1_000 };
 const refreshEveryMs = 50;
 
 /** The leader of each partition. */
-async function leaderTable({ access, topic, clientId, isGentle }: LeaderOptions) {
+async function trackLeaders({ access, topic, clientId, isGentle }: LeaderOptions) {
   const admins = openAdminsInTurn(access, clientId, {
     requestTimeoutMs: metadataTimeoutMs,
     priority: 'urgent',

@@ -14,7 +14,7 @@ import { errorNamesOf, fetchMetadata, requestTimeoutMs, sendWithRetries } from '
 /** The topic of a watch, which may run beside other watches and runs. */
 export const watchPrefix = 'kafka-chaos-watch';
 /** How long a busy broker may list a deleted topic. */
-const forgottenWithinMs = 15_000;
+const deletedWithinMs = 15_000;
 
 /**
  * The topic and the consumer group of a run, with new names. Requests of an earlier run can arrive half a
@@ -55,11 +55,11 @@ export async function findGroups(admin: Admin): Promise<string[]> {
  */
 export async function waitUntilForgotten(admin: Admin, signal?: AbortSignal): Promise<string | undefined> {
   let topic: string | undefined;
-  const isForgotten = async () => {
+  const isDeleted = async () => {
     [topic] = await findOwnTopics(admin);
     return topic === undefined;
   };
-  await waitUntil(isForgotten, { atMostMs: forgottenWithinMs, signal });
+  await waitUntil(isDeleted, { atMostMs: deletedWithinMs, signal });
   return topic;
 }
 

@@ -38,18 +38,18 @@ export async function fetchQuorum(connections: BrokerConnections): Promise<Quoru
 }
 
 /** The metadata log grows twice a second, so a live node is never far behind. */
-const mostRecordsBehind = 4;
+const maxRecordsBehind = 4;
 
 export const findFetchingObservers = ({ observers, highWatermark }: Quorum): number[] =>
   observers
-    .filter(({ logEndOffset }) => logEndOffset >= highWatermark - mostRecordsBehind)
+    .filter(({ logEndOffset }) => logEndOffset >= highWatermark - maxRecordsBehind)
     .map(({ id }) => id);
 
 /** Returns a function that finds the voters which lack what was committed when it was called before. */
 export function trackVoters(): (quorum: Quorum) => number[] {
   let committed: number | undefined;
   return ({ voters, highWatermark }) => {
-    const needed = committed ?? highWatermark - mostRecordsBehind;
+    const needed = committed ?? highWatermark - maxRecordsBehind;
     committed = highWatermark;
     return voters.filter(({ logEndOffset }) => logEndOffset < needed).map(({ id }) => id);
   };

@@ -36,14 +36,14 @@ export const isReference = (value: string): boolean =>
   /\$\{[\w-]+:|^(file:)?\/|^[A-Za-z]:[\\/]|(?<![\w.])(?!org\.apache\.kafka\.)([a-z]\w*\.)+[A-Z]/.test(value);
 
 /** The brokers of the test cluster have 1 GB of memory each. */
-const mostBufferBytes = 2 ** 27;
+const maxBufferBytes = 2 ** 27;
 
 /** A value that is no number stays in the configuration, where it is refused as Kafka refuses it. */
 const isAbove = (value: string | number, most: number): boolean => Number(value) > most;
 
 function isUsable(key: string, value: string, brokers: number): boolean {
   if (unavailable.test(key) || isReference(value)) return false;
-  if (/\.buffer\.(size|bytes)$/.test(key)) return !isAbove(value, mostBufferBytes);
+  if (/\.buffer\.(size|bytes)$/.test(key)) return !isAbove(value, maxBufferBytes);
   const countsReplicas = /\.(replication\.factor|min\.isr)$|^min\.insync\.replicas$/.test(key);
   return !countsReplicas || !isAbove(value, brokers);
 }

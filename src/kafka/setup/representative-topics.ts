@@ -21,7 +21,7 @@ export interface TopicContext {
 
 /** Up to this number, all topics are created. */
 const fewTopics = 20;
-const mostPartitions = 6;
+const maxPartitions = 6;
 
 export function chooseRepresentatives(
   topics: readonly SetupTopic[],
@@ -63,7 +63,7 @@ const getMinIsr = ({ config }: SetupTopic, { brokerSettings }: TopicContext): nu
 function scaleTopic(topic: SetupTopic, context: TopicContext): SetupTopic {
   const { brokers } = context;
   const fewest = topic.replicationFactor < brokers ? brokers : 1;
-  const partitions = Math.max(fewest, Math.min(topic.partitions, mostPartitions));
+  const partitions = Math.max(fewest, Math.min(topic.partitions, maxPartitions));
   return { ...fitTopicReplicas(topic, context), partitions };
 }
 

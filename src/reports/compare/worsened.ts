@@ -42,9 +42,9 @@ import {
 } from './formats.ts';
 
 /** More differences, such as all defaults of another version of Kafka, are only counted. */
-const mostDifferences = 3;
+const maxDifferences = 3;
 /** Enough to name all essentials. */
-const mostExcluded = 15;
+const maxExcluded = 15;
 
 /** For the terminal. */
 export function formatWorsened(compared: ComparedFolders): string {
@@ -108,7 +108,7 @@ export const listExclusions = ({ excluded }: ComparedFolders): string[] =>
     Map.groupBy(excluded, ({ why }) => why),
     ([why, same]) => {
       const names = [...new Set(same.map(({ experiment }) => experiment))].join(', ');
-      return `Left out of the baseline (${why}): ${pluralize(same.length, 'earlier run')} of ${shortenList(names, mostExcluded)}`;
+      return `Left out of the baseline (${why}): ${pluralize(same.length, 'earlier run')} of ${shortenList(names, maxExcluded)}`;
     },
   );
 
@@ -304,7 +304,5 @@ function describeDifferences(cells: readonly ComparedCell[]): string[] {
     .filter(([, { length }]) => 3 * length >= cells.length)
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([text]) => text);
-  return common.length === 0
-    ? []
-    : [`Changed since then: ${shortenList(common.join(', '), mostDifferences)}`];
+  return common.length === 0 ? [] : [`Changed since then: ${shortenList(common.join(', '), maxDifferences)}`];
 }

@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import { expect, test, vi } from 'vitest';
 import { createAttachedCluster } from '../../../src/drivers/attached/attached-cluster.ts';
 import { noJournal } from '../../../src/drivers/attached/damage-file.ts';
-import { findTemporary } from '../../../src/drivers/attached/temporary-data.ts';
+import { explainDataLoss } from '../../../src/drivers/attached/temporary-data.ts';
 import { startContainer } from '../../../src/drivers/docker/container.ts';
 import { combinedFile } from '../../entry/commands/combined-file.ts';
 
@@ -32,7 +32,7 @@ async function attachTo(removed?: string) {
     getContainer: (name: string) => ({ inspect: async () => inspect(name) }),
   } as unknown as Docker;
   const engine = { docker, image: 'host', kafkaImages: new Map() };
-  const temporary = await findTemporary(docker, file);
+  const temporary = await explainDataLoss(docker, file);
   return createAttachedCluster('a', file, { bootstrapServers: [] }, engine, {
     journal: noJournal,
     temporary,

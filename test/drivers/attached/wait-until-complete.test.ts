@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { EnvironmentError } from '../../../src/base/errors.ts';
-import { type Look, waitUntilComplete } from '../../../src/drivers/attached/wait-until-complete.ts';
+import { type ClusterView, waitUntilComplete } from '../../../src/drivers/attached/wait-until-complete.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'performance'], fakeNodeBuiltins: true }));
 afterEach(() => void vi.useRealTimers());
 
 /** @param looks what the cluster looks like, second by second; the last one stays */
-async function wait(looks: Look<string>[]) {
+async function wait(looks: ClusterView<string>[]) {
   const said: string[] = [];
   const beganMs = performance.now();
   const look = async () =>

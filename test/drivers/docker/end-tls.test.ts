@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { createAuthority } from '../../../src/drivers/docker/security/certificates.ts';
-import { endTls } from '../../../src/drivers/docker/security/end-tls.ts';
+import { terminateTls } from '../../../src/drivers/docker/security/end-tls.ts';
 
 const host = '127.0.0.1';
 const authority = await createAuthority();
@@ -16,7 +16,7 @@ async function dial(): Promise<{ client: Socket; broker: Socket }> {
   onTestFinished(() => end.abort());
   const server = createServer().listen({ host, port: 0, signal: end.signal });
   await once(server, 'listening');
-  const port = await endTls(
+  const port = await terminateTls(
     { ...tls, requestCert: true },
     (server.address() as AddressInfo).port,
     end.signal,

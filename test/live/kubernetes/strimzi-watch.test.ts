@@ -2,7 +2,7 @@
  * `watch`, and the Jobs that `attach` writes, on a look-alike of Strimzi with ACLs and a stand-in operator.
  */
 import { beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { lookAtPods } from '../../../src/drivers/attached/kubernetes/attach-pods.ts';
+import { readPodCluster } from '../../../src/drivers/attached/kubernetes/attach-pods.ts';
 import { findNamespace } from '../../../src/drivers/attached/kubernetes/kubectl.ts';
 import { watchCluster } from '../../../src/index.ts';
 import { getOutageMs } from '../../../src/judge/numbers/fragile-topics.ts';
@@ -130,9 +130,9 @@ test('attach says that an image has no bash', async () => {
   await other.run('run', 'kafka', `--image=${helperImage}`, '--port=9094', '--command', '--', '/toxiproxy');
   await other.run('wait', 'pod/kafka', '--for=condition=Ready');
   const { kubectl, namespaceUid } = await findNamespace(other.name);
-  await expect(lookAtPods(kubectl, { namespace: other.name, namespaceUid }, strimzi.access)).rejects.toThrow(
-    'of pod kafka: its image has no bash',
-  );
+  await expect(
+    readPodCluster(kubectl, { namespace: other.name, namespaceUid }, strimzi.access),
+  ).rejects.toThrow('of pod kafka: its image has no bash');
 });
 
 test('the other Job that attach writes kills a leader', async () => {

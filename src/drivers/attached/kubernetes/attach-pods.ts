@@ -4,7 +4,7 @@ import type { Access } from '../../../model/cluster/access.ts';
 import type { ClusterFile, KubernetesSection } from '../cluster-file.ts';
 import { describeNode, discoverCluster, findUnregisteredBrokers } from '../discover.ts';
 import { NotReadyError } from '../reach.ts';
-import type { Look } from '../wait-until-complete.ts';
+import type { ClusterView } from '../wait-until-complete.ts';
 import { findPods } from './find-pods.ts';
 import { type Kubectl, nameContext } from './kubectl.ts';
 
@@ -12,11 +12,11 @@ import { type Kubectl, nameContext } from './kubectl.ts';
  * What the cluster looks like now, and which of its nodes are still starting.
  * @throws UsageError if the namespace has none of its nodes
  */
-export async function lookAtPods(
+export async function readPodCluster(
   kubectl: Kubectl,
   kubernetes: KubernetesSection,
   access: Access,
-): Promise<Look<ClusterFile>> {
+): Promise<ClusterView<ClusterFile>> {
   const found = await discoverCluster(access.bootstrapServers[0]!, access).catch((error: Error) => error);
   if (found instanceof Error) {
     const missing = found instanceof NotReadyError && found.missing !== undefined ? [found.missing] : [];

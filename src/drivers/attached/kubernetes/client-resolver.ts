@@ -17,7 +17,7 @@ import { reachPodNetworks } from './pod-networks.ts';
 /** What this process knows about the place where it runs. */
 export interface Surroundings {
   /** The pod of the namespace that has the host name of this machine. */
-  namesake: Pod | undefined;
+  ownPod: Pod | undefined;
   addresses: readonly string[];
   /** The host of the API server, if kubectl uses the service account of the pod. */
   apiHost: string | undefined;
@@ -32,16 +32,16 @@ export async function reachClientResolver(
   file: ClusterFile,
 ): Promise<Resolver | string> {
   const { kubectl, pods, limits, remark } = context;
-  const namesake = pods.get(hostname());
+  const ownPod = pods.get(hostname());
   const reason =
     explainNoClientDns(file, {
-      namesake,
+      ownPod,
       addresses: Object.values(networkInterfaces()).flatMap((own = []) => own.map(({ address }) => address)),
       apiHost: kubectl.context === undefined ? process.env.KUBERNETES_SERVICE_HOST : undefined,
     }) ?? limits.missing.dns;
   if (reason !== undefined) return reason;
-  const { name } = namesake!.metadata;
-  const place = { name, container: namesake!.spec.containers[0]!.name };
+  const { name } = ownPod!.metadata;
+  const place = { name, container: ownPod!.spec.containers[0]!.name };
   const refusal = await tryHelper(kubectl, place, file.kubernetes!.helperImage ?? '');
   if (refusal !== undefined) return refusal;
   const networks = reachPodNetworks({ ...context, places: new Map([[name, place]]) });
@@ -71,13 +71,13 @@ async function tryHelper(kubectl: Kubectl, place: PodContainer, image: string): 
 /** @returns the end of a sentence; undefined if the lookups of the clients, and only those, can be broken */
 export function explainNoClientDns(
   file: ClusterFile,
-  { namesake, addresses, apiHost }: Surroundings,
+  { ownPod, addresses, apiHost }: Surroundings,
 ): string | undefined {
-  if (namesake === undefined || !addresses.includes(namesake.status.podIP ?? ''))
+  if (ownPod === undefined || !addresses.includes(ownPod.status.podIP ?? ''))
     return `the clients run where kafka-chaos runs, so run it in a pod of the namespace ${file.kubernetes!.namespace}`;
-  if (namesake.spec.hostNetwork)
+  if (ownPod.spec.hostNetwork)
     return 'the pod of kafka-chaos shares the network of its Kubernetes node with other pods';
-  if (file.nodes.some(({ pod }) => pod?.name === namesake.metadata.name))
+  if (file.nodes.some(({ pod }) => pod?.name === ownPod.metadata.name))
     return 'kafka-chaos runs in the pod of a Kafka node, which would lose its DNS too';
   if (isIP(apiHost ?? '') === 0)
     return 'kubectl may need DNS too; it must use the service account of its pod, and KUBERNETES_SERVICE_HOST must be an IP address';

@@ -9,7 +9,7 @@ import type { Say } from '../../../base/say.ts';
 import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
 import { buildKafkaImage, defineKafkaImage, kafkaVersionLabel } from './build-kafka.ts';
 import { findBuiltImage } from './definition.ts';
-import { findKafkaJars, usualJarFolder } from './kafka-jars.ts';
+import { defaultJarFolder, findKafkaJars } from './kafka-jars.ts';
 import { findLocalCopy, type NamedImage, pullImage } from './pull.ts';
 import {
   type ImageSource,
@@ -135,7 +135,7 @@ async function findGivenImage(
   const jars =
     label === undefined
       ? await findKafkaJars(docker, image)
-      : { folder: usualJarFolder, kafkaVersion: label, isPatchKnown: true };
+      : { folder: defaultJarFolder, kafkaVersion: label, isPatchKnown: true };
   const found = jars.kafkaVersion;
   const fits = jars.isPatchKnown ? found === version : getRelease(found) === getRelease(version);
   if (!fits) {
@@ -151,7 +151,7 @@ export function describeImage(
   { reference, details }: NamedImage,
   kafkaVersion: string,
   source: KafkaImage['source'],
-  jarFolder = usualJarFolder,
+  jarFolder = defaultJarFolder,
 ): KafkaImage {
   const label = details.Config?.Labels?.[javaArgumentsLabel];
   const classes = label === undefined ? ['-cp', `${jarFolder}/*`] : label.split(' ');

@@ -10,9 +10,9 @@ import { ownerLabels } from '../engine/ownership.ts';
 import type { NamedImage } from './pull.ts';
 
 /** In the images of Apache, Strimzi and kafka-chaos. */
-export const usualJarFolder = '/opt/kafka/libs';
+export const defaultJarFolder = '/opt/kafka/libs';
 /** The others are those of Confluent and Bitnami. */
-export const jarFolders = [usualJarFolder, '/usr/share/java/kafka', '/opt/bitnami/kafka/libs'];
+export const jarFolders = [defaultJarFolder, '/usr/share/java/kafka', '/opt/bitnami/kafka/libs'];
 
 export interface KafkaJars {
   folder: string;

@@ -16,7 +16,7 @@ const greeting = Buffer.from('000000190012003100000000000b6b61666b612d6368616f73
  * response of the broker, because clients have other timeouts for a handshake than for a request.
  * @returns the port on 127.0.0.1 that accepts TLS
  */
-export async function endTls(options: TlsOptions, port: number, signal: AbortSignal): Promise<number> {
+export async function terminateTls(options: TlsOptions, port: number, signal: AbortSignal): Promise<number> {
   /** By the port of the client. */
   const proxies = new Map<number | undefined, Socket>();
   const tls = createTlsServer(options, (client) => {

@@ -42,10 +42,10 @@ export function judgedBar(outage: OutageBar, scaleMs: number): HTMLElement {
   );
 }
 
-const mostColumns = 10;
+const maxColumns = 10;
 
 function earlierColumns(outage: OutageBar): Child {
-  const earlier = outage.earlier?.slice(-mostColumns) ?? [];
+  const earlier = outage.earlier?.slice(-maxColumns) ?? [];
   if (earlier.length === 0) return null;
   const scaleMs = getScaleMs([outage, ...earlier]);
   const title = `earlier runs: ${earlier.map(({ text }) => text).join(', ')}`;

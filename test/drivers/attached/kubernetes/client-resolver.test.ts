@@ -13,17 +13,17 @@ const createFile = (address: string) =>
   }) as ClusterFile;
 
 const file = createFile('kafka-0.kafka:9092');
-const inJob: Surroundings = { namesake: createPod('job'), addresses: ['10.0.0.1'], apiHost: '10.96.0.1' };
+const inJob: Surroundings = { ownPod: createPod('job'), addresses: ['10.0.0.1'], apiHost: '10.96.0.1' };
 
 test('the DNS of the clients can be broken in a pod of their own', () => {
   expect(explainNoClientDns(file, inJob)).toBeUndefined();
 });
 
 test.each<[string, Partial<Surroundings>, string]>([
-  ['outside the namespace', { namesake: undefined }, 'run it in a pod of the namespace shop'],
+  ['outside the namespace', { ownPod: undefined }, 'run it in a pod of the namespace shop'],
   ['on a machine with the name of a pod', { addresses: ['192.0.2.7'] }, 'run it in a pod'],
-  ['in the network of a node', { namesake: createPod('job', { hostNetwork: true }) }, 'with other pods'],
-  ['beside a broker', { namesake: createPod('kafka-0') }, 'in the pod of a Kafka node'],
+  ['in the network of a node', { ownPod: createPod('job', { hostNetwork: true }) }, 'with other pods'],
+  ['beside a broker', { ownPod: createPod('kafka-0') }, 'in the pod of a Kafka node'],
   ['with a kubeconfig', { apiHost: undefined }, 'kubectl may need DNS'],
   ['if the API server has a name', { apiHost: 'api.example' }, 'kubectl may need DNS'],
 ])('it cannot %s', (_, changes, reason) => {
