@@ -72,7 +72,7 @@ export function nameInErrors<T>(name: string, work: () => T): T {
   }
 }
 
-/** @returns undefined after a UsageError: the command that needs the file or the value reports its mistakes */
+/** @returns undefined after a UsageError, which is left to the command that needs the file or the value */
 export function ifReadable<T>(read: () => T): T | undefined {
   try {
     return read();

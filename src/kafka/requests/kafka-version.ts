@@ -1,4 +1,4 @@
-/** Tells which software a broker runs, and its version from the requests that it knows: no response has it. */
+/** Tells the software of a broker, and its version from the requests that it knows: no response has it. */
 
 import { unknownRelease } from '../../model/cluster/mode.ts';
 import type { Provider } from '../../model/cluster/provider.ts';
