@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { describeGap } from '../../src/base/gap.ts';
 import { listServiceGaps } from '../../src/features/service/gaps.ts';
 import type { GuaranteeId } from '../../src/features/service/guarantees/index.ts';
-import type { MeasuredService } from '../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../src/features/service/measure/schema.ts';
 import type { Result } from '../../src/judge/formats/suite-json.ts';
 import type { Case } from './case.ts';
 

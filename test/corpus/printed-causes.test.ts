@@ -6,7 +6,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { explainCause } from '../../src/features/service/causes/explain-cause.ts';
-import type { MeasuredService } from '../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../src/features/service/measure/schema.ts';
 import { identifyLibraries } from '../../src/model/cluster/libraries/index.ts';
 import type { Entry, Event, EventOf } from '../../src/model/history/entry.ts';
 import type { Case } from './case.ts';

@@ -1,20 +1,16 @@
 /** The background load (`--load`): producers and consumers that keep the cluster busy. */
 
-import { formatRate } from '../../base/text/bytes.ts';
+import { formatBytes, formatRate } from '../../base/text/bytes.ts';
 import type { Check } from '../../judge/extensions/check.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
 import type { Measure } from '../../judge/numbers/measures.ts';
 import { listLimits } from '../../judge/verdicts/objectives/limits.ts';
-import { drawLoad } from './draw.ts';
+import { listLoadStatements } from './checks.ts';
 import { events } from './events.ts';
 import { type Load, measureLoad, load as schema } from './measure/index.ts';
-import { nameLoad } from './name.ts';
-import { listLoadStatements } from './statements.ts';
-import { getStrain } from './strain.ts';
-import { summarizeLoad } from './summary.ts';
-import { table } from './table.ts';
-import { type LoadOverTime, trackLoad } from './timeline.ts';
+import { getStrain, summarizeLoad, table } from './summary.ts';
+import { drawLoad, type LoadOverTime, trackLoad } from './timeline.ts';
 
 export const load: Feature<Load | null, LoadOverTime> = {
   events,
@@ -72,4 +68,20 @@ declare module '../../base/extension-types.ts' {
   interface AddedTimelines {
     load?: LoadOverTime;
   }
+}
+
+/** "10MB/s,data:1GB": tells different loads apart, without spaces, and without what has its default. */
+export function nameLoad({ load }: { load: Load | null }): string | undefined {
+  if (load === null) return undefined;
+  const { bytesPerSecond, dataBytes, capacity, recordBytes, partitions, brokers, consumers } = load.requested;
+  return [
+    formatRate(bytesPerSecond),
+    ...(dataBytes === 0 ? [] : [`data:${formatBytes(dataBytes)}`]),
+    ...(capacity === null ? [] : [`capacity:${formatRate(capacity)}`]),
+    ...(recordBytes === 1_000 ? [] : [`records:${formatBytes(recordBytes)}`]),
+    ...(partitions === 2 * brokers ? [] : [`partitions:${partitions}`]),
+    ...(consumers === 1 ? [] : [`consumers:${consumers}`]),
+  ]
+    .join()
+    .replaceAll(' ', '');
 }

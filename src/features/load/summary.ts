@@ -1,15 +1,20 @@
 import { formatBytes, formatRate } from '../../base/text/bytes.ts';
 import { hasMinimum } from '../../base/text/quantity.ts';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
-import type { JudgedContext } from '../../judge/extensions/context.ts';
-import { inTable, row, type SummaryParts } from '../../judge/extensions/view.ts';
+import type { JudgedContext, RunContext } from '../../judge/extensions/context.ts';
+import type { Strain } from '../../judge/extensions/feature.ts';
+import {
+  type Figure,
+  type FigureTable,
+  inTable,
+  row,
+  type SummaryParts,
+} from '../../judge/extensions/view.ts';
 import { brokerName } from '../../model/cluster/broker-name.ts';
 import type { CatchUp } from './measure/catch-up.ts';
 import type { Load } from './measure/index.ts';
-import { whyUnchecked } from './measure/loss.ts';
 import type { LoadPhase } from './measure/phase.ts';
-import { findLongerLoadOutage } from './outage.ts';
-import { getStrain } from './strain.ts';
+import { describeMachineLimit, whyUnchecked } from './measure/samples.ts';
 
 const mostCatchUps = 3;
 const limitedByMachine = "limited by the test machine's CPUs";
@@ -130,3 +135,74 @@ function describeBacklog(bytes: number, caughtUpMs: number | null): string {
       : `caught up ${formatDuration(caughtUpMs)} after the first fault`;
   return `were up to ${formatBytes(bytes)} behind, and ${end}`;
 }
+
+/** The load is sampled once per second, and its writes also wait for a limited network. */
+const noticeableMs = 2_000;
+
+/**
+ * The partitions of the probe have almost nothing to catch up, so the load can be unavailable for much longer
+ * than the probe.
+ * @returns the longest write outage of the load in ms; undefined if the probe's outage covers it
+ */
+export function findLongerLoadOutage(
+  { producers: { outageMs } }: Load,
+  { produce }: RunContext,
+): number | undefined {
+  return outageMs > (produce.longestMs ?? 0) + noticeableMs ? outageMs : undefined;
+}
+
+export const getStrain = ({ replicas, stillBehind, catchUps, machineLimit, requested }: Load): Strain => ({
+  bytesPerSecond: requested.bytesPerSecond,
+  fullIsrMs: replicas.caughtUpMs,
+  hasCaughtUp: stillBehind === 0,
+  isCatchUpLimited: catchUps.some(({ wasMachineSaturated }) => wasMachineSaturated),
+  machineLimit:
+    machineLimit === null ? undefined : describeMachineLimit(requested.bytesPerSecond, machineLimit),
+});
+
+const phases = ['before', 'during', 'after'] as const;
+
+const findLongest = ({ catchUps }: Load): CatchUp | undefined =>
+  catchUps.toSorted((a, b) => b.forMs - a.forMs)[0];
+
+/** The background load in a table of several runs. */
+export const table: FigureTable<Load> = {
+  title: 'Load',
+  figures: [
+    ...phases.map(
+      (name): Figure<Load> => ({
+        label: `rate ${name} the fault`,
+        unit: 'bytes/s',
+        read: (load) => load[name]?.bytesPerSecond,
+      }),
+    ),
+    ...phases.map(
+      (name): Figure<Load> => ({
+        label: `p99 latency ${name}`,
+        unit: 'ms',
+        read: (load) => load[name]?.p99Ms,
+      }),
+    ),
+    { label: 'broker was behind by', unit: 'bytes', read: (load) => findLongest(load)?.behindBytes },
+    {
+      label: 'its catch-up took',
+      unit: 'ms',
+      read: (load) => findLongest(load) && (load.catchUpMs ?? Infinity),
+    },
+    { label: 'predicted catch-up', unit: 'ms', read: (load) => findLongest(load)?.predictedMs },
+    {
+      label: 'producers caught up',
+      unit: 'ms',
+      zero: 'no delay',
+      read: ({ producers }) => producers.caughtUpMs ?? Infinity,
+    },
+    {
+      label: 'consumers caught up',
+      unit: 'ms',
+      zero: 'no delay',
+      read: ({ consumers, requested }) =>
+        requested.consumers === 0 ? undefined : (consumers.caughtUpMs ?? Infinity),
+    },
+    { label: 'records lost', read: ({ lost }) => lost },
+  ],
+};

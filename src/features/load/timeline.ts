@@ -1,10 +1,12 @@
 import { sum } from 'd3-array';
+import type { Drawing } from '../../judge/extensions/view.ts';
 import { combineFolds, type Fold, listEvents, mapResult } from '../../model/history/measures/fold.ts';
 import { nsPerMs } from '../../model/history/measures/time.ts';
+import type { Load } from './measure/index.ts';
 import { getPercentile, getRate } from './measure/samples.ts';
 
 /** The background load in a period of a second or more. */
-export interface LoadPoint {
+interface LoadPoint {
   fromMs: number;
   toMs: number;
   /** Acknowledged. */
@@ -52,4 +54,41 @@ export function trackLoad(): Fold<LoadOverTime | null> {
     });
     return { requestedBytesPerSecond: began.bytesPerSecond, points };
   });
+}
+
+export function drawLoad(_: Load, overTime: LoadOverTime | undefined): Drawing {
+  if (overTime === undefined) return {};
+  const { points, requestedBytesPerSecond } = overTime;
+  const periods = points.map(({ fromMs, toMs }) => ({ fromMs, toMs }));
+  const list = (field: keyof LoadPoint) => points.map((point) => point[field]);
+  return {
+    charts: [
+      {
+        name: 'load-rate',
+        title: 'Rate of the load',
+        unit: 'bytes/s',
+        periods,
+        lines: { acknowledged: list('bytesPerSecond'), requested: points.map(() => requestedBytesPerSecond) },
+      },
+      {
+        name: 'load-latency',
+        title: 'Latency of the load',
+        unit: 'ms',
+        isLog: true,
+        periods,
+        lines: { p99: list('p99Ms') },
+      },
+      {
+        name: 'load-backlog',
+        title: 'Data to catch up on',
+        unit: 'bytes',
+        periods,
+        lines: {
+          producers: list('backlogBytes'),
+          consumers: list('lagBytes'),
+          replicas: list('missingBytes'),
+        },
+      },
+    ],
+  };
 }

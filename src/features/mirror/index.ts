@@ -1,8 +1,19 @@
 /** A standby cluster in another region, to which MirrorMaker 2 copies a topic and its consumer groups. */
 
 import { addToCommands, type Extension } from '../../session/extension.ts';
-import type { FlagsOf } from '../../session/options/option.ts';
-import { options } from './options.ts';
+import { type FlagsOf, text } from '../../session/options/option.ts';
+import { defaultMirrorVersion } from './model.ts';
+
+const options = {
+  mirrorConfig: text(
+    '<file>',
+    "your mm2.properties, or Strimzi's KafkaMirrorMaker2 resource; its addresses are replaced (default: MirrorMaker's defaults, with offset sync on)",
+  ),
+  mirrorVersion: text(
+    '<version>',
+    `Kafka version of MirrorMaker (default: the version in Strimzi's resource, or ${defaultMirrorVersion})`,
+  ),
+};
 
 export const mirror: Extension = {
   options: addToCommands(['run', 'sweep', 'library'], {

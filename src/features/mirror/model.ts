@@ -63,3 +63,5 @@ export function getRefreshMs(settings: EffectiveSettings): number {
 
 export const isExactlyOnce = (settings: EffectiveSettings): boolean =>
   settings['exactly.once.source.support'].toLowerCase() === 'enabled';
+
+export const defaultMirrorVersion = '4.3.1';

@@ -1,7 +1,17 @@
 import { formatCount, formatDuration } from '../../base/text/words.ts';
-import type { Drawing, MarkLane, Period, ServiceLane } from '../../judge/extensions/view.ts';
-import type { MeasuredService } from './measure/index.ts';
-import { drawPicture } from './progress/draw-picture.ts';
+import type {
+  Drawing,
+  MarkLane,
+  OffsetChart,
+  Period,
+  Picture,
+  ServiceLane,
+} from '../../judge/extensions/view.ts';
+import type { Interruption } from './measure/group-history.ts';
+import type { MeasuredService } from './measure/schema.ts';
+import type { Requests } from './measure/wire-history.ts';
+import type { RecordStep } from './progress/follow-record.ts';
+import type { PartitionPicture, ServicePicture } from './progress/picture.ts';
 import type { InputCluster, ServiceOverTime } from './timeline.ts';
 
 export function drawService(
@@ -57,4 +67,79 @@ function markInputs(label: string, clusters: readonly InputCluster[] = []): Omit
     .toSorted((a, b) => b.count - a.count)
     .map(({ count, ...period }) => ({ ...period, text: `${formatCount(count)} ${label}` }));
   return { label, marks };
+}
+
+export function drawPicture(picture: ServicePicture): Picture {
+  const { whole, detail, record, interruptions, rebalancesMs, failedRequests } = picture;
+  const toChart = ({ source, ...chart }: PartitionPicture, title: string): OffsetChart => ({
+    ...chart,
+    title: `${title} ${source}`,
+    fate: record?.fate ?? '',
+  });
+  return {
+    whole: toChart(whole, 'Offsets of'),
+    detail: detail && toChart(detail, detail.offsets ? 'Close-up of' : 'Offsets of'),
+    instances: interruptions.map(({ atMs, ...each }) => ({
+      ...{ fromMs: atMs, toMs: atMs },
+      text: `instance ${each.instance} ${endings[each.by]}`,
+    })),
+    rebalancesMs,
+    failedRequests: failedRequests.map(({ fromMs, toMs, ...each }) => ({
+      ...{ fromMs, toMs },
+      text: nameFailure(each),
+    })),
+    record: record && {
+      title: `The first ${record.fate} input${record.id ? `, id ${record.id}` : ''}`,
+      steps: record.steps.map((step) => ({ atMs: step.atMs, text: describeStep(step) })),
+    },
+  };
+}
+
+const endings: Record<Interruption['by'], string> = {
+  SIGKILL: 'killed',
+  SIGTERM: 'shut down',
+  SIGSTOP: 'frozen',
+  exit: 'exited',
+};
+
+const unanswered: Record<string, string> = {
+  'gave-up': 'no response',
+  closed: 'connection closed',
+};
+
+const nameFailure = ({ api, outcome }: Pick<Requests, 'api' | 'outcome'>): string =>
+  `${api}: ${unanswered[outcome] ?? outcome}`;
+
+function describeStep(step: RecordStep): string {
+  const offset = 'offset' in step ? `offset ${formatCount(step.offset)}` : '';
+  switch (step.what) {
+    case 'written':
+      return `The input was written at ${offset}.`;
+    case 'fetched':
+      return `The service had fetched up to ${offset}.`;
+    case 'committed':
+      return `The service committed ${offset}, which is past this input.`;
+    case 'output':
+      return 'Its output appeared.';
+    case 'repeated':
+      return 'Its output appeared again.';
+    case 'failed':
+      return `The service sent a request that failed (${nameFailure(step)}).`;
+    case 'interrupted':
+      return `Instance ${step.instance} ${step.by === 'exit' ? '' : 'was '}${endings[step.by]}.`;
+    case 'rebalance':
+      return 'The group rebalanced.';
+    case 'resumed':
+      return step.offset < 0
+        ? 'A consumer asked where to resume, and its group had no offset.'
+        : `A consumer looked up the committed ${offset}.`;
+    case 'next-fetch':
+      return `The next fetch began at ${offset}.`;
+    case 'overtaken':
+      return 'The output of a later input appeared.';
+    case 'no-output':
+      return 'Its output never appeared.';
+    case 'waiting':
+      return `It has no output, and still waits at ${offset} of ${step.source}.`;
+  }
 }

@@ -11,7 +11,7 @@ import type { Remedy } from './guarantees/guarantee.ts';
 import { type GuaranteeId, getGuarantee, type JudgedGuarantee, listGuarantees } from './guarantees/index.ts';
 import { getTemplate } from './log-lines.ts';
 import type { MeasuredHop } from './measure/chain.ts';
-import type { MeasuredService } from './measure/index.ts';
+import type { MeasuredService } from './measure/schema.ts';
 
 /** What shows how the service broke its guarantee, and why. */
 export interface ServiceDamage
@@ -118,7 +118,7 @@ export function findDamage(service: MeasuredService, declaredLibrary?: string): 
   };
 }
 
-export interface ServiceExplanation {
+interface ServiceExplanation {
   /** Missing if the cause is unknown. */
   action: string | undefined;
   evidence: string[];

@@ -4,7 +4,7 @@ import { hasInputCommand } from './endpoint.ts';
 import type { GrowthObstacle } from './events.ts';
 import { listProxyGaps } from './failure.ts';
 import { getGuarantee, listGuarantees } from './guarantees/index.ts';
-import type { MeasuredService } from './measure/index.ts';
+import type { MeasuredService } from './measure/schema.ts';
 
 const chainGap: Gap = {
   subject: 'which of your services loses or delays a record',

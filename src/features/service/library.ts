@@ -12,15 +12,16 @@ import { findNodes } from '../../model/cluster/topology.ts';
 import { startClock } from '../../model/history/clock.ts';
 import type { Entry, EventBody } from '../../model/history/entry.ts';
 import type { ClusterHost, FaultObserver, InjectedFault } from '../../session/library/inject.ts';
+import { describeService } from './answer.ts';
 import type { Guarantee } from './events.ts';
-import { checkService, type MeasuredService } from './measure/index.ts';
+import { checkService } from './measure/index.ts';
+import type { MeasuredService } from './measure/schema.ts';
 import { serviceFields, validateEnds, validateRecordOptions } from './run/experiment/service.ts';
 import { validateCommands } from './run/experiment/service-commands.ts';
 import { listSinks } from './run/outputs.ts';
 import type { RecordFunctions } from './run/records.ts';
 import { startService } from './run/service.ts';
 import { usualTemplate, validateTemplate } from './run/template.ts';
-import { describeService } from './statements.ts';
 
 const optionsSchema = z.strictObject({
   ...serviceFields,

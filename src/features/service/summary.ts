@@ -2,7 +2,7 @@ import { formatCount, formatDuration, formatRange, pluralize } from '../../base/
 import type { Circumstances, RunContext } from '../../judge/extensions/context.ts';
 import { row, type SummaryRow } from '../../judge/extensions/view.ts';
 import { identifyLibraries } from '../../model/cluster/libraries/index.ts';
-import { nameFirstInputs } from './answer.ts';
+import { describeService, nameFirstInputs } from './answer.ts';
 import { explainCause } from './causes/explain-cause.ts';
 import { type Cause, isAboutWaiting, isTimeoutWait } from './causes/index.ts';
 import { describeChain } from './chain.ts';
@@ -20,10 +20,9 @@ import {
 } from './failure.ts';
 import { describeRises, growthAdvice } from './growth.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
-import type { MeasuredService } from './measure/index.ts';
 import { listRises } from './measure/resources.ts';
+import type { MeasuredService } from './measure/schema.ts';
 import type { Oddity } from './oddities.ts';
-import { describeService } from './statements.ts';
 
 /** The rows of a run's summary about its service. */
 export function summarizeService(

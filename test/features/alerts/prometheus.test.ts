@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Series } from '../../../src/features/alerts/run/api.ts';
-import { findComplaint, queryRange, rulesFolder } from '../../../src/features/alerts/run/prometheus.ts';
+import {
+  findComplaint,
+  queryRange,
+  rulesFolder,
+  type Series,
+} from '../../../src/features/alerts/run/prometheus.ts';
 
 test.each([
   [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { listLoadStatements } from '../../../src/features/load/checks.ts';
 import type { Load } from '../../../src/features/load/measure/index.ts';
-import { listLoadStatements } from '../../../src/features/load/statements.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
 import { compareRuns } from '../../../src/reports/run/side-by-side.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';

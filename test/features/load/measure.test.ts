@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { checkSpeed, listLoadStatements } from '../../../src/features/load/checks.ts';
 import { measureLoad } from '../../../src/features/load/measure/index.ts';
 import { getSpareCapacity, predictCatchUpMs } from '../../../src/features/load/measure/spare-capacity.ts';
-import { checkSpeed } from '../../../src/features/load/speed.ts';
-import { listLoadStatements } from '../../../src/features/load/statements.ts';
 import { collectReasons } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
 import { literalRun } from '../../judge/literal-results.ts';

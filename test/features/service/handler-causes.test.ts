@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { describeWaiting } from '../../../src/features/service/answer.ts';
 import type { RecordedEvidence } from '../../../src/features/service/causes/evidence.ts';
 import { findCauses } from '../../../src/features/service/causes/index.ts';
-import { describeWaiting } from '../../../src/features/service/statements.ts';
 
 const span = (from: number, to: number) => ({ fromNs: from * 1e9, toNs: to * 1e9 });
 

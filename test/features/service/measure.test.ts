@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { describeService, listServiceStatements } from '../../../src/features/service/answer.ts';
 import { checkService } from '../../../src/features/service/measure/index.ts';
-import { describeService, listServiceStatements } from '../../../src/features/service/statements.ts';
 import { explainUnmet } from '../../../src/judge/verdicts/checks/experiment.ts';
 import { decide } from '../../../src/judge/verdicts/decide-run.ts';
 import type { EventBody } from '../../../src/model/history/entry.ts';

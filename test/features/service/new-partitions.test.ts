@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { GrowthObstacle } from '../../../src/features/service/events.ts';
 import { listServiceGaps } from '../../../src/features/service/gaps.ts';
-import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../../src/features/service/measure/schema.ts';
 import { openTopicSender } from '../../../src/features/service/run/input-sender.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import { literalRun } from '../../judge/literal-results.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { drawPicture } from '../../../src/features/service/progress/draw-picture.ts';
+import { drawPicture } from '../../../src/features/service/draw.ts';
 import type { ServicePicture } from '../../../src/features/service/progress/picture.ts';
 import { trackService } from '../../../src/features/service/timeline.ts';
 import type { OffsetLine } from '../../../src/judge/extensions/view.ts';

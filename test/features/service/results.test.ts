@@ -1,10 +1,10 @@
 /** The whole check of services whose results are not one for each input, with a simulated clock. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describeService } from '../../../src/features/service/answer.ts';
 import { listServiceGaps } from '../../../src/features/service/gaps.ts';
-import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../../src/features/service/measure/schema.ts';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
 import type { ServiceOptions } from '../../../src/features/service/run/service-options.ts';
-import { describeService } from '../../../src/features/service/statements.ts';
 import { type Application, createRun, passTime, simulate } from './simulation.ts';
 
 vi.mock('../../../src/features/service/run/send-http.ts');

@@ -1,5 +1,5 @@
 /** Runs of the example shop, with a service that behaves differently. */
-import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../../src/features/service/measure/schema.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';

@@ -1,8 +1,8 @@
 /** The whole check of a service, with topics in memory and a simulated clock. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { describeService } from '../../../src/features/service/answer.ts';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
 import type { ServiceOptions } from '../../../src/features/service/run/service-options.ts';
-import { describeService } from '../../../src/features/service/statements.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
 import { type Application, passTime, simulate, type World } from './simulation.ts';
 

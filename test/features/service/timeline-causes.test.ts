@@ -1,11 +1,11 @@
 /** Losses around a crash that look alike, and whose causes only the timeline tells apart. */
 import { describe, expect, test } from 'vitest';
+import { describeService } from '../../../src/features/service/answer.ts';
 import { explainDamage, findDamage } from '../../../src/features/service/failure.ts';
 import { describeGuarantee } from '../../../src/features/service/matchers.ts';
 import { getRetryTimeMs } from '../../../src/features/service/run/catch-up.ts';
 import { followRuns } from '../../../src/features/service/run/current-run.ts';
 import { trackLastLine } from '../../../src/features/service/run/errors.ts';
-import { describeService } from '../../../src/features/service/statements.ts';
 import { atOnce, commit, fault, group, measure, type Outputs, signal, type Timed } from './timed-history.ts';
 import { client, eachSecond, fetch, lose, request, sentCommit } from './wire-events.ts';
 

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { formatRows } from '../../../src/base/document/terminal.ts';
 import { measureChange } from '../../../src/jobs/watch/measure.ts';
 import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
-import { describeYourTopics } from '../../../src/jobs/watch/pages/your-topics.ts';
+import { describeYourTopics } from '../../../src/jobs/watch/pages/summary.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { runChecks } from '../../../src/judge/extensions/check.ts';
 import { withinLimits } from '../../../src/judge/verdicts/checks/objectives.ts';

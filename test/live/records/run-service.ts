@@ -2,7 +2,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { stringify } from 'yaml';
-import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../../src/features/service/measure/schema.ts';
 import { getRunSchema } from '../../../src/judge/formats/run-json.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { servicesFolder } from './install.ts';

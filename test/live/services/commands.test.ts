@@ -1,7 +1,7 @@
 /** Steps after the start, and inputs and results that pass through commands. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../../src/features/service/measure/schema.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { getFinalResults } from '../../../src/judge/verdicts/outcomes.ts';
 import { resultsFolder } from '../program.ts';

@@ -1,7 +1,7 @@
 /** A worker that calls an API and sends mail, judged by what WireMock and Mailpit have recorded. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { MeasuredService } from '../../../src/features/service/measure/index.ts';
+import type { MeasuredService } from '../../../src/features/service/measure/schema.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { resultsFolder } from '../program.ts';
 import { copyExample, type Edit, expectExit } from './shop.ts';

@@ -8,13 +8,13 @@ import type { Admin, TopicState } from '../../../kafka/requests/admin.ts';
 import { countMembers, fetchOffsets, findCoordinator } from '../../../kafka/requests/group-offsets.ts';
 import { fetchEndOffset, findServer } from '../../../kafka/requests/log-requests.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import type { Prometheus } from './api.ts';
+import type { Prometheus } from './prometheus.ts';
 
 const everyMs = 5_000;
 /** The default of kafka_exporter's option `refresh.metadata`. */
 const refreshMetadataMs = 30_000;
 
-export interface Consumption {
+interface Consumption {
   admin: Admin;
   topic: string;
   group: string;

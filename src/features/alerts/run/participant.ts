@@ -7,8 +7,8 @@ import { allSettledOrThrow } from '../../../base/promises.ts';
 import type { EventBody } from '../../../model/history/entry.ts';
 import type { Scene } from '../../../runner/loop/scene.ts';
 import type { ParticipantKind } from '../../../runner/participants/participant.ts';
-import type { Prometheus } from './api.ts';
 import { pushExporterMetrics } from './exporter-metrics.ts';
+import type { Prometheus } from './prometheus.ts';
 import { readAlerts } from './read-alerts.ts';
 import { readMetrics } from './read-metrics.ts';
 

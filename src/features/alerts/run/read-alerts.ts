@@ -1,11 +1,10 @@
 /** Reads what happened to each alert during a run, as Prometheus evaluated it. */
 
-import { parser } from '@prometheus-io/lezer-promql';
 import { suggestNames } from '../../../base/text/suggest.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
-import type { Prometheus, Series } from './api.ts';
-import { getMetricName, listChildren, listNeededSelectors, type SyntaxNode } from './selectors.ts';
+import type { Prometheus, Series } from './prometheus.ts';
+import { findEventWindowMs, getMetricName, listNeededSelectors } from './promql.ts';
 
 type AlertEvent = BodyOf<'alert'>;
 
@@ -124,44 +123,3 @@ export function explainMissing(selector: string, names: readonly string[]): stri
   const hint = suggestNames(name, names);
   return `there is no metric ${name}${hint === '' ? '' : `; ${hint}`}`;
 }
-
-const changeFunctions = /^(increase|i?rate|i?delta|deriv|changes|resets)\s*\(/;
-const unitsMs = { ms: 1, s: 1e3, m: 60e3, h: 3_600e3, d: 86_400e3, w: 604_800e3, y: 31_536_000e3 };
-
-/**
- * How long a single change keeps an expression true: 5 minutes for `increase(x[5m]) > 0`.
- * @param recordings the recording rules that the expression may use
- * @returns Infinity if the expression describes a state, such as `up == 0` or `rate(x[5m]) == 0`
- */
-export function findEventWindowMs(
-  expression: string,
-  recordings: readonly { name: string; query: string }[] = [],
-): number {
-  const read = (node: SyntaxNode): string => expression.slice(node.from, node.to);
-  const find = (node: SyntaxNode): number => {
-    const text = read(node);
-    const children = listChildren(node);
-    const has = (...names: string[]): boolean => children.some(({ name }) => names.includes(name));
-    if (node.name === 'FunctionCall' && changeFunctions.test(text))
-      return parseDurationMs(/.*\[(\w+)/s.exec(text)?.[1] ?? '');
-    if (node.name === 'OffsetExpr')
-      return Math.min(parseDurationMs(read(node.lastChild!)), find(children[0]!));
-    if (node.name === 'Identifier') {
-      const recording = recordings.find(({ name }) => name === text);
-      const others = recordings.filter((each) => each !== recording);
-      return recording === undefined ? Infinity : findEventWindowMs(recording.query, others);
-    }
-    // A rate that is too low stays low for as long as the failure lasts.
-    if (has('Lss', 'Lte') || (has('Eql') && read(node.lastChild!) === '0')) return find(node.lastChild!);
-    if (has('Gtr', 'Gte', 'Unless')) return find(children[0]!);
-    return Math.min(...children.map(find));
-  };
-  return find(parser.parse(expression).topNode);
-}
-
-/** Prometheus writes durations such as `1h30m`. */
-const parseDurationMs = (text: string): number =>
-  [...text.matchAll(/(\d+)(ms|[smhdwy])/g)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * unitsMs[unit as keyof typeof unitsMs],
-    0,
-  );

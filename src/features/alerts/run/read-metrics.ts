@@ -2,7 +2,7 @@
 
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
-import type { Prometheus, Series } from './api.ts';
+import type { Prometheus, Series } from './prometheus.ts';
 
 type MetricEvent = BodyOf<'metric'>;
 

@@ -24,10 +24,16 @@ import {
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { withTraits } from '../../../model/history/measures/traits.ts';
 import { catchUp, listCatchUps } from './catch-up.ts';
-import { isLossChecked } from './loss.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
-import { addErrors, areConsumersBehind, areProducersBehind, getRate, isMachineSaturated } from './samples.ts';
+import {
+  addErrors,
+  areConsumersBehind,
+  areProducersBehind,
+  getRate,
+  isLossChecked,
+  isMachineSaturated,
+} from './samples.ts';
 import { canCatchUp, getSpareCapacity } from './spare-capacity.ts';
 
 const caughtUp = (who: string) =>

@@ -12,8 +12,7 @@ import { areConsumersBehind, areProducersBehind } from '../measure/samples.ts';
 import { explainLackOfSpace } from './disk-space.ts';
 import { driveGenerators, spawnGenerator } from './generator.ts';
 import type { LoadTask } from './messages.ts';
-import { observeBrokerCpus, observeReplicas } from './observe.ts';
-import { sampleReplicas } from './replicas.ts';
+import { observeBrokerCpus, observeReplicas, sampleReplicas } from './observe.ts';
 import { createLoadTopic } from './topic.ts';
 import { judgeWarmUp } from './warm-up.ts';
 
@@ -54,7 +53,7 @@ interface LoadRequest {
   expectedMs: number;
 }
 
-export interface RunningLoad extends LoadControl, AsyncDisposable {}
+interface RunningLoad extends LoadControl, AsyncDisposable {}
 
 /** While the load runs, the disks must have room for this many more seconds of it. */
 const spaceForSeconds = 10;

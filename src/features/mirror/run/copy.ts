@@ -1,5 +1,6 @@
 /** Observes the copy of the topic in the standby cluster: its records, its settings, and its groups. */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { describeConfig } from '../../../kafka/requests/configuration.ts';
 import { followTopic } from '../../../kafka/requests/follow-topic.ts';
@@ -12,7 +13,7 @@ import type { TopicDifference } from '../events.ts';
 import { type GroupName, groupNames, mirrorPartitions } from '../model.ts';
 import { clientId, collectInto, decodeId, firstOffsets, partitionNumbers } from './records.ts';
 
-export type Offsets = Record<GroupName, (number | null)[]>;
+type Offsets = Record<GroupName, (number | null)[]>;
 
 export interface Copy extends AsyncDisposable {
   name: string;
@@ -108,4 +109,33 @@ export async function compareTopics(
     primary,
     standby: ofStandby!.get(name) ?? '',
   })).filter(({ primary, standby }) => primary !== standby);
+}
+
+export interface Sampler extends AsyncDisposable {
+  /** Takes a last sample. */
+  finish(): Promise<void>;
+}
+
+const sampleEveryMs = 500;
+
+/** Records the offsets of the groups in the standby cluster, from which the worst moment is computed. */
+export function startSampler(copy: Copy, emit: Emit): Sampler {
+  const end = new AbortController();
+  const sample = async () => {
+    const found = await copy.fetchOffsets();
+    if (found !== undefined) emit({ kind: 'mirror-offsets', ...found });
+  };
+  const repeat = async () => {
+    for (;;) {
+      await sleep(sampleEveryMs, undefined, { signal: end.signal }).catch(() => {});
+      if (end.signal.aborted) return;
+      await sample();
+    }
+  };
+  const repeating = repeat();
+  const stop = async () => {
+    end.abort();
+    await repeating;
+  };
+  return { finish: () => stop().then(sample), [Symbol.asyncDispose]: stop };
 }

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { compareVersions } from '../../../model/cluster/mode.ts';
-import { fileFormats, laggingByMs, recordsPerSecond } from '../model.ts';
-import { defaultMirrorVersion } from '../options.ts';
+import { defaultMirrorVersion, fileFormats, laggingByMs, recordsPerSecond } from '../model.ts';
 
 /** The first with `IdentityReplicationPolicy` and `offset-syncs.topic.location`. */
 const oldestVersion = '3.0.0';

@@ -8,7 +8,7 @@ import { mergeClientSettings } from '../../../runner/experiment/workload.ts';
 import type { Scene } from '../../../runner/loop/scene.ts';
 import type { ParticipantKind } from '../../../runner/participants/participant.ts';
 import type { OffsetReset } from '../model.ts';
-import { conclude, failOver, waitForCopy } from './endings.ts';
+import { conclude, switchToStandby, waitForCopy } from './fail-over.ts';
 import { findMirrorMaker } from './mirror-maker.ts';
 import { describeMirror } from './options.ts';
 import { mergeMirrorSettings } from './properties.ts';
@@ -66,7 +66,7 @@ export const mirror: ParticipantKind<BuiltProgram | undefined> = {
           async failOver(how) {
             if (hasSwitched) throw new UsageError('an experiment can have only one step "fail-over"');
             hasSwitched = true;
-            await failOver(context, regions, how);
+            await switchToStandby(context, regions, how);
           },
         },
       },

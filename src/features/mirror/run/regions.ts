@@ -21,13 +21,12 @@ import {
   mirrorPartitions,
   type OffsetReset,
 } from '../model.ts';
-import { type Copy, compareTopics, findCopyName, followCopy } from './copy.ts';
+import { type Copy, compareTopics, findCopyName, followCopy, type Sampler, startSampler } from './copy.ts';
 import { type MirrorMaker, startMirrorMaker } from './mirror-maker.ts';
 import type { MirrorOptions } from './options.ts';
 import { openPrimaryGroups, type PrimaryGroups } from './primary-groups.ts';
 import { completeProperties, type Properties, readEffectiveSettings } from './properties.ts';
 import { clientId, encodeId, startWriter, type Writer } from './records.ts';
-import { type Sampler, startSampler } from './sampler.ts';
 
 export interface MirrorContext {
   cluster: Cluster;
@@ -41,7 +40,7 @@ export interface MirrorContext {
   signal: AbortSignal;
 }
 
-export interface MirrorRequest {
+interface MirrorRequest {
   options: MirrorOptions;
   /** The team's settings, with those of `--set`. */
   settings: Properties;

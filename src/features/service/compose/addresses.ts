@@ -3,9 +3,15 @@ import { UsageError } from '../../../base/errors.ts';
 import { isLoopback } from '../../../base/loopback.ts';
 import { getAddress, listClosedPorts, type ProjectKafka } from './brokers.ts';
 import type { Choice } from './choose.ts';
-import { findOutsideBrokers, getLabel } from './kafka-addresses.ts';
 import { type ComposeModel, getCommand, listHostNames } from './model.ts';
-import { type Address, findAddresses, listSettings, type Setting } from './settings.ts';
+import {
+  type Address,
+  findAddresses,
+  findOutsideBrokers,
+  getLabel,
+  listSettings,
+  type Setting,
+} from './settings.ts';
 
 interface Unserved {
   /** The rest of a sentence about the service. */

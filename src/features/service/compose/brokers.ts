@@ -1,7 +1,6 @@
 import { isIP } from 'node:net';
 import { UsageError } from '../../../base/errors.ts';
 import { isLoopback } from '../../../base/loopback.ts';
-import { findOutsideBrokers, listKafkaAddresses } from './kafka-addresses.ts';
 import {
   type ComposeModel,
   type ComposeService,
@@ -10,7 +9,7 @@ import {
   listHostNames,
   machineNames,
 } from './model.ts';
-import { listSettings, type Setting } from './settings.ts';
+import { findOutsideBrokers, listKafkaAddresses, listSettings, type Setting } from './settings.ts';
 
 export interface ProjectKafka {
   /** Empty if the file has none, so that the test cluster is added. */

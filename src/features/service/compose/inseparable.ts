@@ -1,11 +1,10 @@
 /** Finds the services that depend on the team's machine, and so cannot work in an isolated copy. */
 import { formatCount, joinWithAnd } from '../../../base/text/words.ts';
 import { getAddress, type ProjectKafka } from './brokers.ts';
-import { listKafkaAddresses } from './kafka-addresses.ts';
 import { type ComposeModel, type ComposeService, listExtraHosts, type Mount, machineNames } from './model.ts';
 import { classifyMount, copyLimits, type Folders } from './mounts.ts';
 import { listPublishedPorts } from './published-ports.ts';
-import { findAddresses, listOfNames, listSettings } from './settings.ts';
+import { findAddresses, listKafkaAddresses, listOfNames, listSettings } from './settings.ts';
 
 /** `reason` is the rest of a sentence about the service. `override` is the YAML that removes the obstacle. */
 export type Obstacle = { reason: string } & ({ override: string } | { remedy: string });

@@ -10,18 +10,17 @@ import { findKafka, isZooKeeper, type ProjectKafka } from './brokers.ts';
 import { type Choice, chooseServices } from './choose.ts';
 import { readComposeFile, runCompose } from './command.ts';
 import { nameFiles } from './files.ts';
-import { holdPorts } from './hold-ports.ts';
 import { explainInseparable, explainLargeFolder, type Obstacle } from './inseparable.ts';
 import { isolateProject } from './isolate.ts';
 import { type ComposeModel, type ComposeService, listHostNames, unescapeDollars } from './model.ts';
 import { type Folder, type Folders, listEmptiedMounts, listFolders, scanFolder } from './mounts.ts';
 import type { ComposeFiles, ProjectRequest } from './project.ts';
-import { type LocalPort, listPublishedPorts, planLocalPorts } from './published-ports.ts';
+import { holdPorts, type LocalPort, listPublishedPorts, planLocalPorts } from './published-ports.ts';
 import { listServices, namesKafka } from './roles.ts';
 import { selectSafeFields } from './safe-fields.ts';
 import { findAddresses, listSettings } from './settings.ts';
 
-export interface ProjectPlan {
+interface ProjectPlan {
   /** Only with the services that start. */
   model: ComposeModel;
   kafka: ProjectKafka;

@@ -3,9 +3,8 @@
  * image that is no known product. It is a job if it runs once, and otherwise an application.
  */
 import type { ProjectKafka } from './brokers.ts';
-import { listKafkaAddresses } from './kafka-addresses.ts';
 import { type ComposeModel, type ComposeService, getCommand, getImageName } from './model.ts';
-import { findAddresses, listSettings } from './settings.ts';
+import { findAddresses, listKafkaAddresses, listSettings } from './settings.ts';
 
 /**
  * A `tool` is for people, such as a user interface or monitoring. A `server` is a product that applications

@@ -5,6 +5,7 @@ import {
   type ComposeModel,
   type ComposeService,
   getCommand,
+  listExtraHosts,
   listHostNames,
   unescapeDollars,
 } from './model.ts';
@@ -84,7 +85,7 @@ export const listFolderSettings = (service: ComposeService, folders: Folders): S
 export const findAddresses = (settings: readonly Setting[], hosts: readonly string[]): Address[] =>
   listAddresses(settings).filter(({ host }) => hosts.includes(host));
 
-export const listAddresses = (settings: readonly Setting[]): Address[] =>
+const listAddresses = (settings: readonly Setting[]): Address[] =>
   settings.flatMap((setting) =>
     // Wait scripts also write `nc -z kafka 9092` and /dev/tcp/kafka/9092.
     [
@@ -108,4 +109,46 @@ export function listUsers(used: string, model: ComposeModel): string[] {
   const isUser = (service: ComposeService): boolean =>
     used in (service.depends_on ?? {}) || !hosts.isDisjointFrom(listWords(listSettings(service, model)));
   return Object.keys(model.services).filter((name) => name === used || isUser(model.services[name]!));
+}
+
+/** The addresses of Kafka brokers whose host is no service of the project. */
+export function findOutsideBrokers(
+  settings: readonly Setting[],
+  service: ComposeService,
+  { services }: ComposeModel,
+): Address[] {
+  const known = [
+    ...Object.entries(services).flatMap(([name, each]) => listHostNames(name, each)),
+    ...[...(service.links ?? []), ...listExtraHosts(service)].flatMap((each) => each.split(/[:=]/)),
+    ...(service.network_mode === undefined ? [] : ['localhost', '127.0.0.1']),
+  ].map((name) => name.toLowerCase());
+  return listKafkaAddresses(settings).filter(({ host }) => !known.includes(host.toLowerCase()));
+}
+
+export const listKafkaAddresses = (settings: readonly Setting[]): Address[] =>
+  listAddresses(settings).filter(isOfKafka);
+
+const earlierInList = /(?:(?:\w+:\/\/)?[\w.-]+:\d+["']?, *["']?)+$/;
+
+/** Few hosts prove anything, so the word right before the address must. MQTT has brokers too. */
+function isOfKafka(address: Address): boolean {
+  const label = getLabel(address)
+    .replace(/(PLAINTEXT|\w*SSL|SASL_\w+):\/\/$/i, '')
+    .replace(earlierInList, '');
+  const name = /([\w.-]+)[\s=:"'[]*$/.exec(label)?.[1] ?? '';
+  if (/bootstrap.?servers?$|kafka.(brokers?|broker.list)$/i.test(name)) return true;
+  if (/^kafka/.test(address.host) && /9092$/.test(`${address.port}`)) return true;
+  return (
+    /(brokers?|broker.list|kafka(.(hosts?|servers?|url|addr(ess)?))?)$/i.test(name) &&
+    /909\d$/.test(`${address.port}`)
+  );
+}
+
+/** The name of the variable, and the text before the address in its line. */
+export function getLabel({ place, kind, text, host, port }: Address): string {
+  const line = text
+    .slice(0, text.indexOf(`${host}:${port}`))
+    .split('\n')
+    .at(-1)!;
+  return `${kind === 'variable' ? place : ''} ${line}`;
 }

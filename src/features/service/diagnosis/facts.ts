@@ -1,8 +1,8 @@
 import type { ServiceFacts } from '../../../judge/extensions/feature.ts';
+import { describeWaiting } from '../answer.ts';
 import type { CauseKind } from '../causes/index.ts';
 import { listOwnClients } from '../failure.ts';
-import type { MeasuredService } from '../measure/index.ts';
-import { describeWaiting } from '../statements.ts';
+import type { MeasuredService } from '../measure/schema.ts';
 
 export function listServiceFacts(service: MeasuredService): ServiceFacts {
   const { input, output, chain, expect, causes, queries } = service;

@@ -1,6 +1,6 @@
 import type { Run } from '../../../judge/formats/run-json.ts';
 import type { Result } from '../../../judge/formats/suite-json.ts';
-import type { MeasuredService } from '../measure/index.ts';
+import type { MeasuredService } from '../measure/schema.ts';
 
 export type ServiceRun = Run & { service: MeasuredService };
 

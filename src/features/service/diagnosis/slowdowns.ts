@@ -2,7 +2,7 @@
 
 import type { Result } from '../../../judge/formats/suite-json.ts';
 import { isTooSlowForBaseline } from '../../../judge/verdicts/outcomes.ts';
-import type { MeasuredService } from '../measure/index.ts';
+import type { MeasuredService } from '../measure/schema.ts';
 import { groupByService, type ServiceRun } from './service-runs.ts';
 
 export interface Slowdown {

@@ -11,12 +11,11 @@ import { ceilMs } from '../../../model/history/measures/time.ts';
 import type { RecordedEvidence } from '../causes/evidence.ts';
 import { type Cause, findCauses, isAboutWaiting } from '../causes/index.ts';
 import { type Chain, findObservedHop, type Hop } from '../chain.ts';
-import { trackClients } from './clients.ts';
 import type { Interruption } from './group-history.ts';
 import { isMissing, listGaps, type TrackedInput } from './ledger.ts';
 import { listReordered } from './order.ts';
 import { isStall } from './stalls.ts';
-import { getTopic, trackWireHistory } from './wire-history.ts';
+import { getTopic, trackClients, trackWireHistory } from './wire-history.ts';
 
 const measuredHop = z.object({
   service: z.string().describe('Its name in the Compose project'),
@@ -37,7 +36,7 @@ export const measuredChain = z.object({
   damagedBy: z.int().optional().describe('The index of the hop that the causes of damaged records are about'),
   delayedBy: z.int().describe('The index of the hop that the causes of waits are about'),
 });
-export type MeasuredChain = z.output<typeof measuredChain>;
+type MeasuredChain = z.output<typeof measuredChain>;
 
 interface ChainHistory extends Chain {
   /** The copies of each input in each inner topic, by `topic number`. */

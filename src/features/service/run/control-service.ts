@@ -1,9 +1,11 @@
 import { waitUntil } from '../../../base/promises.ts';
-import { addInstance } from './added-instance.ts';
+import { formatDuration } from '../../../base/text/words.ts';
+import { removeMembers, sendToCoordinator } from '../../../kafka/requests/group-offsets.ts';
+import type { GroupMember } from '../../../model/cluster/group-member.ts';
 import { maxRate } from './inputs.ts';
 import { sendOddInput } from './odd-inputs.ts';
 import { getIdleMs, type RunState } from './run-state.ts';
-import type { ServiceControl, TopicChanges } from './service-control.ts';
+import type { AddedInstance, ServiceControl, TopicChanges } from './service-control.ts';
 import { hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
 
 /** What faults and steps can do with a running service. */
@@ -51,4 +53,67 @@ export function controlService(state: RunState, topics: TopicChanges): ServiceCo
       return sendOddInput(oddity, state.service);
     },
   };
+}
+
+/** Beside the start itself: several heartbeat intervals, for the two rounds of a cooperative rebalance. */
+const joinWithinMs = 20_000;
+/** As long as Kubernetes waits. */
+const graceMs = 30_000;
+
+/** Starts a further instance of a service for a while, or finds out why it cannot share the work. */
+async function addInstance(state: RunState): Promise<AddedInstance> {
+  state.obstacle ??= findObstacle(state);
+  if (state.obstacle !== undefined) return { obstacle: state.obstacle };
+  const { started, currentRun, group, admin, startMs = 0, signal } = state.service;
+  const before = listMembers(state);
+  const listAdded = (): GroupMember[] =>
+    listMembers(state).filter(({ id }) => before.every((each) => each.id !== id));
+  const countPartitions = (): number => listAdded().flatMap(({ partitions }) => partitions).length;
+  const countRebalances = (): number =>
+    currentRun.getProgress().groups.find(({ id }) => id === group)?.rebalancesNs.length ?? 0;
+  const rebalancesBefore = countRebalances();
+  // The members of share groups are not polled.
+  const hasJoined = (): boolean =>
+    before.length === 0 ? countRebalances() > rebalancesBefore : countPartitions() > 0;
+
+  const instance = await started!.startTemporary();
+  const atMostMs = 2 * startMs + joinWithinMs;
+  await waitUntil(async () => hasJoined() || instance.getEarlyExit() !== undefined, { atMostMs, signal });
+  // If an earlier member has a new id, it looks like a member of the new instance.
+  const own = listAdded().length === listMembers(state).length - before.length ? listAdded() : [];
+  const stop = async (): Promise<void> => {
+    await instance.end('SIGTERM', graceMs);
+    // Kafka Streams stays in its group on purpose, and each round would wait for its session timeout.
+    const ids = own.map(({ id }) => id);
+    await sendToCoordinator(admin.connections, group!, (each) => removeMembers(each, group!, ids)).catch(
+      () => {},
+    );
+  };
+  const exit = instance.getEarlyExit();
+  if (exit === undefined && hasJoined()) {
+    instance.reportExits();
+    return { instance: instance.number, partitions: countPartitions(), stop };
+  }
+  await stop();
+  state.obstacle =
+    exit === undefined
+      ? `a second instance got no partition in the group ${group} within ${formatDuration(atMostMs)}`
+      : `a second instance exited at its start (${exit}) for an unknown reason; check that instances share no port, folder or transactional.id`;
+  return { obstacle: state.obstacle };
+}
+
+const listMembers = ({ group }: RunState): GroupMember[] => group?.listMembers() ?? [];
+
+function findObstacle(state: RunState): string | undefined {
+  const { started, group, read, options, otherReader } = state.service;
+  if (started === undefined) return 'kafka-chaos has not started your service';
+  if (otherReader !== undefined) return 'the tested service reads no topic';
+  if (group === undefined) return 'kafka-chaos found no consumer group in which two instances share the work';
+  if (options.mayHoldResults) return options.mayHoldResults;
+  if (started.instances.length === 1 && listMembers(state).some(({ id, name }) => id !== name))
+    return 'a second instance with the same group.instance.id would fence the first (if each has its own, set --instances 2)';
+  const partitions = Math.max(...read.map(({ firstOffsets }) => firstOffsets.size));
+  return partitions <= listMembers(state).length
+    ? 'the input has no more partitions than your service has consumers (--topics creates it with more)'
+    : undefined;
 }

@@ -21,9 +21,8 @@ import { holdOutput, pauseStore, stopStore } from './faults/store.ts';
 import { healthSchema, serviceHealth } from './health-participant.ts';
 import { service } from './participant.ts';
 import type { ServiceControl } from './service-control.ts';
-import { attackEachService } from './session/each-service.ts';
 import { findService, readFlags } from './session/flags.ts';
-import { explainUnsuitable, listGaps } from './session/suites.ts';
+import { attackEachService, explainUnsuitable, listGaps } from './session/suites.ts';
 import * as steps from './steps.ts';
 
 const faults = [

@@ -1,9 +1,14 @@
+import { describeEnding } from '../../../base/launch.ts';
+import { lastLines } from '../../../base/run-command.ts';
+import { maskText } from '../../../base/secrets/mask-text.ts';
+import { formatDuration } from '../../../base/text/words.ts';
 import type { Attempt } from '../../../kafka/requests/attempt.ts';
 import { type KeyedProducer, openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { namePartition } from '../../../model/cluster/partitions.ts';
-import { answerWithinMs, type Endpoint, maxOpenRequests } from '../endpoint.ts';
-import type { CommandContext } from './launch-command.ts';
+import { parseCommand } from '../command.ts';
+import { answerWithinMs, commandInlet, commandSource, type Endpoint, maxOpenRequests } from '../endpoint.ts';
+import { type CommandContext, launchCommand } from './launch-command.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { describeRequestError, describeResponse, sendHttp } from './send-http.ts';
 import { fillVariables } from './template.ts';
@@ -85,6 +90,38 @@ export function openHttpSender(
       } catch (error) {
         const isUnsent = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED';
         return { outcome: isUnsent ? 'fail' : 'unknown', error: { name: describeRequestError(error) } };
+      }
+    },
+    async close() {},
+  };
+}
+
+/** Only the exit status 0 is an acknowledgement. A command that fails may have written its input before. */
+export function openCommandSender(
+  text: string,
+  format: Pick<RecordFormat, 'fill' | 'returned'>,
+  scene: CommandContext & { signal: AbortSignal },
+): InputSender {
+  const { service, line } = parseCommand(text);
+  return {
+    name: commandInlet,
+    maxInFlight: 16,
+    place: () => ({ source: commandSource, partition: 0 }),
+    async send({ value }, number) {
+      using expected = format.returned?.expect(number);
+      const timeout = AbortSignal.timeout(answerWithinMs);
+      const options = { input: value, signal: AbortSignal.any([scene.signal, timeout]) };
+      try {
+        const command = { service, line: format.fill(line, number) };
+        const { ending, stdout, stderr } = await launchCommand(command, scene, options);
+        if (ending === undefined)
+          throw new Error(`it did not finish within ${formatDuration(answerWithinMs)}`);
+        if (ending.status !== 0)
+          throw new Error(`it ${describeEnding(ending)}: ${lastLines(maskText(stderr || stdout))}`);
+        expected?.read({ body: stdout });
+        return { outcome: 'ok' };
+      } catch (error) {
+        return { outcome: 'unknown', error: { name: (error as Error).message } };
       }
     },
     async close() {},

@@ -10,8 +10,8 @@ import { createIds } from './ids.ts';
 import { chooseKeys, encodeNumber, findNumericKey, nameSpareKey } from './keys.ts';
 import { amountBase, createRetiringKeys, getKeySizes, spreadSlot } from './results/retiring-keys.ts';
 import type { ReturnedIds, TextPlace } from './returned-ids.ts';
-import { loadSchema } from './schemas/load-schema.ts';
 import { fetchFraming, type Registry } from './schemas/registry.ts';
+import { loadSchema } from './schemas/schema.ts';
 import { fillTemplate, fillVariables, headerPattern, usualTemplate } from './template.ts';
 
 /** An input or output record of a service. */

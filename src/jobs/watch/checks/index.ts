@@ -28,8 +28,7 @@ import { collectReasons } from '../../../judge/verdicts/decide-run.ts';
 import { listJudgedOutages } from '../../../judge/verdicts/objectives/limits.ts';
 import type { StatementName } from '../evidence/finding.ts';
 import type { MeasuredChange } from '../measure.ts';
-import { excuseBlindSpots } from './blind-spots.ts';
-import { excuseDrainedBrokers } from './excuse-outages.ts';
+import { excuseBlindSpots, excuseDrainedBrokers } from './excuse-outages.ts';
 import { checkStatement, statements } from './findings.ts';
 
 function conclude(decision: Decision, run: CheckedRun): Decision {

@@ -18,7 +18,7 @@ import { brokerName } from '../../../model/cluster/broker-name.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import { describeBrokerEvent } from '../../../reports/run/describe.ts';
 import type { DrawnChange } from '../../../reports/sections.ts';
-import { explainBlindness } from '../checks/blind-spots.ts';
+import { explainBlindness } from '../checks/excuse-outages.ts';
 import type { Happening, MeasuredChange } from '../measure.ts';
 
 interface Absence {
@@ -29,7 +29,7 @@ interface Absence {
 }
 
 /** When brokers were missing in the metadata. */
-export function listAbsences({ happenings }: MeasuredChange): Absence[] {
+function listAbsences({ happenings }: MeasuredChange): Absence[] {
   return happenings.flatMap(({ what, broker, atMs }, index) => {
     if (what !== 'left') return [];
     const back = happenings.slice(index).find((each) => each.what === 'joined' && each.broker === broker);
@@ -74,10 +74,7 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
   return 'the metadata shows no cause; a broker was slow, frozen or unreachable';
 }
 
-export function describeHappening(
-  { what, broker = 0, text, partitions = 0 }: Happening,
-  awayMs?: number,
-): string {
+function describeHappening({ what, broker = 0, text, partitions = 0 }: Happening, awayMs?: number): string {
   if (what === 'mark') return `mark: ${text}`;
   if (what === 'leaders-moved') return `new leader for ${pluralize(partitions, 'partition')}`;
   if (what === 'out-of-sync') return 'replicas out of sync';
@@ -97,7 +94,7 @@ interface Line {
 }
 
 /** What Kafka showed, the marks, and the outages of writes, in order. */
-export function listHappenings(
+function listHappenings(
   { produce, controllers }: Pick<Run, 'produce' | 'controllers'>,
   change: MeasuredChange,
 ): Line[] {

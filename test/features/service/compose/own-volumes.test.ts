@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
-import { nameFolderVolume } from '../../../../src/features/service/compose/isolate.ts';
-import { listOwnVolumes, replaceOwnVolumes } from '../../../../src/features/service/compose/own-volumes.ts';
+import {
+  listOwnVolumes,
+  nameFolderVolume,
+  replaceOwnVolumes,
+} from '../../../../src/features/service/compose/isolate.ts';
 
 const mount = (source: string, more = {}) => ({ type: 'volume', source, target: `/${source}`, ...more });
 const kept = [

@@ -1,12 +1,10 @@
-/**
- * The only way out of a Compose project. It answers under the names of the team's brokers, and
- * forwards to Toxiproxy, so the faults of links reach the project too.
- */
 import type Docker from 'dockerode';
-import { startContainer } from '../../../../drivers/docker/container.ts';
+import { containerName, startContainer } from '../../../../drivers/docker/container.ts';
 import { gatewayHost, hostProgram } from '../../../../drivers/docker/links.ts';
 import { followLog, readableLog, readLog } from '../../../../drivers/docker/logs.ts';
 import type { Proxies } from '../../../../drivers/docker/proxies.ts';
+import { startWithPorts } from '../../../../drivers/docker/published-ports.ts';
+import { startRelay } from '../../../../drivers/docker/relay/relay.ts';
 import { isProject, isService, type Topology } from '../../../../model/cluster/topology.ts';
 import type { ProjectKafka } from '../../compose/brokers.ts';
 
@@ -17,7 +15,7 @@ export interface GatewayTarget {
   proxies: Pick<Proxies, 'clientsAddress' | 'relay'>;
 }
 
-export interface Gateway extends AsyncDisposable {
+interface Gateway extends AsyncDisposable {
   join(network: string): Promise<void>;
   /** Gives up the names of the brokers, and refuses their ports. */
   retire(networks: readonly string[], onDial: () => void): Promise<void>;
@@ -25,6 +23,10 @@ export interface Gateway extends AsyncDisposable {
   hasSeen(container: Docker.Container): Promise<boolean>;
 }
 
+/**
+ * The only way out of a Compose project. It answers under the names of the team's brokers, and forwards to
+ * Toxiproxy, so the faults of links reach the project too.
+ */
 export async function startGateway(
   docker: Docker,
   { id, topology, toxiproxyImage: image, proxies }: GatewayTarget,
@@ -74,14 +76,54 @@ export async function startGateway(
   };
 }
 
-export async function findAddress(
-  docker: Docker,
-  container: Docker.Container,
-  network: string,
-): Promise<string> {
+async function findAddress(docker: Docker, container: Docker.Container, network: string): Promise<string> {
   const [{ NetworkSettings }, { Name }] = await Promise.all([
     container.inspect(),
     docker.getNetwork(network).inspect(),
   ]);
   return NetworkSettings.Networks[Name]!.IPAddress;
 }
+
+export interface UrlGateway extends AsyncDisposable {
+  join(network: string): Promise<void>;
+  findAddress(network: string): Promise<string>;
+  toLocalUrl(url: string): string;
+}
+
+const firstPort = 7101;
+
+/**
+ * The way from this machine to the URLs of a Compose project. It is separate from the gateway of the brokers,
+ * because that one leaves its networks for a moment when a fault changes its address.
+ */
+export async function startUrlGateway(
+  docker: Docker,
+  { id, toxiproxyImage: image, proxies }: GatewayTarget,
+  { project, service, urls }: { project: string; service: string; urls: readonly string[] },
+): Promise<UrlGateway> {
+  const ownPorts = urls.map((_, index) => firstPort + index);
+  const routes = urls.map((url, index) => `${ownPorts[index]}=${getAddress(new URL(url))}`);
+  await using cleanUp = new AsyncDisposableStack();
+  const options = { Image: image, Entrypoint: [hostProgram], Cmd: ['gateway', project, service, ...routes] };
+  const { container, publishedPort } = await startWithPorts(docker, id, 'url-gateway', options, ownPorts);
+  cleanUp.defer(() => container.remove({ force: true }));
+  const ports = ownPorts.map(publishedPort);
+  if (proxies.relay !== undefined) {
+    const name = 'gateway-relay';
+    await startRelay(docker, { cluster: id, image, ports, name });
+    cleanUp.defer(() => docker.getContainer(containerName(id, name)).remove({ force: true }));
+  }
+  const running = cleanUp.move();
+  return {
+    join: (network) => docker.getNetwork(network).connect({ Container: container.id }),
+    findAddress: (network) => findAddress(docker, container, network),
+    toLocalUrl(written) {
+      const url = new URL(written);
+      url.host = `127.0.0.1:${ports[urls.findIndex((each) => new URL(each).host === url.host)]}`;
+      return url.href;
+    },
+    [Symbol.asyncDispose]: () => running.disposeAsync(),
+  };
+}
+
+const getAddress = ({ hostname, port }: URL): string => `${hostname}:${port || 80}`;

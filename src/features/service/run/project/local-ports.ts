@@ -6,9 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { StartError } from '../../../../base/errors.ts';
 import { waitUntil } from '../../../../base/promises.ts';
 import { formatDuration } from '../../../../base/text/words.ts';
-import { holdPorts } from '../../compose/hold-ports.ts';
-import type { LocalPort } from '../../compose/published-ports.ts';
-import type { UrlGateway } from './url-gateway.ts';
+import { holdPorts, type LocalPort } from '../../compose/published-ports.ts';
+import type { UrlGateway } from './gateway.ts';
 
 const host = '127.0.0.1';
 const startsWithinMs = 180_000;

@@ -13,19 +13,22 @@ import { holdRulesInContainers } from '../../../../drivers/docker/packets.ts';
 import { controlContainer } from '../../../../drivers/docker/supervised-container.ts';
 import { runCompose } from '../../compose/command.ts';
 import { nameFiles } from '../../compose/files.ts';
-import { isolateProject } from '../../compose/isolate.ts';
-import { listOwnVolumes, listWritableFolders, replaceOwnVolumes } from '../../compose/own-volumes.ts';
+import {
+  isolateProject,
+  listOwnVolumes,
+  listWritableFolders,
+  replaceOwnVolumes,
+} from '../../compose/isolate.ts';
 import { planProject } from '../../compose/plan.ts';
 import type { ProjectObserver, ProjectRequest, RunningProject } from '../../compose/project.ts';
 import { listUsers } from '../../compose/settings.ts';
 import { type BackendContext, controlBackend } from './backend.ts';
 import { copyFolders } from './copy-folders.ts';
 import { enterServices } from './enter-service.ts';
-import { type GatewayTarget, startGateway } from './gateway.ts';
+import { type GatewayTarget, startGateway, startUrlGateway } from './gateway.ts';
 import { imitateLifecycle } from './lifecycle.ts';
 import { listPortUrls, serveLocalPorts, waitForService } from './local-ports.ts';
 import { followProject, listContainers, listNetworks, removeProject, removeVolumes } from './resources.ts';
-import { startUrlGateway } from './url-gateway.ts';
 
 /** All runs of a command test the same images. */
 const builtFiles = new Set<string>();

@@ -9,11 +9,9 @@ import type { Input } from '../inputs.ts';
 import type { RecordFormat, ServiceRecord } from '../records.ts';
 import type { OnResult, Position } from '../sink.ts';
 import type { KeyInput } from './count-copies.ts';
-import { readOutputsPerInput } from './per-input.ts';
-import { type GetInput, readLastValues, readTotals } from './per-key.ts';
-import type { ResultReader } from './reader.ts';
+import { chooseReader } from './readers.ts';
 
-export interface TranslationListener {
+interface TranslationListener {
   /** The input came out, for the first time or again. */
   onCopy(number: number, result: ServiceRecord, position: Position): void;
   /** An input that had come out is missing again, or has returned after that. */
@@ -139,10 +137,4 @@ export function translateResults(kind: string, format: RecordFormat, listener: T
         ? reader.explainSilence?.([...groups.values()].map(({ results }) => results))
         : undefined,
   };
-}
-
-function chooseReader(kind: string, format: RecordFormat, getInput: GetInput): ResultReader {
-  if (kind === 'last-per-key') return readLastValues(format, getInput);
-  if (isTotal(kind)) return readTotals(format, kind === 'sum-per-key' ? 'sum' : 'count', getInput);
-  return readOutputsPerInput(format, Number.parseInt(kind, 10));
 }

@@ -1,5 +1,9 @@
 /** Which experiments suit the service that the options describe, and what they leave unchecked. */
+
+import { UsageError } from '../../../../base/errors.ts';
 import type { Gap } from '../../../../base/gap.ts';
+import { findFault } from '../../../../faults/index.ts';
+import { nameAttack } from '../../../../judge/formats/attack-name.ts';
 import type { SetupFiles } from '../../../../kafka/setup/read-setup.ts';
 import { parseSettings } from '../../../../model/cluster/settings.ts';
 import type { Experiment } from '../../../../runner/experiment/experiment.ts';
@@ -61,4 +65,33 @@ function findUnlistedTopics(options: Flags, { topics }: SetupFiles): Gap | false
       reason: 'a topic that is missing from your topics file is created like the test topic',
     }
   );
+}
+
+const hitsOneService = ({ method }: Experiment): boolean =>
+  listFaults(method).some(
+    ({ fault, target, with: { client, do: action } }) =>
+      (client === 'service' && action === 'error') ||
+      target === 'group-coordinator' ||
+      target === 'service-coordinator' ||
+      ['instance', 'input'].includes(findFault(fault).needsService ?? ''),
+  );
+
+/**
+ * If a team names several services, each of them gets the faults of a service. Kafka fails only once.
+ * @param only the services that the user has selected for this experiment; empty for all
+ * @throws UsageError if one of them is not named in --service
+ */
+export function attackEachService<T extends Experiment>(experiment: T, only: readonly string[] = []): T[] {
+  const { name, workload } = experiment;
+  const { service } = workload;
+  const names = service?.composeServices ?? [];
+  const unknown = only.find((each) => !names.includes(each) && each !== service?.composeService);
+  if (unknown !== undefined)
+    throw new UsageError(`${nameAttack(name, unknown)}: add ${unknown} to the services of --service`);
+  if (names.length === 0 || (only.length === 0 && !hitsOneService(experiment))) return [experiment];
+  return [...new Set(only.length > 0 ? only : names)].map((composeService) => ({
+    ...experiment,
+    name: nameAttack(name, composeService),
+    workload: { ...workload, service: { ...service, composeService } },
+  }));
 }
