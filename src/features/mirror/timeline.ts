@@ -3,7 +3,7 @@
 import type { Drawing, Period } from '../../judge/extensions/view.ts';
 import { type Fold, mapResult } from '../../model/history/measures/fold.ts';
 import { ceilMs } from '../../model/history/measures/time.ts';
-import { followMirror } from './measure/story.ts';
+import { followMirror } from './measure/history.ts';
 import { type GroupName, groupNames, mapGroups } from './model.ts';
 
 export interface MirrorOverTime {

@@ -2,7 +2,7 @@ import { joinWithAnd } from '../../base/text/words.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import { nameTargets } from '../../reports/run/names.ts';
 import type { DescribedFault } from '../../reports/sections.ts';
-import { type Oddity, oddityNames } from './oddities.ts';
+import { type Oddity, oddityNames } from './odd-records.ts';
 
 const verbs: Record<string, string> = {
   'change-address': 'gave the brokers another IP address',

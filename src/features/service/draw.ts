@@ -10,8 +10,8 @@ import type {
 import type { Interruption } from './measure/group-history.ts';
 import type { MeasuredService } from './measure/schema.ts';
 import type { Requests } from './measure/wire-history.ts';
+import type { PartitionPicture, ServicePicture } from './progress/charts.ts';
 import type { RecordStep } from './progress/follow-record.ts';
-import type { PartitionPicture, ServicePicture } from './progress/picture.ts';
 import type { InputCluster, ServiceOverTime } from './timeline.ts';
 
 export function drawService(

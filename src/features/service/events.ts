@@ -9,9 +9,9 @@ import type { WireEventBody } from '../../model/cluster/wire.ts';
 import { type OperationOutcome, outcomes } from '../../model/history/entry.ts';
 import type { EventFields } from '../../model/history/validate.ts';
 import type { Chain } from './chain.ts';
-import { type Oddity, oddities } from './oddities.ts';
+import { type Oddity, oddities } from './odd-records.ts';
 
-export const instanceSignals = ['SIGTERM', 'SIGKILL', 'SIGSTOP'] as const;
+const instanceSignals = ['SIGTERM', 'SIGKILL', 'SIGSTOP'] as const;
 export type InstanceSignal = (typeof instanceSignals)[number];
 
 export const guarantees = ['exactly-once', 'at-least-once'] as const;
@@ -21,7 +21,7 @@ export const serviceStates = ['caught-up', 'stuck', 'behind'] as const;
  * Only `judged` inputs have to come out, and `aborted` ones must not. `trailing` ones show that the service
  * has passed all others.
  */
-export const inputRoles = ['warm-up', 'judged', 'left-out', 'aborted', 'trailing'] as const;
+const inputRoles = ['warm-up', 'judged', 'left-out', 'aborted', 'trailing'] as const;
 export type InputRole = (typeof inputRoles)[number];
 /** What an output lacks that all outputs had before any fault. */
 export const outputDefects = ['empty-value', 'no-id-in-value', 'no-id-in-key'] as const;

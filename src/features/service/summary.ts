@@ -22,7 +22,7 @@ import { describeRises, growthAdvice } from './growth.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
 import { listRises } from './measure/resources.ts';
 import type { MeasuredService } from './measure/schema.ts';
-import type { Oddity } from './oddities.ts';
+import type { Oddity } from './odd-records.ts';
 
 /** The rows of a run's summary about its service. */
 export function summarizeService(

@@ -11,7 +11,7 @@ import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/
 import { analyzeService } from './measure/index.ts';
 import { isMissing, type JudgedInput } from './measure/ledger.ts';
 import { isStall } from './measure/stalls.ts';
-import { buildPicture, type ServicePicture } from './progress/picture.ts';
+import { buildPicture, type ServicePicture } from './progress/charts.ts';
 
 /** Inputs with the same finding that were sent close together, from the first to the last. */
 export type InputCluster = Period & { count: number };

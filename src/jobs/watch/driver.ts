@@ -11,7 +11,7 @@ import type { Access } from '../../model/cluster/access.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import type { Watched } from '../../model/cluster/watched.ts';
-import { deleteTraces } from './delete-traces.ts';
+import { deleteTraces } from './delete-resources.ts';
 import { rememberHealth } from './health.ts';
 import { createSpreadTopic } from './placement.ts';
 import { javaNeedsDocker, type WatchPlan } from './plan.ts';

@@ -10,7 +10,7 @@ import { accessAt } from '../../drivers/attached/access.ts';
 import { type Result, serializeSuite, suiteSchema } from '../../judge/formats/suite-json.ts';
 import { writeResults } from '../../judge/storage/write-results.ts';
 import { writeReports } from '../../reports/write-reports.ts';
-import { deleteTraces } from './delete-traces.ts';
+import { deleteTraces } from './delete-resources.ts';
 import { findMarksFile } from './marks.ts';
 import { listWatches } from './running-watches.ts';
 

@@ -3,8 +3,8 @@ import type { ResultsExtension } from '../../judge/extensions/installed.ts';
 import { job } from './checks/index.ts';
 import { events } from './events.ts';
 import { type MeasuredChange, measureChange, change as schema } from './measure.ts';
-import { drawChange, explainLongestOutage, showHappenings } from './pages/happenings.ts';
 import { summarizeChange } from './pages/summary.ts';
+import { drawChange, explainLongestOutage, showHappenings } from './pages/timeline.ts';
 
 export const change: Feature<MeasuredChange | null> = {
   events,

@@ -16,7 +16,7 @@ import type { Change } from '../../runner/change.ts';
 import type { SuiteReporter } from '../../runner/suite/run-suite.ts';
 import { checkServices } from '../../session/check-runs.ts';
 import { openSession } from '../../session/session.ts';
-import { findCommonGround } from './common-ground.ts';
+import { findCommonGround } from './comparable.ts';
 import { compareSurveys } from './differences.ts';
 import { watchedDriver } from './driver.ts';
 import { findExpiredGroups } from './expired-offsets.ts';

@@ -11,8 +11,8 @@ import { watchCommands } from './definitions.ts';
 import { finishInterruptedWatches } from './finish-interrupted.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
 import { cleanMark } from './marks.ts';
-import { narrate } from './narrate.ts';
 import { announceWatch, planWatch } from './plan.ts';
+import { narrate } from './report-progress.ts';
 import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
 const targetSchema = z.strictObject({

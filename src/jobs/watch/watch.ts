@@ -18,8 +18,8 @@ import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.t
 import { watchCommands } from './definitions.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
 import { marksVariable } from './marks.ts';
-import { narrate } from './narrate.ts';
 import { announceWatch, planWatch, type WatchRequest } from './plan.ts';
+import { narrate } from './report-progress.ts';
 import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from './user-command.ts';
 import { type Changer, type Ending, watchChange } from './watch-change.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { drawPicture } from '../../../src/features/service/draw.ts';
-import type { ServicePicture } from '../../../src/features/service/progress/picture.ts';
+import type { ServicePicture } from '../../../src/features/service/progress/charts.ts';
 import { trackService } from '../../../src/features/service/timeline.ts';
 import type { OffsetLine } from '../../../src/judge/extensions/view.ts';
 import { fold } from '../../model/history/literals.ts';

@@ -1,7 +1,7 @@
 /** A service with topics in memory and a simulated clock. The test file mocks the modules. */
 import { vi } from 'vitest';
 import { checkService } from '../../../src/features/service/measure/index.ts';
-import type { Oddity } from '../../../src/features/service/oddities.ts';
+import type { Oddity } from '../../../src/features/service/odd-records.ts';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
 import { sendHttp } from '../../../src/features/service/run/send-http.ts';
 import { startService } from '../../../src/features/service/run/service.ts';

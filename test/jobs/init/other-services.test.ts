@@ -2,7 +2,7 @@
 import { ResponseError } from '@platformatic/kafka';
 import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { findCommonGround } from '../../../src/jobs/watch/common-ground.ts';
+import { findCommonGround } from '../../../src/jobs/watch/comparable.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
 import { surveyCluster } from '../../../src/kafka/requests/describe-cluster.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { compareHealth, rememberHealth } from '../../../src/jobs/watch/health.ts';
-import type { SeenPartition } from '../../../src/jobs/watch/observers/scene.ts';
+import type { SeenPartition } from '../../../src/jobs/watch/observers/context.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import type { Admin } from '../../../src/kafka/requests/admin.ts';
 import { fetchOffer } from '../../../src/kafka/requests/apis.ts';

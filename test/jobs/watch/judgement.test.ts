@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { statements } from '../../../src/jobs/watch/checks/findings.ts';
 import { type Finding, statementNames } from '../../../src/jobs/watch/evidence/finding.ts';
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
-import { explainLongestOutage } from '../../../src/jobs/watch/pages/happenings.ts';
+import { explainLongestOutage } from '../../../src/jobs/watch/pages/timeline.ts';
 import type { Run, UndecidedRun } from '../../../src/judge/formats/run-json.ts';
 import { findInexactness } from '../../../src/judge/verdicts/checks/inexactness.ts';
 import { decideRun, makeDecision } from '../../../src/judge/verdicts/decide-run.ts';

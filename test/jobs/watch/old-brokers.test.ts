@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { findCommonGround } from '../../../src/jobs/watch/common-ground.ts';
+import { findCommonGround } from '../../../src/jobs/watch/comparable.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
 import { trackTruncation } from '../../../src/jobs/watch/evidence/truncation.ts';
-import type { Snapshot } from '../../../src/jobs/watch/observers/scene.ts';
+import type { Snapshot } from '../../../src/jobs/watch/observers/context.ts';
 import { merge } from '../../../src/jobs/watch/observers/snapshots.ts';
 import { mergeLeadership } from '../../../src/kafka/requests/merge-leadership.ts';
 import { explainUnsupported } from '../../../src/kafka/requests/needed-requests.ts';

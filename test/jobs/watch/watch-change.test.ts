@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { startService } from '../../../src/features/service/run/service.ts';
-import { deleteTraces } from '../../../src/jobs/watch/delete-traces.ts';
+import { deleteTraces } from '../../../src/jobs/watch/delete-resources.ts';
 import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
 import { rememberHealth } from '../../../src/jobs/watch/health.ts';
 import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
@@ -24,14 +24,14 @@ import '../../with-extensions.ts';
 
 vi.mock('../../../src/kafka/requests/describe-cluster.ts');
 vi.mock('../../../src/session/session.ts', () => ({ openSession: vi.fn() }));
-vi.mock('../../../src/jobs/watch/common-ground.ts', () => ({
+vi.mock('../../../src/jobs/watch/comparable.ts', () => ({
   findCommonGround: (before: ClusterDescription, after: ClusterDescription) => ({
     before,
     after,
     unsupported: [],
   }),
 }));
-vi.mock('../../../src/jobs/watch/delete-traces.ts');
+vi.mock('../../../src/jobs/watch/delete-resources.ts');
 vi.mock('../../../src/jobs/watch/differences.ts');
 vi.mock('../../../src/jobs/watch/observers/index.ts');
 vi.mock('../../../src/jobs/watch/expired-offsets.ts');

@@ -2,9 +2,9 @@
 import { type Fold, mapResult } from '../../../model/history/measures/fold.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { type GroupName, groupNames, mapGroups } from '../model.ts';
+import { followMirror, type Story } from './history.ts';
 import type { Extent, Moment } from './ledger.ts';
 import type { Failover, Mirror } from './schema.ts';
-import { followMirror, type Story } from './story.ts';
 
 export const measureMirror = (): Fold<Mirror | null> =>
   mapResult(followMirror(), (story) => story && summarize(story));

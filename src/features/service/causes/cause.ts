@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { CauseRule } from '../../../judge/extensions/cause.ts';
 import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';
-import { oddities } from '../oddities.ts';
+import { oddities } from '../odd-records.ts';
 import type { CauseEvidence } from './evidence.ts';
 
 export const knownHabits = ['use-transactions', 'close-on-shutdown', 'no-auto-commit'] as const;

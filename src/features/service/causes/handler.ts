@@ -1,7 +1,7 @@
 import { pluralize } from '../../../base/text/words.ts';
 import { nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { commandSource } from '../endpoint.ts';
-import { type Oddity, oddityNames } from '../oddities.ts';
+import { type Oddity, oddityNames } from '../odd-records.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select, type Wording } from './cause.ts';
 import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
 import { countInputs, describeEarlyCommit, describeRecord } from './phrases.ts';

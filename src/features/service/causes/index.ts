@@ -18,7 +18,7 @@ import { lossCauses } from './losses.ts';
 import { rebalanceCauses } from './rebalances.ts';
 import { rewindCauses } from './rewind.ts';
 import { slowRequestCauses } from './slow-requests.ts';
-import { standstillCauses } from './standstills.ts';
+import { standstillCauses } from './stuck.ts';
 
 /** The most harmful first. */
 const list = {

@@ -1,6 +1,6 @@
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { countRequests } from '../measure/wire-history.ts';
-import { listUnrest } from '../progress/unrest.ts';
+import { listUnrest } from '../progress/rebalance-loops.ts';
 import type { CauseDeclarations } from './cause.ts';
 import { searchRequests } from './evidence.ts';
 

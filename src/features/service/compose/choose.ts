@@ -3,9 +3,9 @@
  * code. So without a list from the user, only services of a known kind are left out.
  */
 import { UsageError } from '../../../base/errors.ts';
-import type { Obstacle } from './inseparable.ts';
 import { type ComposeModel, type ComposeService, listHostNames } from './model.ts';
 import type { Folders } from './mounts.ts';
+import type { Obstacle } from './obstacles.ts';
 import { isLoadGenerator, telemetryAgent, userInterface } from './roles.ts';
 import { listFolderSettings, listSettings, listWords, type Setting } from './settings.ts';
 

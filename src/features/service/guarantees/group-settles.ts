@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
-import { listUnrest } from '../progress/unrest.ts';
+import { listUnrest } from '../progress/rebalance-loops.ts';
 import { broken, held, notChecked, type ServiceGuarantee } from './guarantee.ts';
 
 /** Each rebalance pauses partitions and can repeat records, even if a test is too short to show that. */

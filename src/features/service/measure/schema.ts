@@ -5,7 +5,7 @@ import { count, countOrNull, findings, ms, msOrNull } from '../../../model/histo
 import { cause } from '../causes/index.ts';
 import { guarantees, outputDefects, serviceStates } from '../events.ts';
 import { judgedGuarantee, ownNumberSchemas } from '../guarantees/index.ts';
-import { oddities } from '../oddities.ts';
+import { oddities } from '../odd-records.ts';
 import { affectedFileName, affectedInput } from './affected-inputs.ts';
 import { measuredChain } from './chain.ts';
 import { serviceError } from './errors.ts';

@@ -4,7 +4,7 @@ import { unlessAborted } from '../../../base/promises.ts';
 import { readCleanupPolicy } from '../../../kafka/requests/configuration.ts';
 import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { namePartition } from '../../../model/cluster/partitions.ts';
-import type { Oddity } from '../oddities.ts';
+import type { Oddity } from '../odd-records.ts';
 import type { ServiceRecord } from './records.ts';
 import { readInputs } from './relay.ts';
 import type { OddInput } from './service-control.ts';

@@ -1,7 +1,7 @@
 import type { PacketSwitches } from '../../../model/cluster/abilities/network.ts';
 import type { Switches } from '../../../model/cluster/abilities/switches.ts';
 import type { ControlledProcess } from '../../../model/cluster/built-program.ts';
-import type { Oddity } from '../oddities.ts';
+import type { Oddity } from '../odd-records.ts';
 
 /** Why a fault does not suit a service. It completes "because …". */
 interface Obstacle {

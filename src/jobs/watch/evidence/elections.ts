@@ -7,10 +7,10 @@ import { isOwn, isSameTopic, type Partition } from '../../../model/cluster/parti
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Silence } from '../events.ts';
+import { listNames } from './context.ts';
 import type { Finding } from './finding.ts';
-import { listNames } from './scene.ts';
 
-export interface DoubtfulElection {
+interface DoubtfulElection {
   /** False if metadata does not show whether the election was clean. */
   isUnclean: boolean;
   reason: string;

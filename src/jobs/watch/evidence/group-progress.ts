@@ -1,9 +1,9 @@
 /** Checks that the user's consumer groups and share groups work after the change as they did before it. */
 
 import { type GroupState, getTopic, type Offsets } from '../../../model/cluster/partitions.ts';
+import type { Scene } from './context.ts';
 import { blameRestriction, judgeCommits, judgeLostMembers } from './judge-group.ts';
 import type { Restrictions, Traffic } from './restrictions.ts';
-import type { Scene } from './scene.ts';
 import { type Backlog, TrackedGroup } from './tracked-group.ts';
 
 export interface GroupProgress {

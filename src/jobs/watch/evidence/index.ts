@@ -13,13 +13,13 @@ import type { BodyOf, Entry, Event, EventOf } from '../../../model/history/entry
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
 import { matchAllowed } from '../allowed.ts';
 import type { NewClient, Silence, WatchFacts } from '../events.ts';
+import type { Scene } from './context.ts';
 import type { Finding } from './finding.ts';
 import { type Latency, trackLatency } from './latency.ts';
 import { compareLeaders } from './leader-spread.ts';
 import { trackWithdrawals } from './permissions.ts';
-import { judgeNewClient, listUnchecked, readRemark } from './remarks.ts';
 import { trackRestarts } from './restarts.ts';
-import type { Scene } from './scene.ts';
+import { judgeNewClient, listUnchecked, readRemark } from './simple-findings.ts';
 import { type TrafficEvidence, trackTraffic } from './traffic.ts';
 import { type Truncation, trackTruncation } from './truncation.ts';
 

@@ -2,7 +2,7 @@ import { formatDuration } from '../../../base/text/words.ts';
 import { computeMedianInterval } from '../../../judge/numbers/median.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Operation } from '../../../model/history/entry.ts';
-import { listNames, type Scene } from './scene.ts';
+import { listNames, type Scene } from './context.ts';
 
 /** Brokers that have just started are somewhat slower, until they have compiled their code. */
 const tooSlow = { factor: 3, ms: 100 };

@@ -6,8 +6,8 @@
 import { isOwn, type Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
+import { listNames } from './context.ts';
 import type { Finding } from './finding.ts';
-import { listNames } from './scene.ts';
 
 export function compareLeaders(
   before: PolledState,

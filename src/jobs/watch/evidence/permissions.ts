@@ -7,9 +7,9 @@
 import { formatDuration } from '../../../base/text/words.ts';
 import type { Changes } from '../../../model/history/changes.ts';
 import type { WithdrawnAcl } from '../events.ts';
-import type { Scene } from './scene.ts';
+import type { Scene } from './context.ts';
 
-export interface Withdrawals {
+interface Withdrawals {
   /** @param pauseMs the time between two polls */
   add(changes: Changes<WithdrawnAcl>, pauseMs: number): void;
   /** @param whyUnsupported if the brokers cannot list ACLs */

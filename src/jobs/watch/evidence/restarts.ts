@@ -9,10 +9,10 @@ import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Entry } from '../../../model/history/entry.ts';
 import type { Silence } from '../events.ts';
-import type { Scene } from './scene.ts';
+import type { Scene } from './context.ts';
 
 /** A time in which a broker was down, or had replicas out of sync. Times are in ns since the run began. */
-export interface Absence {
+interface Absence {
   broker: number;
   fromNs: number;
   /** When all its replicas were back in sync. */
@@ -27,7 +27,7 @@ export interface Absence {
   overlaps: Set<Absence>;
 }
 
-export interface Restarts {
+interface Restarts {
   absences: readonly Absence[];
   add(snapshot: PolledState, silent: ReadonlyMap<number, Silence>): void;
   notice(entry: Entry): void;

@@ -15,9 +15,9 @@ import {
   type Partition,
 } from '../../../model/cluster/partitions.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
+import { listNames, type Scene } from './context.ts';
 import { describeElections, type Elections, trackElections } from './elections.ts';
 import type { Finding } from './finding.ts';
-import { listNames, type Scene } from './scene.ts';
 
 interface Mark extends EpochOffset {
   topicId: string;

@@ -11,8 +11,8 @@ import {
   type Offsets,
   type Retention,
 } from '../../../model/cluster/partitions.ts';
+import { isRepartitionTopic, type Scene } from './context.ts';
 import type { Finding } from './finding.ts';
-import { isRepartitionTopic, type Scene } from './scene.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;
 

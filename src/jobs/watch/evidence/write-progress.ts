@@ -3,9 +3,9 @@
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Offsets, Partition } from '../../../model/cluster/partitions.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
+import { type ChangeTimes, listNames, type Scene } from './context.ts';
 import type { Finding } from './finding.ts';
 import type { Restrictions, TimedRestriction } from './restrictions.ts';
-import { type ChangeTimes, listNames, type Scene } from './scene.ts';
 import { type Lookup, WritePattern } from './write-pattern.ts';
 
 export interface WriteProgress {

@@ -4,10 +4,10 @@
  */
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Silence } from '../events.ts';
-import type { Snapshot, WatchScene } from './scene.ts';
+import type { Snapshot, WatchScene } from './context.ts';
 import type { Probed } from './stalls.ts';
 
-export interface BlindSpots {
+interface BlindSpots {
   /** Is called regularly. */
   add(snapshot: Snapshot, silent: ReadonlyMap<number, Silence>, probed: readonly Probed[]): void;
   conclude(): void;

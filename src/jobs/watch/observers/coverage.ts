@@ -13,7 +13,7 @@ import type { Operation } from '../../../model/history/entry.ts';
 import { defaultProbeTimeoutMs } from '../../../model/history/measures/workload.ts';
 import { countPlacedByKafka, createSpreadTopic } from '../placement.ts';
 import type { WatchPlan } from '../plan.ts';
-import type { Snapshot, WatchScene } from './scene.ts';
+import type { Snapshot, WatchScene } from './context.ts';
 
 /** Brokers usually join together, and then share a topic. */
 const mostExtraTopics = 5;
@@ -31,7 +31,7 @@ interface Surroundings {
   getIntervalMs(): number;
 }
 
-export interface Coverage extends AsyncDisposable {
+interface Coverage extends AsyncDisposable {
   add(snapshot: Snapshot): void;
   conclude(): void;
 }

@@ -5,7 +5,7 @@ import { platformaticError } from '../../../kafka/requests/client-errors.ts';
 import { explainRefusal } from '../../../kafka/requests/explain-refusal.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { renewTls } from '../../../model/cluster/tls-options.ts';
-import type { WatchScene } from './scene.ts';
+import type { WatchScene } from './context.ts';
 
 const pauseNs = 5e9;
 

@@ -10,8 +10,8 @@
 import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Partition } from '../../../model/cluster/partitions.ts';
+import type { ConnectedScene, Snapshot } from './context.ts';
 import { tickMs } from './heartbeats.ts';
-import type { ConnectedScene, Snapshot } from './scene.ts';
 
 const followForNs = 3e9;
 /** A shorter time without records is normal for a busy partition. */
@@ -28,7 +28,7 @@ const longestPauseNs = { ownHandover: 3e9, bystander: 1.8e9 };
  */
 const metadataLagsAtMostNs = 2e9;
 
-export interface Watermark {
+interface Watermark {
   state: 'advancing' | 'paused' | 'unknown';
   /** When it last advanced, or else when the partition's handover began, in ns since the run began. */
   sinceNs: number;

@@ -9,9 +9,9 @@ import { platformaticError } from '../../../kafka/requests/client-errors.ts';
 import { sendHeartbeat } from '../../../kafka/requests/partition-offsets.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { Silence } from '../events.ts';
-import type { Snapshot } from './scene.ts';
+import type { Snapshot } from './context.ts';
 
-export interface Heartbeats {
+interface Heartbeats {
   /** Sends the requests that are due. It is called every `tickMs`. */
   tick(brokers: ReadonlyMap<number, string>): void;
   /** Looks for silent brokers that join an ISR. */

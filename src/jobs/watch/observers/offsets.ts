@@ -11,8 +11,9 @@ import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { emitLags } from '../../../kafka/workloads/observers/topic-states.ts';
 import { type GroupState, isOwn, type Partition } from '../../../model/cluster/partitions.ts';
 import { trackChanges } from '../../../model/history/changes.ts';
+import { isRepartitionTopic, listNames } from '../evidence/context.ts';
 import type { Evidence } from '../evidence/index.ts';
-import { isRepartitionTopic, listNames } from '../evidence/scene.ts';
+import { type ConnectedScene, listTopics } from './context.ts';
 import { trackExpiry } from './retention.ts';
 import {
   encodeGroupStates,
@@ -21,7 +22,6 @@ import {
   recordEnds,
   recordOpenTransactions,
 } from './samples.ts';
-import { type ConnectedScene, listTopics } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /**
@@ -37,7 +37,7 @@ const inUseWithinMs = 300_000;
 /** A new leader knows its high watermark only after its followers have fetched from it. */
 const leadersAnswerWithinMs = 10_000;
 
-export interface OffsetObserver {
+interface OffsetObserver {
   /** Returns when the scene has ended, or `conclude` is called. */
   follow(): Promise<void>;
   getGroupPauseMs(): number;
@@ -186,7 +186,7 @@ const resumesWithinMs = 90_000;
 /** Shorter waits are not worth a message. */
 const quietSamples = 3;
 
-export interface Patience {
+interface Patience {
   /** How long the cluster may still need. */
   waitMs: number;
   say: Say;

@@ -18,11 +18,11 @@ import { getThresholdNs } from '../../../model/history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackBlindSpots } from './blind-spots.ts';
+import { type ConnectedScene, listTopics, type Snapshot } from './context.ts';
 import { coverBrokers } from './coverage.ts';
 import { explainOwnRefusal, followCredentials } from './credentials.ts';
 import { trackHandovers } from './handovers.ts';
 import { tickMs, trackHeartbeats } from './heartbeats.ts';
-import { type ConnectedScene, listTopics, type Snapshot } from './scene.ts';
 import type { Snapshots } from './snapshots.ts';
 import { type Probed, trackStalls } from './stalls.ts';
 import { trackTopicOutages } from './topic-outages.ts';
@@ -41,7 +41,7 @@ interface Parts {
   getIntervalMs(): number;
 }
 
-export interface PartitionObserver {
+interface PartitionObserver {
   /** Returns when the scene has ended. */
   follow(): Promise<void>;
   notice(entry: Entry): void;

@@ -4,8 +4,8 @@ import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
 import { trackChanges } from '../../../model/history/changes.ts';
 import type { WithdrawnAcl } from '../events.ts';
+import type { ConnectedScene } from './context.ts';
 import { compareAcls } from './restriction-rules.ts';
-import type { ConnectedScene } from './scene.ts';
 import type { RecordRestrictions, SettingsObserver } from './settings.ts';
 
 /** An ACL has about 50 bytes, so this keeps the responses below 5 KB/s. */

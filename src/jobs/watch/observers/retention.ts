@@ -4,11 +4,11 @@ import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
 import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
 import { getTopic, type Offsets, type Partition, type Retention } from '../../../model/cluster/partitions.ts';
 import type { LoweredRetention } from '../evidence/unread-records.ts';
-import type { ConnectedScene, Snapshot } from './scene.ts';
+import type { ConnectedScene, Snapshot } from './context.ts';
 
 const lookUpEveryMs = 30_000;
 
-export interface Expiry {
+interface Expiry {
   /**
    * Looks up the partitions whose last lookup is too old. A lookup by time can reach tiered storage, so name
    * only those that matter.

@@ -14,7 +14,7 @@ import type { StoredGroup, StoredOffset } from '../events.ts';
 import { isWrittenByUser } from '../evidence/traffic.ts';
 import type { Truncation } from '../evidence/truncation.ts';
 import { oldAgesS, recentAgesS } from '../evidence/write-pattern.ts';
-import type { ConnectedScene, Snapshot } from './scene.ts';
+import type { ConnectedScene, Snapshot } from './context.ts';
 
 export async function readOffsets(
   { connections }: ConnectedScene,

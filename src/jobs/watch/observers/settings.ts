@@ -10,8 +10,8 @@ import { nameBroker } from '../../../model/cluster/watched.ts';
 import { type Changes, trackChanges } from '../../../model/history/changes.ts';
 import type { StoredRestriction } from '../events.ts';
 import { nameTraffic, type Traffic } from '../evidence/restrictions.ts';
+import { type ConnectedScene, listTopics, type Snapshot, type WatchScene } from './context.ts';
 import { compareQuotas, compareSettings, type Restriction, recordChecks } from './restriction-rules.ts';
-import { type ConnectedScene, listTopics, type Snapshot, type WatchScene } from './scene.ts';
 
 /** @param found all that one source has now, compared with the start of the watch */
 export type RecordRestrictions = (source: string, found: readonly Restriction[], askedNs: number) => void;

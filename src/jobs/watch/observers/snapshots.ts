@@ -7,7 +7,7 @@ import { fetchClusterState } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { type ClusterState, hasTopicId, isSameTopic } from '../../../model/cluster/partitions.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import type { ConnectedScene, SeenPartition, Snapshot } from './scene.ts';
+import type { ConnectedScene, SeenPartition, Snapshot } from './context.ts';
 
 const shortestPauseMs = 200;
 /** Other partitions follow the first one that changes. */
@@ -17,7 +17,7 @@ const hurryForMs = 2_000;
  * A response has about 42 bytes for each partition. Up to 3,300 partitions, the calm pause keeps that below
  * 30 KB/s.
  */
-export const choosePausesMs = (partitions: number): { calm: number; hurried: number } => ({
+const choosePausesMs = (partitions: number): { calm: number; hurried: number } => ({
   calm: Math.min(5_000, Math.max(shortestPauseMs, 1.5 * partitions)),
   hurried: Math.min(2_000, Math.max(shortestPauseMs, partitions / 10)),
 });

@@ -4,8 +4,8 @@
  */
 
 import type { Silence } from '../events.ts';
+import type { SeenPartition } from './context.ts';
 import type { Handovers } from './handovers.ts';
-import type { SeenPartition } from './scene.ts';
 
 export interface Probed {
   partition: SeenPartition;

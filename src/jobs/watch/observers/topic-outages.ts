@@ -10,10 +10,10 @@ import {
   type PartitionState,
 } from '../../../kafka/workloads/observers/topic-states.ts';
 import { isOwn, isSameTopic, type Partition } from '../../../model/cluster/partitions.ts';
-import type { SeenPartition, Snapshot, WatchScene } from './scene.ts';
+import type { SeenPartition, Snapshot, WatchScene } from './context.ts';
 import type { Stalls } from './stalls.ts';
 
-export interface TopicOutages {
+interface TopicOutages {
   /** @returns whether a partition cannot be written now */
   add(snapshot: Snapshot, stalls: Stalls): boolean;
   /** The partitions that could not be written before the watch. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { trackRestarts } from '../../../../src/jobs/watch/evidence/restarts.ts';
-import type { Snapshot } from '../../../../src/jobs/watch/observers/scene.ts';
+import type { Snapshot } from '../../../../src/jobs/watch/observers/context.ts';
 import { createScene, partition, silence, snapshot } from './scene.ts';
 
 type Step = Snapshot | [Snapshot, ReturnType<typeof silence>];

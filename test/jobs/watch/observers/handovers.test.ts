@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
+import type { SeenPartition } from '../../../../src/jobs/watch/observers/context.ts';
 import { trackHandovers } from '../../../../src/jobs/watch/observers/handovers.ts';
-import type { SeenPartition } from '../../../../src/jobs/watch/observers/scene.ts';
 import { inspectPartitions } from '../../../../src/kafka/workloads/observers/topic-states.ts';
 import { leadersOf } from '../evidence/logs.ts';
 import { createScene, partition, snapshot } from '../evidence/scene.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { judgeNewClient } from '../../../../src/jobs/watch/evidence/remarks.ts';
+import { judgeNewClient } from '../../../../src/jobs/watch/evidence/simple-findings.ts';
 import { readAccessAgain, tryNewClient } from '../../../../src/jobs/watch/observers/new-client.ts';
 import type { WatchPlan } from '../../../../src/jobs/watch/plan.ts';
 import { TokenError, TokenRefusedError } from '../../../../src/model/cluster/token-login.ts';

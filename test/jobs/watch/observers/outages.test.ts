@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
+import type { SeenPartition } from '../../../../src/jobs/watch/observers/context.ts';
 import { trackHeartbeats } from '../../../../src/jobs/watch/observers/heartbeats.ts';
-import type { SeenPartition } from '../../../../src/jobs/watch/observers/scene.ts';
 import { type Probed, trackStalls } from '../../../../src/jobs/watch/observers/stalls.ts';
 import { trackTopicOutages } from '../../../../src/jobs/watch/observers/topic-outages.ts';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderTerminal } from '../../../../src/base/document/terminal.ts';
-import { showHappenings } from '../../../../src/jobs/watch/pages/happenings.ts';
 import { describeDifferences, describeYourTopics } from '../../../../src/jobs/watch/pages/summary.ts';
+import { showHappenings } from '../../../../src/jobs/watch/pages/timeline.ts';
 import { literalRun } from '../../../judge/literal-results.ts';
 
 test('a long list of events keeps a late mark of the user, in its place', () => {

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { EnvironmentError } from '../../../../base/errors.ts';
 import { skipFault } from '../../../../faults/damage.ts';
 import { defineFault } from '../../../../faults/fault.ts';
-import { oddities, oddityNames } from '../../oddities.ts';
+import { oddities, oddityNames } from '../../odd-records.ts';
 
 export const oddRecord = defineFault({
   kind: 'odd-record',

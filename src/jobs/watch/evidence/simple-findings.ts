@@ -4,8 +4,8 @@ import { formatDuration } from '../../../base/text/words.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { EventBody } from '../../../model/history/entry.ts';
 import type { NewClient, WatchFacts } from '../events.ts';
+import { listNames } from './context.ts';
 import type { Finding, StatementName } from './finding.ts';
-import { listNames } from './scene.ts';
 
 export function readRemark(event: EventBody): Finding[] {
   if (event.kind === 'operator-warning')

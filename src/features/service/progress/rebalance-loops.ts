@@ -8,7 +8,7 @@ const quietNs = 7_000 * nsPerMs;
 const manyRebalances = 5;
 const longNs = 30_000 * nsPerMs;
 
-export interface Unrest {
+interface Unrest {
   group: string;
   /** Since then, Kafka was healthy and all instances were running. */
   sinceNs: number;
