@@ -6,7 +6,7 @@
 
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { compareSurveys } from '../../src/jobs/watch/differences.ts';
+import { compareDescriptions } from '../../src/jobs/watch/differences.ts';
 import { computeMedianInterval } from '../../src/judge/numbers/median.ts';
 import { acl, createAcls, deleteAcls } from '../../src/kafka/requests/acls.ts';
 import { type Admin, openAdmin } from '../../src/kafka/requests/admin.ts';
@@ -107,7 +107,7 @@ async function measureComparison(address: string, repeats: number) {
   let compared = '';
   for (let round = 0; round < repeats; round++) {
     const beganMs = performance.now();
-    ({ compared } = compareSurveys(before, await surveyCluster(admin), []));
+    ({ compared } = compareDescriptions(before, await surveyCluster(admin), []));
     timesMs.push(performance.now() - beganMs);
     // The monitor notices a stall with its next tick.
     await sleep(50);

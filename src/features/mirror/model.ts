@@ -26,17 +26,17 @@ export const fileFormats = ['properties', 'strimzi'] as const;
 
 /** The settings that explain findings: which part of MirrorMaker reads each, and its default. */
 export const knownSettings = {
-  'sync.group.offsets.enabled': { of: 'checkpointConnector', usual: 'false' },
-  'sync.group.offsets.interval.seconds': { of: 'checkpointConnector', usual: '60' },
-  'emit.checkpoints.enabled': { of: 'checkpointConnector', usual: 'true' },
-  'emit.checkpoints.interval.seconds': { of: 'checkpointConnector', usual: '60' },
-  'refresh.groups.enabled': { of: 'checkpointConnector', usual: 'true' },
-  'refresh.groups.interval.seconds': { of: 'checkpointConnector', usual: '600' },
-  'offset.lag.max': { of: 'sourceConnector', usual: '100' },
-  'replication.factor': { of: 'sourceConnector', usual: '2' },
-  'consumer.isolation.level': { of: 'sourceConsumer', usual: 'read_uncommitted' },
-  'offset.flush.interval.ms': { of: 'worker', usual: '60000' },
-  'exactly.once.source.support': { of: 'worker', usual: 'disabled' },
+  'sync.group.offsets.enabled': { of: 'checkpointConnector', defaultValue: 'false' },
+  'sync.group.offsets.interval.seconds': { of: 'checkpointConnector', defaultValue: '60' },
+  'emit.checkpoints.enabled': { of: 'checkpointConnector', defaultValue: 'true' },
+  'emit.checkpoints.interval.seconds': { of: 'checkpointConnector', defaultValue: '60' },
+  'refresh.groups.enabled': { of: 'checkpointConnector', defaultValue: 'true' },
+  'refresh.groups.interval.seconds': { of: 'checkpointConnector', defaultValue: '600' },
+  'offset.lag.max': { of: 'sourceConnector', defaultValue: '100' },
+  'replication.factor': { of: 'sourceConnector', defaultValue: '2' },
+  'consumer.isolation.level': { of: 'sourceConsumer', defaultValue: 'read_uncommitted' },
+  'offset.flush.interval.ms': { of: 'worker', defaultValue: '60000' },
+  'exactly.once.source.support': { of: 'worker', defaultValue: 'disabled' },
 } as const;
 export type SettingName = keyof typeof knownSettings;
 export type EffectiveSettings = Record<SettingName, string>;

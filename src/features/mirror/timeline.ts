@@ -13,9 +13,9 @@ export interface MirrorOverTime {
 }
 
 export const trackMirror = (): Fold<MirrorOverTime | null> =>
-  mapResult(followMirror(), (story) => {
-    if (story === null) return null;
-    const { began, moments } = story;
+  mapResult(followMirror(), (history) => {
+    if (history === null) return null;
+    const { began, moments } = history;
     return {
       periods: moments.map(({ atNs }, i) => ({
         fromMs: ceilMs(moments[i - 1]?.atNs ?? began.timeNs),

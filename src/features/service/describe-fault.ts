@@ -2,7 +2,7 @@ import { joinWithAnd } from '../../base/text/words.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import { nameTargets } from '../../reports/run/names.ts';
 import type { DescribedFault } from '../../reports/sections.ts';
-import { type Oddity, oddityNames } from './odd-records.ts';
+import { type OddRecordKind, oddRecordNames } from './odd-records.ts';
 
 const verbs: Record<string, string> = {
   'change-address': 'gave the brokers another IP address',
@@ -33,7 +33,7 @@ export function describeServiceFault(fault: DescribedFault): string | undefined 
   if (evidence.allInstances) return `${verbs[kind]} all instances of the service${ofDisk}`;
   if ('instance' in evidence) return `${verbs[kind]} instance ${evidence.instance} of the service${ofDisk}`;
   if (evidence.of === 'input')
-    return `wrote ${oddityNames[evidence.is as Oddity]} to ${evidence.source}, at offset ${evidence.offset}`;
+    return `wrote ${oddRecordNames[evidence.is as OddRecordKind]} to ${evidence.source}, at offset ${evidence.offset}`;
   return verbs[kind] && `${verbs[kind]} ${nameTargets(fault)}`.trim();
 }
 

@@ -10,7 +10,7 @@ import type {
 import type { Interruption } from './measure/group-history.ts';
 import type { MeasuredService } from './measure/schema.ts';
 import type { Requests } from './measure/wire-history.ts';
-import type { PartitionPicture, ServicePicture } from './progress/charts.ts';
+import type { PartitionChart, ServiceCharts } from './progress/charts.ts';
 import type { RecordStep } from './progress/follow-record.ts';
 import type { InputCluster, ServiceOverTime } from './timeline.ts';
 
@@ -32,7 +32,7 @@ export function drawService(
         { ...markInputs('duplicated', overTime?.duplicated), isLoss: false },
       ].filter(({ marks }) => marks.length > 0),
     },
-    picture: overTime?.picture && drawPicture(overTime.picture),
+    picture: overTime?.picture && drawCharts(overTime.picture),
   };
 }
 
@@ -69,9 +69,9 @@ function markInputs(label: string, clusters: readonly InputCluster[] = []): Omit
   return { label, marks };
 }
 
-export function drawPicture(picture: ServicePicture): Picture {
-  const { whole, detail, record, interruptions, rebalancesMs, failedRequests } = picture;
-  const toChart = ({ source, ...chart }: PartitionPicture, title: string): OffsetChart => ({
+export function drawCharts(charts: ServiceCharts): Picture {
+  const { whole, detail, record, interruptions, rebalancesMs, failedRequests } = charts;
+  const toChart = ({ source, ...chart }: PartitionChart, title: string): OffsetChart => ({
     ...chart,
     title: `${title} ${source}`,
     fate: record?.fate ?? '',

@@ -9,7 +9,7 @@ import type { WireEventBody } from '../../model/cluster/wire.ts';
 import { type OperationOutcome, outcomes } from '../../model/history/entry.ts';
 import type { EventFields } from '../../model/history/validate.ts';
 import type { Chain } from './chain.ts';
-import { type Oddity, oddities } from './odd-records.ts';
+import { type OddRecordKind, oddRecordKinds } from './odd-records.ts';
 
 const instanceSignals = ['SIGTERM', 'SIGKILL', 'SIGSTOP'] as const;
 export type InstanceSignal = (typeof instanceSignals)[number];
@@ -92,7 +92,7 @@ export type ServiceEventBody =
   /** A container of another service of the Compose project has ended. */
   | { kind: 'neighbour-exited'; service: string }
   /** A fault has written a second copy of an input, or an odd record with a new number. */
-  | { kind: 'odd-input'; oddity: Oddity; number: number; source: string; offset: number }
+  | { kind: 'odd-input'; oddity: OddRecordKind; number: number; source: string; offset: number }
   /** The service had no output, so the rest of the method was left out. */
   | { kind: 'steps-skipped' }
   /** From now on, inputs come at this multiple of the usual rate. */
@@ -208,7 +208,7 @@ export const events: EventFields<ServiceEventBody> = {
   'input-relayed': { number: 'number', source: 'string', offset: 'number', key: 'number' },
   'input-passed': { number: 'number', source: 'string', offset: 'number', key: 'number', atNs: 'time' },
   'neighbour-exited': { service: 'string' },
-  'odd-input': { oddity: oddities, number: 'number', source: 'string', offset: 'number' },
+  'odd-input': { oddity: oddRecordKinds, number: 'number', source: 'string', offset: 'number' },
   'steps-skipped': {},
   'inputs-scaled': { factor: 'number' },
   'partitions-added': { sources: 'array' },

@@ -100,7 +100,7 @@ export function findDamage(service: MeasuredService, declaredLibrary?: string): 
     broken,
     causes,
     isUnexplained,
-    // The causes of a standstill say which part has stopped, but only the service knows why.
+    // The causes of an endless wait say which part has stopped, but only the service knows why.
     lastLine: isUnexplained || service.state === 'stuck' ? service.lastLine : undefined,
     worst: listWorst(service)
       .map(({ id }) => getGuarantee(id))

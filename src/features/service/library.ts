@@ -21,7 +21,7 @@ import { validateCommands } from './run/experiment/service-commands.ts';
 import { listSinks } from './run/outputs.ts';
 import type { RecordFunctions } from './run/records.ts';
 import { startService } from './run/service.ts';
-import { usualTemplate, validateTemplate } from './run/template.ts';
+import { defaultTemplate, validateTemplate } from './run/template.ts';
 
 const optionsSchema = z.strictObject({
   ...serviceFields,
@@ -41,7 +41,7 @@ const optionsSchema = z.strictObject({
       const message = typeof record === 'string' ? validateTemplate(record) : undefined;
       if (message !== undefined) context.addIssue({ code: 'custom', message });
     })
-    .default(usualTemplate),
+    .default(defaultTemplate),
   /**
    * A file that receives the output of the first instance. Other instances append their number to the file
    * name. Default: a temporary file, which is kept only if the service breaks its guarantee.

@@ -1,5 +1,5 @@
 /** The records that the fault `odd-record` can write. */
-export const oddityNames = {
+export const oddRecordNames = {
   invalid: 'an invalid record',
   repeated: 'a repeated record',
   tombstone: 'a tombstone',
@@ -8,5 +8,5 @@ export const oddityNames = {
   'empty-object': 'a record with the value {}',
   'unknown-schema': 'a record with an unknown schema id',
 } as const;
-export type Oddity = keyof typeof oddityNames;
-export const oddities = Object.keys(oddityNames) as Oddity[];
+export type OddRecordKind = keyof typeof oddRecordNames;
+export const oddRecordKinds = Object.keys(oddRecordNames) as OddRecordKind[];

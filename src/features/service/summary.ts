@@ -22,7 +22,7 @@ import { describeRises, growthAdvice } from './growth.ts';
 import { describeLostInputs } from './guarantees/no-loss.ts';
 import { listRises } from './measure/resources.ts';
 import type { MeasuredService } from './measure/schema.ts';
-import type { Oddity } from './odd-records.ts';
+import type { OddRecordKind } from './odd-records.ts';
 
 /** The rows of a run's summary about its service. */
 export function summarizeService(
@@ -123,7 +123,7 @@ function describeGrowth(service: MeasuredService): SummaryRow[] {
   return [row('service-growth', 'Possible leak', text, { isEssential: true })];
 }
 
-const oddityLabels: Record<Oddity, string> = {
+const oddRecordLabels: Record<OddRecordKind, string> = {
   invalid: 'Invalid record',
   repeated: 'Repeated record',
   tombstone: 'Tombstone',
@@ -145,7 +145,7 @@ function describeInputs({ input, requests, oddInputs = [], deadLettered }: Measu
       : `${ofOutput}${isDropped ? ', and is not in the dead-letter topic' : ''}`;
     return row(
       'service-odd-input',
-      oddityLabels[oddity],
+      oddRecordLabels[oddity],
       `offset ${formatCount(offset)} of ${source} ${fate}`,
     );
   });

@@ -11,7 +11,7 @@ import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/
 import { analyzeService } from './measure/index.ts';
 import { isMissing, type JudgedInput } from './measure/ledger.ts';
 import { isStall } from './measure/stalls.ts';
-import { buildPicture, type ServicePicture } from './progress/charts.ts';
+import { buildCharts, type ServiceCharts } from './progress/charts.ts';
 
 /** Inputs with the same finding that were sent close together, from the first to the last. */
 export type InputCluster = Period & { count: number };
@@ -28,7 +28,7 @@ export interface ServiceOverTime {
   malformed: InputCluster[];
   duplicated: InputCluster[];
   /** Missing if nothing went wrong, and in the timelines of earlier versions. */
-  picture?: ServicePicture | undefined;
+  picture?: ServiceCharts | undefined;
 }
 
 const maxItems = 100;
@@ -65,7 +65,7 @@ export function trackService(): Fold<ServiceOverTime | null> {
         missing: clusterInputs(named.filter(isMissing)),
         malformed: clusterInputs(absentOutputs.filter(({ defect }) => defect !== undefined)),
         duplicated: clusterInputs(named.filter(({ copies }) => copies > 1)),
-        picture: buildPicture(analysis),
+        picture: buildCharts(analysis),
       };
     },
   };

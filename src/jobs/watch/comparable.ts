@@ -8,8 +8,8 @@ import type { ClusterDescription } from '../../model/cluster/description.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
 import { hasTopicId } from '../../model/cluster/partitions.ts';
 
-/** @returns both surveys without the parts that either of them lacks, and these parts */
-export function findCommonGround(
+/** @returns both descriptions without the parts that either of them lacks, and these parts */
+export function keepComparable(
   before: ClusterDescription,
   after: ClusterDescription,
 ): { before: ClusterDescription; after: ClusterDescription; unsupported: Gap[] } {
@@ -17,10 +17,10 @@ export function findCommonGround(
   const withoutId = new Set(
     [...before.topics, ...after.topics].flatMap(({ name, id = '' }) => (hasTopicId(id) ? [] : name)),
   );
-  const reduce = (survey: ClusterDescription): ClusterDescription => ({
-    ...survey,
-    denied: survey.denied.filter((part) => !reasons.has(part)),
-    topics: survey.topics.map((topic) => ({
+  const reduce = (description: ClusterDescription): ClusterDescription => ({
+    ...description,
+    denied: description.denied.filter((part) => !reasons.has(part)),
+    topics: description.topics.map((topic) => ({
       ...topic,
       ...(withoutId.has(topic.name) && { id: undefined }),
       ...(reasons.has('settings of topics') && { config: undefined }),

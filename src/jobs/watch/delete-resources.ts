@@ -4,14 +4,18 @@ import { deleteGroups, deleteTopics } from '../../kafka/requests/own-resources.t
 import { fetchMetadata } from '../../kafka/requests/request.ts';
 import { type Access, accessThrough } from '../../model/cluster/access.ts';
 import { explainSilence } from './health.ts';
-import type { Traces } from './running-watches.ts';
+import type { CreatedResources } from './running-watches.ts';
 
 /**
  * @param connected an admin whose connections are open, and so survive a change of the password
  * @throws EnvironmentError if the topic stays; at once if no broker answers
  */
-export async function deleteTraces(access: Access, traces: Traces, connected?: Admin): Promise<void> {
-  const { clusterId, topics, groups } = traces;
+export async function deleteResources(
+  access: Access,
+  resources: CreatedResources,
+  connected?: Admin,
+): Promise<void> {
+  const { clusterId, topics, groups } = resources;
   await using cleanUp = new AsyncDisposableStack();
   const admins = [
     ...access.bootstrapServers.map((server) =>

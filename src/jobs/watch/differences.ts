@@ -24,7 +24,7 @@ import { compareBrokers, findLoweredMinIsr, findMixedVersions } from './broker-d
  * @param expired groups whose missing offsets Kafka may have expired
  * @param isRequested whether an operator was asked for this setting of the brokers, which is then only listed
  */
-export function compareSurveys(
+export function compareDescriptions(
   before: ClusterDescription,
   after: ClusterDescription,
   allowed: readonly string[],

@@ -11,11 +11,11 @@ import type { Access } from '../../model/cluster/access.ts';
 import type { Driver } from '../../model/cluster/driver.ts';
 import { getInitialCoordination } from '../../model/cluster/migration.ts';
 import type { Watched } from '../../model/cluster/watched.ts';
-import { deleteTraces } from './delete-resources.ts';
+import { deleteResources } from './delete-resources.ts';
 import { rememberHealth } from './health.ts';
 import { createSpreadTopic } from './placement.ts';
 import { javaNeedsDocker, type WatchPlan } from './plan.ts';
-import { openWatchJournal, type Traces } from './running-watches.ts';
+import { type CreatedResources, openWatchJournal } from './running-watches.ts';
 import { vacateEmptyBrokers } from './vacate-brokers.ts';
 
 interface DriverOptions {
@@ -41,14 +41,18 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
   };
 
   const provide: Driver['provide'] = async (_, __, signal) => {
-    const traces: Traces = { clusterId: found.id, topics: topic.isNew ? [topic.name] : [], groups };
+    const resources: CreatedResources = {
+      clusterId: found.id,
+      topics: topic.isNew ? [topic.name] : [],
+      groups,
+    };
     const journal = openWatchJournal(
-      { ...traces, servers: bootstrapServers, clientConfig, kubernetes, folder },
+      { ...resources, servers: bootstrapServers, clientConfig, kubernetes, folder },
       say,
     );
     const admin = openAdmin(access, 'kafka-chaos');
     const release = async () => {
-      await deleteTraces(access, traces, admin).then(journal.close, ({ message }: Error) =>
+      await deleteResources(access, resources, admin).then(journal.close, ({ message }: Error) =>
         say(`${message}; the next kafka-chaos command on this machine will retry the cleanup`),
       );
       await admin.close();

@@ -10,7 +10,7 @@ import { accessAt } from '../../drivers/attached/access.ts';
 import { type Result, serializeSuite, suiteSchema } from '../../judge/formats/suite-json.ts';
 import { writeResults } from '../../judge/storage/write-results.ts';
 import { writeReports } from '../../reports/write-reports.ts';
-import { deleteTraces } from './delete-resources.ts';
+import { deleteResources } from './delete-resources.ts';
 import { findMarksFile } from './marks.ts';
 import { listWatches } from './running-watches.ts';
 
@@ -21,7 +21,7 @@ export async function finishInterruptedWatches(say: Say): Promise<void> {
       say(`the report of an interrupted watch cannot be written: ${message}`),
     );
     try {
-      await deleteTraces(await accessAt([...servers], entry, say), entry);
+      await deleteResources(await accessAt([...servers], entry, say), entry);
       rmSync(path, { force: true });
       for (const topic of topics) say(`deleted topic ${topic}, which an earlier watch left behind`);
     } catch (error) {

@@ -58,15 +58,15 @@ export function followOperator(
   const end = new AbortController();
   let wait: { sinceMs: number; beginsWithinMs: number } | undefined;
   const poll = async (): Promise<void> => {
-    for (let told = ''; ; await sleep(pollMs, undefined, { signal: end.signal })) {
+    for (let reported = ''; ; await sleep(pollMs, undefined, { signal: end.signal })) {
       // A state that was read before the command ended may lack the command's last step.
       const current = wait;
       progress.add(await read().catch((error: Error) => error), performance.now());
       if (end.signal.aborted) return;
       if (current === undefined) continue;
       if (progress.isOver(current.sinceMs + current.beginsWithinMs)) return;
-      if (told !== progress.describe()) mark(`waiting for Strimzi's operator: ${progress.describe()}`);
-      told = progress.describe();
+      if (reported !== progress.describe()) mark(`waiting for Strimzi's operator: ${progress.describe()}`);
+      reported = progress.describe();
     }
   };
   const polling = poll();

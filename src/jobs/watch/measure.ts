@@ -11,7 +11,7 @@ import type { WatchFacts } from './events.ts';
 import { findingStates, statementNames } from './evidence/finding.ts';
 import { type Evidence, trackEvidence } from './evidence/index.ts';
 
-const happening = z.object({
+const timelineEvent = z.object({
   atMs: ms('When the event was seen, counted from the start of the run'),
   what: z.enum([...brokerEvents, 'mark', 'leaders-moved', 'out-of-sync', 'in-sync']),
   broker: z
@@ -26,7 +26,7 @@ const happening = z.object({
     .describe('The text of a mark: a note that the user added to the timeline with the command "mark"'),
   partitions: count('Number of partitions of the test topic whose leader changed').optional(),
 });
-export type Happening = z.output<typeof happening>;
+export type TimelineEvent = z.output<typeof timelineEvent>;
 
 const finding = z.object({
   statement: z.enum(statementNames),
@@ -77,7 +77,7 @@ export const change = z
       .boolean()
       .optional()
       .describe('true if the run is inconclusive unless Kafka shows a change (--require-change)'),
-    happenings: z.array(happening).describe("The events seen in Kafka and the user's marks, in order"),
+    happenings: z.array(timelineEvent).describe("The events seen in Kafka and the user's marks, in order"),
     unwritableBefore: z.array(z.string()).describe('Topics that could not be written to before the change'),
     changed: z
       .array(z.string())
@@ -128,12 +128,12 @@ export const change = z
   .describe('The change that "watch" measured; null for all other runs');
 export type MeasuredChange = NonNullable<z.output<typeof change>>;
 
-/** Leaders that move within this time are one happening. */
+/** Leaders that move within this time are one event. */
 const sameMoveMs = 1_000;
 
 export function measureChange(): Fold<MeasuredChange | null> {
   let found: MeasuredChange | null = null;
-  const happenings: Happening[] = [];
+  const happenings: TimelineEvent[] = [];
   const unwritable = new Set<string>();
   const leaders = trackLeaders();
   const outOfSync = new Set<number>();

@@ -65,7 +65,7 @@ export interface WatchPlan extends Target {
 
 export const javaNeedsDocker = 'Java clients run in containers, and "watch" does not use Docker';
 /** Brokers with much data need minutes to catch up. */
-const usualRecoveryMs = 300_000;
+const defaultRecoveryMs = 300_000;
 
 const watching = {
   name: 'watch',
@@ -110,7 +110,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
           reads: consumer && each.reads !== false,
         })),
       },
-      healAtMostMs: request.recoverWithinMs ?? usualRecoveryMs,
+      healAtMostMs: request.recoverWithinMs ?? defaultRecoveryMs,
     },
     'watch',
   );
@@ -124,7 +124,7 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
 }
 
 /** Records a second. Each partition gets at least one. */
-const usualRate = { ofAll: 30, ofOne: 10 };
+const defaultRate = { ofAll: 30, ofOne: 10 };
 const intervalsMs = { shortest: 20, longest: 1_000 };
 
 /** @throws UsageError if an outage above the limit could stay unnoticed */
@@ -132,7 +132,7 @@ export function chooseInterval(
   partitions: number,
   { rate, maxOutageMs }: Pick<WatchRequest, 'rate' | 'maxOutageMs'>,
 ): number {
-  const perSecond = rate ?? Math.max(partitions, Math.min(usualRate.ofAll, usualRate.ofOne * partitions));
+  const perSecond = rate ?? Math.max(partitions, Math.min(defaultRate.ofAll, defaultRate.ofOne * partitions));
   const intervalMs = Math.max(intervalsMs.shortest, Math.floor((1_000 * partitions) / perSecond));
   if (intervalMs > intervalsMs.longest)
     throw new UsageError(

@@ -5,10 +5,10 @@ import { describeEvent } from '../../reports/terminal.ts';
 import type { RunReporter } from '../../runner/run.ts';
 
 /** The answer has these. */
-const untold = ['change-ended', 'inventory', 'operator-warning'];
+const unreportedKinds = ['change-ended', 'inventory', 'operator-warning'];
 
 /** Times count from the start of the change. */
-export function narrate(say: Say): RunReporter {
+export function reportProgress(say: Say): RunReporter {
   let beganMs: number | undefined;
   const tell = (line: string) => {
     const time = beganMs === undefined ? '' : ` ${((performance.now() - beganMs) / 1000).toFixed(1)} s`;
@@ -23,7 +23,7 @@ export function narrate(say: Say): RunReporter {
       if (event.kind === 'change-began') beganMs = performance.now();
       // What breaks a watch off has been told as progress, or follows in the answer.
       if (event.kind === 'trouble' && event.task === 'environment') return;
-      if (!untold.includes(event.kind)) tell(describeEvent(event));
+      if (!unreportedKinds.includes(event.kind)) tell(describeEvent(event));
     },
     show(status, nowNs, intervalMs) {
       if (beganMs === undefined) return;

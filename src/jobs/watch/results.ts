@@ -4,7 +4,7 @@ import { job } from './checks/index.ts';
 import { events } from './events.ts';
 import { type MeasuredChange, measureChange, change as schema } from './measure.ts';
 import { summarizeChange } from './pages/summary.ts';
-import { drawChange, explainLongestOutage, showHappenings } from './pages/timeline.ts';
+import { drawChange, explainLongestOutage, showTimeline } from './pages/timeline.ts';
 
 export const change: Feature<MeasuredChange | null> = {
   events,
@@ -20,7 +20,7 @@ export const results = {
     explainWriteOutage: (run) => explainLongestOutage(run, run.change!),
     drawChange,
   },
-  runSections: showHappenings,
+  runSections: showTimeline,
 } satisfies ResultsExtension;
 
 declare module '../../base/extension-types.ts' {

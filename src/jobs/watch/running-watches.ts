@@ -11,14 +11,14 @@ import { listStateFiles, nameStateFile, writeStateFile } from '../../base/state-
 import type { Sources } from '../../drivers/attached/access.ts';
 
 /** What a watch has created in a cluster. */
-export interface Traces {
+export interface CreatedResources {
   clusterId: string;
   topics: readonly string[];
   groups: readonly string[];
 }
 
 /** It names the file or the Kubernetes resources that have the login, and has no secret itself. */
-export interface WatchEntry extends Traces, Sources {
+export interface WatchEntry extends CreatedResources, Sources {
   servers: readonly string[];
   /** Of the results. */
   folder: string;

@@ -44,8 +44,8 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
     throw new UsageError(
       `kafka-chaos needs a temporary test topic, but would be unable to delete it, because delete.topic.enable=false; change this setting, ${advice}`,
     );
-  const usual = Number(settings?.get('default.replication.factor')?.value ?? 1);
-  const replicationFactor = Math.min(brokers.length, Math.max(3, usual));
+  const brokerDefault = Number(settings?.get('default.replication.factor')?.value ?? 1);
+  const replicationFactor = Math.min(brokers.length, Math.max(3, brokerDefault));
   const mayAddPartitions =
     isOffered(offer, 'CreatePartitions') && (await findMissing(cluster, name, ['ALTER'])).length === 0;
   const placedByKafka = countPlacedByKafka(brokers, mayAddPartitions);

@@ -16,8 +16,8 @@ import type { Change } from '../../runner/change.ts';
 import type { SuiteReporter } from '../../runner/suite/run-suite.ts';
 import { checkServices } from '../../session/check-runs.ts';
 import { openSession } from '../../session/session.ts';
-import { findCommonGround } from './comparable.ts';
-import { compareSurveys } from './differences.ts';
+import { keepComparable } from './comparable.ts';
+import { compareDescriptions } from './differences.ts';
 import { watchedDriver } from './driver.ts';
 import { findExpiredGroups } from './expired-offsets.ts';
 import { type FollowedOperator, followOperator, type Operator } from './follow-operator.ts';
@@ -41,7 +41,7 @@ export interface Changer {
   cutShort: AbortSignal;
 }
 
-interface Surroundings {
+interface WatchContext {
   say: Say;
   /** Ends the watch without a report. */
   signal: AbortSignal;
@@ -56,17 +56,17 @@ export async function watchChange(
   plan: WatchPlan,
   { out, maxOutageMs, isChangeRequired, repeatCommand, waitForOperator }: WatchRequest,
   { command, act, cutShort }: Changer,
-  { say, signal, begin }: Surroundings,
+  { say, signal, begin }: WatchContext,
 ) {
   await checkServices([plan], { signal });
   await using session = await openSession({ what: 'watch', out, seed: 1 }, say, signal);
   const { folder } = session;
   const { allowed } = plan;
   await using cleanUp = new AsyncDisposableStack();
-  let start: { access: Access; admin: Admin; survey: ClusterDescription } | undefined;
-  const takeFirstSurvey = async (access: Access) => {
+  let start: { access: Access; admin: Admin; description: ClusterDescription } | undefined;
+  const describeStart = async (access: Access) => {
     const admin = cleanUp.use(openAdmin(access, 'kafka-chaos'));
-    start = { access, admin, survey: await surveyCluster(admin) };
+    start = { access, admin, description: await surveyCluster(admin) };
   };
   const change: Change = {
     cutShort,
@@ -98,12 +98,12 @@ export async function watchChange(
         });
     },
     async compare() {
-      const { admin, survey } = start!;
+      const { admin, description } = start!;
       try {
-        const { before, after, unsupported } = findCommonGround(survey, await surveyCluster(admin));
+        const { before, after, unsupported } = keepComparable(description, await surveyCluster(admin));
         const expired = await findExpiredGroups(admin, before, after);
         const isRequested = plan.operator && (await readRequestedSettings(plan.operator));
-        return { ...compareSurveys(before, after, allowed, expired, isRequested), unsupported };
+        return { ...compareDescriptions(before, after, allowed, expired, isRequested), unsupported };
       } catch (error) {
         return {
           kind: 'trouble',
@@ -123,7 +123,7 @@ export async function watchChange(
     settings: experiment.settings,
     command: repeatCommand,
   };
-  const driver = watchedDriver(plan, { folder, onProvided: takeFirstSurvey }, say);
+  const driver = watchedDriver(plan, { folder, onProvided: describeStart }, say);
   return await session.run([run], driver, { change, retry: false, begin });
 }
 

@@ -12,7 +12,7 @@ import { finishInterruptedWatches } from './finish-interrupted.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
 import { cleanMark } from './marks.ts';
 import { announceWatch, planWatch } from './plan.ts';
-import { narrate } from './report-progress.ts';
+import { reportProgress } from './report-progress.ts';
 import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
 const targetSchema = z.strictObject({
@@ -147,7 +147,7 @@ export async function watchCluster(
       return ending;
     },
   };
-  const begin = () => ({ ...narrate(say), end() {} });
+  const begin = () => ({ ...reportProgress(say), end() {} });
   const signal = new AbortController().signal;
   const judged = watchChange(plan, request, changer, { say, signal, begin }).then(({ suite, folder }) => {
     const { run, reason } = suite.results[0]!;

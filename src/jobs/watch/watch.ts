@@ -19,7 +19,7 @@ import { watchCommands } from './definitions.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
 import { marksVariable } from './marks.ts';
 import { announceWatch, planWatch, type WatchRequest } from './plan.ts';
-import { narrate } from './report-progress.ts';
+import { reportProgress } from './report-progress.ts';
 import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from './user-command.ts';
 import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
@@ -65,12 +65,12 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
   );
   const signal = AbortSignal.any([interruption, handleSignals(onSignal)]);
   const begin = () => {
-    const told = narrate(tell);
-    const show: typeof told.show = (...state) => {
-      told.show(...state);
+    const reporter = reportProgress(tell);
+    const show: typeof reporter.show = (...state) => {
+      reporter.show(...state);
       live?.show(...state);
     };
-    return { ...told, show, end: () => live?.end() };
+    return { ...reporter, show, end: () => live?.end() };
   };
   const ended = await watchChange(plan, request, changer, { say, signal, begin });
   const { suite, status } = ended;

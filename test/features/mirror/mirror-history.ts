@@ -48,7 +48,7 @@ export function writeMirror({
     end: (...unfinished: GroupName[]) => add({ kind: 'mirror-ended', unfinished }).measure(),
     measure: () => fold.result()!,
   };
-  const defaults = Object.entries(knownSettings).map(([name, { usual }]) => [name, usual]);
+  const defaults = Object.entries(knownSettings).map(([name, { defaultValue }]) => [name, defaultValue]);
   return add({
     kind: 'mirror-began',
     ...{ version: '4.3.1', source: 'a', target: 'b', topic: 't', copy: 'a.t' },

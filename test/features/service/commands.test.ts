@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, test, vi } from 'vitest';
 import { maskText } from '../../../src/base/secrets/mask-text.ts';
 import { parseCommand } from '../../../src/features/service/command.ts';
-import { prepareRenewal, runStep, type StepScene } from '../../../src/features/service/run/after-start.ts';
+import { prepareRenewal, runStep, type StepContext } from '../../../src/features/service/run/after-start.ts';
 import { openCommandSender, openHttpSender } from '../../../src/features/service/run/input-sender.ts';
 import { launchCommand } from '../../../src/features/service/run/launch-command.ts';
 import { followOutputs } from '../../../src/features/service/run/outputs.ts';
@@ -17,7 +17,7 @@ import { trackReturnedIds } from '../../../src/features/service/run/returned-ids
 import { localReach } from '../../../src/features/service/run/service-control.ts';
 import { enterProject } from '../../session/project/in-project.ts';
 
-function createScene(changes: Partial<StepScene> = {}): StepScene {
+function createScene(changes: Partial<StepContext> = {}): StepContext {
   enterProject({});
   const { signal } = new AbortController();
   return {
@@ -102,7 +102,7 @@ test('a token is renewed after a 401, and the returned id is found in a row that
       ...scene,
       format,
       emit,
-      progress: trackPendingInputs(),
+      pending: trackPendingInputs(),
       clock: { now: () => 0 },
       late: { isEarlier: vi.fn() },
     } as never,

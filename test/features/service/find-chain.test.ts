@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { describeChain } from '../../../src/features/service/chain.ts';
-import { type ChainClues, findHops } from '../../../src/features/service/run/find-chain.ts';
+import { type ChainEvidence, findHops } from '../../../src/features/service/run/find-chain.ts';
 
 /** @param services each with the topics that it reads, and those that it writes: "a b > c" */
-function findPath(services: Record<string, string>, clues: Partial<ChainClues>) {
+function findPath(services: Record<string, string>, clues: Partial<ChainEvidence>) {
   const traffic = new Map(
     Object.entries(services).map(([name, topics]) => {
       const [reads, writes] = topics.split('>').map((each) => new Set(each.match(/\w+/g)));

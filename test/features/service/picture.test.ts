@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { drawPicture } from '../../../src/features/service/draw.ts';
-import type { ServicePicture } from '../../../src/features/service/progress/charts.ts';
+import { drawCharts } from '../../../src/features/service/draw.ts';
+import type { ServiceCharts } from '../../../src/features/service/progress/charts.ts';
 import { trackService } from '../../../src/features/service/timeline.ts';
 import type { OffsetLine } from '../../../src/judge/extensions/view.ts';
 import { fold } from '../../model/history/literals.ts';
 import { bugs, playBug } from './bug-histories.ts';
 
-const track = (name: keyof typeof bugs, everyMs?: number): ServicePicture =>
+const track = (name: keyof typeof bugs, everyMs?: number): ServiceCharts =>
   fold(playBug(bugs[name], everyMs), trackService())!.picture!;
-const listOffsets = ({ whole }: ServicePicture, kind: OffsetLine['kind']): number[] =>
+const listOffsets = ({ whole }: ServiceCharts, kind: OffsetLine['kind']): number[] =>
   whole.lines.find((line) => line.kind === kind)!.points.map(([, offset]) => offset);
-const listSteps = (picture: ServicePicture): string[] =>
-  drawPicture(picture).record!.steps.map(({ atMs = 'end', text }) => `${atMs} ${text}`);
+const listSteps = (picture: ServiceCharts): string[] =>
+  drawCharts(picture).record!.steps.map(({ atMs = 'end', text }) => `${atMs} ${text}`);
 
 test('a correct service has no picture', () => expect(track('none')).toBeUndefined());
 

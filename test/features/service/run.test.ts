@@ -44,33 +44,33 @@ test("uses the user's functions, and names the one that fails", () => {
 });
 
 test('a partition is behind until a new input of it has come out, and a row needs each input', () => {
-  const progress = trackPendingInputs();
-  for (const number of [0, 1, 2, 3]) progress.send({ number, role: 'judged', source: `in-${number % 2}` });
-  for (const number of [1, 2]) progress.receive(number);
-  expect(progress.listBehind(2)).toEqual(['in-1']);
-  expect(progress.listMissing()).toEqual([0, 3]);
-  expect([progress.hasRow(0, 2), progress.hasRow(0, 3)]).toEqual([true, false]);
+  const pending = trackPendingInputs();
+  for (const number of [0, 1, 2, 3]) pending.send({ number, role: 'judged', source: `in-${number % 2}` });
+  for (const number of [1, 2]) pending.receive(number);
+  expect(pending.listBehind(2)).toEqual(['in-1']);
+  expect(pending.listMissing()).toEqual([0, 3]);
+  expect([pending.hasRow(0, 2), pending.hasRow(0, 3)]).toEqual([true, false]);
 });
 
 test('a partition is not silent while the service works off the backlog of another one', () => {
   using now = vi.spyOn(performance, 'now').mockReturnValue(0);
-  const progress = trackPendingInputs();
-  for (const number of [0, 1]) progress.send({ number, role: 'judged', source: `in-${number}` });
+  const pending = trackPendingInputs();
+  for (const number of [0, 1]) pending.send({ number, role: 'judged', source: `in-${number}` });
   now.mockReturnValue(200_000);
-  progress.send({ number: 2, role: 'trailing', source: 'in-1' });
-  progress.receive(2);
-  expect(progress.getSilenceMs(['in-0'])).toBe(200_000);
-  progress.receive(1);
-  expect(progress.getSilenceMs(['in-0'])).toBe(0);
+  pending.send({ number: 2, role: 'trailing', source: 'in-1' });
+  pending.receive(2);
+  expect(pending.getSilenceMs(['in-0'])).toBe(200_000);
+  pending.receive(1);
+  expect(pending.getSilenceMs(['in-0'])).toBe(0);
 });
 
 test('inputs that were never written make no row', () => {
-  const progress = trackPendingInputs();
+  const pending = trackPendingInputs();
   for (const number of [0, 150]) {
-    progress.send({ number, role: 'trailing', source: 'in-0' });
-    progress.receive(number);
+    pending.send({ number, role: 'trailing', source: 'in-0' });
+    pending.receive(number);
   }
-  expect([progress.hasRow(0, 2), progress.hasRow(0, 3)]).toEqual([true, false]);
+  expect([pending.hasRow(0, 2), pending.hasRow(0, 3)]).toEqual([true, false]);
 });
 
 test.each([
@@ -78,15 +78,15 @@ test.each([
   ['steady traffic of others does not', 20, 200_000],
 ])('%s', (_, recordsAhead, silenceMs) => {
   using now = vi.spyOn(performance, 'now').mockReturnValue(0);
-  const progress = trackPendingInputs();
+  const pending = trackPendingInputs();
   for (const number of [0, 1]) {
-    progress.send({ number, role: 'judged', source: 'in-0' });
-    progress.acknowledge(number, number * recordsAhead);
+    pending.send({ number, role: 'judged', source: 'in-0' });
+    pending.acknowledge(number, number * recordsAhead);
   }
-  progress.receive(0);
+  pending.receive(0);
   now.mockReturnValue(200_000);
-  for (let i = 0; i < 1_000; i++) progress.receiveForeign();
-  expect(progress.getSilenceMs(['in-0'])).toBe(silenceMs);
+  for (let i = 0; i < 1_000; i++) pending.receiveForeign();
+  expect(pending.getSilenceMs(['in-0'])).toBe(silenceMs);
 });
 
 test('a fault that does not stop the output has no proof', async () => {

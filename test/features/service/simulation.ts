@@ -1,7 +1,7 @@
 /** A service with topics in memory and a simulated clock. The test file mocks the modules. */
 import { vi } from 'vitest';
 import { checkService } from '../../../src/features/service/measure/index.ts';
-import type { Oddity } from '../../../src/features/service/odd-records.ts';
+import type { OddRecordKind } from '../../../src/features/service/odd-records.ts';
 import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
 import { sendHttp } from '../../../src/features/service/run/send-http.ts';
 import { startService } from '../../../src/features/service/run/service.ts';
@@ -19,7 +19,7 @@ export interface World {
   /** Kafka's error for all further inputs. */
   refusal?: string;
   /** What the fault writes to the input topic. */
-  oddity?: Oddity;
+  oddity?: OddRecordKind;
   write(output: Partial<ServiceRecord>, afterMs?: number, topic?: string): void;
 }
 export type Application = (input: ServiceRecord & RawRecord, world: World) => void;

@@ -99,12 +99,12 @@ describe('the time that a service has had to retry a missing input', () => {
       run.emit(body);
     }
     atNs = 30e9;
-    const progress = {
+    const pending = {
       listMissing: () => [1],
       locate: () => [{ number: 1, source: 'in-0', offset: 100 }],
       getAgeMs: () => (30 - sentAt) * 1_000,
     };
-    return getRetryTimeMs({ progress, currentRun: run, started: { instances: Array(instances) } } as never);
+    return getRetryTimeMs({ pending, currentRun: run, started: { instances: Array(instances) } } as never);
   }
 
   test.each<[string, number, number, Timed[], number?]>([

@@ -2,7 +2,7 @@
 import { ResponseError } from '@platformatic/kafka';
 import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { findCommonGround } from '../../../src/jobs/watch/comparable.ts';
+import { keepComparable } from '../../../src/jobs/watch/comparable.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
 import { surveyCluster } from '../../../src/kafka/requests/describe-cluster.ts';
@@ -74,7 +74,7 @@ test.each([
 
 test('a watch lists the broker settings and the versions of Event Hubs as not checked', async () => {
   const survey = await surveyCluster(imitate({ hasSettings: false }));
-  expect(findCommonGround(survey, survey).unsupported.map(({ subject }) => subject)).toEqual(
+  expect(keepComparable(survey, survey).unsupported.map(({ subject }) => subject)).toEqual(
     expect.arrayContaining(['settings of brokers', 'whether all brokers run the same version']),
   );
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { matchRequestedSettings } from '../../../src/drivers/attached/kubernetes/strimzi/intentions.ts';
-import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
+import { compareDescriptions } from '../../../src/jobs/watch/differences.ts';
 import { addReassignments } from '../../../src/kafka/requests/describe-cluster.ts';
 import type { ClusterDescription } from '../../../src/model/cluster/description.ts';
 import { createState } from '../../drivers/attached/kubernetes/strimzi-state.ts';
@@ -31,7 +31,7 @@ const compare = (
   allowed: string[] = [],
 ) => {
   const after = { ...before, ...toInventory({ ...inventory, ...content }), ...others };
-  const { differences, changed } = compareSurveys(before, after, allowed);
+  const { differences, changed } = compareDescriptions(before, after, allowed);
   return { differences, changed };
 };
 
@@ -121,11 +121,13 @@ describe('only lists', () => {
       ...toInventory({ ...inventory, groups }),
     });
     const first = withGroups({ ...inventory.groups, ...busy });
-    expect(compareSurveys(first, withGroups(busy), [], ['billing'])).toMatchObject({
+    expect(compareDescriptions(first, withGroups(busy), [], ['billing'])).toMatchObject({
       differences: [],
       changed: ['group billing is missing'],
     });
-    expect(compareSurveys(first, withGroups(busy), []).differences).toEqual(['group billing is missing']);
+    expect(compareDescriptions(first, withGroups(busy), []).differences).toEqual([
+      'group billing is missing',
+    ]);
   });
 
   test('what is new, and replicas that moved', () => {
@@ -158,7 +160,7 @@ describe('only lists', () => {
         },
       ]),
     };
-    const { differences, incidental } = compareSurveys(first, before, []);
+    const { differences, incidental } = compareDescriptions(first, before, []);
     expect(differences).toEqual([]);
     expect(incidental).toEqual(['a reassignment of 1 partition that began before the watch has ended']);
   });
@@ -169,10 +171,10 @@ describe('only lists', () => {
       ...toInventory({ ...inventory, brokerConfigs: { [owner]: { 'min.insync.replicas': '2' } } }),
       features: new Map([['eligible.leader.replicas.version', level]]),
     });
-    expect(compareSurveys(withMinimum('broker 1', 0), withMinimum('all brokers', 1), []).differences).toEqual(
-      [],
-    );
-    expect(compareSurveys(withMinimum('broker 1', 0), before, []).differences).toHaveLength(1);
+    expect(
+      compareDescriptions(withMinimum('broker 1', 0), withMinimum('all brokers', 1), []).differences,
+    ).toEqual([]);
+    expect(compareDescriptions(withMinimum('broker 1', 0), before, []).differences).toHaveLength(1);
   });
 
   test("but not if it replaces the brokers' value with the lower one of the controllers", () => {
@@ -184,10 +186,10 @@ describe('only lists', () => {
       ...toInventory({ ...inventory, brokerConfigs: { 'all brokers': { 'min.insync.replicas': '1' } } }),
       features: new Map([['eligible.leader.replicas.version', 1]]),
     };
-    expect(compareSurveys(first, after, []).differences).toEqual([
+    expect(compareDescriptions(first, after, []).differences).toEqual([
       "the feature upgrade lowered the brokers' min.insync.replicas from 2 to 1",
     ]);
-    expect(compareSurveys(first, after, ['min.insync.replicas']).differences).toEqual([]);
+    expect(compareDescriptions(first, after, ['min.insync.replicas']).differences).toEqual([]);
   });
 
   test('the settings of a broker that was removed', () => {
@@ -195,8 +197,8 @@ describe('only lists', () => {
       ...before,
       ...toInventory({ ...inventory, brokerConfigs: { 'broker 2': { 'num.replica.fetchers': '4' } } }),
     };
-    expect(compareSurveys(first, { ...before, brokers: brokers('3.9') }, []).differences).toEqual([]);
-    expect(compareSurveys(first, before, []).differences).toHaveLength(1);
+    expect(compareDescriptions(first, { ...before, brokers: brokers('3.9') }, []).differences).toEqual([]);
+    expect(compareDescriptions(first, before, []).differences).toHaveLength(1);
   });
 
   test('the topics of CI jobs, which show nothing about the change', () => {
@@ -205,7 +207,8 @@ describe('only lists', () => {
       ...toInventory({ ...inventory, topics: { orders, [name]: orders } }),
     });
     const both = ['topic ci-1 is missing', 'topic ci-2 was added'];
-    const compareAllowing = (name: string) => compareSurveys(withTopic('ci-1'), withTopic('ci-2'), [name]);
+    const compareAllowing = (name: string) =>
+      compareDescriptions(withTopic('ci-1'), withTopic('ci-2'), [name]);
     expect(compareAllowing('ci-*')).toMatchObject({ differences: [], changed: both, incidental: both });
     expect(compareAllowing('ci-1').incidental).toEqual(['topic ci-2 was added']);
   });
@@ -237,6 +240,6 @@ test.each([
   const after = { ...before, ...toInventory({ ...inventory, brokerConfigs }) };
   const texts = ['the configuration of broker 1: num.replica.fetchers is 2, was missing'];
   expect(
-    compareSurveys(before, after, [], [], matchRequestedSettings(withConfig(was), withConfig(is))),
+    compareDescriptions(before, after, [], [], matchRequestedSettings(withConfig(was), withConfig(is))),
   ).toMatchObject(isIntended ? { differences: [], changed: texts } : { differences: texts });
 });

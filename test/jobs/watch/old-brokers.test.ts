@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { findCommonGround } from '../../../src/jobs/watch/comparable.ts';
-import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
+import { keepComparable } from '../../../src/jobs/watch/comparable.ts';
+import { compareDescriptions } from '../../../src/jobs/watch/differences.ts';
 import { trackTruncation } from '../../../src/jobs/watch/evidence/truncation.ts';
 import type { Snapshot } from '../../../src/jobs/watch/observers/context.ts';
 import { merge } from '../../../src/jobs/watch/observers/snapshots.ts';
@@ -44,9 +44,9 @@ describe('the comparison', () => {
     ...others,
   });
   const compare = (first: ClusterDescription, last: ClusterDescription) => {
-    const { before, after, unsupported } = findCommonGround(first, last);
+    const { before, after, unsupported } = keepComparable(first, last);
     return {
-      differences: compareSurveys(before, after, []).differences,
+      differences: compareDescriptions(before, after, []).differences,
       gaps: unsupported.map(({ subject }) => subject),
     };
   };

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { startService } from '../../../src/features/service/run/service.ts';
-import { deleteTraces } from '../../../src/jobs/watch/delete-resources.ts';
-import { compareSurveys } from '../../../src/jobs/watch/differences.ts';
+import { deleteResources } from '../../../src/jobs/watch/delete-resources.ts';
+import { compareDescriptions } from '../../../src/jobs/watch/differences.ts';
 import { rememberHealth } from '../../../src/jobs/watch/health.ts';
 import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
 import { createSpreadTopic } from '../../../src/jobs/watch/placement.ts';
@@ -25,7 +25,7 @@ import '../../with-extensions.ts';
 vi.mock('../../../src/kafka/requests/describe-cluster.ts');
 vi.mock('../../../src/session/session.ts', () => ({ openSession: vi.fn() }));
 vi.mock('../../../src/jobs/watch/comparable.ts', () => ({
-  findCommonGround: (before: ClusterDescription, after: ClusterDescription) => ({
+  keepComparable: (before: ClusterDescription, after: ClusterDescription) => ({
     before,
     after,
     unsupported: [],
@@ -60,12 +60,12 @@ function stageWatch(input: Parameters<typeof stageRun>[0] = {}, release = '3.9')
   });
   vi.mocked(openWatchJournal).mockImplementation(() => ({ close: open('list of traces') }) as never);
   vi.mocked(createSpreadTopic).mockImplementation(() => step('create the topic of the watch'));
-  vi.mocked(deleteTraces).mockImplementation(() => step('delete the topic'));
+  vi.mocked(deleteResources).mockImplementation(() => step('delete the topic'));
   vi.mocked(rememberHealth).mockResolvedValue({ degradedBefore: 0, findProblems: async () => [...problems] });
   vi.mocked(surveyCluster).mockImplementation(() =>
     step('survey the cluster').then(() => ({}) as ClusterDescription),
   );
-  vi.mocked(compareSurveys).mockReturnValue({ kind: 'note', what: 'nothing differs' } as never);
+  vi.mocked(compareDescriptions).mockReturnValue({ kind: 'note', what: 'nothing differs' } as never);
   vi.mocked(collectEvidence).mockImplementation(async () => ({
     [Symbol.asyncDispose]: (await stage.start('witness')).stop,
     noticeInterval() {},

@@ -11,7 +11,7 @@ import type { Access } from '../../../model/cluster/access.ts';
 import type { LoadTask } from './messages.ts';
 
 /** The defaults of `request.timeout.ms` and `retry.backoff.ms` in the Java client. */
-export const usualTimeoutMs = 30_000;
+export const defaultTimeoutMs = 30_000;
 const backoffMs = 100;
 const metadataTimeoutMs = 2_000;
 
@@ -47,7 +47,7 @@ export function shareMetadata(
   };
   const clients: Record<Role, BrokerConnections[]> = { producer: [], consumer: [] };
   return (role, partition, onError) => {
-    const requestTimeoutMs = task.requestTimeoutsMs?.[role] ?? usualTimeoutMs;
+    const requestTimeoutMs = task.requestTimeoutsMs?.[role] ?? defaultTimeoutMs;
     const connections =
       clients[role].at(-countConnections(task, role)) ??
       brokerConnections(access, { clientId, requestTimeoutMs, priority: 'urgent' });

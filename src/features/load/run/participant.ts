@@ -12,7 +12,7 @@ import { listLibraries, mergeClientSettings, type Workload } from '../../../runn
 import { allSteps, listFaultNeeds } from '../../../runner/method.ts';
 import type { ParticipantKind } from '../../../runner/participants/participant.ts';
 import { comparedMs } from '../measure/phase.ts';
-import { usualTimeoutMs } from './leader-client.ts';
+import { defaultTimeoutMs } from './leader-client.ts';
 import { startLoad } from './load.ts';
 import { describeLoad, expectOfLoad, explainOverCapacity, toShape } from './options.ts';
 
@@ -79,7 +79,7 @@ export function findRequestTimeouts(workload: Workload, settings: Settings): Rec
     );
     const [library = java] = listLibraries({ applications });
     const changed = mergeClientSettings(workload, settings, library.name)[role];
-    return Math.min(usualTimeoutMs, readTimeouts(library, role, changed)['request.timeout.ms'] || Infinity);
+    return Math.min(defaultTimeoutMs, readTimeouts(library, role, changed)['request.timeout.ms'] || Infinity);
   };
   return { producer: find('producer'), consumer: find('consumer') };
 }

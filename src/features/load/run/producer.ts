@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { sendRequest } from '../../../kafka/requests/apis.ts';
 import type { BatchEncoder } from '../../../kafka/requests/raw-produce.ts';
 import { errorNamesOf } from '../../../kafka/requests/request.ts';
-import { type SendToLeader, usualTimeoutMs } from './leader-client.ts';
+import { defaultTimeoutMs, type SendToLeader } from './leader-client.ts';
 import { listWaits, type Pace } from './pace.ts';
 
 /** The producer adds to these numbers. */
@@ -77,7 +77,7 @@ export class LoadProducer {
       records = Math.min(wanted, this.#encoder.maxRecords);
       const batch = this.#encoder.encode(records);
       try {
-        return await sendRequest(connection, 'ProduceBatch', topic, partition, batch, usualTimeoutMs);
+        return await sendRequest(connection, 'ProduceBatch', topic, partition, batch, defaultTimeoutMs);
       } catch (error) {
         // The topic can have a lower limit than Kafka's default. The Java client splits its batches, too.
         if (errorNamesOf(error).includes('MESSAGE_TOO_LARGE'))

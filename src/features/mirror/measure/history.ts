@@ -3,7 +3,7 @@ import type { Fold } from '../../../model/history/measures/fold.ts';
 import { getPartition, groupNames, mirrorPartitions } from '../model.ts';
 import { Ledger, type Moment } from './ledger.ts';
 
-export interface Story {
+export interface MirrorHistory {
   began: EventOf<'mirror-began'>;
   switched: EventOf<'mirror-switched'> | undefined;
   /** Missing if the run was broken off, so that nobody knows what would still have arrived. */
@@ -21,10 +21,11 @@ export interface Story {
 }
 
 /** The result is null if the run had no mirror. */
-export function followMirror(): Fold<Story | null> {
+export function followMirror(): Fold<MirrorHistory | null> {
   const ledger = new Ledger();
   const moments: Moment[] = [];
-  const seen: Partial<Pick<Story, 'began' | 'switched' | 'ended' | 'lastOffsets' | 'newGroupFound'>> = {};
+  const seen: Partial<Pick<MirrorHistory, 'began' | 'switched' | 'ended' | 'lastOffsets' | 'newGroupFound'>> =
+    {};
   const reads: EventOf<'mirror-read'>[] = [];
   let crashes = 0;
   return {
@@ -38,7 +39,7 @@ export function followMirror(): Fold<Story | null> {
       if (entry.kind === 'mirror-read' && entry.region === 'standby') reads.push(entry);
       if (entry.kind !== 'mirror-offsets' || seen.began === undefined) return;
       seen.lastOffsets = entry;
-      const moment = ledger.imagineFailover(entry, seen.began.offsetReset);
+      const moment = ledger.predictFailover(entry, seen.began.offsetReset);
       if (!entry.offsets.new.includes(null)) seen.newGroupFound ??= entry;
       // Every group begins without offsets. That time has its own field, and would hide all other moments.
       else moment.groups.new = { reread: { records: 0, ms: 0 }, skipped: 0 };

@@ -2,15 +2,15 @@
 import { type Fold, mapResult } from '../../../model/history/measures/fold.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { type GroupName, groupNames, mapGroups } from '../model.ts';
-import { followMirror, type Story } from './history.ts';
+import { followMirror, type MirrorHistory } from './history.ts';
 import type { Extent, Moment } from './ledger.ts';
 import type { Failover, Mirror } from './schema.ts';
 
 export const measureMirror = (): Fold<Mirror | null> =>
-  mapResult(followMirror(), (story) => story && summarize(story));
+  mapResult(followMirror(), (history) => history && summarize(history));
 
-function summarize(story: Story): Mirror {
-  const { began, ended, ledger, crashes, newGroupFound, lastOffsets } = story;
+function summarize(history: MirrorHistory): Mirror {
+  const { began, ended, ledger, crashes, newGroupFound, lastOffsets } = history;
   const { version, source, target, file, topic, copy, settings, offsetReset, differences } = began;
   const lost = ended && ledger.measureLoss();
   return {
@@ -26,20 +26,20 @@ function summarize(story: Story): Mirror {
       hasOffsets: newGroupFound !== undefined,
       withoutOffsetsMs: ceilMs((newGroupFound ?? lastOffsets ?? began).timeNs - began.timeNs),
     },
-    failover: measureFailover(story),
-    worst: findWorst(story),
+    failover: measureFailover(history),
+    worst: findWorst(history),
   };
 }
 
-function measureFailover(story: Story): Failover | null {
-  const { switched, ended, ledger } = story;
+function measureFailover(history: MirrorHistory): Failover | null {
+  const { switched, ended, ledger } = history;
   if (switched === undefined || ended === undefined) return null;
   const sinceSwitch = (atNs: number | undefined) =>
     atNs === undefined ? null : ceilMs(atNs - switched.timeNs);
   const groups = mapGroups((group) => {
     const isFinished = !ended.unfinished.includes(group);
     return {
-      offsets: classifyOffsets(story, group),
+      offsets: classifyOffsets(history, group),
       reread: isFinished ? ledger.measureReread(group).records : null,
       skipped: isFinished ? ledger.countSkipped(group) : null,
     };
@@ -52,15 +52,18 @@ function measureFailover(story: Story): Failover | null {
   return {
     isPlanned: switched.isPlanned,
     atMs: ceilMs(switched.timeNs),
-    writesMs: sinceSwitch(story.writesResumedNs),
-    readsMs: sinceSwitch(story.readsResumedNs),
+    writesMs: sinceSwitch(history.writesResumedNs),
+    readsMs: sinceSwitch(history.readsResumedNs),
     reread: findMost('reread'),
     skipped: findMost('skipped'),
     groups,
   };
 }
 
-function classifyOffsets({ lastOffsets }: Story, group: GroupName): Failover['groups']['new']['offsets'] {
+function classifyOffsets(
+  { lastOffsets }: MirrorHistory,
+  group: GroupName,
+): Failover['groups']['new']['offsets'] {
   if (lastOffsets === undefined) return 'missing';
   const offsets = lastOffsets.offsets[group];
   if (offsets.some((offset, partition) => (offset ?? 0) > lastOffsets.ends[partition]!)) return 'beyond-end';
@@ -68,7 +71,7 @@ function classifyOffsets({ lastOffsets }: Story, group: GroupName): Failover['gr
 }
 
 /** The real failover is one of the moments. */
-function findWorst({ moments, ledger, ended }: Story): Mirror['worst'] {
+function findWorst({ moments, ledger, ended }: MirrorHistory): Mirror['worst'] {
   const all: Omit<Moment, 'atNs'>[] = [...moments];
   if (ended !== undefined) {
     const hasSwitched = (group: GroupName) =>

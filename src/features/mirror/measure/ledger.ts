@@ -91,8 +91,8 @@ export class Ledger {
   }
 
   /** Computes what the groups would do if they resumed at these offsets now. */
-  imagineFailover({ timeNs, offsets, ends }: EventOf<'mirror-offsets'>, reset: OffsetReset): Moment {
-    const imagineGroup = (group: GroupName) => {
+  predictFailover({ timeNs, offsets, ends }: EventOf<'mirror-offsets'>, reset: OffsetReset): Moment {
+    const predictGroup = (group: GroupName) => {
       const starts = offsets[group].map((offset) => offset ?? (reset === 'latest' ? Infinity : 0));
       const ahead = this.#logs.flatMap((log, partition) =>
         log.slice(log.findLastIndex(({ offset }) => offset < starts[partition]!) + 1),
@@ -108,7 +108,7 @@ export class Ledger {
       );
       return { reread: this.#measure([...reread]), skipped: behind.length + unwritten };
     };
-    return { atNs: timeNs, lost: this.measureLoss(), groups: mapGroups(imagineGroup) };
+    return { atNs: timeNs, lost: this.measureLoss(), groups: mapGroups(predictGroup) };
   }
 
   #measure(ids: readonly number[]): Extent {

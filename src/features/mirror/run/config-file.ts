@@ -61,11 +61,13 @@ export function readMirrorFile(path: string, say: Say): MirrorFile {
 /** MirrorMaker reads the settings of its worker and of its consumer only in certain places. */
 function listMisplaced(file: MirrorFile): string[] {
   const effective = readEffectiveSettings(file, file.settings);
-  return Object.entries(knownSettings).flatMap(([key, { of, usual }]) => {
+  return Object.entries(knownSettings).flatMap(([key, { of, defaultValue }]) => {
     const name = key as SettingName;
-    if (of.endsWith('Connector') || effective[name] !== usual) return [];
+    if (of.endsWith('Connector') || effective[name] !== defaultValue) return [];
     const [, value] =
-      Object.entries(file.settings).find(([written, each]) => written.endsWith(name) && each !== usual) ?? [];
+      Object.entries(file.settings).find(
+        ([written, each]) => written.endsWith(name) && each !== defaultValue,
+      ) ?? [];
     if (value === undefined) return [];
     return `${name} has no effect on copying where it stands; write ${spellSetting(file, name, value)}`;
   });

@@ -62,11 +62,11 @@ export function mergeMirrorSettings(options: MirrorOptions, overrides: Propertie
 }
 
 function refuseUnusableValues(settings: EffectiveSettings): void {
-  for (const [name, { usual }] of Object.entries(knownSettings)) {
+  for (const [name, { defaultValue }] of Object.entries(knownSettings)) {
     const value = settings[name as keyof EffectiveSettings];
-    if (/^\d+$/.test(usual) && !/^-?\d+$/.test(value))
+    if (/^\d+$/.test(defaultValue) && !/^-?\d+$/.test(value))
       throw new UsageError(`MirrorMaker's setting ${name} must be a whole number, and nothing may follow it`);
-    if (/^(true|false)$/.test(usual) && !/^(true|false)$/i.test(value))
+    if (/^(true|false)$/.test(defaultValue) && !/^(true|false)$/i.test(value))
       throw new UsageError(`MirrorMaker's setting ${name} must be true or false, and nothing may follow it`);
   }
   const { checkpointMs = 0, syncMs = 0 } = getSyncIntervals(settings) ?? {};
@@ -88,9 +88,10 @@ export function readEffectiveSettings(
     sourceConsumer: [`${flow}source.`, `${source}.`, flow],
     worker: [`${target}.`],
   };
-  const entries = Object.entries(knownSettings).map(([name, { of, usual }]) => [
+  const entries = Object.entries(knownSettings).map(([name, { of, defaultValue }]) => [
     name,
-    prefixes[of].map((prefix) => properties[prefix + name]).find((value) => value !== undefined) ?? usual,
+    prefixes[of].map((prefix) => properties[prefix + name]).find((value) => value !== undefined) ??
+      defaultValue,
   ]);
   return Object.fromEntries(entries);
 }

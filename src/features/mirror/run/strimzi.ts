@@ -118,9 +118,9 @@ function mergeConnectors(flow: StrimziMirror, say: Say): Properties {
   if (sourceConnector === undefined)
     throw new UsageError('spec.mirrors: no sourceConnector is running, so MirrorMaker copies no records');
   const [ofSource = {}, ofCheckpoint = {}] = [sourceConnector.config, checkpointConnector?.config];
-  for (const [key, usual] of Object.entries(checkpointConnector ? sharedDefaults : {})) {
+  for (const [key, defaultValue] of Object.entries(checkpointConnector ? sharedDefaults : {})) {
     const [one, other] = [ofSource, ofCheckpoint].map((config) =>
-      (config[key] ?? usual).replace(/^[\w.]+\.(?=[A-Z])/, ''),
+      (config[key] ?? defaultValue).replace(/^[\w.]+\.(?=[A-Z])/, ''),
     );
     if (one !== other)
       throw new UsageError(

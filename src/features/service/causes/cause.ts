@@ -1,18 +1,21 @@
 import { z } from 'zod';
 import type { CauseRule } from '../../../judge/extensions/cause.ts';
 import type { CodeRemedy } from '../../../model/cluster/libraries/index.ts';
-import { oddities } from '../odd-records.ts';
+import { oddRecordKinds } from '../odd-records.ts';
 import type { CauseEvidence } from './evidence.ts';
 
-export const knownHabits = ['use-transactions', 'close-on-shutdown', 'no-auto-commit'] as const;
-export type Habit = (typeof knownHabits)[number];
+export const visibleRemedies = ['use-transactions', 'close-on-shutdown', 'no-auto-commit'] as const;
+export type VisibleRemedy = (typeof visibleRemedies)[number];
 
 /** What the search for a cause has found. run.json stores it, and the wording reads nothing else. */
 export const finding = z.object({
   source: z.string().optional().describe('The input partition or topic that shows it most clearly'),
   inputs: z.int().optional().describe('How many inputs it explains'),
   offset: z.int().optional().describe('The offset of the record, or the one at which the consumer resumed'),
-  oddity: z.enum(oddities).optional().describe('What was odd about that record; missing if it was invalid'),
+  oddity: z
+    .enum(oddRecordKinds)
+    .optional()
+    .describe('What was odd about that record; missing if it was invalid'),
   exits: z.int().optional().describe('How often the service exited by itself'),
   committedOffset: z.int().optional().describe('The committed offset of that partition at that time'),
   outputOffset: z.int().optional().describe('The offset after the last input that had been output by then'),
@@ -42,7 +45,7 @@ export const finding = z.object({
   rate: z.number().optional().describe('How many inputs the service got per second'),
   capacity: z.number().optional().describe('How many inputs it handled per second, in its fastest 10 s'),
   acks: z.int().optional().describe('The acks with which the service wrote'),
-  done: z.array(z.enum(knownHabits)).optional().describe('The remedies that the service already follows'),
+  done: z.array(z.enum(visibleRemedies)).optional().describe('The remedies that the service already follows'),
 });
 export type Finding = z.output<typeof finding>;
 
@@ -65,11 +68,11 @@ export interface Wording {
 export interface CauseDeclaration<Kind extends string = string, Claim extends string = string>
   extends CauseRule<CauseEvidence, Finding, string, Wording> {
   /**
-   * `damage`: lost, repeated or reordered records. `standstill`: a wait that no timeout would have ended.
+   * `damage`: lost, repeated or reordered records. `endless-wait`: a wait that no timeout would have ended.
    * `timeout`: a wait that another value of a timeout shortens. `wait`: any other wait. `rewind`: finished
    * work that was repeated. `rebalances`: a group that never settles.
    */
-  explains: 'damage' | 'rewind' | 'rebalances' | 'standstill' | 'timeout' | 'wait';
+  explains: 'damage' | 'rewind' | 'rebalances' | 'endless-wait' | 'timeout' | 'wait';
   yieldsTo?: readonly Kind[];
   /** What its words say about the timeline. The cause is left out unless all of that is true. */
   claims?: readonly Claim[];

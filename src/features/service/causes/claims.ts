@@ -7,7 +7,7 @@ import { pairs } from 'd3-array';
 import { nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { isLeave } from '../measure/wire-history.ts';
 import { findPast, getPartition, listCommits, listEndings } from '../progress/progress.ts';
-import type { Finding, Habit } from './cause.ts';
+import type { Finding, VisibleRemedy } from './cause.ts';
 import type { CauseEvidence } from './evidence.ts';
 
 const claims = {
@@ -22,8 +22,9 @@ const claims = {
   },
   'the record was fetched': ({ source, offset }, { progress }) =>
     findPast(getPartition(progress, source!).fetched, offset!) !== undefined,
-  'offsets are committed outside of transactions': (_, evidence) => !habits['use-transactions'](evidence),
-  'the consumer was not closed': (_, evidence) => !habits['close-on-shutdown'](evidence),
+  'offsets are committed outside of transactions': (_, evidence) =>
+    !followsRemedy['use-transactions'](evidence),
+  'the consumer was not closed': (_, evidence) => !followsRemedy['close-on-shutdown'](evidence),
 } satisfies Record<string, (found: Finding, evidence: CauseEvidence) => boolean>;
 export type Claim = keyof typeof claims;
 
@@ -37,7 +38,7 @@ export const agreesWithTimeline = (
 const ownCommitsWithinNs = 2_000 * nsPerMs;
 
 /** The remedies of which a history can show that the service already follows them. */
-export const habits: Record<Habit, (evidence: CauseEvidence) => boolean> = {
+export const followsRemedy: Record<VisibleRemedy, (evidence: CauseEvidence) => boolean> = {
   'use-transactions': ({ progress }) => progress.hasTransactionalCommits,
   'close-on-shutdown'({ interruptions, wire }) {
     const shutdowns = interruptions.filter(({ by }) => by === 'SIGTERM');

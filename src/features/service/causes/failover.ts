@@ -15,7 +15,7 @@ const lookupApis = ['Metadata', 'FindCoordinator'];
 /** The service did not follow Kafka's failover to the new leader or coordinator. */
 export const failoverCauses = {
   'needs-broker': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     find: searchRequests((evidence) => {
       const stall = traceStall(evidence);
       if (stall === undefined || evidence.isStuck) return undefined;

@@ -1,7 +1,7 @@
 import { pluralize } from '../../../base/text/words.ts';
 import { nsPerMs, overlap } from '../../../model/history/measures/time.ts';
 import { commandSource } from '../endpoint.ts';
-import { type Oddity, oddityNames } from '../odd-records.ts';
+import { type OddRecordKind, oddRecordNames } from '../odd-records.ts';
 import { type CauseDeclarations, type Finding, type FindingOf, select, type Wording } from './cause.ts';
 import { type CauseEvidence, isGroupUndisturbed } from './evidence.ts';
 import { countInputs, describeEarlyCommit, describeRecord } from './phrases.ts';
@@ -51,7 +51,7 @@ export const handlerCauses = {
     word: wordInvalidRecord,
   },
   'no-timeout': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     // A handler that waits for ever also stops fetching, and drops out of its group.
     accountsFor: 'everything',
     isSymptom: true,
@@ -166,7 +166,7 @@ function findEndlessCall({ storeOutages, isStuck, interruptions, wire }: CauseEv
   return outage.dependencies === undefined ? {} : { dependencies: outage.dependencies };
 }
 
-const adviceForOddities: Partial<Record<Oddity, string>> = {
+const adviceForOddRecords: Partial<Record<OddRecordKind, string>> = {
   tombstone: 'Producers write a null value to delete a key, so check for null before you parse the value.',
   keyless: 'The key of a record is optional, so check for null before you use it.',
   'empty-object': 'Valid JSON can lack any field, so validate a record before you use it.',
@@ -175,15 +175,15 @@ const adviceForOddities: Partial<Record<Oddity, string>> = {
 
 function wordInvalidRecord(cause: Finding): Wording {
   const { oddity = 'invalid', exits } = cause;
-  const record = `${oddityNames[oddity].replace(/^an? /, 'the ')} at ${describeRecord(cause)}`;
+  const record = `${oddRecordNames[oddity].replace(/^an? /, 'the ')} at ${describeRecord(cause)}`;
   const ofParser = oddity !== 'keyless' && oddity !== 'empty-object' && oddity !== 'tombstone';
   const advice = `${oddity === 'invalid' ? 'An invalid' : 'Such a'} record must not block its partition. Let your handler, or the error handler of your framework, skip it or send it to a dead-letter topic (--dead-letters).`;
   return {
-    action: oddity === 'invalid' ? 'Skip a record that cannot be parsed' : `Handle ${oddityNames[oddity]}`,
+    action: oddity === 'invalid' ? 'Skip a record that cannot be parsed' : `Handle ${oddRecordNames[oddity]}`,
     evidence: exits
       ? `the service crashed ${pluralize(exits, 'time')} on ${record}`
       : `valid records are blocked or dropped together with ${record}`,
-    advice: oddity in adviceForOddities ? `${adviceForOddities[oddity]} ${advice}` : advice,
+    advice: oddity in adviceForOddRecords ? `${adviceForOddRecords[oddity]} ${advice}` : advice,
     remedies: ofParser ? ['skip-invalid'] : [],
   };
 }

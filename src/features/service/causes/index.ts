@@ -6,8 +6,8 @@
 import { z } from 'zod';
 import { buildProgress } from '../progress/progress.ts';
 import { backlogCauses } from './backlog.ts';
-import { type CauseDeclaration, finding, knownHabits } from './cause.ts';
-import { agreesWithTimeline, type Claim, habits } from './claims.ts';
+import { type CauseDeclaration, finding, visibleRemedies } from './cause.ts';
+import { agreesWithTimeline, type Claim, followsRemedy } from './claims.ts';
 import { dropoutCauses } from './dropouts.ts';
 import { duplicateCauses } from './duplicates.ts';
 import { endedInstanceCauses } from './ended-instance.ts';
@@ -18,7 +18,7 @@ import { lossCauses } from './losses.ts';
 import { rebalanceCauses } from './rebalances.ts';
 import { rewindCauses } from './rewind.ts';
 import { slowRequestCauses } from './slow-requests.ts';
-import { standstillCauses } from './stuck.ts';
+import { stuckCauses } from './stuck.ts';
 
 /** The most harmful first. */
 const list = {
@@ -29,7 +29,7 @@ const list = {
   ...duplicateCauses,
   ...backlogCauses,
   ...dropoutCauses,
-  ...standstillCauses,
+  ...stuckCauses,
   ...failoverCauses,
   ...endedInstanceCauses,
   ...slowRequestCauses,
@@ -50,7 +50,7 @@ export type Cause = z.output<typeof cause>;
 export function findCauses(recorded: RecordedEvidence): Cause[] {
   const certain = dropGuesses(recorded);
   const evidence = { ...certain, progress: buildProgress(certain) };
-  const followed = knownHabits.filter((habit) => habits[habit](evidence));
+  const followed = visibleRemedies.filter((remedy) => followsRemedy[remedy](evidence));
   const causes: Cause[] = [];
   let unexplained = evidence;
   for (const kind of causeKinds) {
@@ -58,7 +58,7 @@ export function findCauses(recorded: RecordedEvidence): Cause[] {
     const found = find(unexplained);
     if (found === undefined || !agreesWithTimeline(found, claims, evidence)) continue;
     const asked = [...(word(found, '').remedies ?? []), isAboutCommits && 'use-transactions'];
-    const done = followed.filter((habit) => asked.includes(habit));
+    const done = followed.filter((remedy) => asked.includes(remedy));
     causes.push({ ...found, kind, ...(done.length > 0 && { done }) });
     if (accountsFor === 'everything') break;
     if (accountsFor === 'all-losses') unexplained = { ...evidence, lost: [] };
@@ -68,6 +68,6 @@ export function findCauses(recorded: RecordedEvidence): Cause[] {
 }
 
 export const isAboutWaiting = ({ kind }: Cause): boolean =>
-  ['standstill', 'timeout', 'wait'].includes(declarations[kind].explains);
+  ['endless-wait', 'timeout', 'wait'].includes(declarations[kind].explains);
 export const isTimeoutWait = ({ kind }: Cause): boolean => declarations[kind].explains === 'timeout';
-export const isStandstill = ({ kind }: Cause): boolean => declarations[kind].explains === 'standstill';
+export const isEndlessWait = ({ kind }: Cause): boolean => declarations[kind].explains === 'endless-wait';

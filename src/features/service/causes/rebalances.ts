@@ -1,6 +1,6 @@
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { countRequests } from '../measure/wire-history.ts';
-import { listUnrest } from '../progress/rebalance-loops.ts';
+import { listRebalanceLoops } from '../progress/rebalance-loops.ts';
 import type { CauseDeclarations } from './cause.ts';
 import { searchRequests } from './evidence.ts';
 
@@ -12,9 +12,9 @@ export const rebalanceCauses = {
   'leaves-at-rebalance': {
     explains: 'rebalances',
     find: searchRequests((evidence) => {
-      const [unrest] = listUnrest(evidence.progress, evidence.healedNs);
-      if (!unrest?.isEndless) return undefined;
-      const requests = evidence.wire.requests.filter(({ toNs }) => toNs > unrest.sinceNs);
+      const [loop] = listRebalanceLoops(evidence.progress, evidence.healedNs);
+      if (!loop?.isEndless) return undefined;
+      const requests = evidence.wire.requests.filter(({ toNs }) => toNs > loop.sinceNs);
       const notices = requests.filter(({ outcome }) => outcome === 'REBALANCE_IN_PROGRESS');
       const leaves = requests.filter(({ api }) => api === 'LeaveGroup');
       const attempts = countRequests(
@@ -23,7 +23,7 @@ export const rebalanceCauses = {
         ),
       );
       // Leaving and returning are a rebalance each.
-      return attempts > Math.max(countRequests(leaves), unrest.rebalances / 2) / 2 ? { attempts } : undefined;
+      return attempts > Math.max(countRequests(leaves), loop.rebalances / 2) / 2 ? { attempts } : undefined;
     }),
     word: ({ attempts = 0 }, library) => ({
       action: 'Keep the consumer in its group during a rebalance',

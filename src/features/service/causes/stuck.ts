@@ -23,9 +23,9 @@ const manyErrors = 3;
 
 const readLastRequests = searchRequests(findEnding);
 
-export const standstillCauses = {
+export const stuckCauses = {
   'delayed-tasks': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     find: findDelayedTasks,
     word: ({ waitedMs = 0 }) => ({
       action: 'Lower scheduled.rebalance.max.delay.ms in Kafka Connect',
@@ -35,7 +35,7 @@ export const standstillCauses = {
     }),
   },
   'unread-partitions': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     find: select('unread-partitions', findUnreadPartitions),
     word: ({ source }, library) => ({
       action: 'Let the consumer look for new partitions',
@@ -45,7 +45,7 @@ export const standstillCauses = {
     }),
   },
   'fixed-partitions': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     find: select('fixed-partitions', findUnreadPartitions),
     word: ({ source }) => ({
       action: 'Read all partitions of the topic',
@@ -54,7 +54,7 @@ export const standstillCauses = {
     }),
   },
   'old-address': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     find: select('old-address', readLastRequests),
     word: (_, library) => ({
       action: 'Look up the names of the brokers for each new connection',
@@ -64,7 +64,7 @@ export const standstillCauses = {
     }),
   },
   'repeated-error': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     find: select('repeated-error', readLastRequests),
     word: ({ api, broker, error }, library) => ({
       action: `Recover from ${error}`,
@@ -73,7 +73,7 @@ export const standstillCauses = {
     }),
   },
   'consumer-stopped': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     yieldsTo: ['delayed-tasks', 'old-address', 'repeated-error'],
     find: findStoppedConsumer,
     word: ({ waitedMs }) => ({
@@ -88,7 +88,7 @@ export const standstillCauses = {
     }),
   },
   'stopped-fetching': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     yieldsTo: ['delayed-tasks', 'unread-partitions', 'fixed-partitions', 'consumer-stopped'],
     isSymptom: true,
     find: (evidence) =>
@@ -102,7 +102,7 @@ export const standstillCauses = {
     }),
   },
   'stopped-writing': {
-    explains: 'standstill',
+    explains: 'endless-wait',
     yieldsTo: ['consumer-stopped'],
     isSymptom: true,
     claims: ['the record was fetched'],

@@ -9,7 +9,7 @@ import type { Obstacle } from './obstacles.ts';
 import { isLoadGenerator, telemetryAgent, userInterface } from './roles.ts';
 import { listFolderSettings, listSettings, listWords, type Setting } from './settings.ts';
 
-interface Wishes {
+interface ChoiceOptions {
   /** For messages. */
   file: string;
   /** The services that the test names. */
@@ -34,9 +34,9 @@ export interface Choice {
 }
 
 /** @throws UsageError with a remedy if a required service cannot be isolated */
-export async function chooseServices(model: ComposeModel, wishes: Wishes): Promise<Choice> {
+export async function chooseServices(model: ComposeModel, options: ChoiceOptions): Promise<Choice> {
   const { services } = model;
-  const { needed, isComplete, zookeepers, findObstacle, folders } = wishes;
+  const { needed, isComplete, zookeepers, findObstacle, folders } = options;
   const names = Object.keys(services);
   const profiles = needed.flatMap((name) => services[name]!.profiles ?? []);
   const active = names.filter(
@@ -57,7 +57,7 @@ export async function chooseServices(model: ComposeModel, wishes: Wishes): Promi
   for (const name of required) {
     const obstacle = await findObstacle(name);
     const users = needed.includes(name) ? [] : required.filter((each) => listRequired(each).includes(name));
-    if (obstacle !== undefined) throw refuse(wishes.file, name, obstacle, users);
+    if (obstacle !== undefined) throw refuse(options.file, name, obstacle, users);
   }
   const usual = active.filter((name) => !isOnDemand(name) && !isLoadGenerator(name, services[name]!));
   const wanted = new Set([...needed, ...(isComplete ? [] : usual)]);

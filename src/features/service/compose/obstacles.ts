@@ -16,7 +16,7 @@ const emptyMounts = (mounts: readonly Mount[]): string =>
   `volumes: [${mounts.map(({ target }) => `'${target}'`).join(', ')}]`;
 
 /** @returns what the service needs of the machine or of other containers */
-export function explainInseparable(
+export function findIsolationObstacle(
   service: ComposeService,
   model: ComposeModel,
   kafka: ProjectKafka,

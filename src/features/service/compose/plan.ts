@@ -13,7 +13,7 @@ import { nameFiles } from './files.ts';
 import { isolateProject } from './isolate.ts';
 import { type ComposeModel, type ComposeService, listHostNames, unescapeDollars } from './model.ts';
 import { type Folder, type Folders, listEmptiedMounts, listFolders, scanFolder } from './mounts.ts';
-import { explainInseparable, explainLargeFolder, type Obstacle } from './obstacles.ts';
+import { explainLargeFolder, findIsolationObstacle, type Obstacle } from './obstacles.ts';
 import type { ComposeFiles, ProjectRequest } from './project.ts';
 import { holdPorts, type LocalPort, listPublishedPorts, planLocalPorts } from './published-ports.ts';
 import { listServices, namesKafka } from './roles.ts';
@@ -111,7 +111,7 @@ export async function selectServices(
   const scanned = new Map<string, Folder>();
   const findObstacle = async (name: string): Promise<Obstacle | undefined> => {
     const own = services.get(name)!;
-    const obstacle = explainInseparable(own, model, kafka);
+    const obstacle = findIsolationObstacle(own, model, kafka);
     for (const source of obstacle === undefined ? listFolders(own) : [])
       if (!scanned.has(source)) scanned.set(source, await scanFolder(source, signal));
     return obstacle ?? explainLargeFolder(own, scanned);

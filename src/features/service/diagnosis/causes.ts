@@ -5,7 +5,7 @@ import { ofExpectation, ofOutage } from '../../../judge/diagnosis/misses.ts';
 import { splitMeasure } from '../../../judge/extensions/installed.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { answerService, nameFirstInputs } from '../answer.ts';
-import { isStandstill, isTimeoutWait } from '../causes/index.ts';
+import { isEndlessWait, isTimeoutWait } from '../causes/index.ts';
 import {
   explainDamage,
   explainWaits,
@@ -107,7 +107,7 @@ const serviceWait = ofOutage<ServiceWaits>({
     // What the requests of the service show is better evidence than the probe has, but a guess is not.
     if (!key.some(Boolean) || (causes.length === 0 && silentBroker.find(miss))) return undefined;
     const isTimeout = causes.some(isTimeoutWait);
-    return { evidence, key, isTimeout, ...(causes.some(isStandstill) && { changes: [] }) };
+    return { evidence, key, isTimeout, ...(causes.some(isEndlessWait) && { changes: [] }) };
   },
   word: ({ evidence }) => explainWaits(evidence),
 });

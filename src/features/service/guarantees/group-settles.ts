@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../base/text/words.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
-import { listUnrest } from '../progress/rebalance-loops.ts';
+import { listRebalanceLoops } from '../progress/rebalance-loops.ts';
 import { broken, held, notChecked, type ServiceGuarantee } from './guarantee.ts';
 
 /** Each rebalance pauses partitions and can repeat records, even if a test is too short to show that. */
@@ -19,13 +19,13 @@ export const groupSettles = {
     advice:
       'A consumer must stay in its group for as long as its instance runs. The logs of the service and of the coordinator give the reason for each rebalance. If it is not in your code, try a newer version of your framework or library.',
   },
-  needsTime: (progress) => listUnrest(progress)[0]?.isEndless === false,
+  needsTime: (progress) => listRebalanceLoops(progress)[0]?.isEndless === false,
   judge(_, evidence) {
     if (evidence === undefined) return undefined;
     const { progress, healedNs } = evidence;
     if (progress.groups.length === 0)
       return progress.hasRequests ? undefined : notChecked('kafka-chaos could not identify its group');
-    const [worst] = listUnrest(progress, healedNs);
+    const [worst] = listRebalanceLoops(progress, healedNs);
     if (worst === undefined) return held('the rebalances ended');
     const { group, rebalances, sinceNs, isEndless } = worst;
     if (!isEndless) return notChecked(`the group ${group} rebalanced shortly before the run ended`);

@@ -6,7 +6,7 @@ export const noStuckPartition = {
   subject: 'whether a partition of your service gets stuck',
   field: 'late',
   nameViolations: () => ['stuck'],
-  explainedBy: ['damage', 'standstill', 'wait'],
+  explainedBy: ['damage', 'endless-wait', 'wait'],
   remedy: {
     action: 'Find out why the records wait',
     advice:
@@ -20,10 +20,10 @@ export const noStuckPartition = {
     const place = first && `offset ${formatCount(first.offset)} of ${first.source}`;
     const isNew = causes.some(({ kind }) => kind === 'unread-partitions' || kind === 'fixed-partitions');
     const stop = records.results === 'none' ? 'stopped committing' : 'stopped producing output';
-    const standstill = isNew ? 'did not read the new partitions' : stop;
+    const symptom = isNew ? 'did not read the new partitions' : stop;
     const finding = place
       ? `left ${pluralize(waiting.length, 'input')} waiting, the first at ${place}`
-      : standstill;
+      : symptom;
     return broken(Math.max(1, late), finding);
   },
 } as const satisfies ServiceGuarantee;

@@ -5,7 +5,7 @@ import { count, countOrNull, findings, ms, msOrNull } from '../../../model/histo
 import { cause } from '../causes/index.ts';
 import { guarantees, outputDefects, serviceStates } from '../events.ts';
 import { judgedGuarantee, ownNumberSchemas } from '../guarantees/index.ts';
-import { oddities } from '../odd-records.ts';
+import { oddRecordKinds } from '../odd-records.ts';
 import { affectedFileName, affectedInput } from './affected-inputs.ts';
 import { measuredChain } from './chain.ts';
 import { serviceError } from './errors.ts';
@@ -27,7 +27,7 @@ const period = z.object({
   toMs: ms('When the last lost input was sent, counted from the start of the run'),
 });
 const oddInput = z.object({
-  oddity: z.enum(oddities).describe('What was odd about the record'),
+  oddity: z.enum(oddRecordKinds).describe('What was odd about the record'),
   source: z.string().describe('The partition to which it was written'),
   offset: z.int().describe('Its offset'),
   copies: count('How often its id appeared in the output'),

@@ -1,6 +1,6 @@
 /**
- * The picture of what happened to a service, for timeline.json: the offsets of the affected partition, and
- * what happened meanwhile. Its size depends neither on the rate nor on the length of the run.
+ * The charts of what happened to a service, for timeline.json: the offsets of the affected partition, and
+ * what happened meanwhile. Their size depends neither on the rate nor on the length of the run.
  */
 
 import type { OffsetChart, OffsetLine, OffsetRange, Period } from '../../../judge/extensions/view.ts';
@@ -13,12 +13,12 @@ import { type Requests, sliceNs } from '../measure/wire-history.ts';
 import { type Fate, followRecord, isFailure, type RecordStep } from './follow-record.ts';
 import type { Line, PartitionProgress } from './progress.ts';
 
-export type PartitionPicture = Omit<OffsetChart, 'title' | 'fate'> & { source: string };
+export type PartitionChart = Omit<OffsetChart, 'title' | 'fate'> & { source: string };
 
-export interface ServicePicture {
-  whole: PartitionPicture;
+export interface ServiceCharts {
+  whole: PartitionChart;
   /** The seconds around the record, or the other partition in which it waits. */
-  detail?: PartitionPicture;
+  detail?: PartitionChart;
   record?: { fate: Fate; id?: string | undefined; steps: RecordStep[] };
   interruptions: (Pick<Interruption, 'instance' | 'by'> & { atMs: number })[];
   rebalancesMs: number[];
@@ -64,7 +64,7 @@ function chooseSubject({ service, inputs, waiting: all }: ServiceAnalysis): Subj
 }
 
 /** @returns undefined if nothing went wrong, or if the partition is unknown */
-export function buildPicture(analysis: ServiceAnalysis): ServicePicture | undefined {
+export function buildCharts(analysis: ServiceAnalysis): ServiceCharts | undefined {
   const { progress, wire, inputs, began } = analysis;
   const subject = chooseSubject(analysis);
   // In a chain, the inputs, the commits and the outputs belong to different services.
@@ -79,7 +79,7 @@ export function buildPicture(analysis: ServiceAnalysis): ServicePicture | undefi
   const listRanges = (all: readonly JudgedInput[], of: string): OffsetRange[] =>
     record ? joinAffected(new Map(groupBySource(all)).get(of) ?? [], record.fate, untilNs) : [];
   const affected = listRanges(inputs, source);
-  const drawCloseUp = (fromNs: number, toNs: number, fromOffset: number, count: number): PartitionPicture => {
+  const drawCloseUp = (fromNs: number, toNs: number, fromOffset: number, count: number): PartitionChart => {
     const span = { fromNs: fromNs - marginNs, toNs: Math.min(toNs + marginNs, untilNs) };
     const margin = Math.max(minMarginRecords, count);
     return {
@@ -91,7 +91,7 @@ export function buildPicture(analysis: ServiceAnalysis): ServicePicture | undefi
     .flatMap(({ id, rebalancesNs }) => (readers.some(({ group }) => group === id) ? rebalancesNs : []))
     .filter((atNs) => atNs > began.timeNs)
     .sort((a, b) => a - b);
-  const picture: ServicePicture = {
+  const charts: ServiceCharts = {
     whole: { ...drawPartition(partition, whole, affected), ...(isRewind && { isRewind }) },
     interruptions: interruptions
       .slice(0, maxItems)
@@ -104,10 +104,10 @@ export function buildPicture(analysis: ServiceAnalysis): ServicePicture | undefi
   const last = written.at(-1);
   if (isWarning && last) {
     const commitsNs = readers.map(({ committed }) => committed.at(-1)?.atNs ?? 0);
-    return { ...picture, detail: drawCloseUp(last.atNs, Math.max(last.atNs, ...commitsNs), last.offset, 0) };
+    return { ...charts, detail: drawCloseUp(last.atNs, Math.max(last.atNs, ...commitsNs), last.offset, 0) };
   }
   const input = record && inputs.find((each) => each.source === source && each.offset === record.offset);
-  if (record === undefined || input === undefined) return picture;
+  if (record === undefined || input === undefined) return charts;
 
   const steps = followRecord(input, record.fate, rebalancesNs, analysis);
   const lastNs = Math.max(...steps.map(({ atMs = 0 }) => atMs * nsPerMs));
@@ -116,10 +116,10 @@ export function buildPicture(analysis: ServiceAnalysis): ServicePicture | undefi
   const detail = other
     ? drawPartition(other, whole, listRanges(waiting, other.source))
     : drawCloseUp(input.sentNs, lastNs, input.offset!, count);
-  return { ...picture, detail, record: { fate: record.fate, id: record.id, steps } };
+  return { ...charts, detail, record: { fate: record.fate, id: record.id, steps } };
 }
 
-function drawPartition(partition: PartitionProgress, span: Span, affected: OffsetRange[]): PartitionPicture {
+function drawPartition(partition: PartitionProgress, span: Span, affected: OffsetRange[]): PartitionChart {
   const { source, written, fetched, processed, readers } = partition;
   const committing = readers.filter(({ committed }) => committed.length > 0).slice(0, maxGroups);
   // Of the fetches of a slice, only the lowest has an exact time.
@@ -184,7 +184,7 @@ function joinAffected(inputs: readonly JudgedInput[], fate: Fate, endNs: number)
   return keepHeaviest(ranges, maxItems, ({ count }) => count);
 }
 
-function joinFailures(requests: readonly Requests[]): ServicePicture['failedRequests'] {
+function joinFailures(requests: readonly Requests[]): ServiceCharts['failedRequests'] {
   const kinds = Map.groupBy(requests.filter(isFailure), ({ api, outcome }) => `${api} ${outcome}`);
   const joined = [...kinds.values()].flatMap((same) => {
     const { api, outcome } = same[0]!;

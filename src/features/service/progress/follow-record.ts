@@ -9,7 +9,7 @@ import { findPast, getPartition, type Point } from './progress.ts';
 
 export type Fate = 'lost' | 'stuck' | 'duplicated';
 
-type Happening =
+type StepFacts =
   | { what: 'written' | 'fetched' | 'committed' | 'resumed' | 'next-fetch'; offset: number }
   | { what: 'output' | 'repeated' | 'overtaken' | 'rebalance' | 'no-output' }
   | ({ what: 'interrupted' } & Pick<Interruption, 'instance' | 'by'>)
@@ -17,7 +17,7 @@ type Happening =
   | { what: 'waiting'; source: string; offset: number };
 
 /** How it ended has no time. */
-export type RecordStep = Happening & { atMs?: number };
+export type RecordStep = StepFacts & { atMs?: number };
 
 /** Each join and each rebalance has these. */
 const routine = ['ok', 'open', 'MEMBER_ID_REQUIRED', 'REBALANCE_IN_PROGRESS'];
@@ -37,7 +37,7 @@ export function followRecord(
   const { sentNs, first, secondNs } = input;
   const offset = input.offset!;
   const steps: RecordStep[] = [];
-  const add = (atNs: number, step: Happening): unknown =>
+  const add = (atNs: number, step: StepFacts): unknown =>
     steps.push({ ...step, atMs: Math.round(atNs / nsPerMs) });
   // A sampled request can have the time of an earlier one.
   const addPoint = (what: 'fetched' | 'committed' | 'resumed' | 'next-fetch', point?: Point): unknown =>

@@ -8,7 +8,7 @@ const quietNs = 7_000 * nsPerMs;
 const manyRebalances = 5;
 const longNs = 30_000 * nsPerMs;
 
-interface Unrest {
+interface RebalanceLoop {
   group: string;
   /** Since then, Kafka was healthy and all instances were running. */
   sinceNs: number;
@@ -31,11 +31,11 @@ function findPeriodNs(rebalancesNs: readonly number[]): number {
 }
 
 /** The groups that have not been quiet for long enough, the worst first. */
-export function listUnrest(progress: ServiceProgress, healedNs = Infinity): Unrest[] {
+export function listRebalanceLoops(progress: ServiceProgress, healedNs = Infinity): RebalanceLoop[] {
   const { groups, interruptions, caughtUp, untilNs } = progress;
   const endedNs = interruptions.at(-1)?.toNs ?? 0;
   const sinceNs = Math.max(caughtUp?.timeNs ?? healedNs, endedNs);
-  const restless = groups.flatMap(({ id, rebalancesNs }) => {
+  const loops = groups.flatMap(({ id, rebalancesNs }) => {
     const needless = rebalancesNs.filter((atNs) => atNs > sinceNs);
     const periodNs = Math.max(
       listIntervals(needless).at(-1) ?? 0,
@@ -45,5 +45,5 @@ export function listUnrest(progress: ServiceProgress, healedNs = Infinity): Unre
     const isEndless = needless.length >= manyRebalances && untilNs - sinceNs > longNs;
     return { group: id, sinceNs, rebalances: needless.length, isEndless };
   });
-  return restless.sort((a, b) => b.rebalances - a.rebalances);
+  return loops.sort((a, b) => b.rebalances - a.rebalances);
 }

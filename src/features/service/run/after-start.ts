@@ -12,7 +12,7 @@ import type { Access } from '../../../model/cluster/access.ts';
 import { assignment, parseCommand } from '../command.ts';
 import { type CommandContext, launchCommand } from './launch-command.ts';
 
-export interface StepScene extends CommandContext {
+export interface StepContext extends CommandContext {
   access: Access;
   /** For each step, with all of its attempts. */
   atMostMs: number;
@@ -39,8 +39,8 @@ export const findStepVariable = (step: string): string | undefined =>
  * Repeats a step until it succeeds. No exit status tells a service that is still starting from a mistake.
  * @throws StartError with the output of the step
  */
-export async function runStep(step: string, scene: StepScene): Promise<void> {
-  const { atMostMs, say, signal } = scene;
+export async function runStep(step: string, context: StepContext): Promise<void> {
+  const { atMostMs, say, signal } = context;
   const name = `the after-start step "${shortenText(maskText(step), 100)}"`;
   const timeout = AbortSignal.timeout(atMostMs);
   const limit = AbortSignal.any([signal, timeout]);
@@ -48,7 +48,7 @@ export async function runStep(step: string, scene: StepScene): Promise<void> {
   let last: Failure | undefined;
   while (!timeout.aborted) {
     signal.throwIfAborted();
-    const failure = await attemptStep(step, { ...scene, signal: limit }).catch(
+    const failure = await attemptStep(step, { ...context, signal: limit }).catch(
       ({ message }: Error): Failure => ({ what: `could not start (${message})` }),
     );
     signal.throwIfAborted();
@@ -67,12 +67,12 @@ export async function runStep(step: string, scene: StepScene): Promise<void> {
   );
 }
 
-async function attemptStep(step: string, scene: StepScene): Promise<Failure | undefined> {
+async function attemptStep(step: string, context: StepContext): Promise<Failure | undefined> {
   const command = parseCommand(step);
   const [, variable, line = command.line] = assignment.exec(command.line) ?? [];
-  using files = writeClientFiles(scene.access);
-  const options = { signal: scene.signal, environment: files.environment, mayCreate: true };
-  const { ending, stdout, stderr } = await launchCommand({ ...command, line }, scene, options);
+  using files = writeClientFiles(context.access);
+  const options = { signal: context.signal, environment: files.environment, mayCreate: true };
+  const { ending, stdout, stderr } = await launchCommand({ ...command, line }, context, options);
   const lacksShell = /"sh": executable file not found/.test(stdout + stderr);
   if (lacksShell && command.service !== undefined)
     return {
@@ -91,19 +91,19 @@ async function attemptStep(step: string, scene: StepScene): Promise<Failure | un
   if (!/^.+$/.test(value) || value === 'null')
     return { what: `did not print one line with the value of ${variable}: ${quote}` };
   rememberSecret(value);
-  scene.variables[variable] = value;
+  context.variables[variable] = value;
   return undefined;
 }
 
 /** @returns a function that runs these steps again in the background, because a token has expired */
-export function prepareRenewal(steps: readonly string[], scene: StepScene): () => void {
+export function prepareRenewal(steps: readonly string[], context: StepContext): () => void {
   let earliestMs = 0;
   return async () => {
     if (performance.now() < earliestMs) return;
     earliestMs = Infinity;
-    const signal = AbortSignal.any([scene.signal, AbortSignal.timeout(reportAfterMs)]);
+    const signal = AbortSignal.any([context.signal, AbortSignal.timeout(reportAfterMs)]);
     // After a failure, the next refused request starts another attempt.
-    for (const step of steps) await attemptStep(step, { ...scene, signal }).catch(() => {});
+    for (const step of steps) await attemptStep(step, { ...context, signal }).catch(() => {});
     earliestMs = performance.now() + retryAfterMs;
   };
 }

@@ -71,11 +71,11 @@ function findCapacity(smaller: Burst, larger: Burst | undefined): number | undef
 
 /** @returns undefined if some inputs do not come out, as when the service waits for a full batch */
 async function sendBurst(parts: ServiceParts, size: number): Promise<Burst | undefined> {
-  const { inputs, progress, signal } = parts;
-  const [first, beganMs] = [progress.next(), performance.now()];
+  const { inputs, pending, signal } = parts;
+  const [first, beganMs] = [pending.next(), performance.now()];
   inputs.write('warm-up', burstRate);
-  await waitUntil(async () => progress.next() >= first + size, { atMostMs: silentForMs, pollMs: 10, signal });
+  await waitUntil(async () => pending.next() >= first + size, { atMostMs: silentForMs, pollMs: 10, signal });
   await inputs.pause();
   if (!(await untilDrained(parts, first, silentForMs))) return undefined;
-  return { inputs: progress.next() - first, tookMs: performance.now() - beganMs };
+  return { inputs: pending.next() - first, tookMs: performance.now() - beganMs };
 }

@@ -16,7 +16,7 @@ import { toServiceRecord } from './topics.ts';
 export type Ending = Omit<BodyOf<'pipeline-ended'>, 'kind'>;
 
 /** A service that still works after this many times the patience is behind. */
-const maxPatiences = 15;
+const maxWaitFactor = 15;
 /** So many inputs in a row take every way through a service that repartitions them. */
 const inputsInRow = 100;
 /** A service that has exited so often at an invalid record, and has just done so again, is stuck. */
@@ -28,29 +28,29 @@ const crashLoop = { exits: 5, lastWithinMs: 1_000 };
  */
 export async function catchUp(run: RunState, awaitsDuplicates: boolean): Promise<Ending> {
   const parts = run.service;
-  const { inputs, outputs, progress, hasApiOrCommandInput, began, patienceMs, signal } = parts;
+  const { inputs, outputs, pending, hasApiOrCommandInput, began, patienceMs, signal } = parts;
   const hasUnseenPartitions = hasApiOrCommandInput || began.chain !== undefined;
   await outputs.followNewPartitions();
-  const [first, beganMs] = [progress.next(), performance.now()];
+  const [first, beganMs] = [pending.next(), performance.now()];
   inputs.write('trailing', parts.rate);
   const findState = async () => {
-    const behind = progress.listBehind(first);
+    const behind = pending.listBehind(first);
     if (behind.length === 0) return 'caught-up';
-    const silenceMs = Math.min(progress.getSilenceMs(behind), performance.now() - beganMs);
+    const silenceMs = Math.min(pending.getSilenceMs(behind), performance.now() - beganMs);
     return silenceMs > patienceMs || isInCrashLoop(run) ? 'stuck' : undefined;
   };
   let state: Ending['state'] =
-    (await waitUntil(findState, { atMostMs: maxPatiences * patienceMs, signal })) || 'behind';
-  const behind = progress.listBehind(first);
-  if (state === 'stuck' && !hasApiOrCommandInput && !progress.hasAcknowledged(behind))
+    (await waitUntil(findState, { atMostMs: maxWaitFactor * patienceMs, signal })) || 'behind';
+  const behind = pending.listBehind(first);
+  if (state === 'stuck' && !hasApiOrCommandInput && !pending.hasAcknowledged(behind))
     throw new EnvironmentError(
       `Kafka accepts no writes to ${behind.join(', ')}, so it is unknown whether the service has caught up`,
     );
   if (state === 'caught-up') {
-    const hopeless = await findAbsent(parts);
+    const neverStored = await findAbsent(parts);
     // An inner step can still be stopped for a part of the records.
     const isWhole = async () =>
-      progress.listMissing().every((number) => hopeless.has(number)) || progress.hasRow(first, inputsInRow);
+      pending.listMissing().every((number) => neverStored.has(number)) || pending.hasRow(first, inputsInRow);
     const rowMs = hasUnseenPartitions ? (1_000 * inputsInRow) / parts.rate : 0;
     const findEnd = async () => ((await isWhole()) ? 'caught-up' : isInCrashLoop(run) && 'stuck');
     state = (await waitUntil(findEnd, { atMostMs: patienceMs + rowMs, pollMs: 250, signal })) || state;
@@ -58,31 +58,31 @@ export async function catchUp(run: RunState, awaitsDuplicates: boolean): Promise
   await inputs.pause();
 
   const absent = await findAbsent(parts);
-  for (const number of absent) progress.forget(number);
+  for (const number of absent) pending.forget(number);
   const ending = { absent: [...absent], problems: null };
   if (state === 'stuck') await requireVisible(parts);
   if (state !== 'caught-up') return { ...ending, state };
 
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
-  if (!awaitsDuplicates && progress.listMissing().length === 0) return { ...ending, state };
+  if (!awaitsDuplicates && pending.listMissing().length === 0) return { ...ending, state };
   let missing: number;
-  const hasFewer = async () => progress.listMissing().length < missing;
+  const hasFewer = async () => pending.listMissing().length < missing;
   const getWaitMs = () =>
     Math.max(0, shareOfStragglers * patienceMs - (hasUnseenPartitions ? 0 : getRetryTimeMs(parts)));
-  do missing = progress.listMissing().length;
+  do missing = pending.listMissing().length;
   while (
     (awaitsDuplicates || missing > 0) &&
     (await waitUntil(hasFewer, { atMostMs: getWaitMs(), pollMs: 250, signal }))
   );
   // An open transaction can hide missing records, and duplicates.
   if (!(await outputs.reachEnd(patienceMs, signal))) return { ...ending, state: 'behind' };
-  if (progress.listMissing().length === 0) return { ...ending, state };
-  if (!progress.hasRow(first, inputsInRow)) {
+  if (pending.listMissing().length === 0) return { ...ending, state };
+  if (!pending.hasRow(first, inputsInRow)) {
     await requireVisible(parts);
     // Behind an API or another service, a stalled partition shows only as gaps among the new inputs.
     if (hasUnseenPartitions) return { ...ending, state: 'stuck' };
   }
-  await outputs.searchAgain(progress.listMissing());
+  await outputs.searchAgain(pending.listMissing());
   return { ...ending, state };
 }
 
@@ -96,16 +96,16 @@ const isInCrashLoop = ({ service: { started }, invalidAtMs }: RunState): boolean
  * instance that ended after its commit may have left the input in a store, so its successor still gets time.
  * @returns Infinity if no instance has ever fetched the input, and 0 if nothing is known
  */
-export function getRetryTimeMs({ progress, currentRun, started }: ServiceParts): number {
+export function getRetryTimeMs({ pending, currentRun, started }: ServiceParts): number {
   const now = currentRun.getProgress();
   const endedNs = listEndings(now).at(-1)?.toNs;
   if (endedNs === undefined || started?.instances.length !== 1) return 0;
   const sinceMs = (now.untilNs - endedNs) / nsPerMs;
-  return progress.locate(new Set(progress.listMissing())).reduce((longestMs, { number, source, offset }) => {
+  return pending.locate(new Set(pending.listMissing())).reduce((longestMs, { number, source, offset }) => {
     const partition = getPartition(now, source);
     const fetches = partition.fetched.filter(({ atNs }) => atNs > endedNs);
     const isSkipped = fetches.length > 0 && fetches.every((each) => each.offset > offset);
-    if (isSkipped && progress.getAgeMs(number) < sinceMs) return Infinity;
+    if (isSkipped && pending.getAgeMs(number) < sinceMs) return Infinity;
     return Math.max(longestMs, findCommitted(listCommits(partition), endedNs) > offset ? sinceMs : 0);
   }, 0);
 }
@@ -124,10 +124,10 @@ async function findAbsent({
   hasApiOrCommandInput,
   inputTopics,
   outputs: { translation },
-  progress,
+  pending,
   format,
 }: ServiceParts): Promise<Set<number>> {
-  const missing = hasApiOrCommandInput ? [] : progress.listMissing();
+  const missing = hasApiOrCommandInput ? [] : pending.listMissing();
   // A count does not say which input it lacks, so any input of the key can be the one that Kafka has lost.
   const isCount = format.results === 'count-per-key';
   const absent = new Set(isCount ? translation!.listRelated(missing) : missing);
@@ -167,7 +167,7 @@ export async function catchUpWithCheck(parts: ServiceParts): Promise<Ending> {
       isDeepStrictEqual(format.check!(written, outputs.kept), problems)
     );
   };
-  const limit = { atMostMs: maxPatiences * patienceMs, pollMs: 500, signal };
+  const limit = { atMostMs: maxWaitFactor * patienceMs, pollMs: 500, signal };
   if (!(await waitUntil(isDecided, limit))) return { state: 'behind', absent: [], problems };
   if (problems.length === 0) return { state: 'caught-up', absent: [], problems };
   inputs.write('trailing', parts.rate);

@@ -16,7 +16,7 @@ import { joinPairs } from './results/read-total.ts';
 import type { Translation } from './results/translation.ts';
 import type { OnResult, Sink } from './sink.ts';
 
-export interface CommandScene extends CommandContext {
+export interface QueryContext extends CommandContext {
   format: RecordFormat;
   clock: RunClock;
   emit: Emit;
@@ -38,11 +38,11 @@ const orUpdates = '. If the service updates one row for each key, set --results 
 /** @param translation gets all rows of a group whenever they change, and `onResult` then gets nothing */
 export function openCommandSink(
   command: Command,
-  scene: CommandScene,
+  context: QueryContext,
   onResult: OnResult,
   translation?: Pick<Translation, 'findGroups' | 'listInputs' | 'replace'>,
 ): Sink {
-  const { format, clock, emit, late } = scene;
+  const { format, clock, emit, late } = context;
   const stop = new AbortController();
   /** Skips the pause before the next query. */
   let hurry: AbortController;
@@ -78,7 +78,7 @@ export function openCommandSink(
     reported.set(inputs, Math.max(rows.length, reported.get(inputs) ?? 0));
   };
   const query = async (startedMs: number): Promise<void> => {
-    const printed = await runQuery(command, scene, stop.signal);
+    const printed = await runQuery(command, context, stop.signal);
     const lines = (isTotal(format.results) ? joinPairs(printed) : printed)
       .split(/\r?\n/)
       .filter((line) => line !== '');

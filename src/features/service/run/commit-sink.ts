@@ -11,7 +11,7 @@ import type { Input } from './inputs.ts';
 import { type RecordFormat, toLineRecord } from './records.ts';
 import type { OnResult, Sink } from './sink.ts';
 
-export interface CommitScene {
+export interface CommitContext {
   admin: Admin;
   format: RecordFormat;
   groups: NewGroups | undefined;
@@ -22,8 +22,8 @@ const searchEveryMs = 500;
 /** The first intervals are those of the warm-up. Faults make later ones longer. */
 const sampledIntervals = 9;
 
-export function openCommitSink(topics: readonly string[], scene: CommitScene, onResult: OnResult): Sink {
-  const { admin, format, groups, getProgress } = scene;
+export function openCommitSink(topics: readonly string[], context: CommitContext, onResult: OnResult): Sink {
+  const { admin, format, groups, getProgress } = context;
   const stop = new AbortController();
   let waiting: Input[] = [];
   const committedAtMs = new Map<string, number>();

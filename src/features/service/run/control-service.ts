@@ -10,7 +10,7 @@ import { hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up
 
 /** What faults and steps can do with a running service. */
 export function controlService(state: RunState, topics: TopicChanges): ServiceControl {
-  const { currentRun, started, inputs, progress, wire, began, read, hasApiOrCommandInput } = state.service;
+  const { currentRun, started, inputs, pending, wire, began, read, hasApiOrCommandInput } = state.service;
   const { group, output, nextTopic, rate, startMs, hasOtherClients, otherReader } = state.service;
   const { store, changeAddress, backends, wipeVolumes } = state.service.runtime ?? {};
   const { mayNeedDisk } = state.service.options;
@@ -24,7 +24,7 @@ export function controlService(state: RunState, topics: TopicChanges): ServiceCo
       isTransactional: wire.seen.clients.values().some(({ transactionMs }) => transactionMs),
     }),
     instances: started?.instances ?? [],
-    ...(hasApiOrCommandInput && { countAccepted: () => progress.listAcknowledged().length }),
+    ...(hasApiOrCommandInput && { countAccepted: () => pending.listAcknowledged().length }),
     listMembersBeforeFault: () => state.membersBeforeFault,
     canSignal: async (instance) => (await started?.canSignal(instance)) ?? false,
     join: async (instance) => await started?.join(instance),
@@ -34,9 +34,9 @@ export function controlService(state: RunState, topics: TopicChanges): ServiceCo
     skipSteps: () => emit({ kind: 'steps-skipped' }),
     untilFlowing: (atMostMs) => untilFlowing(state.service, atMostMs),
     async untilFlowingOrEnded(atMostMs) {
-      const first = progress.next();
+      const first = pending.next();
       const hasEnded = (): boolean => currentRun.getProgress().interruptions.length > 0;
-      const isDecided = async (): Promise<boolean> => hasEnded() || progress.listBehind(first).length === 0;
+      const isDecided = async (): Promise<boolean> => hasEnded() || pending.listBehind(first).length === 0;
       await waitUntil(isDecided, { atMostMs, pollMs: 250, signal: currentRun.signal });
       return hasEnded();
     },

@@ -7,14 +7,14 @@ import { trackGroupHistory } from '../measure/group-history.ts';
 import { trackWireHistory } from '../measure/wire-history.ts';
 import { buildProgress, type ServiceProgress } from '../progress/progress.ts';
 import { type LateOutputs, trackLateOutputs } from './late-outputs.ts';
-import type { RuntimeScene } from './runtime.ts';
+import type { RuntimeContext } from './runtime.ts';
 
-export interface ServiceRun extends Omit<RuntimeScene, 'emit'> {
+export interface ServiceRun extends Omit<RuntimeContext, 'emit'> {
   clock: RunClock;
   record(entry: Entry): void;
 }
 
-export interface CurrentRun extends RuntimeScene {
+export interface CurrentRun extends RuntimeContext {
   clock: RunClock;
   late: LateOutputs;
   /** Aborts the signal, as any run does that ends early. */

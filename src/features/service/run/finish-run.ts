@@ -32,10 +32,10 @@ const maxQueriedInputs = 30_000;
 export async function finishRun(state: RunState, options: FinishOptions): Promise<FinishedRun> {
   const { guarantees, haveTopicsChanged, revise } = options;
   const { service } = state;
-  const { currentRun, inputs, outputs, progress, format, began, patienceMs } = service;
+  const { currentRun, inputs, outputs, pending, format, began, patienceMs } = service;
   const allowsDuplicates = began.expect === 'at-least-once';
   const ignoresDuplicates = allowsDuplicates && service.options.isLight === true;
-  const firstTrailing = progress.next();
+  const firstTrailing = pending.next();
   const hasRoom = !outputs.shapes.has(commandSink) || firstTrailing < maxQueriedInputs;
   const isReusable = hasRoom && !haveTopicsChanged;
   const isDeferred = !ignoresDuplicates && revise !== undefined && isReusable;

@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { getTopic, namePartition } from '../../../model/cluster/partitions.ts';
 import { type Chain, describeChain, listInnerTopics } from '../chain.ts';
-import { type ChainClues, findHops } from './find-chain.ts';
+import { type ChainEvidence, findHops } from './find-chain.ts';
 import type { ServiceParts } from './launch-service.ts';
 import type { RecordFormat, ServiceRecord } from './records.ts';
 import { readInputs } from './relay.ts';
@@ -24,7 +24,7 @@ export interface FollowedChain extends AsyncDisposable {
 /** The topics that one service writes and another one reads. Open them before the first judged input. */
 export function openSharedTopics(
   admin: Admin,
-  traffic: ChainClues['traffic'],
+  traffic: ChainEvidence['traffic'],
   known: readonly string[],
 ): Promise<ServiceTopic[]> {
   const all = [...traffic.values()];
@@ -37,16 +37,17 @@ export function openSharedTopics(
 
 /** @returns undefined if the inputs pass through only one service, or if their path is unclear */
 export async function followChain(
-  scene: ServiceParts,
+  context: ServiceParts,
   shared: readonly ServiceTopic[],
-  clues: Omit<ChainClues, 'carriers'> & { tested: string },
+  evidence: Omit<ChainEvidence, 'carriers'> & { tested: string },
 ): Promise<FollowedChain | undefined> {
-  const { access, currentRun, format, patienceMs, signal } = scene;
-  const hops = findHops({ ...clues, carriers: await listCarriers(shared, scene) });
+  const { access, currentRun, format, patienceMs, signal } = context;
+  const hops = findHops({ ...evidence, carriers: await listCarriers(shared, context) });
   if (hops === undefined || hops.length < 2) return undefined;
-  const chain = { hops, tested: clues.tested, beginsWithApi: hops[0]!.service === clues.api };
+  const chain = { hops, tested: evidence.tested, beginsWithApi: hops[0]!.service === evidence.api };
   // The relay tells an API from its only worker, also without Compose.
-  if (chain.beginsWithApi && hops.length === 2 && clues.named.join() === hops[1]!.service) return undefined;
+  if (chain.beginsWithApi && hops.length === 2 && evidence.named.join() === hops[1]!.service)
+    return undefined;
   currentRun.say(`the inputs pass through ${describeChain(hops)}`);
 
   const topics = listInnerTopics(chain).map((name) => shared.find((each) => each.name === name)!);
@@ -69,7 +70,7 @@ export async function followChain(
   const hasDroppedInput = async (topic: ServiceTopic): Promise<boolean> => {
     const own = seen.filter(({ source }) => getTopic(source) === topic.name);
     const numbers = new Set(own.flatMap(({ record }) => format.findInCopy(record)));
-    const missing = numbers.intersection(new Set(scene.progress.listMissing()));
+    const missing = numbers.intersection(new Set(context.pending.listMissing()));
     return missing.size > 0 && !missing.isSubsetOf(await readNumbers(topic, format));
   };
   const opened = opening.move();
@@ -97,11 +98,11 @@ export async function followChain(
 /** A topic that gets only some of the inputs cannot show where the others were lost. */
 async function listCarriers(
   topics: readonly ServiceTopic[],
-  { progress, format }: ServiceParts,
+  { pending, format }: ServiceParts,
 ): Promise<string[]> {
-  const delivered = new Set(progress.listAcknowledged())
-    .difference(new Set(progress.listMissing()))
-    .difference(progress.deadLetters);
+  const delivered = new Set(pending.listAcknowledged())
+    .difference(new Set(pending.listMissing()))
+    .difference(pending.deadLetters);
   const carriers: string[] = [];
   for (const topic of delivered.size > 0 ? topics : [])
     if (delivered.isSubsetOf(await readNumbers(topic, format))) carriers.push(topic.name);

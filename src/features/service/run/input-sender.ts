@@ -100,7 +100,7 @@ export function openHttpSender(
 export function openCommandSender(
   text: string,
   format: Pick<RecordFormat, 'fill' | 'returned'>,
-  scene: CommandContext & { signal: AbortSignal },
+  context: CommandContext & { signal: AbortSignal },
 ): InputSender {
   const { service, line } = parseCommand(text);
   return {
@@ -110,10 +110,10 @@ export function openCommandSender(
     async send({ value }, number) {
       using expected = format.returned?.expect(number);
       const timeout = AbortSignal.timeout(answerWithinMs);
-      const options = { input: value, signal: AbortSignal.any([scene.signal, timeout]) };
+      const options = { input: value, signal: AbortSignal.any([context.signal, timeout]) };
       try {
         const command = { service, line: format.fill(line, number) };
-        const { ending, stdout, stderr } = await launchCommand(command, scene, options);
+        const { ending, stdout, stderr } = await launchCommand(command, context, options);
         if (ending === undefined)
           throw new Error(`it did not finish within ${formatDuration(answerWithinMs)}`);
         if (ending.status !== 0)

@@ -3,7 +3,7 @@
 import { StartError, UsageError } from '../../../base/errors.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
 import { findEndpoint } from '../endpoint.ts';
-import { minStepLimitMs, prepareRenewal, runStep, type StepScene } from './after-start.ts';
+import { minStepLimitMs, prepareRenewal, runStep, type StepContext } from './after-start.ts';
 import { type CurrentRun, followRuns } from './current-run.ts';
 import { trackLastLine } from './errors.ts';
 import { expectGroups } from './group.ts';
@@ -17,7 +17,7 @@ import { createRecordFormat, type RecordFormat } from './records.ts';
 import { trackReturnedIds } from './returned-ids.ts';
 import { type Runtime, runAsProcesses, runBesideProject, runInCompose } from './runtime.ts';
 import { localReach } from './service-control.ts';
-import type { ServiceOptions, ServiceScene } from './service-options.ts';
+import type { ServiceContext, ServiceOptions } from './service-options.ts';
 import { countMostPartitions, listTopics, openTopic, requireTopic } from './topics.ts';
 import { listTokenSteps, readVariables } from './variables.ts';
 
@@ -33,21 +33,21 @@ export const defaultStartMs = 60_000;
 
 /** @param cleanUp gets everything that must be stopped with the service */
 export async function launchService(
-  scene: ServiceScene,
+  context: ServiceContext,
   options: ServiceOptions,
   cleanUp: AsyncDisposableStack,
 ) {
-  const { cluster, admin, clientSettings } = scene;
+  const { cluster, admin, clientSettings } = context;
   const { access } = cluster;
   const { input, returnedId, patienceMs, project } = options;
   const endpoint = findEndpoint(input);
   // With HTTP requests or runs of a command, there are no input topics, and their partitions are unknown.
   const hasApiOrCommandInput = (endpoint ?? options.inputCommand) !== undefined;
-  const currentRun = followRuns(scene, patienceMs);
+  const currentRun = followRuns(context, patienceMs);
   const { clock, emit, fail, signal } = currentRun;
 
   // 1. The topics and the records.
-  for (const name of listTopics(options)) await requireTopic(admin, name, scene.shape);
+  for (const name of listTopics(options)) await requireTopic(admin, name, context.shape);
   const inputTopics = await Promise.all(listTopics({ input }).map((name) => openTopic(admin, name)));
   const variables = readVariables(options);
   const returned = returnedId === undefined ? undefined : trackReturnedIds(returnedId, fail);
@@ -61,39 +61,39 @@ export async function launchService(
   // A service that is already running has no runtime and no instances, and its group cannot be identified.
   const groups = (options.command ?? project) === undefined ? undefined : await expectGroups(admin);
   const wire = cleanUp.use(await recordWire(cluster.wire, currentRun, project?.service));
-  const progress = trackPendingInputs();
+  const pending = trackPendingInputs();
   const lastLine = trackLastLine();
-  const checkKeys = hasApiOrCommandInput ? undefined : watchKeyMismatch(format, progress, fail);
+  const checkKeys = hasApiOrCommandInput ? undefined : watchKeyMismatch(format, pending, fail);
   const onServiceLine = (line: string): void => {
     lastLine.add(line);
     checkKeys?.(line);
   };
-  const runtime = cleanUp.use(await openRuntime({ ...scene, ...currentRun, onServiceLine }, options));
+  const runtime = cleanUp.use(await openRuntime({ ...context, ...currentRun, onServiceLine }, options));
   const reach = runtime?.reach ?? localReach;
 
   // 3. Its outputs and its inputs.
   const outputs = await followOutputs(
-    { access, admin, groups, format, progress, reach, variables, ...currentRun },
+    { access, admin, groups, format, pending, reach, variables, ...currentRun },
     options,
   );
   cleanUp.defer(outputs.stop);
   const atMostMs = Math.max(patienceMs, minStepLimitMs);
-  const stepScene = { ...currentRun, reach, variables, atMostMs, access: cluster.clientAccess };
+  const stepContext = { ...currentRun, reach, variables, atMostMs, access: cluster.clientAccess };
   const sender = endpoint
-    ? openHttpSender(endpoint, format, stepScene, prepareRenewal(listTokenSteps(options), stepScene))
+    ? openHttpSender(endpoint, format, stepContext, prepareRenewal(listTokenSteps(options), stepContext))
     : options.inputCommand
-      ? openCommandSender(options.inputCommand, format, stepScene)
+      ? openCommandSender(options.inputCommand, format, stepContext)
       : await openTopicSender(access, inputTopics);
   const inputs = openInputs(clock, {
     ...{ access, sender, format },
     onError: fail,
     onSend(input) {
-      progress.send(input);
+      pending.send(input);
       outputs.translation?.send(input);
     },
     onResult(event) {
-      if (event.outcome === 'ok') progress.acknowledge(event.number, event.offset);
-      else if (event.outcome === 'fail' || hasApiOrCommandInput) progress.forget(event.number);
+      if (event.outcome === 'ok') pending.acknowledge(event.number, event.offset);
+      else if (event.outcome === 'fail' || hasApiOrCommandInput) pending.forget(event.number);
       emit(event);
       outputs.noticeInput(event);
     },
@@ -104,7 +104,7 @@ export async function launchService(
   const started =
     runtime && (await startInstances(runtime, { admin, clock, emit, signal, count: options.instances }));
   const startedAtMs = performance.now();
-  await runStepsAfterStart(options.afterStart ?? [], started, stepScene);
+  await runStepsAfterStart(options.afterStart ?? [], started, stepContext);
   if (options.schemaRegistry !== undefined)
     await format.useRegistry({
       ...{ url: options.schemaRegistry, reach, signal },
@@ -112,7 +112,7 @@ export async function launchService(
       startsWithinMs: Math.max(patienceMs, defaultStartMs),
     });
   return {
-    ...{ started, inputs, outputs, inputTopics, progress, format, hasApiOrCommandInput, patienceMs, signal },
+    ...{ started, inputs, outputs, inputTopics, pending, format, hasApiOrCommandInput, patienceMs, signal },
     ...{ admin, access, options, clientSettings },
     ...{ currentRun, wire, groups, runtime, startedAtMs, getLastLine: lastLine.get },
   };
@@ -121,10 +121,10 @@ export async function launchService(
 async function runStepsAfterStart(
   steps: readonly string[],
   started: Instances | undefined,
-  scene: StepScene,
+  context: StepContext,
 ): Promise<void> {
   for (const step of steps) {
-    await runStep(step, scene).catch((error) => {
+    await runStep(step, context).catch((error) => {
       throw started && error instanceof StartError ? new StartError(started.explain(error.message)) : error;
     });
     started?.forgetExits();
@@ -133,11 +133,11 @@ async function runStepsAfterStart(
 
 /** @returns undefined for a service that runs already */
 async function openRuntime(
-  scene: ServiceScene & Pick<CurrentRun, 'emit' | 'fail'>,
+  context: ServiceContext & Pick<CurrentRun, 'emit' | 'fail'>,
   { project, command, containers, input, output = [] }: ServiceOptions,
 ): Promise<Runtime | undefined> {
-  const { cluster, clientSettings } = scene;
-  const containersOfProject = project && (await runInCompose(project, cluster.compose, scene));
+  const { cluster, clientSettings } = context;
+  const containersOfProject = project && (await runInCompose(project, cluster.compose, context));
   if (command === undefined) return containersOfProject;
   const variables = {
     KAFKA_CHAOS_INPUT: input.join(','),
@@ -147,8 +147,8 @@ async function openRuntime(
   };
   const access = cluster.wire?.access ?? cluster.clientAccess;
   // An existing cluster can have further listeners.
-  const onOtherCluster = isExisting(cluster) ? undefined : scene.fail;
-  const processes = runAsProcesses(command, access, variables, { ...scene, onOtherCluster }, containers);
+  const onOtherCluster = isExisting(cluster) ? undefined : context.fail;
+  const processes = runAsProcesses(command, access, variables, { ...context, onOtherCluster }, containers);
   return containersOfProject ? runBesideProject(processes, containersOfProject) : processes;
 }
 
@@ -161,12 +161,12 @@ const outputWithinMs = 10_000;
 /** @returns a function for each line that the service prints */
 export function watchKeyMismatch(
   format: RecordFormat,
-  progress: Pick<PendingInputs, 'hasAny'>,
+  pending: Pick<PendingInputs, 'hasAny'>,
   fail: (error: Error) => void,
 ): (line: string) => void {
   let isDecided = format.check !== undefined;
   return (line) => {
-    isDecided ||= progress.hasAny();
+    isDecided ||= pending.hasAny();
     const [quote, size] = (!isDecided && complaint.exec(line)) || [];
     if (quote === undefined) return;
     isDecided = true;
@@ -176,6 +176,6 @@ export function watchKeyMismatch(
         ? `The keys have that size already. If its values are numbers, ${ofValue}`
         : `If its keys are numbers, set --record-key '{key:${size === '8' ? 'long' : 'int'}}'. If its values are, ${ofValue}`;
     const error = new UsageError(`the service processes no input, and printed "${quote}". ${advice}`);
-    setTimeout(() => progress.hasAny() || fail(error), outputWithinMs).unref();
+    setTimeout(() => pending.hasAny() || fail(error), outputWithinMs).unref();
   };
 }

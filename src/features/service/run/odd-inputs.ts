@@ -4,7 +4,7 @@ import { unlessAborted } from '../../../base/promises.ts';
 import { readCleanupPolicy } from '../../../kafka/requests/configuration.ts';
 import { openKeyedProducer } from '../../../kafka/requests/keyed-producer.ts';
 import { namePartition } from '../../../model/cluster/partitions.ts';
-import type { Oddity } from '../odd-records.ts';
+import type { OddRecordKind } from '../odd-records.ts';
 import type { ServiceRecord } from './records.ts';
 import { readInputs } from './relay.ts';
 import type { OddInput } from './service-control.ts';
@@ -18,11 +18,14 @@ type OddRecord = Pick<ServiceRecord, 'headers'> & Partial<ServiceRecord>;
 const unknownSchema = Buffer.of(0, 0x7f, 0xff, 0xff, 0xff);
 
 /** @returns undefined if the topic is unknown, or if Kafka has not acknowledged the record */
-export async function sendOddInput(oddity: Oddity, service: WarmService): Promise<OddInput | undefined> {
-  const { currentRun, format, inputs, progress } = service;
+export async function sendOddInput(
+  oddity: OddRecordKind,
+  service: WarmService,
+): Promise<OddInput | undefined> {
+  const { currentRun, format, inputs, pending } = service;
   const [topic] = service.read;
   if (topic === undefined) return undefined;
-  const judged = new Set(progress.listAcknowledged());
+  const judged = new Set(pending.listAcknowledged());
   const model = (await readInputs(topic, format)).findLast(({ number }) => judged.has(number));
   if (model === undefined) return undefined;
 
@@ -32,7 +35,7 @@ export async function sendOddInput(oddity: Oddity, service: WarmService): Promis
   // A service may delete or overwrite the results of a key that has a record without a value.
   const isKeyFree = own ? own.hasSpareKey : !invalid.key.equals(model.record.key);
   const apart = { headers: invalid.headers, ...(isKeyFree && { key: invalid.key }) };
-  const records: Record<Oddity, OddRecord> = {
+  const records: Record<OddRecordKind, OddRecord> = {
     invalid,
     repeated: model.record,
     tombstone: apart,
@@ -74,7 +77,7 @@ const isWrittenByUs = ({ name }: ServiceTopic, { inputTopics }: WarmService): bo
   inputTopics.some((each) => each.name === name);
 
 async function findObstacle(
-  oddity: Oddity,
+  oddity: OddRecordKind,
   { key }: OddRecord,
   topic: ServiceTopic,
   service: WarmService,

@@ -5,8 +5,8 @@ import type { Access } from '../../../model/cluster/access.ts';
 import { parseCommand } from '../command.ts';
 import { isTotal } from '../result-kinds.ts';
 import { commandSink, commitSink, isPartial } from '../sinks.ts';
-import { type CommandScene, openCommandSink } from './command-sink.ts';
-import { type CommitScene, openCommitSink } from './commit-sink.ts';
+import { openCommandSink, type QueryContext } from './command-sink.ts';
+import { type CommitContext, openCommitSink } from './commit-sink.ts';
 import type { Input } from './inputs.ts';
 import type { PendingInputs } from './pending-inputs.ts';
 import type { ServiceRecord } from './records.ts';
@@ -27,21 +27,19 @@ export interface OutputOptions {
   deadLetters?: string | readonly string[] | undefined;
 }
 
-interface OutputScene extends CommandScene, CommitScene {
+interface OutputContext extends QueryContext, CommitContext {
   access: Access;
-  progress: PendingInputs;
+  pending: PendingInputs;
 }
 
 export const listSinks = ({ output = [], outputCommand }: OutputOptions): string[] =>
   [output, outputCommand === undefined ? [] : commandSink].flat();
 
-export type Outputs = Awaited<ReturnType<typeof followOutputs>>;
-
 export async function followOutputs(
-  scene: OutputScene,
+  context: OutputContext,
   options: OutputOptions & { input?: readonly string[] },
 ) {
-  const { admin, format, progress, emit } = scene;
+  const { admin, format, pending, emit } = context;
   const { results } = format;
   const names = results === 'none' ? [commitSink] : listSinks(options);
   const shapes = new Map(names.map((name) => [name, trackShape()]));
@@ -70,7 +68,7 @@ export async function followOutputs(
   };
   const reportDeadLetter: OnResult = (record) => {
     const report = (number: number): void => {
-      progress.receiveDeadLetter(number);
+      pending.receiveDeadLetter(number);
       translation?.excuse(number);
       emit({ kind: 'dead-letter', number });
     };
@@ -84,7 +82,7 @@ export async function followOutputs(
     const defect = shapes.get(sink)!.inspect(record, numbers, place);
     for (const number of numbers) {
       reached.getOrInsert(number, []).push(sink);
-      if (!isPartial(reached.get(number)!, together)) progress.receive(number);
+      if (!isPartial(reached.get(number)!, together)) pending.receive(number);
     }
     emit({ kind: 'output', ...output, numbers, ...(defect && { defect }) });
   };
@@ -93,26 +91,26 @@ export async function followOutputs(
       ? undefined
       : translateResults(results, format, {
           onCopy: (number, record, position) => reportInputs(names[0]!, [number], record, position),
-          onChange: (number, isMissing) => (isMissing ? progress.withdraw(number) : progress.receive(number)),
+          onChange: (number, isMissing) => (isMissing ? pending.withdraw(number) : pending.receive(number)),
         });
   const reportOutput =
     (sink: string, isWanted: (number: number) => boolean = () => true): OnResult =>
     (record, position) => {
-      if (translation !== undefined) return translation.add(record, position) || progress.receiveForeign();
+      if (translation !== undefined) return translation.add(record, position) || pending.receiveForeign();
       if (format.check !== undefined) {
         kept.push(record);
         return reportInputs(sink, [], record, position);
       }
       const numbers = format.findInOutput(record).filter(isWanted);
       if (numbers.length > 0) return reportInputs(sink, numbers, record, position);
-      progress.receiveForeign();
+      pending.receiveForeign();
       if (format.hasFind && format.findPlace(record) === 'value') ignored++;
     };
   const noteUnreadable = (error: unknown, isOwn: boolean): void => {
     unreadable.count++;
     unreadable.error ??= error;
     if (isOwn) unreadable.ownCount++;
-    else progress.receiveForeign();
+    else pending.receiveForeign();
   };
   const follow =
     (sink: string): OnResult =>
@@ -140,12 +138,12 @@ export async function followOutputs(
     }
   };
   const openSink = async (name: string): Promise<Sink> => {
-    if (name === commitSink) return openCommitSink(options.input!, scene, follow(name));
-    if (name !== commandSink) return await openTopicSink(await openTopic(admin, name), scene, follow(name));
+    if (name === commitSink) return openCommitSink(options.input!, context, follow(name));
+    if (name !== commandSink) return await openTopicSink(await openTopic(admin, name), context, follow(name));
     const command = parseCommand(options.outputCommand!, options.store);
     return openCommandSink(
       command,
-      scene,
+      context,
       follow(name),
       translation && { ...translation, replace: replaceRows },
     );

@@ -12,7 +12,7 @@ import { amountBase, createRetiringKeys, getKeySizes, spreadSlot } from './resul
 import type { ReturnedIds, TextPlace } from './returned-ids.ts';
 import { fetchFraming, type Registry } from './schemas/registry.ts';
 import { loadSchema } from './schemas/schema.ts';
-import { fillTemplate, fillVariables, headerPattern, usualTemplate } from './template.ts';
+import { defaultTemplate, fillTemplate, fillVariables, headerPattern } from './template.ts';
 
 /** An input or output record of a service. */
 export interface ServiceRecord {
@@ -113,7 +113,7 @@ export function createRecordFormat(
   prefix = String(randomInt(2e6, 9e6)),
 ) {
   const functions = typeof wanted === 'string' ? {} : wanted;
-  const template = typeof wanted === 'string' ? wanted : usualTemplate;
+  const template = typeof wanted === 'string' ? wanted : defaultTemplate;
   refuseAsyncFunctions(functions);
   const hasOnlyTopics =
     !findEndpoint(topics) && !hasInputCommand({ input: topics }) && outputCommand === undefined;

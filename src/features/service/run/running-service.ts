@@ -48,7 +48,7 @@ const promptMs = 2_000;
 
 /** Begins the first run. @param cleanUp belongs to the result, unless this throws */
 export async function keepRunning(warm: WarmService, cleanUp: AsyncDisposableStack): Promise<RunningService> {
-  const { currentRun, started, progress, patienceMs, signal } = warm;
+  const { currentRun, started, pending, patienceMs, signal } = warm;
   const state: RunState = {
     service: warm,
     firstJudged: 0,
@@ -79,9 +79,9 @@ export async function keepRunning(warm: WarmService, cleanUp: AsyncDisposableSta
       // A retry that is still waiting would end with its process.
       if (endsInstance) await pauseUntil(previous.duplicatesUntilMs, signal);
       // Otherwise the fault could hit a batch that has only inputs of the warm-up.
-      const hasJudged = async (): Promise<boolean> => progress.listBehind(state.firstJudged).length === 0;
+      const hasJudged = async (): Promise<boolean> => pending.listBehind(state.firstJudged).length === 0;
       if (state.firstJudged > 0) await waitUntil(hasJudged, { atMostMs: patienceMs, signal });
-      const slowestMs = progress.getSlowestMs();
+      const slowestMs = pending.getSlowestMs();
       state.batchMs = slowestMs > promptMs ? slowestMs : 0;
       await guarantees.prepareForFault(endsInstance);
       await started?.recordUsage();
@@ -135,7 +135,7 @@ async function beginRun(state: RunState, earlierFailures?: string[]): Promise<vo
 }
 
 async function leavePreviousRun(state: RunState, next: ServiceRun, previous: FinishedRun): Promise<void> {
-  const { currentRun, followed, wire, progress } = state.service;
+  const { currentRun, followed, wire, pending } = state.service;
   state.invalidAtMs = Infinity;
   currentRun.enter(next);
   followed?.continue();
@@ -143,14 +143,14 @@ async function leavePreviousRun(state: RunState, next: ServiceRun, previous: Fin
   await reopenTopics(state);
   // With a backlog, the fault would hit inputs that this run does not judge.
   await untilDrained(state.service, previous.firstTrailing, getIdleMs(state.service));
-  progress.forgetAll();
+  pending.forgetAll();
   // The function of the user may have failed for the output of an odd record.
   Object.assign(state.service.outputs.unreadable, { count: 0, ownCount: 0, error: undefined });
 }
 
 /** Leaders were moved between the runs. What that does to the first inputs is no effect of the fault. */
 async function resumeInputs(state: RunState, previous: FinishedRun): Promise<void> {
-  const { inputs, outputs, progress, rate, abortedInputs, patienceMs, signal } = state.service;
+  const { inputs, outputs, pending, rate, abortedInputs, patienceMs, signal } = state.service;
   inputs.write('warm-up', rate);
   await unlessAborted(inputs.writeAborted(abortedInputs, signal), signal);
   const atMostMs = Math.max(patienceMs, defaultStartMs);
@@ -163,7 +163,7 @@ async function resumeInputs(state: RunState, previous: FinishedRun): Promise<voi
     throw new EnvironmentError(`the service stopped working after the previous failure: ${silence}`);
   }
   inputs.write('judged', rate);
-  state.firstJudged = progress.next();
+  state.firstJudged = pending.next();
 }
 
 /** @returns false if that was interrupted, or if an open transaction may hide some */

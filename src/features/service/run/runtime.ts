@@ -23,7 +23,7 @@ export interface Runtime extends RunningProject {
   explain(problem: string): string;
 }
 
-export interface RuntimeScene {
+export interface RuntimeContext {
   /** For an instance or a service. Without it, the output is not kept. */
   logFileOf?: ((name: number | string) => string) | undefined;
   emit: Emit;
@@ -34,7 +34,7 @@ export interface RuntimeScene {
   signal: AbortSignal;
 }
 
-interface ProcessScene extends Pick<RuntimeScene, 'logFileOf' | 'emit' | 'onServiceLine'> {
+interface ProcessContext extends Pick<RuntimeContext, 'logFileOf' | 'emit' | 'onServiceLine'> {
   /** With it, an instance is killed if it connects to another cluster. */
   onOtherCluster?: ((error: Error) => void) | undefined;
 }
@@ -43,7 +43,7 @@ export function runAsProcesses(
   command: string,
   access: Access,
   variables: Readonly<Record<string, string>>,
-  { logFileOf, emit, onServiceLine, onOtherCluster }: ProcessScene,
+  { logFileOf, emit, onServiceLine, onOtherCluster }: ProcessContext,
   containers?: ProgramContainers,
 ): Runtime {
   const files = writeClientFiles(access);
@@ -100,7 +100,7 @@ export function runAsProcesses(
 export async function runInCompose(
   request: ProjectRequest,
   projects: ComposeProjects | undefined,
-  { logFileOf, emit, onServiceLine, say, signal }: RuntimeScene,
+  { logFileOf, emit, onServiceLine, say, signal }: RuntimeContext,
 ): Promise<Runtime> {
   if (projects === undefined)
     throw new UsageError('a Compose project needs a cluster that was booted for it');

@@ -1,7 +1,7 @@
 import type { PacketSwitches } from '../../../model/cluster/abilities/network.ts';
 import type { Switches } from '../../../model/cluster/abilities/switches.ts';
 import type { ControlledProcess } from '../../../model/cluster/built-program.ts';
-import type { Oddity } from '../odd-records.ts';
+import type { OddRecordKind } from '../odd-records.ts';
 
 /** Why a fault does not suit a service. It completes "because …". */
 interface Obstacle {
@@ -81,7 +81,7 @@ export interface ServiceControl extends ProjectControl {
    * Writes to the first of `input`.
    * @returns undefined if there is no such topic, or if Kafka has not acknowledged the record
    */
-  sendOddInput(oddity: Oddity): Promise<OddInput | undefined>;
+  sendOddInput(oddity: OddRecordKind): Promise<OddInput | undefined>;
   /** In a Compose project, the topic to which it passes the inputs on. */
   nextTopic?: string | undefined;
   /** If so, faults of its requests must spare the other services. */

@@ -43,7 +43,7 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   isPatient?: boolean | undefined;
 }
 
-export interface ServiceScene extends ServiceRun {
+export interface ServiceContext extends ServiceRun {
   cluster: Pick<Cluster, 'access' | 'clientAccess' | 'compose' | 'wire' | 'journal' | 'watched'>;
   admin: Admin;
   /** For topics that do not exist. Without it, they have to. */

@@ -1,6 +1,6 @@
 import { launchService } from './launch-service.ts';
 import { keepRunning, type RunningService } from './running-service.ts';
-import type { ServiceOptions, ServiceScene } from './service-options.ts';
+import type { ServiceContext, ServiceOptions } from './service-options.ts';
 import { requireUsedSettings } from './used-settings.ts';
 import { warmUpService } from './warm-service.ts';
 
@@ -10,11 +10,14 @@ import { warmUpService } from './warm-service.ts';
  * @throws UsageError if the service filters, or fans out although exactly once is expected, and `record`
  *   does not describe that; or if it ignores a setting of `--set`
  */
-export async function startService(scene: ServiceScene, options: ServiceOptions): Promise<RunningService> {
+export async function startService(
+  context: ServiceContext,
+  options: ServiceOptions,
+): Promise<RunningService> {
   await using cleanUp = new AsyncDisposableStack();
-  const launched = await launchService(scene, options, cleanUp);
-  const warm = await warmUpService(launched, scene);
+  const launched = await launchService(context, options, cleanUp);
+  const warm = await warmUpService(launched, context);
   cleanUp.use(warm.followed);
-  requireUsedSettings(scene.requiredSettings ?? {}, [...launched.wire.seen.clients.values()]);
+  requireUsedSettings(context.requiredSettings ?? {}, [...launched.wire.seen.clients.values()]);
   return await keepRunning(warm, cleanUp);
 }

@@ -1,7 +1,7 @@
 const names = ['id', 'uuid', 'number', 'key', 'key:uuid', 'amount', 'time', 'timestamp'] as const;
 type Placeholder = (typeof names)[number];
 
-export const usualTemplate = '{"id":"{id}"}';
+export const defaultTemplate = '{"id":"{id}"}';
 
 const placeholders = new RegExp(`\\{(${names.join('|')})\\}`, 'g');
 /** Also as other tools write them: `${id}`, `{{id}}`, `{{ id }}`. */
@@ -19,7 +19,7 @@ export function fillTemplate(
 
 /** @returns what is wrong with the template of a value, as a sentence; undefined if nothing */
 export function validateTemplate(template: string, needsId = true): string | undefined {
-  const lacksId = `the record must be a template that contains {id} or {uuid}, such as ${usualTemplate}, or the name of a file`;
+  const lacksId = `the record must be a template that contains {id} or {uuid}, such as ${defaultTemplate}, or the name of a file`;
   return validatePlaceholders(template) ?? (!needsId || /\{(uu)?id\}/.test(template) ? undefined : lacksId);
 }
 

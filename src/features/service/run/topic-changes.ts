@@ -13,7 +13,7 @@ import { untilFlowing } from './warm-up.ts';
 /** Keeps the inputs and the outputs of a service in step with the faults that change its topics. */
 export function followTopicChanges(state: RunState): TopicChanges & { hasChanged(): boolean } {
   const { service } = state;
-  const { currentRun, wire, admin, inputs, outputs, progress, format, group, patienceMs, signal } = service;
+  const { currentRun, wire, admin, inputs, outputs, pending, format, group, patienceMs, signal } = service;
   let added: string[] = [];
   let lookupsBefore = 0;
   let isReplaced = false;
@@ -73,7 +73,7 @@ export function followTopicChanges(state: RunState): TopicChanges & { hasChanged
       if (format.check !== undefined) return 'your "check" function needs all inputs';
       if (service.read.length === 0) return 'kafka-chaos knows no topic that your service reads';
       if (service.otherReader !== undefined) return `only ${service.otherReader} reads the input topic`;
-      return progress.listMissing().length > 0 ? 'your service had not handled its last inputs' : undefined;
+      return pending.listMissing().length > 0 ? 'your service had not handled its last inputs' : undefined;
     },
     writeUnjudged: () => writeUnjudged(state.service),
     async reopen(options) {
@@ -85,9 +85,9 @@ export function followTopicChanges(state: RunState): TopicChanges & { hasChanged
 }
 
 /** Waits until each key has had another input. */
-async function untilRoundIsSent({ progress, format, patienceMs, signal }: WarmService): Promise<void> {
-  const last = progress.next() + format.round;
-  await waitUntil(async () => progress.next() >= last, { atMostMs: patienceMs, signal });
+async function untilRoundIsSent({ pending, format, patienceMs, signal }: WarmService): Promise<void> {
+  const last = pending.next() + format.round;
+  await waitUntil(async () => pending.next() >= last, { atMostMs: patienceMs, signal });
 }
 
 async function findObstacle(service: WarmService): Promise<GrowthObstacle | undefined> {

@@ -34,10 +34,10 @@ export async function findWaitingInputs(service: ObservedService, untilMs: numbe
 }
 
 async function listWaiting(service: ObservedService): Promise<WaitingInput[]> {
-  const missing = new Set(service.progress.listMissing());
+  const missing = new Set(service.pending.listMissing());
   if (missing.size === 0) return [];
   const now = service.currentRun.getProgress();
-  const inInput = service.progress.locate(missing).filter((place) => isAhead(now, place));
+  const inInput = service.pending.locate(missing).filter((place) => isAhead(now, place));
   const waiting = [...inInput, ...(await findInRetryTopics(service, missing))];
   return [...new Map(waiting.map((place) => [place.number, place])).values()].sort(
     (a, b) => a.number - b.number,

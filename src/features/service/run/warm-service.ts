@@ -10,7 +10,7 @@ import { findJoinedReader } from './group.ts';
 import type { LaunchedService, ServiceParts } from './launch-service.ts';
 import { findRelay } from './relay.ts';
 import type { ServiceControl } from './service-control.ts';
-import type { ServiceScene } from './service-options.ts';
+import type { ServiceContext } from './service-options.ts';
 import { countMostPartitions, listTopics, openTopic, type ServiceTopic } from './topics.ts';
 import { learnShape, requireFlowing } from './warm-up.ts';
 
@@ -22,10 +22,13 @@ export interface WarmService extends ServiceParts, Trace, Pick<ServiceControl, '
 }
 
 /** Sends the first inputs to a service, and learns how it works. */
-export async function warmUpService(launched: LaunchedService, scene: ServiceScene): Promise<WarmService> {
+export async function warmUpService(
+  launched: LaunchedService,
+  context: ServiceContext,
+): Promise<WarmService> {
   const { started, inputs, outputs, format, wire, options, hasApiOrCommandInput, signal } = launched;
   const { input, expect, anyOrder } = options;
-  const { rate, ...fitted } = await chooseRate(launched, scene);
+  const { rate, ...fitted } = await chooseRate(launched, context);
   const parts = { ...launched, rate };
 
   inputs.write('warm-up', rate);
@@ -34,7 +37,7 @@ export async function warmUpService(launched: LaunchedService, scene: ServiceSce
   const finishTrace = await traceInputs(parts);
   await started?.startOthers();
   // Other consumers of the topic would process the aborted records, or wait for the open transaction.
-  const mayAbort = options.abortedInput && !hasApiOrCommandInput && !isExisting(scene.cluster);
+  const mayAbort = options.abortedInput && !hasApiOrCommandInput && !isExisting(context.cluster);
   const abortedInputs = mayAbort ? countMostPartitions(parts.inputTopics) : 0;
   await unlessAborted(inputs.writeAborted(abortedInputs, signal), signal);
   if (options.instances > 1 || abortedInputs > 0) await requireFlowing(parts);
@@ -43,9 +46,9 @@ export async function warmUpService(launched: LaunchedService, scene: ServiceSce
   // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
   const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
   if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
-  if (fanOut) scene.say(fanOut);
+  if (fanOut) context.say(fanOut);
   const { results } = format;
-  const hasOtherOutputs = Boolean(fanOut) || outputs.countIgnored() > launched.progress.next() / 2;
+  const hasOtherOutputs = Boolean(fanOut) || outputs.countIgnored() > launched.pending.next() / 2;
   const showsEachInput = [undefined, 'last-per-key', 'sum-per-key'].includes(results);
   const trace = await finishTrace(Boolean(fanOut) || !showsEachInput);
 
@@ -69,7 +72,7 @@ export async function warmUpService(launched: LaunchedService, scene: ServiceSce
   };
 }
 
-async function chooseRate(launched: LaunchedService, { cluster, say }: ServiceScene): Promise<FittedRate> {
+async function chooseRate(launched: LaunchedService, { cluster, say }: ServiceContext): Promise<FittedRate> {
   const { rate, fitsRate } = launched.options;
   // Bursts could disturb the other clients of a cluster, and the outputs for a check name no input.
   if (!fitsRate || isExisting(cluster) || launched.format.check !== undefined) return { rate };
@@ -99,8 +102,9 @@ interface Trace extends Pick<ServiceControl, 'group' | 'nextTopic' | 'hasOtherCl
  * Call it when the service works, and before the first judged input.
  * @returns a function to call when some judged inputs have come out
  */
-async function traceInputs(scene: ServiceParts): Promise<(isUntraceable: boolean) => Promise<Trace>> {
-  const { admin, options, wire, groups, runtime, inputTopics, outputs, format, hasApiOrCommandInput } = scene;
+async function traceInputs(context: ServiceParts): Promise<(isUntraceable: boolean) => Promise<Trace>> {
+  const { admin, options, wire, groups, runtime, inputTopics, outputs, format, hasApiOrCommandInput } =
+    context;
   // The containers beside a command are no part of a chain.
   const project = options.project?.service === undefined ? undefined : options.project;
   const { traffic } = wire;
@@ -124,7 +128,7 @@ async function traceInputs(scene: ServiceParts): Promise<(isUntraceable: boolean
 
   return async (isUntraceable) => {
     const isLinear = inputTopics.length <= 1 && outputs.shapes.size === 1 && !isUntraceable;
-    const clues = {
+    const evidence = {
       ...{ traffic, tested, storeUsers },
       input: inputTopics[0]?.name,
       output: [options.output].flat()[0],
@@ -132,7 +136,9 @@ async function traceInputs(scene: ServiceParts): Promise<(isUntraceable: boolean
       api: URL.parse(findEndpoint(options.input)?.url ?? '')?.hostname,
     };
     await using onError = new AsyncDisposableStack();
-    const followed = onError.use(project && isLinear ? await followChain(scene, shared, clues) : undefined);
+    const followed = onError.use(
+      project && isLinear ? await followChain(context, shared, evidence) : undefined,
+    );
     const relay = hasApiOrCommandInput
       ? (followed?.topics[0] ?? (await findRelay(consumed, format)))
       : undefined;
@@ -142,7 +148,7 @@ async function traceInputs(scene: ServiceParts): Promise<(isUntraceable: boolean
     const ownGroups = traffic.get(observed?.service ?? tested)?.groups;
     const topics = read.map(({ name }) => name);
     const group =
-      findJoinedReader(scene.currentRun.getProgress(), topics) ??
+      findJoinedReader(context.currentRun.getProgress(), topics) ??
       (await groups?.findReader(topics, ownGroups));
     onError.move();
     return {

@@ -32,20 +32,19 @@ const countPartitions = (topics: ServiceParts['inputTopics']): number =>
 
 /** Waits until a new input of each partition has come out. @returns whether that happened in time */
 export async function untilFlowing(
-  { outputs, inputTopics, progress, format, hasApiOrCommandInput, rate, signal }: ServiceParts,
+  { outputs, inputTopics, pending, format, hasApiOrCommandInput, rate, signal }: ServiceParts,
   atMostMs: number,
   check?: () => void,
 ): Promise<boolean> {
-  const [first, hasNewOutputs] = [progress.next(), outputs.expectEverywhere()];
+  const [first, hasNewOutputs] = [pending.next(), outputs.expectEverywhere()];
   const requestsInRow = getRequestsInRow(rate);
   const partitions = countPartitions(inputTopics);
   const isFlowing = async () => {
     check?.();
-    if (hasApiOrCommandInput) return progress.hasRow(first, requestsInRow);
+    if (hasApiOrCommandInput) return pending.hasRow(first, requestsInRow);
     // Before that, some partitions have had no input.
-    if (progress.next() <= format.round && (format.check || progress.countSources() < partitions))
-      return false;
-    return format.check === undefined ? progress.listBehind(first).length === 0 : await hasNewOutputs();
+    if (pending.next() <= format.round && (format.check || pending.countSources() < partitions)) return false;
+    return format.check === undefined ? pending.listBehind(first).length === 0 : await hasNewOutputs();
   };
   // Otherwise a short wait would end before even a healthy service could be seen to work.
   const lagMs = outputs.getLagMs() + (hasApiOrCommandInput ? (1_000 * requestsInRow) / rate : 0);
@@ -54,33 +53,33 @@ export async function untilFlowing(
 
 /** Like `untilFlowing`, but any new input is enough if not all partitions get one in that time. */
 export async function hasOutput(parts: ServiceParts, atMostMs: number): Promise<boolean> {
-  const { outputs, inputTopics, progress, format, hasApiOrCommandInput, rate, signal } = parts;
-  if (!format.check && progress.getIdleMs() > stoppedAfterMs + outputs.getLagMs()) return false;
+  const { outputs, inputTopics, pending, format, hasApiOrCommandInput, rate, signal } = parts;
+  if (!format.check && pending.getIdleMs() > stoppedAfterMs + outputs.getLagMs()) return false;
   const needed = hasApiOrCommandInput ? getRequestsInRow(rate) : inputsInRow * countPartitions(inputTopics);
   if ((1_000 * needed) / rate < atMostMs || format.check) return await untilFlowing(parts, atMostMs);
-  const first = progress.next();
-  const hasAny = async (): Promise<boolean> => progress.hasRow(first, 1);
+  const first = pending.next();
+  const hasAny = async (): Promise<boolean> => pending.hasRow(first, 1);
   return await waitUntil(hasAny, { atMostMs: atMostMs + outputs.getLagMs() + 1_000 / rate, signal });
 }
 
 /** Waits until the inputs that Kafka has acknowledged so far have come out, too. Lost inputs never do. */
 export async function untilDelivered(parts: ServiceParts, atMostMs: number): Promise<void> {
-  const { progress, format, signal } = parts;
+  const { pending, format, signal } = parts;
   if (format.check !== undefined) return;
-  const earlier = new Set(progress.listAcknowledged());
-  const areDelivered = async () => progress.listMissing().every((number) => !earlier.has(number));
+  const earlier = new Set(pending.listAcknowledged());
+  const areDelivered = async () => pending.listMissing().every((number) => !earlier.has(number));
   await waitUntil(areDelivered, { atMostMs, pollMs: 250, signal });
 }
 
 /** Waits for the inputs from this number on. @returns false if no input comes out for `silentForMs` */
 export async function untilDrained(
-  { progress, signal }: ServiceParts,
+  { pending, signal }: ServiceParts,
   first: number,
   silentForMs: number,
 ): Promise<boolean> {
-  while (progress.countWaiting(first) > 0) {
-    const waiting = progress.countWaiting(0);
-    const hasAdvanced = async (): Promise<boolean> => progress.countWaiting(0) < waiting;
+  while (pending.countWaiting(first) > 0) {
+    const waiting = pending.countWaiting(0);
+    const hasAdvanced = async (): Promise<boolean> => pending.countWaiting(0) < waiting;
     if (!(await waitUntil(hasAdvanced, { atMostMs: silentForMs, signal }))) return false;
   }
   return true;
@@ -91,20 +90,20 @@ export const requireFlowing = (parts: ServiceParts): Promise<void> => requireOut
 
 /** Like `requireFlowing`, but any input is enough. */
 export const requireFirstOutput = (parts: ServiceParts): Promise<void> =>
-  requireOutput(parts, ({ progress, signal }, atMostMs, check) => {
+  requireOutput(parts, ({ pending, signal }, atMostMs, check) => {
     const hasAny = async (): Promise<boolean> => {
       check?.();
-      return progress.hasAny();
+      return pending.hasAny();
     };
     return waitUntil(hasAny, { atMostMs, signal });
   });
 
 async function requireOutput(parts: ServiceParts, waitForOutput: typeof untilFlowing): Promise<void> {
-  const { started, outputs, progress, format, rate, patienceMs } = parts;
+  const { started, outputs, pending, format, rate, patienceMs } = parts;
   const { unreadable } = outputs;
   const atMostMs = Math.max(patienceMs, defaultStartMs) + (1_000 * format.round) / rate;
   const requireReadable = (failures: number) => {
-    if (failures > format.round && !progress.hasAny()) throw unreadable.error;
+    if (failures > format.round && !pending.hasAny()) throw unreadable.error;
   };
   const requireStarting = () => {
     started?.requireStarting();
@@ -119,25 +118,25 @@ async function requireOutput(parts: ServiceParts, waitForOutput: typeof untilFlo
 
 const orTotals = 'For a count or a sum of each key, set --results';
 
-function explainSilence({ inputs, outputs, progress, format }: ServiceParts, within: string): string {
+function explainSilence({ inputs, outputs, pending, format }: ServiceParts, within: string): string {
   const problem = inputs.explainRefusal(within) ?? outputs.findProblem();
   if (problem !== undefined) return problem;
-  if (progress.deadLetters.size > 0 && !progress.hasAny())
-    return `the service sent ${pluralize(progress.deadLetters.size, 'input')} to its dead-letter topic, and processed none ${within}; describe a valid record with --record`;
+  if (pending.deadLetters.size > 0 && !pending.hasAny())
+    return `the service sent ${pluralize(pending.deadLetters.size, 'input')} to its dead-letter topic, and processed none ${within}; describe a valid record with --record`;
   if (format.results === 'none')
     return `no consumer group of the service committed new inputs of each partition ${within}; without an output, kafka-chaos judges a service by the commits of its group. If its results can be read, add --output or --output-command`;
-  const ofResults = !progress.hasAny() && outputs.translation?.explainSilence();
+  const ofResults = !pending.hasAny() && outputs.translation?.explainSilence();
   if (ofResults) return `no input came out ${within}: ${ofResults}`;
-  if (isTotal(format.results) && !progress.hasAny())
+  if (isTotal(format.results) && !pending.hasAny())
     return `no key of an input appeared in ${outputs.name} ${within}; check that each result has its {key}, and that the service accepts the input records`;
-  const ofShortIds = !progress.hasAny() && !format.hasFind && format.returned?.explainShortIds();
+  const ofShortIds = !pending.hasAny() && !format.hasFind && format.returned?.explainShortIds();
   if (ofShortIds) return `no input was recognized in ${outputs.name} ${within}; ${ofShortIds}`;
   if (!outputs.hasAny() && outputs.name === commandSink)
     return `the output command printed no id of an input ${within}; check that it prints the field with the id, and that the service accepts the input records. ${orTotals}`;
   if (!outputs.hasAny())
     return `no output appeared in ${outputs.name} ${within}; check the topic names, and that the service accepts the input records`;
   const backlog = 'If the service is working through a backlog, raise --patience or lower --input-rate';
-  if (format.check === undefined && !progress.hasAny())
+  if (format.check === undefined && !pending.hasAny())
     return `${outputs.name} receives records, but none contains the id of an input; keep the id in the output, or write a "find" function (--record). ${orTotals}. ${backlog}`;
   return `before any fault, new inputs from some partitions did not appear in ${outputs.name} ${within}. ${backlog}; if the service filters records, write a "leavesOut" function (--record)`;
 }
@@ -148,12 +147,12 @@ function explainSilence({ inputs, outputs, progress, format }: ServiceParts, wit
  * @throws UsageError if it leaves out inputs
  */
 export async function learnShape(parts: ServiceParts): Promise<string | undefined> {
-  const { outputs, progress, patienceMs, signal } = parts;
+  const { outputs, pending, patienceMs, signal } = parts;
   await waitForSample(parts);
-  const sample = progress.listAcknowledged();
+  const sample = pending.listAcknowledged();
   await requireFlowing(parts);
   const shapes = [...outputs.shapes];
-  const listValid = (): number[] => sample.filter((number) => !progress.deadLetters.has(number));
+  const listValid = (): number[] => sample.filter((number) => !pending.deadLetters.has(number));
   const listMissing = (): number[] =>
     shapes.reduce((rest, [, shape]) => shape.listMissing(rest), listValid());
   const isComplete = async () => listMissing().length === 0;
@@ -196,12 +195,12 @@ export async function learnShape(parts: ServiceParts): Promise<string | undefine
 }
 
 /** The inputs that waited for the service to start count too, if each of them came out exactly once. */
-async function waitForSample({ outputs, progress, signal }: ServiceParts): Promise<void> {
-  const [last, earliestMs] = [progress.next() + sampleSize, performance.now() + sampleAtLeastMs];
+async function waitForSample({ outputs, pending, signal }: ServiceParts): Promise<void> {
+  const [last, earliestMs] = [pending.next() + sampleSize, performance.now() + sampleAtLeastMs];
   const [shape, ...others] = outputs.shapes.values();
-  const isPlain = (): boolean => others.length === 0 && shape!.isOneToOne() && progress.hasRow(0, sampleSize);
+  const isPlain = (): boolean => others.length === 0 && shape!.isOneToOne() && pending.hasRow(0, sampleSize);
   const isEnough = async (): Promise<boolean> =>
-    progress.next() >= last || (performance.now() >= earliestMs && isPlain());
+    pending.next() >= last || (performance.now() >= earliestMs && isPlain());
   await waitUntil(isEnough, { atMostMs: sampleWithinMs, signal });
 }
 

@@ -47,7 +47,7 @@ export async function findEnds(topics: readonly ServiceTopic[]): Promise<Offsets
 
 /** Call it when the warm-up is over. */
 export async function watchGuarantees(service: WarmService): Promise<GuaranteeWatch> {
-  const { currentRun, inputs, progress, rate, options, signal } = service;
+  const { currentRun, inputs, pending, rate, options, signal } = service;
   const limitMs = Math.max(service.patienceMs, minLimitMs);
   /** How far the service had come after its warm-up, and after each run. */
   const marks = [{ offsets: await findEnds(service.read), atMs: performance.now() }];
@@ -64,20 +64,20 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
       hasCommittedFloor(partitions.find((each) => each.source === source));
     return findOldWork() !== undefined || !hasRequests || Object.keys(marks[0]!.offsets).every(hasFloor);
   };
-  const listPending = (): ServiceGuarantee[] => {
+  const listUndecided = (): ServiceGuarantee[] => {
     const now = currentRun.getProgress();
     const ofOldWork = { ...now, caughtUp: { ...now.caughtUp!, offsets: findOldWork() ?? {} } };
     return serviceGuarantees.filter((each) => each.needsTime?.(slow.has(each) ? ofOldWork : now));
   };
-  const isDecided = async (): Promise<boolean> => listPending().length === 0;
+  const isDecided = async (): Promise<boolean> => listUndecided().length === 0;
   const waitForVerdicts = async (): Promise<boolean> => {
     if ((await waitUntil(isDecided, { atMostMs: briefMs, pollMs, signal })) || !options.isPatient)
       return true;
-    const pending = listPending();
-    const subjects = pending.map(({ subject }) => subject).join(', and ');
+    const undecided = listUndecided();
+    const subjects = undecided.map(({ subject }) => subject).join(', and ');
     currentRun.say(`waiting up to ${formatDuration(limitMs)} to see ${subjects}`);
     const isInTime = await waitUntil(isDecided, { atMostMs: limitMs - briefMs, pollMs, signal });
-    for (const each of pending) slow.add(each);
+    for (const each of undecided) slow.add(each);
     return isInTime;
   };
   return {
@@ -98,7 +98,7 @@ export async function watchGuarantees(service: WarmService): Promise<GuaranteeWa
       currentRun.emit({ kind: 'service-caught-up', offsets, limitMs });
       if (await isDecided()) return true;
       // Some services commit only when they get a record.
-      const first = progress.next();
+      const first = pending.next();
       inputs.write('trailing', rate);
       const isInTime = await waitForVerdicts();
       await inputs.pause();

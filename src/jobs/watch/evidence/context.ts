@@ -3,7 +3,7 @@ import type { Waiver } from '../allowed.ts';
 import type { Finding } from './finding.ts';
 
 /** What the checks of a watch share. They read the history, and send no request. */
-export interface Scene {
+export interface EvidenceContext {
   /** The time of the entry that is being read, in ns since the run began. */
   clock: { now(): number };
   /** Whether `--allow` covers this topic or group. */

@@ -1,7 +1,7 @@
 /** Checks that the user's consumer groups and share groups work after the change as they did before it. */
 
 import { type GroupState, getTopic, type Offsets } from '../../../model/cluster/partitions.ts';
-import type { Scene } from './context.ts';
+import type { EvidenceContext } from './context.ts';
 import { blameRestriction, judgeCommits, judgeLostMembers } from './judge-group.ts';
 import type { Restrictions, Traffic } from './restrictions.ts';
 import { type Backlog, TrackedGroup } from './tracked-group.ts';
@@ -22,7 +22,7 @@ export interface GroupProgress {
  *   reached it is in use
  */
 export function trackGroupProgress(
-  { clock, report, isAllowed }: Scene,
+  { clock, report, isAllowed }: EvidenceContext,
   ends: Offsets,
   recent: ReadonlyMap<string, number>,
   restrictions: Restrictions,

@@ -13,13 +13,13 @@ import type { BodyOf, Entry, Event, EventOf } from '../../../model/history/entry
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
 import { matchAllowed } from '../allowed.ts';
 import type { NewClient, Silence, WatchFacts } from '../events.ts';
-import type { Scene } from './context.ts';
+import type { EvidenceContext } from './context.ts';
 import type { Finding } from './finding.ts';
 import { type Latency, trackLatency } from './latency.ts';
 import { compareLeaders } from './leader-spread.ts';
 import { trackWithdrawals } from './permissions.ts';
 import { trackRestarts } from './restarts.ts';
-import { judgeNewClient, listUnchecked, readRemark } from './simple-findings.ts';
+import { judgeNewClient, listEventFindings, listUnchecked } from './simple-findings.ts';
 import { type TrafficEvidence, trackTraffic } from './traffic.ts';
 import { type Truncation, trackTruncation } from './truncation.ts';
 
@@ -37,7 +37,7 @@ export interface Evidence {
 export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>): Evidence {
   const findings: Finding[] = [];
   let nowNs = start.timeNs;
-  const scene: Scene = {
+  const context: EvidenceContext = {
     clock: { now: () => nowNs },
     isAllowed: matchAllowed(facts.allowed),
     isWaived: (word) => facts.allowed.includes(word),
@@ -55,17 +55,17 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
       facts.kafkaVersion,
     );
 
-  const isOfUser = ({ topic }: Partition): boolean => !isOwn(topic) && !scene.isAllowed(topic);
+  const isOfUser = ({ topic }: Partition): boolean => !isOwn(topic) && !context.isAllowed(topic);
   // The test topic stands in for topics that cannot be seen.
   const needsStandIn = !facts.visible.allTopics || !first.partitions.values().some(isOfUser);
   const restarts = trackRestarts(
-    scene,
+    context,
     (each) => isOfUser(each) || (needsStandIn && each.topic === facts.topic),
   );
-  const truncation = trackTruncation(scene, facts.unsupported.leaderEpochs);
-  const traffic = trackTraffic(scene, () => state, truncation, first);
-  const latency = trackLatency(scene);
-  const withdrawals = trackWithdrawals(scene);
+  const truncation = trackTruncation(context, facts.unsupported.leaderEpochs);
+  const traffic = trackTraffic(context, () => state, truncation, first);
+  const latency = trackLatency(context);
+  const withdrawals = trackWithdrawals(context);
 
   function addState(): void {
     restarts.add(state, silent);
@@ -78,7 +78,7 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
     withdrawals.conclude(facts.limitMs ?? Infinity, facts.unsupported.acls);
     findings.push(
       ...(newClient ? [judgeNewClient(newClient, isHealthy)] : []),
-      ...compareLeaders(first, state, scene.isAllowed),
+      ...compareLeaders(first, state, context.isAllowed),
       ...listUnchecked(facts, isHealthy, groupPauseMs),
     );
   }
@@ -87,7 +87,7 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
     nowNs = event.timeNs;
     restarts.notice(event);
     traffic.add(event);
-    findings.push(...readRemark(event));
+    findings.push(...listEventFindings(event));
     if (event.kind === 'cluster-state') {
       state = decode(event);
       addState();

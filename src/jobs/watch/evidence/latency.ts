@@ -2,7 +2,7 @@ import { formatDuration } from '../../../base/text/words.ts';
 import { computeMedianInterval } from '../../../judge/numbers/median.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Operation } from '../../../model/history/entry.ts';
-import { listNames, type Scene } from './context.ts';
+import { type EvidenceContext, listNames } from './context.ts';
 
 /** Brokers that have just started are somewhat slower, until they have compiled their code. */
 const tooSlow = { factor: 3, ms: 100 };
@@ -23,7 +23,7 @@ export interface Latency {
 }
 
 /** Checks that writes are as fast after the change as before it, on every broker. */
-export function trackLatency({ clock, report, isWaived }: Scene): Latency {
+export function trackLatency({ clock, report, isWaived }: EvidenceContext): Latency {
   const recent = new Map<number, TimedWrite[]>();
   let before = new Map<number, number>();
 

@@ -7,7 +7,7 @@
 import { formatDuration } from '../../../base/text/words.ts';
 import type { Changes } from '../../../model/history/changes.ts';
 import type { WithdrawnAcl } from '../events.ts';
-import type { Scene } from './context.ts';
+import type { EvidenceContext } from './context.ts';
 
 interface Withdrawals {
   /** @param pauseMs the time between two polls */
@@ -16,7 +16,7 @@ interface Withdrawals {
   conclude(limitMs: number, whyUnsupported?: string): void;
 }
 
-export function trackWithdrawals({ clock, report, isAllowed }: Scene): Withdrawals {
+export function trackWithdrawals({ clock, report, isAllowed }: EvidenceContext): Withdrawals {
   const statement = 'permissions-kept';
   const ongoing = new Map<string, WithdrawnAcl & { sinceNs: number }>();
   /** It has only the times that have ended. */

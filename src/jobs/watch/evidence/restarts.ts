@@ -9,7 +9,7 @@ import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Entry } from '../../../model/history/entry.ts';
 import type { Silence } from '../events.ts';
-import type { Scene } from './context.ts';
+import type { EvidenceContext } from './context.ts';
 
 /** A time in which a broker was down, or had replicas out of sync. Times are in ns since the run began. */
 interface Absence {
@@ -36,7 +36,7 @@ interface Restarts {
 
 /** @param counts whether the partition is one of those that the procedure must keep safe */
 export function trackRestarts(
-  { report, isWaived }: Scene,
+  { report, isWaived }: EvidenceContext,
   counts: (partition: Partition) => boolean,
 ): Restarts {
   const absences: Absence[] = [];

@@ -7,7 +7,7 @@ import type { NewClient, WatchFacts } from '../events.ts';
 import { listNames } from './context.ts';
 import type { Finding, StatementName } from './finding.ts';
 
-export function readRemark(event: EventBody): Finding[] {
+export function listEventFindings(event: EventBody): Finding[] {
   if (event.kind === 'operator-warning')
     return [{ statement: 'operator', state: 'noted', text: `Strimzi's operator warns: ${event.quote}` }];
   if (event.kind === 'ca-renewed') {

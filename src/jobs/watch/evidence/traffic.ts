@@ -12,7 +12,7 @@ import { applyChanges } from '../../../model/history/changes.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { BodyOf, Event, EventOf } from '../../../model/history/entry.ts';
 import type { StoredGroup, StoredOffset } from '../events.ts';
-import { listNames, type Scene } from './context.ts';
+import { type EvidenceContext, listNames } from './context.ts';
 import { type GroupProgress, trackGroupProgress } from './group-progress.ts';
 import { Restrictions, type Traffic } from './restrictions.ts';
 import type { Backlog } from './tracked-group.ts';
@@ -36,13 +36,13 @@ const toOffsets = (stored: Iterable<[string, StoredOffset]>): Offsets =>
 
 /** @param getState the latest brokers and partitions */
 export function trackTraffic(
-  scene: Scene,
+  context: EvidenceContext,
   getState: () => PolledState,
   truncation: Truncation,
   first: PolledState,
 ): TrafficEvidence {
   const { ends } = truncation;
-  const ofUser = [...first.partitions.values()].filter((each) => isWrittenByUser(each, scene.isAllowed));
+  const ofUser = [...first.partitions.values()].filter((each) => isWrittenByUser(each, context.isAllowed));
   const restrictions = new Restrictions();
   const [sampledEnds, starts, boundaries] = [
     new Map<string, StoredOffset>(),
@@ -63,7 +63,7 @@ export function trackTraffic(
   function add(event: Event): void {
     switch (event.kind) {
       case 'past-writes':
-        writes = trackWriteProgress(scene, ofUser, ends, toLookups(event), restrictions);
+        writes = trackWriteProgress(context, ofUser, ends, toLookups(event), restrictions);
         break;
       case 'log-ends':
         applyChanges(sampledEnds, event.ends);
@@ -77,9 +77,9 @@ export function trackTraffic(
             { ms: ms ?? Infinity, bytes: bytes ?? Infinity },
           ]),
         );
-        findEmptied = rememberContents(scene, new Map(event.starts), ends, retention);
-        groups = trackGroupProgress(scene, ends, new Map(event.recent), restrictions);
-        unread = trackUnreadRecords(scene, retention, ends);
+        findEmptied = rememberContents(context, new Map(event.starts), ends, retention);
+        groups = trackGroupProgress(context, ends, new Map(event.recent), restrictions);
+        unread = trackUnreadRecords(context, retention, ends);
         break;
       }
       case 'group-states': {
@@ -131,8 +131,10 @@ export function trackTraffic(
   };
 }
 
-export const isWrittenByUser = ({ topic, isInternal }: Partition, isAllowed: Scene['isAllowed']): boolean =>
-  !isInternal && !isOwn(topic) && !isAllowed(topic);
+export const isWrittenByUser = (
+  { topic, isInternal }: Partition,
+  isAllowed: EvidenceContext['isAllowed'],
+): boolean => !isInternal && !isOwn(topic) && !isAllowed(topic);
 
 export const toLookups = ({ askedMs, foundMs }: BodyOf<'past-writes'>): Map<string, Lookup[]> =>
   new Map(
@@ -175,7 +177,7 @@ function decodeGroupStates(): (event: EventOf<'group-states'>) => Map<string, Gr
  * @returns a function that takes those at the end, and returns the emptied topics
  */
 export function rememberContents(
-  { clock, report }: Scene,
+  { clock, report }: EvidenceContext,
   starts: ReadonlyMap<string, number>,
   ends: Offsets,
   retention: ReadonlyMap<string, Retention>,

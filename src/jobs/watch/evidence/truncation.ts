@@ -15,7 +15,7 @@ import {
   type Partition,
 } from '../../../model/cluster/partitions.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
-import { listNames, type Scene } from './context.ts';
+import { type EvidenceContext, listNames } from './context.ts';
 import { describeElections, type Elections, trackElections } from './elections.ts';
 import type { Finding } from './finding.ts';
 
@@ -71,7 +71,7 @@ const unknownEpochEnd: EpochOffset = { offset: -1, leaderEpoch: -1 };
  *   before shows a loss.
  */
 export function trackTruncation(
-  { clock, report, isAllowed, isWaived }: Scene,
+  { clock, report, isAllowed, isWaived }: EvidenceContext,
   whyNoEpochs?: string,
 ): Truncation {
   const marks = new Map<string, Mark>();

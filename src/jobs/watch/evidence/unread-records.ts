@@ -11,7 +11,7 @@ import {
   type Offsets,
   type Retention,
 } from '../../../model/cluster/partitions.ts';
-import { isRepartitionTopic, type Scene } from './context.ts';
+import { type EvidenceContext, isRepartitionTopic } from './context.ts';
 import type { Finding } from './finding.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;
@@ -55,7 +55,7 @@ export interface UnreadRecords {
 }
 
 export function trackUnreadRecords(
-  { report, isAllowed }: Scene,
+  { report, isAllowed }: EvidenceContext,
   retention: ReadonlyMap<string, Retention>,
   ends: Offsets,
 ): UnreadRecords {

@@ -3,7 +3,7 @@
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Offsets, Partition } from '../../../model/cluster/partitions.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
-import { type ChangeTimes, listNames, type Scene } from './context.ts';
+import { type ChangeTimes, type EvidenceContext, listNames } from './context.ts';
 import type { Finding } from './finding.ts';
 import type { Restrictions, TimedRestriction } from './restrictions.ts';
 import { type Lookup, WritePattern } from './write-pattern.ts';
@@ -42,7 +42,7 @@ const exactWithinNs = 8e9;
 
 /** @param past by partition name */
 export function trackWriteProgress(
-  { clock, report }: Scene,
+  { clock, report }: EvidenceContext,
   partitions: readonly Partition[],
   ends: Offsets,
   past: ReadonlyMap<string, Lookup[]>,

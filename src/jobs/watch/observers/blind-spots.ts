@@ -4,7 +4,7 @@
  */
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Silence } from '../events.ts';
-import type { Snapshot, WatchScene } from './context.ts';
+import type { ObserverContext, Snapshot } from './context.ts';
 import type { Probed } from './stalls.ts';
 
 interface BlindSpots {
@@ -24,7 +24,7 @@ const shortestNs = 3e9;
 /** After a real outage of all brokers, the metadata shows elections within this time. */
 const electedWithinNs = 10e9;
 
-export function trackBlindSpots({ clock, emit }: WatchScene): BlindSpots {
+export function trackBlindSpots({ clock, emit }: ObserverContext): BlindSpots {
   const spots: BlindSpot[] = [];
   /** By reason. */
   let open = new Map<string, BlindSpot>();

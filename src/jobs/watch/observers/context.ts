@@ -2,12 +2,12 @@ import type { BrokerConnections } from '../../../kafka/requests/broker-connectio
 import type { Observation } from '../../../kafka/workloads/observers/observation.ts';
 import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
 
-export interface WatchScene extends Observation {
+export interface ObserverContext extends Observation {
   /** Whether `--allow` covers this topic or group. */
   isAllowed(name: string): boolean;
 }
 
-export interface ConnectedScene extends WatchScene {
+export interface ConnectedContext extends ObserverContext {
   connections: BrokerConnections;
 }
 

@@ -13,14 +13,14 @@ import type { Operation } from '../../../model/history/entry.ts';
 import { defaultProbeTimeoutMs } from '../../../model/history/measures/workload.ts';
 import { countPlacedByKafka, createSpreadTopic } from '../placement.ts';
 import type { WatchPlan } from '../plan.ts';
-import type { Snapshot, WatchScene } from './context.ts';
+import type { ObserverContext, Snapshot } from './context.ts';
 
 /** Brokers usually join together, and then share a topic. */
 const mostExtraTopics = 5;
 /** Creating a topic and connecting to it takes less. */
 const toleratedNs = 5e9;
 
-interface Surroundings {
+interface CoverageOptions {
   plan: WatchPlan;
   access: Access;
   /** Whether the partition belongs to the user. */
@@ -37,10 +37,10 @@ interface Coverage extends AsyncDisposable {
 }
 
 export function coverBrokers(
-  scene: WatchScene,
-  { plan, access, counts, listProbed, onWrite, getIntervalMs }: Surroundings,
+  context: ObserverContext,
+  { plan, access, counts, listProbed, onWrite, getIntervalMs }: CoverageOptions,
 ): Coverage {
-  const { clock, emit, signal } = scene;
+  const { clock, emit, signal } = context;
   const probes: Probe[] = [];
   /** The brokers for which a topic was created. */
   const served = new Set(plan.cluster.brokers.map(({ id }) => id));

@@ -5,7 +5,7 @@ import { platformaticError } from '../../../kafka/requests/client-errors.ts';
 import { explainRefusal } from '../../../kafka/requests/explain-refusal.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import { renewTls } from '../../../model/cluster/tls-options.ts';
-import type { WatchScene } from './context.ts';
+import type { ObserverContext } from './context.ts';
 
 const pauseNs = 5e9;
 
@@ -17,7 +17,7 @@ const listCertificates = (pem: string): string[] =>
  * @returns a function to call with the error of each failed connection. It never throws.
  */
 export function followCredentials(
-  { clock, emit, signal }: WatchScene,
+  { clock, emit, signal }: ObserverContext,
   sources: Sources,
   access: Access,
 ): (error: Error) => Promise<void> {

@@ -10,7 +10,7 @@
 import { listOffsets, logPositions } from '../../../kafka/requests/partition-offsets.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Partition } from '../../../model/cluster/partitions.ts';
-import type { ConnectedScene, Snapshot } from './context.ts';
+import type { ConnectedContext, Snapshot } from './context.ts';
 import { tickMs } from './heartbeats.ts';
 
 const followForNs = 3e9;
@@ -50,7 +50,7 @@ export interface Handovers {
   isAdvancing(partition: Partition): boolean;
   add(snapshot: Snapshot): void;
   /**
-   * Returns when the scene has ended.
+   * Returns when the signal has aborted.
    * @param onAnswer is called whenever a leader has reported its offsets
    */
   follow(onAnswer: () => void): Promise<void>;
@@ -58,7 +58,7 @@ export interface Handovers {
 
 /** @param isBusy whether a partition has got records all the time until now */
 export function trackHandovers(
-  { connections, clock, signal }: ConnectedScene,
+  { connections, clock, signal }: ConnectedContext,
   first: Snapshot,
   isBusy: (partition: string) => boolean,
 ): Handovers {

@@ -25,7 +25,7 @@ export const tickMs = 100;
 const silentAfterTicks = 5;
 const requestsPerTick = 2;
 
-interface Pulse {
+interface HeartbeatState {
   answeredNs: number;
   /** The broker reads no request until then, because of a quota. */
   mutedUntilNs?: number;
@@ -47,7 +47,7 @@ export function trackHeartbeats(
   clock: RunClock,
   inspectFailure: (error: Error) => string | undefined = () => undefined,
 ): Heartbeats {
-  const pulses = new Map<number, Pulse>();
+  const states = new Map<number, HeartbeatState>();
   const silent = new Map<number, Silence>();
   /** By broker, the last snapshot before it joined an ISR. */
   const joinedAfterNs = new Map<number, number>();
@@ -58,24 +58,24 @@ export function trackHeartbeats(
 
   const hasJoinedIsr = (broker: number, silentSinceNs: number) =>
     (joinedAfterNs.get(broker) ?? -Infinity) > (reached.has(broker) ? silentSinceNs : -Infinity);
-  const noteAnswer = (broker: number, pulse: Pulse, waitedTicks: Pulse['waitedTicks']) => {
-    Object.assign(pulse, { answeredNs: clock.now(), waitedTicks, isClosed: false, refusal: undefined });
+  const noteAnswer = (broker: number, state: HeartbeatState, waitedTicks: HeartbeatState['waitedTicks']) => {
+    Object.assign(state, { answeredNs: clock.now(), waitedTicks, isClosed: false, refusal: undefined });
     silent.delete(broker);
     reached.add(broker);
   };
 
-  const ask = async (broker: number, server: string, pulse: Pulse) => {
-    pulse.isAsking = true;
-    pulse.waitedTicks ??= 0;
+  const ask = async (broker: number, server: string, state: HeartbeatState) => {
+    state.isAsking = true;
+    state.waitedTicks ??= 0;
     try {
       const throttleMs = await connections.send(server, sendHeartbeat);
-      pulse.mutedUntilNs = clock.now() + throttleMs * 1e6;
-      noteAnswer(broker, pulse, null);
+      state.mutedUntilNs = clock.now() + throttleMs * 1e6;
+      noteAnswer(broker, state, null);
     } catch (error) {
-      pulse.isClosed ||= platformaticError(error as Error).name !== 'CLIENT_TIMEOUT';
-      pulse.refusal = inspectFailure(error as Error) ?? pulse.refusal;
+      state.isClosed ||= platformaticError(error as Error).name !== 'CLIENT_TIMEOUT';
+      state.refusal = inspectFailure(error as Error) ?? state.refusal;
     }
-    pulse.isAsking = false;
+    state.isAsking = false;
   };
 
   return {
@@ -90,23 +90,23 @@ export function trackHeartbeats(
     },
     tick(brokers) {
       ticks++;
-      for (const broker of pulses.keys().filter((id) => !brokers.has(id))) {
-        for (const each of [pulses, silent, reached, joinedAfterNs]) each.delete(broker);
+      for (const broker of states.keys().filter((id) => !brokers.has(id))) {
+        for (const each of [states, silent, reached, joinedAfterNs]) each.delete(broker);
       }
       const everyTicks = Math.ceil(brokers.size / requestsPerTick);
       [...brokers].forEach(([broker, server], turn) => {
         const first = { answeredNs: clock.now(), isAsking: false, waitedTicks: null, isClosed: false };
-        const pulse: Pulse = pulses.get(broker) ?? first;
-        pulses.set(broker, pulse);
+        const state: HeartbeatState = states.get(broker) ?? first;
+        states.set(broker, state);
         // The heartbeat may still be waiting for its turn to reconnect, while the broker already serves the
         // probe.
         const { responses } = getBudget(server);
-        if (pulse.waitedTicks !== null && responses > (pulse.responses ?? responses))
-          noteAnswer(broker, pulse, 0);
-        pulse.responses = responses;
-        if (pulse.waitedTicks !== null && ++pulse.waitedTicks >= silentAfterTicks) {
+        if (state.waitedTicks !== null && responses > (state.responses ?? responses))
+          noteAnswer(broker, state, 0);
+        state.responses = responses;
+        if (state.waitedTicks !== null && ++state.waitedTicks >= silentAfterTicks) {
           const noticedNs = silent.get(broker)?.noticedNs ?? clock.now();
-          const { answeredNs: sinceNs, isClosed, refusal } = pulse;
+          const { answeredNs: sinceNs, isClosed, refusal } = state;
           silent.set(broker, {
             sinceNs,
             noticedNs,
@@ -115,8 +115,8 @@ export function trackHeartbeats(
             hasJoinedIsr: hasJoinedIsr(broker, sinceNs),
           });
         }
-        const isDue = (ticks + turn) % everyTicks === 0 && clock.now() >= (pulse.mutedUntilNs ?? 0);
-        if (!pulse.isAsking && isDue) void ask(broker, server, pulse);
+        const isDue = (ticks + turn) % everyTicks === 0 && clock.now() >= (state.mutedUntilNs ?? 0);
+        if (!state.isAsking && isDue) void ask(broker, server, state);
       });
     },
   };

@@ -48,12 +48,12 @@ export async function collectEvidence(
     record(body, timeNs);
     evidence?.add({ type: 'event', timeNs, ...body });
   };
-  const scene = { clock, emit, signal, isAllowed: matchAllowed(plan.allowed) };
+  const context = { clock, emit, signal, isAllowed: matchAllowed(plan.allowed) };
   // Separate connections, so that a frozen broker's offsets do not hold up the metadata.
   const connect = (clientId: string, requestTimeoutMs: number) => {
     const connections = brokerConnections(access, { clientId, requestTimeoutMs, priority: 'urgent' });
     cleanUp.defer(connections.close);
-    return { ...scene, connections };
+    return { ...context, connections };
   };
   const forMetadata = connect('kafka-chaos-topics-observer', metadataTimeoutMs);
   const forOffsets = connect('kafka-chaos-offsets-observer', offsetsTimeoutMs);
@@ -66,7 +66,7 @@ export async function collectEvidence(
   emit(start);
   evidence = trackEvidence(facts, { type: 'event', timeNs: clock.now(), ...start });
   const { truncation, traffic, latency } = evidence;
-  const restrict = recordRestrictions(scene, traffic.listTraffic);
+  const restrict = recordRestrictions(context, traffic.listTraffic);
   const settings = await observeSettings(forOffsets, snapshots.latest, restrict);
   const offsets = await observeOffsets(
     forOffsets,

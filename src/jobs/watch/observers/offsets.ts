@@ -13,7 +13,7 @@ import { type GroupState, isOwn, type Partition } from '../../../model/cluster/p
 import { trackChanges } from '../../../model/history/changes.ts';
 import { isRepartitionTopic, listNames } from '../evidence/context.ts';
 import type { Evidence } from '../evidence/index.ts';
-import { type ConnectedScene, listTopics } from './context.ts';
+import { type ConnectedContext, listTopics } from './context.ts';
 import { trackExpiry } from './retention.ts';
 import {
   encodeGroupStates,
@@ -38,7 +38,7 @@ const inUseWithinMs = 300_000;
 const leadersAnswerWithinMs = 10_000;
 
 interface OffsetObserver {
-  /** Returns when the scene has ended, or `conclude` is called. */
+  /** Returns when the signal has aborted, or `conclude` is called. */
   follow(): Promise<void>;
   getGroupPauseMs(): number;
   /** @param waitMs how long the cluster may still need */
@@ -50,22 +50,22 @@ interface OffsetObserver {
  * @param hasEpochs whether the brokers can say where a leader epoch ends
  */
 export async function observeOffsets(
-  scene: ConnectedScene,
+  context: ConnectedContext,
   snapshots: Snapshots,
   { truncation, traffic }: Pick<Evidence, 'truncation' | 'traffic'>,
   hasEpochs: boolean,
 ): Promise<OffsetObserver> {
-  const { connections, clock, emit, signal, isAllowed } = scene;
+  const { connections, clock, emit, signal, isAllowed } = context;
   const { latest } = snapshots;
   const { ends } = truncation;
   const fetchGroups = () => fetchGroupStates(connections, latest().brokers.values());
   const readStarts = (wanted: (partition: Partition) => boolean) =>
-    readOffsets(scene, latest(), wanted, () => logPositions.logStart);
+    readOffsets(context, latest(), wanted, () => logPositions.logStart);
   const keepsRecords = ({ topic }: Partition): boolean =>
     !isOwn(topic) && !isAllowed(topic) && !isRepartitionTopic(topic);
 
-  emit(await lookUpPastWrites(scene, latest()));
-  const sampleEnds = recordEnds(scene, latest, hasEpochs ? truncation.findSuspects : () => new Map());
+  emit(await lookUpPastWrites(context, latest()));
+  const sampleEnds = recordEnds(context, latest, hasEpochs ? truncation.findSuspects : () => new Map());
   await sampleEnds();
   let groups: ReadonlyMap<string, GroupState> = await fetchGroups();
   const countOffsets = () => sum(groups.values(), ({ offsets }) => offsets.size + 1);
@@ -74,7 +74,7 @@ export async function observeOffsets(
   const getGroupPauseMs = () => pausesMs.perCommittedOffset * offsetCount;
   const getEndPauseMs = () => pausesMs.perPartition * latest().partitions.size;
 
-  const retention = await fetchRetention(scene, listTopics(latest()));
+  const retention = await fetchRetention(context, listTopics(latest()));
   const read = new Set(
     groups.values().flatMap(({ hasMembers, offsets }) => (hasMembers ? offsets.keys() : [])),
   );
@@ -83,7 +83,7 @@ export async function observeOffsets(
     kind: 'logs-before',
     starts: await readStarts(keepsRecords),
     recent: await readOffsets(
-      scene,
+      context,
       latest(),
       ({ name }) => read.has(name),
       () => Date.now() - inUseWithinMs,
@@ -92,7 +92,7 @@ export async function observeOffsets(
   });
 
   const unread = traffic.getUnread();
-  const expiry = trackExpiry(scene, retention, ends, getGroupPauseMs);
+  const expiry = trackExpiry(context, retention, ends, getGroupPauseMs);
   const encodeGroups = encodeGroupStates();
   const findNewBoundaries = trackChanges<number>();
   const emitChangedLags = emitLags(emit);
@@ -125,7 +125,7 @@ export async function observeOffsets(
   };
   let following: Promise<unknown> | undefined;
 
-  const awaitTopics = async (patience: Patience): Promise<void> => {
+  const awaitTopics = async (options: WaitOptions): Promise<void> => {
     const haveLeadersAnswered = async () => {
       snapshots.hurry();
       await sampleEnds();
@@ -137,24 +137,24 @@ export async function observeOffsets(
       await sampleGroups();
       return traffic.findAwaitedWrites();
     };
-    await awaitTraffic('new records', findAwaited, getEndPauseMs(), patience);
-    if (patience.waitMs > 0) emit({ kind: 'awaited', what: 'writes' });
-    const atMostMs = Math.min(patience.waitMs, leadersAnswerWithinMs);
+    await awaitTraffic('new records', findAwaited, getEndPauseMs(), options);
+    if (options.waitMs > 0) emit({ kind: 'awaited', what: 'writes' });
+    const atMostMs = Math.min(options.waitMs, leadersAnswerWithinMs);
     await waitUntil(haveLeadersAnswered, { atMostMs, pollMs: 1_000, signal });
     emit({ kind: 'logs-after', starts: await readStarts(keepsRecords) });
   };
 
-  const awaitGroups = async (patience: Patience): Promise<void> => {
-    const sampleTransactions = recordOpenTransactions(scene, latest, ends);
+  const awaitGroups = async (options: WaitOptions): Promise<void> => {
+    const sampleTransactions = recordOpenTransactions(context, latest, ends);
     const findAwaited = async () => {
       await sampleGroups();
       await sampleTransactions();
       return traffic.findAwaitedGroups();
     };
-    await awaitTraffic('consumer groups', findAwaited, getGroupPauseMs(), patience);
+    await awaitTraffic('consumer groups', findAwaited, getGroupPauseMs(), options);
     await sampleEnds();
     await sampleGroups();
-    if (patience.waitMs === 0) return;
+    if (options.waitMs === 0) return;
     await sampleTransactions();
     emit({ kind: 'awaited', what: 'groups' });
   };
@@ -186,7 +186,7 @@ const resumesWithinMs = 90_000;
 /** Shorter waits are not worth a message. */
 const quietSamples = 3;
 
-interface Patience {
+interface WaitOptions {
   /** How long the cluster may still need. */
   waitMs: number;
   say: Say;
@@ -198,7 +198,7 @@ async function awaitTraffic(
   what: string,
   findAwaited: () => Promise<string[]>,
   pauseMs: number,
-  { waitMs, say, signal }: Patience,
+  { waitMs, say, signal }: WaitOptions,
 ): Promise<void> {
   let samples = 0;
   const hasResumed = async () => {

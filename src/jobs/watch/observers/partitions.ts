@@ -18,7 +18,7 @@ import { getThresholdNs } from '../../../model/history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackBlindSpots } from './blind-spots.ts';
-import { type ConnectedScene, listTopics, type Snapshot } from './context.ts';
+import { type ConnectedContext, listTopics, type Snapshot } from './context.ts';
 import { coverBrokers } from './coverage.ts';
 import { explainOwnRefusal, followCredentials } from './credentials.ts';
 import { trackHandovers } from './handovers.ts';
@@ -29,7 +29,7 @@ import { trackTopicOutages } from './topic-outages.ts';
 
 const heartbeatTimeoutMs = 2_000;
 
-interface Parts {
+interface PartitionOptions {
   plan: WatchPlan;
   access: Access;
   snapshots: Snapshots;
@@ -42,19 +42,22 @@ interface Parts {
 }
 
 interface PartitionObserver {
-  /** Returns when the scene has ended. */
+  /** Returns when the signal has aborted. */
   follow(): Promise<void>;
   notice(entry: Entry): void;
   conclude(): void;
 }
 
 /** Follows the brokers and partitions of a watched cluster. */
-export async function observePartitions(scene: ConnectedScene, parts: Parts): Promise<PartitionObserver> {
-  const { clock, emit, signal, isAllowed } = scene;
-  const { plan, access, snapshots, isBusy, record, getIntervalMs } = parts;
+export async function observePartitions(
+  context: ConnectedContext,
+  options: PartitionOptions,
+): Promise<PartitionObserver> {
+  const { clock, emit, signal, isAllowed } = context;
+  const { plan, access, snapshots, isBusy, record, getIntervalMs } = options;
   const first = snapshots.latest();
   const topics = listTopics(first);
-  const minIsr = await fetchMinIsr(scene, topics);
+  const minIsr = await fetchMinIsr(context, topics);
   const findNewMinIsr = trackChanges<number>();
   const recordMinIsr = () => emit({ kind: 'min-isr', topics: findNewMinIsr(minIsr) });
   recordMinIsr();
@@ -93,22 +96,22 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
   });
   // A slow first handshake must not count as silence.
   await Promise.allSettled(first.brokers.values().map((server) => forHeartbeats.send(server, fetchOffer)));
-  const renewCredentials = followCredentials(scene, plan, access);
+  const renewCredentials = followCredentials(context, plan, access);
   const heartbeats = trackHeartbeats(forHeartbeats, clock, (error) => {
     void renewCredentials(error);
     return explainOwnRefusal(error, access);
   });
-  const blindSpots = trackBlindSpots(scene);
-  const handovers = trackHandovers({ ...scene, connections: forHeartbeats }, first, isBusy);
+  const blindSpots = trackBlindSpots(context);
+  const handovers = trackHandovers({ ...context, connections: forHeartbeats }, first, isBusy);
   const findStalls = trackStalls(handovers.watermarks);
   // A leader learns that its ISR has grown up to half a second before the metadata shows it.
   const outages = trackTopicOutages(
-    scene,
+    context,
     first,
     inspectPartitions(minIsr, plan.cluster.release, handovers.isAdvancing),
   );
 
-  const coverage = coverBrokers(scene, {
+  const coverage = coverBrokers(context, {
     plan,
     access,
     counts: isOfUser,
@@ -152,7 +155,8 @@ export async function observePartitions(scene: ConnectedScene, parts: Parts): Pr
     for (;;) {
       await pause(Math.max(2_000, 20 * topics.length), signal);
       if (signal.aborted) return;
-      for (const [topic, value] of await fetchMinIsr(scene, topics).catch(() => [])) minIsr.set(topic, value);
+      for (const [topic, value] of await fetchMinIsr(context, topics).catch(() => []))
+        minIsr.set(topic, value);
       recordMinIsr();
     }
   };

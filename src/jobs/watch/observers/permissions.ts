@@ -4,7 +4,7 @@ import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { type AclRule, formatAcl, subtractAcls } from '../../../model/cluster/description.ts';
 import { trackChanges } from '../../../model/history/changes.ts';
 import type { WithdrawnAcl } from '../events.ts';
-import type { ConnectedScene } from './context.ts';
+import type { ConnectedContext } from './context.ts';
 import { compareAcls } from './restriction-rules.ts';
 import type { RecordRestrictions, SettingsObserver } from './settings.ts';
 
@@ -13,7 +13,7 @@ const pausesMs = { shortest: 1_000, perAcl: 10 };
 
 /** Polls the ACLs. It records nothing if they cannot be read. */
 export async function observePermissions(
-  { connections, clock, emit, signal }: ConnectedScene,
+  { connections, clock, emit, signal }: ConnectedContext,
   record: RecordRestrictions,
 ): Promise<SettingsObserver> {
   const read = () => connections.sendToAny(fetchAcls);

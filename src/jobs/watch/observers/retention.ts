@@ -4,7 +4,7 @@ import { listOffsets } from '../../../kafka/requests/partition-offsets.ts';
 import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
 import { getTopic, type Offsets, type Partition, type Retention } from '../../../model/cluster/partitions.ts';
 import type { LoweredRetention } from '../evidence/unread-records.ts';
-import type { ConnectedScene, Snapshot } from './context.ts';
+import type { ConnectedContext, Snapshot } from './context.ts';
 
 const lookUpEveryMs = 30_000;
 
@@ -28,12 +28,12 @@ interface Expiry {
  * @param getPauseMs the time between two refreshes
  */
 export function trackExpiry(
-  scene: ConnectedScene,
+  context: ConnectedContext,
   retention: ReadonlyMap<string, Retention>,
   ends: Offsets,
   getPauseMs: () => number,
 ): Expiry {
-  const { connections, clock } = scene;
+  const { connections, clock } = context;
   const lookups = new Map<string, { offset: number | undefined; atMs: number }>();
   const getRetentionMs = (topic: string) => retention.get(topic)?.ms ?? Infinity;
   /** Records that expire within this time count as expired. */
@@ -73,7 +73,7 @@ export function trackExpiry(
       const topics = [...new Set(partitions.map(({ topic }) => topic))].filter((topic) =>
         retention.has(topic),
       );
-      const now = await fetchRetention(scene, topics).catch(() => retention);
+      const now = await fetchRetention(context, topics).catch(() => retention);
       const lowered = partitions.filter(
         ({ topic }) => (now.get(topic)?.ms ?? Infinity) < getRetentionMs(topic),
       );

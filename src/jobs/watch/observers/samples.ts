@@ -14,10 +14,10 @@ import type { StoredGroup, StoredOffset } from '../events.ts';
 import { isWrittenByUser } from '../evidence/traffic.ts';
 import type { Truncation } from '../evidence/truncation.ts';
 import { oldAgesS, recentAgesS } from '../evidence/write-pattern.ts';
-import type { ConnectedScene, Snapshot } from './context.ts';
+import type { ConnectedContext, Snapshot } from './context.ts';
 
 export async function readOffsets(
-  { connections }: ConnectedScene,
+  { connections }: ConnectedContext,
   { brokers, partitions }: Snapshot,
   isWanted: (partition: Partition) => boolean,
   getPosition: () => number,
@@ -37,7 +37,7 @@ const toStored = (offsets: Offsets): [string, StoredOffset][] =>
 
 /** @returns a function that reads all high watermarks */
 export function recordEnds(
-  { connections, emit }: ConnectedScene,
+  { connections, emit }: ConnectedContext,
   getSnapshot: () => Snapshot,
   findSuspects: Truncation['findSuspects'],
 ): () => Promise<void> {
@@ -62,7 +62,7 @@ export function recordEnds(
 
 /** Looks up when the partitions with recent records were written, from the oldest time to the newest. */
 export async function lookUpPastWrites(
-  { connections, clock, isAllowed }: ConnectedScene,
+  { connections, clock, isAllowed }: ConnectedContext,
   { brokers, partitions }: Snapshot,
 ): Promise<BodyOf<'past-writes'>> {
   const [wallMs, nowMs] = [Date.now(), Math.round(clock.now() / 1e6)];
@@ -120,7 +120,7 @@ export function encodeGroupStates(): (
  * @returns a function that looks which of those that began below the present ends are still open
  */
 export function recordOpenTransactions(
-  scene: ConnectedScene,
+  context: ConnectedContext,
   getSnapshot: () => Snapshot,
   latestEnds: Offsets,
 ): () => Promise<void> {
@@ -129,7 +129,7 @@ export function recordOpenTransactions(
   return async () => {
     const isUnsettled = ({ name }: Partition): boolean => unsettled.has(name);
     const stable = await readOffsets(
-      scene,
+      context,
       getSnapshot(),
       isUnsettled,
       () => logPositions.highWatermark,
@@ -139,6 +139,6 @@ export function recordOpenTransactions(
       if (offset < unsettled.get(name)!.offset) open.set(name, offset);
       else for (const each of [open, unsettled]) each.delete(name);
     }
-    scene.emit({ kind: 'open-transactions', starts: [...open] });
+    context.emit({ kind: 'open-transactions', starts: [...open] });
   };
 }

@@ -10,13 +10,16 @@ import { nameBroker } from '../../../model/cluster/watched.ts';
 import { type Changes, trackChanges } from '../../../model/history/changes.ts';
 import type { StoredRestriction } from '../events.ts';
 import { nameTraffic, type Traffic } from '../evidence/restrictions.ts';
-import { type ConnectedScene, listTopics, type Snapshot, type WatchScene } from './context.ts';
+import { type ConnectedContext, listTopics, type ObserverContext, type Snapshot } from './context.ts';
 import { compareQuotas, compareSettings, type Restriction, recordChecks } from './restriction-rules.ts';
 
 /** @param found all that one source has now, compared with the start of the watch */
 export type RecordRestrictions = (source: string, found: readonly Restriction[], askedNs: number) => void;
 
-export function recordRestrictions({ emit }: WatchScene, listTraffic: () => Traffic[]): RecordRestrictions {
+export function recordRestrictions(
+  { emit }: ObserverContext,
+  listTraffic: () => Traffic[],
+): RecordRestrictions {
   const sources = new Map<string, (state: [string, StoredRestriction][]) => Changes<StoredRestriction>>();
   const known = new Map<string, string[]>();
   return (source, found, askedNs) => {
@@ -37,7 +40,7 @@ export function recordRestrictions({ emit }: WatchScene, listTraffic: () => Traf
 }
 
 export interface SettingsObserver {
-  /** Returns when the scene has ended. */
+  /** Returns when the signal has aborted. */
   follow(): Promise<void>;
   sample(): Promise<void>;
 }
@@ -47,11 +50,11 @@ const pausesMs = { shortest: 2_000, perTopic: 20, perQuota: 20, perBroker: 200 }
 
 /** What cannot be read at the start is not asked for again, because brokers log each denied request. */
 export async function observeSettings(
-  scene: ConnectedScene,
+  context: ConnectedContext,
   getSnapshot: () => Snapshot,
   record: RecordRestrictions,
 ): Promise<SettingsObserver> {
-  const { connections, clock, signal, isAllowed } = scene;
+  const { connections, clock, signal, isAllowed } = context;
   const polls: { pauseMs: number; sample(): Promise<void> }[] = [];
   const addPoll = async <T>(
     source: string,
@@ -76,7 +79,7 @@ export async function observeSettings(
   let ofTopics = new Map<string, Config>();
   const readTopics = async (): Promise<Map<string, Config>> => {
     const wanted = names ?? listTopics(getSnapshot()).filter((topic) => !isOwn(topic) && !isAllowed(topic));
-    ofTopics = await fetchSettings(scene, wanted, listKeys('topic'), (config) => config);
+    ofTopics = await fetchSettings(context, wanted, listKeys('topic'), (config) => config);
     names ??= [...ofTopics.keys()];
     return ofTopics;
   };

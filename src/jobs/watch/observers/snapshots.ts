@@ -7,7 +7,7 @@ import { fetchClusterState } from '../../../kafka/requests/partitions.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { type ClusterState, hasTopicId, isSameTopic } from '../../../model/cluster/partitions.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import type { ConnectedScene, SeenPartition, Snapshot } from './context.ts';
+import type { ConnectedContext, SeenPartition, Snapshot } from './context.ts';
 
 const shortestPauseMs = 200;
 /** Other partitions follow the first one that changes. */
@@ -29,12 +29,12 @@ export interface Snapshots {
   /** Makes the next snapshots come sooner. */
   hurry(): void;
   notice(entry: Entry): void;
-  /** Polls until the scene ends. @param isSilent whether a broker has stopped answering */
+  /** Polls until the signal aborts. @param isSilent whether a broker has stopped answering */
   follow(isSilent: (broker: number) => boolean, onSnapshot: (snapshot: Snapshot) => void): Promise<void>;
 }
 
 /** Returns with the first snapshot. @throws Error if no broker answers */
-export async function takeSnapshots({ connections, clock, signal }: ConnectedScene): Promise<Snapshots> {
+export async function takeSnapshots({ connections, clock, signal }: ConnectedContext): Promise<Snapshots> {
   let latest = merge(undefined, clock.now(), await connections.sendToAny(fetchClusterState));
   let hurryUntilNs = 0;
   let fastestRequestMs = (clock.now() - latest.askedNs) / 1e6;

@@ -10,7 +10,7 @@ import {
   type PartitionState,
 } from '../../../kafka/workloads/observers/topic-states.ts';
 import { isOwn, isSameTopic, type Partition } from '../../../model/cluster/partitions.ts';
-import type { SeenPartition, Snapshot, WatchScene } from './context.ts';
+import type { ObserverContext, SeenPartition, Snapshot } from './context.ts';
 import type { Stalls } from './stalls.ts';
 
 interface TopicOutages {
@@ -21,7 +21,7 @@ interface TopicOutages {
 }
 
 export function trackTopicOutages(
-  { emit }: WatchScene,
+  { emit }: ObserverContext,
   first: Snapshot,
   inspect: (partition: Partition) => PartitionState,
 ): TopicOutages {

@@ -19,7 +19,7 @@ import { nameBroker } from '../../../model/cluster/watched.ts';
 import { describeBrokerEvent } from '../../../reports/run/describe.ts';
 import type { DrawnChange } from '../../../reports/sections.ts';
 import { explainBlindness } from '../checks/excuse-outages.ts';
-import type { Happening, MeasuredChange } from '../measure.ts';
+import type { MeasuredChange, TimelineEvent } from '../measure.ts';
 
 interface Absence {
   broker: number;
@@ -50,7 +50,7 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
   if (blindness !== undefined) return `perhaps only for kafka-chaos: ${blindness}`;
   const { fromMs, atMostMs, ongoing } = longest;
   const toMs = fromMs + atMostMs;
-  const has = (wanted: Happening['what']) =>
+  const has = (wanted: TimelineEvent['what']) =>
     change.happenings.some(
       ({ what, atMs }) => what === wanted && atMs > fromMs && atMs < toMs + seenWithinMs,
     );
@@ -74,7 +74,10 @@ export function explainLongestOutage({ produce, controllers }: Run, change: Meas
   return 'the metadata shows no cause; a broker was slow, frozen or unreachable';
 }
 
-function describeHappening({ what, broker = 0, text, partitions = 0 }: Happening, awayMs?: number): string {
+function describeTimelineEvent(
+  { what, broker = 0, text, partitions = 0 }: TimelineEvent,
+  awayMs?: number,
+): string {
   if (what === 'mark') return `mark: ${text}`;
   if (what === 'leaders-moved') return `new leader for ${pluralize(partitions, 'partition')}`;
   if (what === 'out-of-sync') return 'replicas out of sync';
@@ -94,14 +97,14 @@ interface Line {
 }
 
 /** What Kafka showed, the marks, and the outages of writes, in order. */
-function listHappenings(
+function listTimeline(
   { produce, controllers }: Pick<Run, 'produce' | 'controllers'>,
   change: MeasuredChange,
 ): Line[] {
   const absences = listAbsences(change);
   const shown = change.happenings.map((each): Line => {
     const absence = absences.find(({ broker, toMs }) => broker === each.broker && toMs === each.atMs);
-    const text = describeHappening(each, absence && absence.toMs - absence.fromMs);
+    const text = describeTimelineEvent(each, absence && absence.toMs - absence.fromMs);
     return {
       atMs: each.atMs,
       text,
@@ -131,8 +134,8 @@ function listHappenings(
 const mostLines = 12;
 
 /** For a terminal; empty if nothing happened. */
-function summarizeHappenings(run: Run, change: MeasuredChange): string[] {
-  const all = listHappenings(run, change);
+function summarizeTimeline(run: Run, change: MeasuredChange): string[] {
+  const all = listTimeline(run, change);
   const major = all.length > mostLines ? all.filter(({ isMinor }) => !isMinor) : all;
   // Users look for their own marks, so late ones get up to half of the lines.
   const marks = major.filter(({ isMark }) => isMark).slice(0, mostLines / 2);
@@ -146,11 +149,11 @@ function summarizeHappenings(run: Run, change: MeasuredChange): string[] {
   return all.length === 0 ? [] : ['  What happened', ...lines, ...more];
 }
 
-export function showHappenings(run: Run, output: Output): Content {
+export function showTimeline(run: Run, output: Output): Content {
   const { change, inventory } = run;
   if (change === null) return undefined;
-  if (output !== 'html') return command(summarizeHappenings(run, change));
-  const rows = listHappenings(run, change).map(({ atMs, text }) => [
+  if (output !== 'html') return command(summarizeTimeline(run, change));
+  const rows = listTimeline(run, change).map(({ atMs, text }) => [
     `${((atMs - change.beganAtMs) / 1000).toFixed(3)} s`,
     text,
   ]);

@@ -5,7 +5,7 @@ import type { StoredOffset, WatchFacts } from '../../../../src/jobs/watch/events
 import type { Finding } from '../../../../src/jobs/watch/evidence/finding.ts';
 import { trackEvidence } from '../../../../src/jobs/watch/evidence/index.ts';
 import type { Restrictions, Traffic } from '../../../../src/jobs/watch/evidence/restrictions.ts';
-import { readRemark } from '../../../../src/jobs/watch/evidence/simple-findings.ts';
+import { listEventFindings } from '../../../../src/jobs/watch/evidence/simple-findings.ts';
 import type { Truncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
 import type { SeenPartition, Snapshot } from '../../../../src/jobs/watch/observers/context.ts';
 import { observeOffsets } from '../../../../src/jobs/watch/observers/offsets.ts';
@@ -30,7 +30,7 @@ export function createScene(allowed: string[] = [], connections = {} as BrokerCo
     isWaived: (word: string) => allowed.includes(word),
     report: (finding: Finding) => void findings.push(finding),
   };
-  const said = () => say([...findings, ...events.flatMap(readRemark)]);
+  const said = () => say([...findings, ...events.flatMap(listEventFindings)]);
 
   return { scene, time, events, said };
 }

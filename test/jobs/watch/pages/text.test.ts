@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderTerminal } from '../../../../src/base/document/terminal.ts';
 import { describeDifferences, describeYourTopics } from '../../../../src/jobs/watch/pages/summary.ts';
-import { showHappenings } from '../../../../src/jobs/watch/pages/timeline.ts';
+import { showTimeline } from '../../../../src/jobs/watch/pages/timeline.ts';
 import { literalRun } from '../../../judge/literal-results.ts';
 
 test('a long list of events keeps a late mark of the user, in its place', () => {
@@ -12,7 +12,7 @@ test('a long list of events keeps a late mark of the user, in its place', () => 
   }));
   const happenings = [...restarts, { atMs: 600_000, what: 'mark', text: 'node drained' }];
   const lines = renderTerminal(
-    showHappenings({ ...literalRun(), change: { beganAtMs: 0, happenings } } as never, 'terminal'),
+    showTimeline({ ...literalRun(), change: { beganAtMs: 0, happenings } } as never, 'terminal'),
   ).split('\n');
   expect(lines).toHaveLength(14);
   expect(lines[1]).toContain('broker-1 left the cluster');

@@ -20,7 +20,7 @@ import { findNumericKey } from '../keys.ts';
 import { listSinks } from '../outputs.ts';
 import { returnedIdPattern } from '../returned-ids.ts';
 import type { ServiceOptions } from '../service-options.ts';
-import { headerPattern, usualTemplate, validatePlaceholders, variablePattern } from '../template.ts';
+import { defaultTemplate, headerPattern, validatePlaceholders, variablePattern } from '../template.ts';
 import { listTopics } from '../topics.ts';
 import { readVariables } from '../variables.ts';
 import {
@@ -132,7 +132,7 @@ function validateInputCommand(
   if ((input ?? recordKey ?? recordHeaders ?? schemaRegistry) !== undefined)
     return '--input-command cannot be combined with --input, --record-key, --record-header or --schema-registry';
   if (
-    record === usualTemplate &&
+    record === defaultTemplate &&
     returnedId === undefined &&
     !isTotal(fields.results) &&
     !/(?<!\$)\{(uu)?id\}/.test(inputCommand)
@@ -182,7 +182,7 @@ export const serviceSchema = z
      * A template with `{id}`, or the path of a file that has one or exports functions
      * (docs/guides/services.md).
      */
-    record: z.string().default(usualTemplate),
+    record: z.string().default(defaultTemplate),
     /** Whether the warm-up lowers `rate` if the service is too slow for it. */
     fitsRate: z.boolean().optional(),
     /** Default: exactly once if the results can show that, or what a built-in service promises. */
