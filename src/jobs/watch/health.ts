@@ -19,13 +19,7 @@ import {
 import { nameBroker } from '../../model/cluster/watched.ts';
 import type { WatchPlan } from './plan.ts';
 
-interface Health {
-  /** Partitions that lack a leader or a replica at the start. They need not recover. */
-  degradedBefore: number;
-  findProblems(): Promise<string[]>;
-}
-
-export async function rememberHealth(admin: Admin, access: Access, plan: WatchPlan): Promise<Health> {
+export async function rememberHealth(admin: Admin, access: Access, plan: WatchPlan) {
   const hadQuorum = plan.cluster.topology.nodes.some(({ roles }) => roles.includes('controller'));
   const before = await admin.connections.sendToAny(fetchClusterState);
   // This also opens the connections with which the topic can be deleted after a change of the password.
@@ -42,8 +36,9 @@ export async function rememberHealth(admin: Admin, access: Access, plan: WatchPl
   const isDegraded = ({ leader, isr, replicas }: Partition) =>
     leader === null || isr.length < replicas.length;
   return {
+    /** Partitions that lack a leader or a replica at the start. They need not recover. */
     degradedBefore: [...before.partitions.values()].filter(isDegraded).length,
-    async findProblems() {
+    async findProblems(): Promise<string[]> {
       const now = await admin.connections.sendToAny(fetchClusterState).catch((error: Error) => error);
       if (now instanceof Error) return [explainSilence(now, access)];
       const { missing, worse } = compareHealth(before, now, plan);

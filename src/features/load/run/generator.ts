@@ -19,14 +19,6 @@ const graceMs = 5_000;
 
 export const spawnGenerator = (): RemoteProgram => connectProcess(launch([process.execPath, program]), 0);
 
-export interface Generators extends AsyncDisposable {
-  /** How much of `dataBytes` has been written. */
-  getFilledBytes(): number;
-  isFilled(): boolean;
-  /** Starts to write and read at the requested rate. */
-  run(): void;
-}
-
 interface Listener {
   /** Called once a second after `run`, and for the last time when the generators are disposed. */
   onTotals(totals: LoadTotals): void;
@@ -42,7 +34,7 @@ export function driveGenerators(
   { tokenLogin, ...access }: Access,
   task: Omit<LoadTask, 'access' | 'tokenExtensions' | 'ownPartitions' | 'version'>,
   { onTotals, onUsage, onFailure }: Listener,
-): Generators {
+) {
   const send = (to: readonly RemoteProgram[], order: Order) => {
     for (const each of to) each.send(JSON.stringify(order));
   };
@@ -91,9 +83,11 @@ export function driveGenerators(
     if (rest.length > 0) onTotals({ ...addTotals(rest), forMs: 0 });
   };
   return {
-    getFilledBytes: () => sum(filling.map(({ bytes }) => bytes)),
-    isFilled: () => filling.every(({ isDone }) => isDone),
-    run: () => send(programs, { do: 'run' }),
+    /** How much of `dataBytes` has been written. */
+    getFilledBytes: (): number => sum(filling.map(({ bytes }) => bytes)),
+    isFilled: (): boolean => filling.every(({ isDone }) => isDone),
+    /** Starts to write and read at the requested rate. */
+    run: (): void => send(programs, { do: 'run' }),
     [Symbol.asyncDispose]: () => (stopping ??= stop()),
   };
 }

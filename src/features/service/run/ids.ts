@@ -1,36 +1,25 @@
 /** The ids of one run's inputs, and the forms in which they are recognized. */
 
-export interface Ids {
-  toId(number: number): string;
-  /** A valid UUID of version 4 that stands for the same input. */
-  toUuid(number: number): string;
-  /** Each id and UUID in a text, with repetitions. */
-  listInText(text: string): string[];
-  /** Also finds an id that is a `long` of Avro, or an `int64` or `sint64` of Protobuf, without the schema. */
-  listInBytes(bytes: Buffer): string[];
-  /** Makes the ids and UUIDs in a text those of another input. */
-  renumber(text: Buffer, number: number): Buffer;
-  /** @param id or UUID */
-  toNumber(id: string): number;
-}
-
 const numberDigits = 8;
 /** An id takes 7 or 8 bytes as a varint. */
 const varints = /[\x80-\xff]{6,7}[^\x80-\xff]/g;
 
 /** @param prefix the first seven digits of all ids */
-export function createIds(prefix: string): Ids {
+export function createIds(prefix: string) {
   const uuidPrefix = `${prefix}c-4a05-4000-8000-0000`;
   const pattern = new RegExp(`(?:${prefix}|${uuidPrefix.replaceAll('-', '-?')})\\d{${numberDigits}}`, 'gi');
   const pad = (number: number): string => String(number).padStart(numberDigits, '0');
+  /** Each id and UUID in a text, with repetitions. */
   const listInText = (text: string): string[] => text.match(pattern) ?? [];
   const isId = (value: number): boolean =>
     Number.isInteger(value) && Math.floor(value / 10 ** numberDigits) === Number(prefix);
   return {
-    toId: (number) => `${prefix}${pad(number)}`,
-    toUuid: (number) => `${uuidPrefix}${pad(number)}`,
+    toId: (number: number): string => `${prefix}${pad(number)}`,
+    /** A valid UUID of version 4 that stands for the same input. */
+    toUuid: (number: number): string => `${uuidPrefix}${pad(number)}`,
     listInText,
-    listInBytes(bytes) {
+    /** Also finds an id that is Avro's `long`, or Protobuf's `int64` or `sint64`, without the schema. */
+    listInBytes(bytes: Buffer): string[] {
       // As Kafka's LongSerializer writes it.
       const long = bytes.length === 8 ? Number(bytes.readBigInt64BE()) : 0;
       if (isId(long)) return [String(long)];
@@ -40,11 +29,13 @@ export function createIds(prefix: string): Ids {
         ? found
         : (text.match(varints) ?? []).flatMap(readVarint).filter(isId).map(String);
     },
-    renumber(text, number) {
+    /** Makes the ids and UUIDs in a text those of another input. */
+    renumber(text: Buffer, number: number): Buffer {
       const replace = (id: string): string => id.slice(0, -numberDigits) + pad(number);
       return Buffer.from(text.toString('latin1').replaceAll(pattern, replace), 'latin1');
     },
-    toNumber: (id) => Number(id.slice(-numberDigits)),
+    /** @param id or UUID */
+    toNumber: (id: string): number => Number(id.slice(-numberDigits)),
   };
 }
 

@@ -9,21 +9,15 @@ import type { Changes } from '../../../model/history/changes.ts';
 import type { WithdrawnAcl } from '../events.ts';
 import type { EvidenceContext } from './context.ts';
 
-interface Withdrawals {
-  /** @param pauseMs the time between two polls */
-  add(changes: Changes<WithdrawnAcl>, pauseMs: number): void;
-  /** @param whyUnsupported if the brokers cannot list ACLs */
-  conclude(limitMs: number, whyUnsupported?: string): void;
-}
-
-export function trackWithdrawals({ clock, report, isAllowed }: EvidenceContext): Withdrawals {
+export function trackWithdrawals({ clock, report, isAllowed }: EvidenceContext) {
   const statement = 'permissions-kept';
   const ongoing = new Map<string, WithdrawnAcl & { sinceNs: number }>();
   /** It has only the times that have ended. */
   const longest = new Map<string, WithdrawnAcl & { ms: number }>();
   let pauseMs: number | undefined;
   return {
-    add({ set, removed }, pollMs) {
+    /** @param pollMs the time between two polls */
+    add({ set, removed }: Changes<WithdrawnAcl>, pollMs: number): void {
       pauseMs = pollMs;
       for (const [name, acl] of set) ongoing.set(name, { ...acl, sinceNs: clock.now() });
       for (const name of removed) {
@@ -34,7 +28,8 @@ export function trackWithdrawals({ clock, report, isAllowed }: EvidenceContext):
         });
       }
     },
-    conclude(limitMs, reason = 'the Kafka user has no Describe permission') {
+    /** @param reason if the brokers cannot list ACLs */
+    conclude(limitMs: number, reason = 'the Kafka user has no Describe permission') {
       if (pauseMs === undefined) return report({ statement, state: 'not-checked', text: 'ACLs', reason });
       for (const [name, { permission, resourceName, ms }] of longest) {
         const text = `ACL ${name} was ${permission === 'DENY' ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;

@@ -7,12 +7,6 @@ import type { Silence } from '../events.ts';
 import type { ObserverContext, Snapshot } from './context.ts';
 import type { Probed } from './stalls.ts';
 
-interface BlindSpots {
-  /** Is called regularly. */
-  add(snapshot: Snapshot, silent: ReadonlyMap<number, Silence>, probed: readonly Probed[]): void;
-  conclude(): void;
-}
-
 interface BlindSpot {
   reason: string;
   fromNs: number;
@@ -24,7 +18,7 @@ const shortestNs = 3e9;
 /** After a real outage of all brokers, the metadata shows elections within this time. */
 const electedWithinNs = 10e9;
 
-export function trackBlindSpots({ clock, emit }: ObserverContext): BlindSpots {
+export function trackBlindSpots({ clock, emit }: ObserverContext) {
   const spots: BlindSpot[] = [];
   /** By reason. */
   let open = new Map<string, BlindSpot>();
@@ -48,7 +42,8 @@ export function trackBlindSpots({ clock, emit }: ObserverContext): BlindSpots {
   };
 
   return {
-    add(snapshot, silent, probed) {
+    /** Is called regularly. */
+    add(snapshot: Snapshot, silent: ReadonlyMap<number, Silence>, probed: readonly Probed[]): void {
       const nowNs = clock.now();
       const previous = open;
       open = new Map();
@@ -62,7 +57,7 @@ export function trackBlindSpots({ clock, emit }: ObserverContext): BlindSpots {
       }
       followBlackout(snapshot, silent, probed.map(({ partition }) => partition.leaderEpoch).join());
     },
-    conclude() {
+    conclude(): void {
       for (const { reason, fromNs, toNs } of [
         ...spots,
         ...blackouts.filter(({ before, after }) => before === after),

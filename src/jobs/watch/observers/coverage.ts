@@ -31,15 +31,10 @@ interface CoverageOptions {
   getIntervalMs(): number;
 }
 
-interface Coverage extends AsyncDisposable {
-  add(snapshot: Snapshot): void;
-  conclude(): void;
-}
-
 export function coverBrokers(
   context: ObserverContext,
   { plan, access, counts, listProbed, onWrite, getIntervalMs }: CoverageOptions,
-): Coverage {
+) {
   const { clock, emit, signal } = context;
   const probes: Probe[] = [];
   /** The brokers for which a topic was created. */
@@ -82,7 +77,7 @@ export function coverBrokers(
   };
 
   return {
-    add({ askedNs, brokers, partitions }) {
+    add({ askedNs, brokers, partitions }: Snapshot): void {
       lastNs ??= askedNs;
       const ofUser = [...partitions.values()].filter(counts);
       // After a restart, a broker is a follower until the next preferred leader election. Writes with
@@ -111,7 +106,7 @@ export function coverBrokers(
           extending = undefined;
         });
     },
-    conclude() {
+    conclude(): void {
       const uncovered = [...uncoveredNs].filter(([, ns]) => ns > toleratedNs).map(([id]) => id);
       emit({
         kind: 'unprobed-brokers',

@@ -37,14 +37,6 @@ const inUseWithinMs = 300_000;
 /** A new leader knows its high watermark only after its followers have fetched from it. */
 const leadersAnswerWithinMs = 10_000;
 
-interface OffsetObserver {
-  /** Returns when the signal has aborted, or `conclude` is called. */
-  follow(): Promise<void>;
-  getGroupPauseMs(): number;
-  /** @param waitMs how long the cluster may still need */
-  conclude(waitMs: number, say: Say): Promise<void>;
-}
-
 /**
  * Returns when it has the offsets from before the change.
  * @param hasEpochs whether the brokers can say where a leader epoch ends
@@ -54,7 +46,7 @@ export async function observeOffsets(
   snapshots: Snapshots,
   { truncation, traffic }: Pick<Evidence, 'truncation' | 'traffic'>,
   hasEpochs: boolean,
-): Promise<OffsetObserver> {
+) {
   const { connections, clock, emit, signal, isAllowed } = context;
   const { latest } = snapshots;
   const { ends } = truncation;
@@ -71,7 +63,7 @@ export async function observeOffsets(
   const countOffsets = () => sum(groups.values(), ({ offsets }) => offsets.size + 1);
   // It is kept, because the check of retention asks for the pause once for each partition.
   let offsetCount = countOffsets();
-  const getGroupPauseMs = () => pausesMs.perCommittedOffset * offsetCount;
+  const getGroupPauseMs = (): number => pausesMs.perCommittedOffset * offsetCount;
   const getEndPauseMs = () => pausesMs.perPartition * latest().partitions.size;
 
   const retention = await fetchRetention(context, listTopics(latest()));
@@ -160,12 +152,14 @@ export async function observeOffsets(
   };
 
   return {
-    async follow() {
+    /** Returns when the signal has aborted, or `conclude` is called. */
+    async follow(): Promise<void> {
       following = Promise.all([repeat(sampleEnds, getEndPauseMs), repeat(sampleGroups, getGroupPauseMs)]);
       await following;
     },
     getGroupPauseMs,
-    async conclude(waitMs, say) {
+    /** @param waitMs how long the cluster may still need */
+    async conclude(waitMs: number, say: Say): Promise<void> {
       concluding.abort();
       await following;
       await awaitTopics({ waitMs, say, signal });

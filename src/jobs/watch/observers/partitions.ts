@@ -41,18 +41,8 @@ interface PartitionOptions {
   getIntervalMs(): number;
 }
 
-interface PartitionObserver {
-  /** Returns when the signal has aborted. */
-  follow(): Promise<void>;
-  notice(entry: Entry): void;
-  conclude(): void;
-}
-
 /** Follows the brokers and partitions of a watched cluster. */
-export async function observePartitions(
-  context: ConnectedContext,
-  options: PartitionOptions,
-): Promise<PartitionObserver> {
+export async function observePartitions(context: ConnectedContext, options: PartitionOptions) {
   const { clock, emit, signal, isAllowed } = context;
   const { plan, access, snapshots, isBusy, record, getIntervalMs } = options;
   const first = snapshots.latest();
@@ -162,7 +152,8 @@ export async function observePartitions(
   };
 
   return {
-    async follow() {
+    /** Returns when the signal has aborted. */
+    async follow(): Promise<void> {
       await using _ = coverage;
       const isSilent = (broker: number) => heartbeats.silent.has(broker);
       await Promise.all([
@@ -172,11 +163,11 @@ export async function observePartitions(
         handovers.follow(() => lookForOutages(false)),
       ]).finally(forHeartbeats.close);
     },
-    notice(entry) {
+    notice(entry: Entry): void {
       if (entry.type === 'operation' && entry.kind === 'produce' && getWorkload(entry) === probeWorkload)
         onWrite(namePartition(plan.topic.name, entry.partition), entry);
     },
-    conclude() {
+    conclude(): void {
       const last = snapshots.latest();
 
       coverage.conclude();

@@ -8,21 +8,6 @@ import type { ConnectedContext, Snapshot } from './context.ts';
 
 const lookUpEveryMs = 30_000;
 
-interface Expiry {
-  /**
-   * Looks up the partitions whose last lookup is too old. A lookup by time can reach tiered storage, so name
-   * only those that matter.
-   */
-  refresh(snapshot: Snapshot, partitions: Iterable<string>): Promise<void>;
-  /**
-   * Retention by time may delete the records below this offset before the next refresh. Undefined if that is
-   * unknown.
-   */
-  findBoundary(partition: string): number | undefined;
-
-  findLowered(snapshot: Snapshot, partitions: Iterable<string>): Promise<LoweredRetention>;
-}
-
 /**
  * @param retention by topic, as it was before the change
  * @param getPauseMs the time between two refreshes
@@ -32,7 +17,7 @@ export function trackExpiry(
   retention: ReadonlyMap<string, Retention>,
   ends: Offsets,
   getPauseMs: () => number,
-): Expiry {
+) {
   const { connections, clock } = context;
   const lookups = new Map<string, { offset: number | undefined; atMs: number }>();
   const getRetentionMs = (topic: string) => retention.get(topic)?.ms ?? Infinity;
@@ -53,7 +38,11 @@ export function trackExpiry(
   };
 
   return {
-    async refresh(snapshot, names) {
+    /**
+     * Looks up the partitions whose last lookup is too old. A lookup by time can reach tiered storage, so
+     * name only those that matter.
+     */
+    async refresh(snapshot: Snapshot, names: Iterable<string>): Promise<void> {
       const atMs = clock.now() / 1e6;
       const due = [...names]
         .filter((name) => atMs - (lookups.get(name)?.atMs ?? -Infinity) > lookUpEveryMs)
@@ -62,13 +51,14 @@ export function trackExpiry(
       const found = await findYounger(snapshot, due, (topic) => getRetentionMs(topic) - getMarginMs());
       for (const { name } of due) lookups.set(name, { offset: found.get(name), atMs });
     },
-    findBoundary(name) {
+    /** Retention by time may delete the records below this offset before the next refresh, if known. */
+    findBoundary(name: string): number | undefined {
       if (!retention.has(getTopic(name))) return undefined;
       if (getRetentionMs(getTopic(name)) <= getMarginMs()) return Number.MAX_SAFE_INTEGER;
       return lookups.has(name) ? lookups.get(name)!.offset : 0;
     },
 
-    async findLowered(snapshot, names) {
+    async findLowered(snapshot: Snapshot, names: Iterable<string>): Promise<LoweredRetention> {
       const partitions = [...names].flatMap((name) => snapshot.partitions.get(name) ?? []);
       const topics = [...new Set(partitions.map(({ topic }) => topic))].filter((topic) =>
         retention.has(topic),

@@ -13,18 +13,11 @@ import { isOwn, isSameTopic, type Partition } from '../../../model/cluster/parti
 import type { ObserverContext, SeenPartition, Snapshot } from './context.ts';
 import type { Stalls } from './stalls.ts';
 
-interface TopicOutages {
-  /** @returns whether a partition cannot be written now */
-  add(snapshot: Snapshot, stalls: Stalls): boolean;
-  /** The partitions that could not be written before the watch. */
-  broken: string[];
-}
-
 export function trackTopicOutages(
   { emit }: ObserverContext,
   first: Snapshot,
   inspect: (partition: Partition) => PartitionState,
-): TopicOutages {
+) {
   const ofUser = [...first.partitions.values()].filter(({ topic }) => !isOwn(topic));
   // Topics that others create meanwhile have no leaders at first, and are not part of the change.
   const topicIds = new Map(ofUser.map(({ topic, topicId }) => [topic, topicId]));
@@ -33,6 +26,7 @@ export function trackTopicOutages(
   const best = new Map(
     ofUser.map((each) => [each.name, inspect(each)] as const).filter(([, state]) => rank(state) > 0),
   );
+  /** The partitions that could not be written before the watch. */
   const broken = [...best].filter(([, state]) => !isWritable(state)).map(([name]) => name);
   const emitStates = emitTopicStates(emit);
 
@@ -47,7 +41,8 @@ export function trackTopicOutages(
   };
 
   return {
-    add({ partitions }, stalls) {
+    /** @returns whether a partition cannot be written now */
+    add({ partitions }: Snapshot, stalls: Stalls): boolean {
       if (topicIds.size === 0) return false;
       const known = [...partitions.values()].filter(({ topic, topicId }) =>
         isSameTopic(topicIds.get(topic), topicId),
