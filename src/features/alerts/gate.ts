@@ -1,5 +1,6 @@
 /** Whether a team's alerts notice the failures that make writes unavailable. It decides `alerts --gate`. */
 
+import { min } from 'd3-array';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults } from '../../judge/verdicts/outcomes.ts';
@@ -62,5 +63,5 @@ export function getFirstAlertMs(
   wanted: PredictedState = 'pending',
 ): number | undefined {
   const pending = alerts.rules.filter(({ state }) => state === wanted);
-  return pending.length === 0 ? undefined : Math.min(...pending.map(({ afterMs }) => afterMs ?? Infinity));
+  return min(pending, ({ afterMs }) => afterMs ?? Infinity);
 }

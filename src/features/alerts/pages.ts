@@ -61,8 +61,7 @@ function groupByFailure(results: readonly Result[]) {
 function formatTimes(found: readonly Alert[]): string {
   const fired = found.filter(({ state }) => state === 'fired');
   const times = (fired.length > 0 ? fired : found).map(({ afterMs }) => afterMs ?? 0);
-  const [from, to] = [Math.min(...times), Math.max(...times)];
-  const text = formatRange(from, to, formatLongDuration);
+  const text = formatRange(Math.min(...times), Math.max(...times), formatLongDuration);
   return fired.length > 0 ? text : `(${text})`;
 }
 

@@ -5,7 +5,7 @@ import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Load } from './measure/index.ts';
 import type { LoadPhase } from './measure/phase.ts';
 import { whyUnchecked } from './measure/samples.ts';
-import { findLongerLoadOutage, getStrain } from './summary.ts';
+import { describeOutage, getStrain } from './summary.ts';
 
 /** Whether the cluster carried the load of an upgrade, and whether it is as fast as before. */
 export function listLoadStatements(
@@ -27,7 +27,6 @@ export function listLoadStatements(
   const unknown = load.lost === null ? [`records of the load may be lost: ${whyUnchecked}`] : [];
   const doubts = [getStrain(load).machineLimit ?? [], unknown].flat();
   const isProved = load.isLossChecked && !load.lost && load.stillBehind === 0;
-  const outageMs = findLongerLoadOutage(load, run);
   const carried: CheckResult = {
     id: 'load-carried',
     title: `The cluster caught up with a load of ${rate}, and lost none of it`,
@@ -35,10 +34,7 @@ export function listLoadStatements(
     finding:
       [...failures, ...unknown].join('; ') ||
       `producers were up to ${formatDuration(load.producers.behindMs)} behind`,
-    claims:
-      outageMs === undefined
-        ? []
-        : [`a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`],
+    claims: describeOutage(load, run),
   };
   return [carried, checkSpeed(load.before, load.after, rate)];
 }
@@ -110,13 +106,8 @@ export function checkSpeed(before: LoadPhase, after: LoadPhase, rate: string): C
     };
   if (compared.some(({ measure }) => couldHideGrowth(before, after, measure)))
     return notChecked('the period before the upgrade was too noisy', ` (${finding})`);
-  return {
-    id,
-    title,
-    state: 'held',
-    finding,
-    claims: [`the cluster was not clearly slower at ${rate}: ${finding}`],
-  };
+  const claims = [`the cluster was not clearly slower at ${rate}: ${finding}`];
+  return { id, title, state: 'held', finding, claims };
 }
 
 type Compared = (typeof compared)[number]['measure'];

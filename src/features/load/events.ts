@@ -2,23 +2,24 @@
  * The events of the background load. A history has no entry for its records, only totals. Rates are in bytes
  * per second.
  */
+
+import { z } from 'zod';
+import { bytes, count, rate, rateOrNull } from '../../model/history/measures/schema.ts';
 import type { EventFields } from '../../model/history/validate.ts';
 
-export interface LoadShape {
-  /** Of the values of all records. */
-  bytesPerSecond: number;
-  recordBytes: number;
-  partitions: number;
-  replicationFactor: number;
-  brokers: number;
-  /** Each of them reads all records. */
-  consumers: number;
-  /** Written before the run. */
-  dataBytes: number;
-  /** What each broker can send, and what it can receive. */
-  capacity: number | null;
-  replicationThrottle: number | null;
-}
+/** Sizes and rates count only the values of the records. */
+export const loadShape = z.object({
+  bytesPerSecond: rate('Requested rate of the load, in bytes per second'),
+  recordBytes: bytes('Size of the value of each record, in bytes'),
+  partitions: count("Partitions of the load's topic"),
+  replicationFactor: count("Replication factor of the load's topic"),
+  brokers: count('Number of brokers'),
+  consumers: count('Consumers that each read the whole load'),
+  dataBytes: bytes('Data that was written before the run, in bytes'),
+  capacity: rateOrNull("Limit of each broker's network in each direction, in bytes per second; null if none"),
+  replicationThrottle: rateOrNull('Replication throttle of each broker, in bytes per second; null if none'),
+});
+export type LoadShape = z.output<typeof loadShape>;
 
 /** What the load generator did in the last `forMs`, about a second, and its state at the end of that time. */
 export interface LoadTotals {
@@ -59,7 +60,7 @@ export interface BrokerReplicas {
   missingBytes: number | null;
 }
 
-export type LoadEventBody =
+type LoadEventBody =
   | ({ kind: 'load-began'; processors: number } & LoadShape)
   | ({ kind: 'load' } & LoadSample)
   | { kind: 'load-replicas'; brokers: BrokerReplicas[] }

@@ -31,9 +31,12 @@ export const load: Feature<Load | null, LoadOverTime> = {
   ],
   identity(load) {
     const throttle = load?.requested.replicationThrottle;
-    return { load: nameLoad({ load }), 'replication throttle': throttle ? formatRate(throttle) : undefined };
+    return {
+      load: load ? nameLoad(load) : undefined,
+      'replication throttle': throttle ? formatRate(throttle) : undefined,
+    };
   },
-  setting: (load) => nameLoad({ load })!,
+  setting: nameLoad,
   strain: getStrain,
   hasOwnRecords: true,
   summary: summarizeLoad,
@@ -71,8 +74,7 @@ declare module '../../base/extension-types.ts' {
 }
 
 /** "10MB/s,data:1GB": tells different loads apart, without spaces, and without what has its default. */
-export function nameLoad({ load }: { load: Load | null }): string | undefined {
-  if (load === null) return undefined;
+export function nameLoad(load: Load): string {
   const { bytesPerSecond, dataBytes, capacity, recordBytes, partitions, brokers, consumers } = load.requested;
   return [
     formatRate(bytesPerSecond),

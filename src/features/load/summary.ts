@@ -1,6 +1,7 @@
+import { greatest } from 'd3-array';
 import { formatBytes, formatRate } from '../../base/text/bytes.ts';
 import { hasMinimum } from '../../base/text/quantity.ts';
-import { formatCount, formatDuration } from '../../base/text/words.ts';
+import { formatCount, formatDuration, formatKnown } from '../../base/text/words.ts';
 import type { JudgedContext, RunContext } from '../../judge/extensions/context.ts';
 import type { Strain } from '../../judge/extensions/feature.ts';
 import {
@@ -16,6 +17,7 @@ import type { Load } from './measure/index.ts';
 import type { LoadPhase } from './measure/phase.ts';
 import { describeMachineLimit, whyUnchecked } from './measure/samples.ts';
 
+const phases = ['before', 'during', 'after'] as const;
 const mostCatchUps = 3;
 const limitedByMachine = "limited by the test machine's CPUs";
 
@@ -34,8 +36,8 @@ export function summarizeLoad(load: Load, run: JudgedContext): SummaryParts {
   const request = describeRequest(load);
   const achieved = `achieved ${describePhases(load, ({ bytesPerSecond }) => formatRate(bytesPerSecond))}`;
   const latencies = [
-    `median ${describePhases(load, ({ p50Ms }) => formatLatency(p50Ms))}`,
-    `p99 ${describePhases(load, ({ p99Ms }) => formatLatency(p99Ms))}`,
+    `median ${describePhases(load, ({ p50Ms }) => formatKnown(p50Ms, formatDuration))}`,
+    `p99 ${describePhases(load, ({ p99Ms }) => formatKnown(p99Ms, formatDuration))}`,
   ];
   return {
     outages: [row('load-outage', 'Load unavailable', describeOutage(load, run))],
@@ -58,8 +60,6 @@ function describeRecords({ acknowledged, lost, isLossChecked }: Load): string {
   return `${written}, ${found} (${whyUnchecked})`;
 }
 
-const formatLatency = (ms: number | null) => (ms === null ? 'unknown' : formatDuration(ms));
-
 function describeRequest({
   requested: { bytesPerSecond, dataBytes, capacity, replicationThrottle },
 }: Load): string {
@@ -73,16 +73,7 @@ function describeRequest({
 
 /** "12 ms before, 8.7 s during, 14 ms after". */
 function describePhases(load: Load, describe: (phase: NonNullable<LoadPhase>) => string): string {
-  return (['before', 'during', 'after'] as const)
-    .flatMap((name) => (load[name] === null ? [] : `${describe(load[name])} ${name}`))
-    .join(', ');
-}
-
-function describeOutage(load: Load, run: JudgedContext): string[] {
-  const outageMs = findLongerLoadOutage(load, run);
-  return outageMs === undefined
-    ? []
-    : [`a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`];
+  return phases.flatMap((name) => (load[name] === null ? [] : `${describe(load[name])} ${name}`)).join(', ');
 }
 
 function describeOverload({ expectations }: JudgedContext, { overload, requested }: Load): string[] {
@@ -142,14 +133,12 @@ const noticeableMs = 2_000;
 /**
  * The partitions of the probe have almost nothing to catch up, so the load can be unavailable for much longer
  * than the probe.
- * @returns the longest write outage of the load in ms; undefined if the probe's outage covers it
+ * @returns nothing if the probe's outage covers that of the load
  */
-export function findLongerLoadOutage(
-  { producers: { outageMs } }: Load,
-  { produce }: RunContext,
-): number | undefined {
-  return outageMs > (produce.longestMs ?? 0) + noticeableMs ? outageMs : undefined;
-}
+export const describeOutage = ({ producers: { outageMs } }: Load, { produce }: RunContext): string[] =>
+  outageMs > (produce.longestMs ?? 0) + noticeableMs
+    ? [`a partition of the load accepted no writes for at least ${formatDuration(outageMs)}`]
+    : [];
 
 export const getStrain = ({ replicas, stillBehind, catchUps, machineLimit, requested }: Load): Strain => ({
   bytesPerSecond: requested.bytesPerSecond,
@@ -160,10 +149,7 @@ export const getStrain = ({ replicas, stillBehind, catchUps, machineLimit, reque
     machineLimit === null ? undefined : describeMachineLimit(requested.bytesPerSecond, machineLimit),
 });
 
-const phases = ['before', 'during', 'after'] as const;
-
-const findLongest = ({ catchUps }: Load): CatchUp | undefined =>
-  catchUps.toSorted((a, b) => b.forMs - a.forMs)[0];
+const findLongest = ({ catchUps }: Load): CatchUp | undefined => greatest(catchUps, ({ forMs }) => forMs);
 
 /** The background load in a table of several runs. */
 export const table: FigureTable<Load> = {

@@ -4,12 +4,12 @@ import { ofExpectation } from '../../judge/diagnosis/misses.ts';
 import { splitMeasure } from '../../judge/extensions/installed.ts';
 import { compareVersions } from '../../model/cluster/mode.ts';
 import type { Mirror } from './measure/schema.ts';
-import { getSyncIntervals, groupNames, isExactlyOnce, type SettingName } from './model.ts';
+import { getSyncIntervals, groupNames, isExactlyOnce, isOn, type SettingName } from './model.ts';
 import { spellSetting } from './spelling.ts';
 
 type Changes = Partial<Record<SettingName, string>>;
 
-export interface MirrorCause {
+interface MirrorCause {
   /** For a setting in which the copy differs, the name of that setting. */
   id: string;
   about: 'skipped' | 'reread' | 'copy';
@@ -41,9 +41,7 @@ const shorten = ({ settings }: Mirror, ...names: SettingName[]): Changes =>
   );
 
 const enable = ({ settings }: Mirror, ...names: SettingName[]): Changes =>
-  Object.fromEntries(
-    names.filter((name) => settings[name].toLowerCase() !== 'true').map((name) => [name, 'true']),
-  );
+  Object.fromEntries(names.filter((name) => !isOn(settings[name])).map((name) => [name, 'true']));
 
 const extrapolatesOffsets = ({ version }: Mirror): boolean => compareVersions(version, '3.4.1') < 0;
 
@@ -51,14 +49,9 @@ function explainBeyondEnd(mirror: Mirror): MirrorCause | undefined {
   const groups = mirror.failover?.groups;
   if (!groupNames.some((group) => groups?.[group].offsets === 'beyond-end')) return undefined;
   const text = 'MirrorMaker committed offsets beyond the end of the copy';
-  return extrapolatesOffsets(mirror)
-    ? {
-        id: 'offsets-beyond-end',
-        about: 'skipped',
-        text: `${text} (KAFKA-12468)`,
-        advice: 'Upgrade MirrorMaker to 3.4.1 or newer.',
-      }
-    : { id: 'offsets-beyond-end', about: 'skipped', text };
+  const cause = { id: 'offsets-beyond-end', about: 'skipped', text } as const;
+  if (!extrapolatesOffsets(mirror)) return cause;
+  return { ...cause, text: `${text} (KAFKA-12468)`, advice: 'Upgrade MirrorMaker to 3.4.1 or newer.' };
 }
 
 function explainMissingOffsets(mirror: Mirror): MirrorCause | undefined {

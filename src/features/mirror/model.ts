@@ -41,7 +41,7 @@ export const knownSettings = {
 export type SettingName = keyof typeof knownSettings;
 export type EffectiveSettings = Record<SettingName, string>;
 
-const isOn = (value: string): boolean => value.toLowerCase() === 'true';
+export const isOn = (value: string): boolean => value.toLowerCase() === 'true';
 
 /** @returns undefined if MirrorMaker writes no offsets of consumer groups to the standby cluster */
 export function getSyncIntervals(

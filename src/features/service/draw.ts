@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type {
   Drawing,
@@ -39,7 +40,7 @@ export function drawService(
 const getLengthMs = ({ fromMs, toMs }: Period): number => toMs - fromMs;
 
 function drawPauses({ fromMs, toMs, pauses }: ServiceOverTime, silenceMs: number): ServiceLane {
-  const [longest] = pauses.toSorted((a, b) => getLengthMs(b) - getLengthMs(a));
+  const longest = greatest(pauses, getLengthMs);
   return {
     label: 'service',
     measured: { fromMs, toMs },

@@ -7,7 +7,7 @@ import { pairs, sort } from 'd3-array';
 import type { Period } from '../../judge/extensions/view.ts';
 import type { Fold } from '../../model/history/measures/fold.ts';
 import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
-import { ceilMs, floorMs, merge, type Span } from '../../model/history/measures/time.ts';
+import { ceilMs, floorMs, getLengthNs, merge, type Span } from '../../model/history/measures/time.ts';
 import { analyzeService } from './measure/index.ts';
 import { isMissing, type JudgedInput } from './measure/ledger.ts';
 import { isStall } from './measure/stalls.ts';
@@ -58,7 +58,7 @@ export function trackService(): Fold<ServiceOverTime | null> {
       return {
         fromMs: floorMs(fromNs),
         toMs: ceilMs(endNs),
-        pauses: keepHeaviest(pauses, maxItems, (pause) => pause.toNs - pause.fromNs).map((pause) => ({
+        pauses: keepHeaviest(pauses, maxItems, getLengthNs).map((pause) => ({
           fromMs: floorMs(pause.fromNs),
           toMs: ceilMs(pause.toNs),
         })),

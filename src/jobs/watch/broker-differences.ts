@@ -1,20 +1,12 @@
-import { shortenList } from '../../base/text/words.ts';
+import { sort } from 'd3-array';
 import { compareProperties, type Difference } from '../../kafka/requests/compare-inventory.ts';
 import type { ClusterDescription } from '../../model/cluster/description.ts';
 import { nameBroker } from '../../model/cluster/watched.ts';
-
-const nameBrokers = (ids: readonly number[]) =>
-  shortenList(
-    ids
-      .toSorted((a, b) => a - b)
-      .map(nameBroker)
-      .join(', '),
-    3,
-  );
+import { nameBrokers } from './names.ts';
 
 /** "3.9", or "4.3 on broker-1 and 3.9 on broker-2, broker-3". */
 function describeVersions({ brokers }: ClusterDescription): { text: string; isMixed: boolean } {
-  const ids = [...brokers.keys()].sort((a, b) => a - b);
+  const ids = sort(brokers.keys());
   const byRelease = [...Map.groupBy(ids, (id) => brokers.get(id)!.release)];
   if (byRelease.length === 1) return { text: byRelease[0]![0], isMixed: false };
   return {
@@ -59,7 +51,7 @@ export function findLoweredMinIsr(before: ClusterDescription, after: ClusterDesc
  */
 export function compareBrokers(before: ClusterDescription, after: ClusterDescription): string[] {
   const findOnlyIn = (one: ClusterDescription, other: ClusterDescription) =>
-    [...one.brokers.keys()].filter((id) => !other.brokers.has(id));
+    sort(one.brokers.keys()).filter((id) => !other.brokers.has(id));
   const [added, removed] = [findOnlyIn(after, before), findOnlyIn(before, after)];
   const settings = [...before.brokers].flatMap(([id, { settings }]) =>
     compareProperties(settings, after.brokers.get(id)?.settings ?? settings).map(({ text }) => ({
@@ -76,7 +68,7 @@ export function compareBrokers(before: ClusterDescription, after: ClusterDescrip
     ...Array.from(
       Map.groupBy(settings, ({ text }) => text),
       ([text, same]) =>
-        `${same.length === after.brokers.size ? 'all brokers' : nameBrokers(same.map(({ id }) => id))}: ${text}`,
+        `${same.length === after.brokers.size ? 'all brokers' : nameBrokers(sort(same.map(({ id }) => id)))}: ${text}`,
     ),
   ];
 }

@@ -13,8 +13,8 @@ import {
   type Properties,
 } from '../../model/cluster/description.ts';
 import type { BodyOf } from '../../model/history/entry.ts';
-import { matchAllowed } from './allowed.ts';
 import { compareBrokers, findLoweredMinIsr, findMixedVersions } from './broker-differences.ts';
+import { matchAllowed } from './names.ts';
 
 /**
  * What is gone, has gone back, or has another setting, counts against the change. New topics, groups and

@@ -8,8 +8,8 @@ import { trackLeaders } from '../../model/history/measures/leaders.ts';
 import { count, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { ceilMs } from '../../model/history/measures/time.ts';
 import type { WatchFacts } from './events.ts';
-import { findingStates, statementNames } from './evidence/finding.ts';
-import { type Evidence, trackEvidence } from './evidence/index.ts';
+import { finding } from './evidence/finding.ts';
+import { type EmptyStop, type Evidence, trackEvidence } from './evidence/index.ts';
 
 const timelineEvent = z.object({
   atMs: ms('When the event was seen, counted from the start of the run'),
@@ -27,15 +27,6 @@ const timelineEvent = z.object({
   partitions: count('Number of partitions of the test topic whose leader changed').optional(),
 });
 export type TimelineEvent = z.output<typeof timelineEvent>;
-
-const finding = z.object({
-  statement: z.enum(statementNames),
-  state: z.enum(findingStates),
-  text: z.string().describe('What the check found, or what it could not check, as text'),
-  reason: z.string().optional().describe('Why the check was not possible'),
-  group: z.string().optional().describe('The consumer group whose members or progress it is about'),
-  partitions: z.array(z.string()).optional().describe('The partitions whose records it is about'),
-});
 
 const emptyStop = z.object({
   broker: z.int(),
@@ -190,13 +181,8 @@ export function measureChange(): Fold<MeasuredChange | null> {
         found = { ...found, endedAtMs: atMs, endedBy: entry.by, exitStatus: entry.exitStatus };
       if (entry.kind === 'inventory') {
         const { changed = [], incidental = [], notCompared = [], unsupported = [] } = entry;
-        found = {
-          ...found,
-          changed,
-          incidental,
-          notCompared,
-          ...(unsupported.length > 0 && { unsupported }),
-        };
+        found = { ...found, changed, incidental, notCompared };
+        if (unsupported.length > 0) found.unsupported = unsupported;
       }
       if (entry.kind === 'finding') {
         const { replaces } = entry;
@@ -225,14 +211,6 @@ export function measureChange(): Fold<MeasuredChange | null> {
   };
 }
 
-const toEmptyStop = ({
-  broker,
-  partitions,
-  fromNs,
-  toNs,
-}: ReturnType<Evidence['listEmptyStops']>[number]): z.output<typeof emptyStop> => ({
-  broker,
-  partitions,
-  fromMs: ceilMs(fromNs),
-  toMs: toNs && ceilMs(toNs),
-});
+function toEmptyStop({ broker, partitions, fromNs, toNs }: EmptyStop): z.output<typeof emptyStop> {
+  return { broker, partitions, fromMs: ceilMs(fromNs), toMs: toNs && ceilMs(toNs) };
+}

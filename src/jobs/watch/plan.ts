@@ -1,5 +1,6 @@
 /** What a watch will do in a cluster. Planning only reads, and refuses what cannot work. */
 
+import { sum } from 'd3-array';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
 import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
@@ -151,14 +152,12 @@ export function chooseInterval(
 export function announceWatch({ cluster, topic, groups, experiment, visible }: WatchPlan): string[] {
   const { intervalMs = 0, applications } = experiment.workload;
   const writers = listDeclarations(experiment).filter(({ isService, topics }) => isService && topics);
-  const invisible = [...(visible.allTopics ? [] : ['topics']), ...(visible.allGroups ? [] : ['groups'])].join(
-    ' and ',
-  );
+  const invisible = [!visible.allTopics && 'topics', !visible.allGroups && 'groups']
+    .filter(Boolean)
+    .join(' and ');
   const probed = countProbedPartitions(topic.partitions, cluster.topology);
-  const perSecond = [intervalMs, ...applications.filter(isWriter).map((each) => each.intervalMs)].reduce(
-    (sum, ms) => sum + (1_000 * probed) / ms,
-    0,
-  );
+  const writerIntervalsMs = [intervalMs, ...applications.filter(isWriter).map((each) => each.intervalMs)];
+  const perSecond = sum(writerIntervalsMs, (ms) => (1_000 * probed) / ms);
   const uncovered = shortenList(topic.uncovered.map(nameBroker).join(', '));
   const ofGroups = 'Read permission on groups with the prefix kafka-chaos-';
   const whyNoGroup = explainUnsupported(cluster.offer, 'ownGroup') ?? `that would need ${ofGroups}`;

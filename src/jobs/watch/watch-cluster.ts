@@ -154,13 +154,7 @@ export async function watchCluster(
     if (run?.decision === undefined)
       throw new EnvironmentError(reason ?? 'the watch stopped before it could start measuring');
     const { verdict, reasons, notChecked } = run.decision;
-    return {
-      verdict,
-      reasons,
-      notChecked,
-      run,
-      report: join(folder, 'report.html'),
-    };
+    return { verdict, reasons, notChecked, run, report: join(folder, 'report.html') };
   });
   judged.catch(begun.reject);
   const mark = await begun.promise;

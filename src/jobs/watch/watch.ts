@@ -5,7 +5,7 @@ import { EnvironmentError, exitStatus, Interruption } from '../../base/errors.ts
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { maskCommand, maskText } from '../../base/secrets/mask-text.ts';
-import { wrapText } from '../../base/text/words.ts';
+import { wrapParagraph } from '../../base/text/words.ts';
 import { formatResults } from '../../reports/terminal.ts';
 import { describeObjectives } from '../../runner/suite/describe-runs.ts';
 import { checkServices } from '../../session/check-runs.ts';
@@ -46,7 +46,7 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
       typed && formatRepeatCommand(typed, { args: address === undefined ? [] : [address], rest: words }),
   };
   const plan = await planWatch(request, say);
-  for (const line of announceWatch(plan)) say(wrapText(maskText(line), 80).join('\n'));
+  for (const line of announceWatch(plan)) say(wrapParagraph(maskText(line)));
   if (flags.dryRun) {
     const { warnings } = await checkServices([plan], { signal: handleSignals(), dryRun: true });
     for (const warning of warnings) say(wrapForTerminal(warning));
@@ -91,11 +91,9 @@ const sameSignalMs = 1_000;
  * waiting.
  */
 function controlChange(words: readonly string[], forMs: number | undefined, topic: string, say: Say) {
-  const [interruption, stop, cutShort] = [
-    new AbortController(),
-    new AbortController(),
-    new AbortController(),
-  ];
+  const interruption = new AbortController();
+  const stop = new AbortController();
+  const cutShort = new AbortController();
   let phase: 'before' | 'change' | 'after' = 'before';
   let command: RunningCommand | undefined;
   let commandEnding: Promise<Ending> | undefined;

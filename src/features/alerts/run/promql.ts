@@ -1,4 +1,5 @@
 import { parser } from '@prometheus-io/lezer-promql';
+import { sum } from 'd3-array';
 
 type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
 
@@ -31,6 +32,7 @@ export function getMetricName(selector: string): string | undefined {
 
 const changeFunctions = /^(increase|i?rate|i?delta|deriv|changes|resets)\s*\(/;
 const unitsMs = { ms: 1, s: 1e3, m: 60e3, h: 3_600e3, d: 86_400e3, w: 604_800e3, y: 31_536_000e3 };
+type Unit = keyof typeof unitsMs;
 
 /**
  * How long a single change keeps an expression true: 5 minutes for `increase(x[5m]) > 0`.
@@ -65,7 +67,4 @@ export function findEventWindowMs(
 
 /** Prometheus writes durations such as `1h30m`. */
 const parseDurationMs = (text: string): number =>
-  [...text.matchAll(/(\d+)(ms|[smhdwy])/g)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * unitsMs[unit as keyof typeof unitsMs],
-    0,
-  );
+  sum(text.matchAll(/(\d+)(ms|[smhdwy])/g), ([, count, unit]) => Number(count) * unitsMs[unit as Unit]);

@@ -7,22 +7,15 @@
  * - *after*: the rest. A cluster that never catches up has no such period.
  */
 
-import { sum } from 'd3-array';
+import { max, sum } from 'd3-array';
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
 import { combineFolds, type Fold, listEvents, mapResult } from '../../../model/history/measures/fold.ts';
-import {
-  bytes,
-  count,
-  findings,
-  ms,
-  msOrNever,
-  rate,
-  rateOrNull,
-} from '../../../model/history/measures/schema.ts';
+import { bytes, count, findings, ms, msOrNever, rateOrNull } from '../../../model/history/measures/schema.ts';
 import { nsPerMs } from '../../../model/history/measures/time.ts';
 import { withTraits } from '../../../model/history/measures/traits.ts';
+import { loadShape } from '../events.ts';
 import { catchUp, listCatchUps } from './catch-up.ts';
 import { findOverload, overload } from './overload.ts';
 import { comparedMs, loadPhase, measurePhase } from './phase.ts';
@@ -43,23 +36,7 @@ const caughtUp = (who: string) =>
 
 export const load = z
   .object({
-    requested: z
-      .object({
-        bytesPerSecond: rate('Requested rate of the load, in bytes per second'),
-        recordBytes: bytes('Size of the value of each record, in bytes'),
-        partitions: count("Partitions of the load's topic"),
-        replicationFactor: count("Replication factor of the load's topic"),
-        brokers: count('Number of brokers'),
-        consumers: count('Consumers that each read the whole load'),
-        dataBytes: bytes('Data that was written before the run, in bytes'),
-        capacity: rateOrNull(
-          "Limit of each broker's network in each direction, in bytes per second; null if none",
-        ),
-        replicationThrottle: rateOrNull(
-          'Replication throttle of each broker, in bytes per second; null if none',
-        ),
-      })
-      .describe('The load that was requested'),
+    requested: loadShape.describe('The load that was requested'),
     before: loadPhase.describe('Before the first fault'),
     during: loadPhase.describe('From the first fault until everything had caught up'),
     after: loadPhase.describe('After that; null if the cluster never caught up'),
@@ -166,8 +143,7 @@ export function measureLoad(): Fold<Load | null> {
         cpus,
         processors,
       );
-    const getMost = (read: (sample: Sample) => number) =>
-      samples.reduce((most, each) => Math.max(most, read(each)), 0);
+    const getMost = (read: (sample: Sample) => number) => max(samples, read) ?? 0;
 
     const catchUps = listCatchUps(requested, replicas, samples, [
       ...listPhases('healing'),

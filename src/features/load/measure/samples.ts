@@ -9,13 +9,10 @@ export const getDurationMs = (samples: readonly LoadSample[]): number =>
   sum(samples.map(({ forMs }) => forMs));
 
 export function addErrors(samples: readonly Pick<LoadSample, 'errors'>[]): Record<string, number> {
-  const byName = Map.groupBy(
-    samples.flatMap(({ errors }) => Object.entries(errors)),
-    ([name]) => name,
-  );
-  return Object.fromEntries(
-    Array.from(byName, ([name, counts]) => [name, sum(counts.map(([, times]) => times))]),
-  );
+  const total: Record<string, number> = {};
+  for (const { errors } of samples)
+    for (const [name, times] of Object.entries(errors)) total[name] = (total[name] ?? 0) + times;
+  return total;
 }
 
 /** Acknowledged bytes per second. */

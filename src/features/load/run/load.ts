@@ -53,8 +53,6 @@ interface LoadRequest {
   expectedMs: number;
 }
 
-interface RunningLoad extends LoadControl, AsyncDisposable {}
-
 /** While the load runs, the disks must have room for this many more seconds of it. */
 const spaceForSeconds = 10;
 const fillStallsAfterMs = 60_000;
@@ -63,7 +61,10 @@ const fillStallsAfterMs = 60_000;
  * Returns when the topic is filled, and the cluster holds the rate.
  * @throws StartError if the disks are too small, or the rate is too high
  */
-export async function startLoad(context: LoadContext, request: LoadRequest): Promise<RunningLoad> {
+export async function startLoad(
+  context: LoadContext,
+  request: LoadRequest,
+): Promise<LoadControl & AsyncDisposable> {
   const { cluster, admin, clock, emit, emitQuietly, progress, signal } = context;
   const { shape, topicConfig, image, requestTimeoutsMs } = request;
   await using cleanUp = new AsyncDisposableStack();

@@ -3,14 +3,17 @@ import type { Fold } from '../../../model/history/measures/fold.ts';
 import { getPartition, groupNames, mirrorPartitions } from '../model.ts';
 import { Ledger, type Moment } from './ledger.ts';
 
-export interface MirrorHistory {
-  began: EventOf<'mirror-began'>;
-  switched: EventOf<'mirror-switched'> | undefined;
+interface SeenEvents {
+  switched?: EventOf<'mirror-switched'>;
   /** Missing if the run was broken off, so that nobody knows what would still have arrived. */
-  ended: EventOf<'mirror-ended'> | undefined;
-  lastOffsets: EventOf<'mirror-offsets'> | undefined;
+  ended?: EventOf<'mirror-ended'>;
+  lastOffsets?: EventOf<'mirror-offsets'>;
   /** The first in which the new group had offsets. */
-  newGroupFound: EventOf<'mirror-offsets'> | undefined;
+  newGroupFound?: EventOf<'mirror-offsets'>;
+}
+
+export interface MirrorHistory extends SeenEvents {
+  began: EventOf<'mirror-began'>;
   ledger: Ledger;
   moments: Moment[];
   crashes: number;
@@ -24,29 +27,28 @@ export interface MirrorHistory {
 export function followMirror(): Fold<MirrorHistory | null> {
   const ledger = new Ledger();
   const moments: Moment[] = [];
-  const seen: Partial<Pick<MirrorHistory, 'began' | 'switched' | 'ended' | 'lastOffsets' | 'newGroupFound'>> =
-    {};
+  const seen: SeenEvents = {};
+  let began: EventOf<'mirror-began'> | undefined;
   const reads: EventOf<'mirror-read'>[] = [];
   let crashes = 0;
   return {
     add(entry) {
       if (entry.type !== 'event') return;
       ledger.add(entry);
-      if (entry.kind === 'mirror-began') seen.began = entry;
+      if (entry.kind === 'mirror-began') began = entry;
       if (entry.kind === 'mirror-switched') seen.switched = entry;
       if (entry.kind === 'mirror-ended') seen.ended = entry;
       if (entry.kind === 'mirror-crashed') crashes++;
       if (entry.kind === 'mirror-read' && entry.region === 'standby') reads.push(entry);
-      if (entry.kind !== 'mirror-offsets' || seen.began === undefined) return;
+      if (entry.kind !== 'mirror-offsets' || began === undefined) return;
       seen.lastOffsets = entry;
-      const moment = ledger.predictFailover(entry, seen.began.offsetReset);
+      const moment = ledger.predictFailover(entry, began.offsetReset);
       if (!entry.offsets.new.includes(null)) seen.newGroupFound ??= entry;
       // Every group begins without offsets. That time has its own field, and would hide all other moments.
       else moment.groups.new = { reread: { records: 0, ms: 0 }, skipped: 0 };
       moments.push(moment);
     },
     result() {
-      const { began, switched, ended, lastOffsets, newGroupFound } = seen;
       if (began === undefined) return null;
       const written = ledger.acknowledged.standby;
       const groupsNs = groupNames.map((group) =>
@@ -58,10 +60,7 @@ export function followMirror(): Fold<MirrorHistory | null> {
       );
       const writesResumedNs = findWhenAllServed([...written]);
       const readsResumedNs = groupsNs.includes(undefined) ? undefined : Math.max(...(groupsNs as number[]));
-      return {
-        ...{ began, switched, ended, lastOffsets, newGroupFound },
-        ...{ ledger, moments, crashes, writesResumedNs, readsResumedNs },
-      };
+      return { ...seen, began, ledger, moments, crashes, writesResumedNs, readsResumedNs };
     },
   };
 }

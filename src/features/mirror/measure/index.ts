@@ -1,4 +1,6 @@
 /** What a failover has cost, and what it would have cost at the worst moment. */
+
+import { max } from 'd3-array';
 import { type Fold, mapResult } from '../../../model/history/measures/fold.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { type GroupName, groupNames, mapGroups } from '../model.ts';
@@ -87,7 +89,7 @@ function findWorst({ moments, ledger, ended }: MirrorHistory): Mirror['worst'] {
   const reread = findLargest(Object.values(rereads));
   const groups = mapGroups((group) => ({
     reread: rereads[group].records,
-    skipped: all.reduce((most, each) => Math.max(most, each.groups[group].skipped), 0),
+    skipped: max(all, (each) => each.groups[group].skipped) ?? 0,
   }));
   const skipped = Math.max(...Object.values(groups).map((each) => each.skipped));
   return {

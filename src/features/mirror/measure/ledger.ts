@@ -1,3 +1,4 @@
+import { extent, sum } from 'd3-array';
 import type { Event, EventOf } from '../../../model/history/entry.ts';
 import { ceilMs } from '../../../model/history/measures/time.ts';
 import { type GroupName, mapGroups, mirrorPartitions, type OffsetReset, type Region } from '../model.ts';
@@ -102,9 +103,8 @@ export class Ledger {
         .map((id) => this.#lastCopies.get(id)!)
         .filter(({ partition, offset }) => offset < starts[partition]!);
       // The first records after the switch would get the offsets between the end and the committed offset.
-      const unwritten = offsets[group].reduce<number>(
-        (sum, offset, partition) => sum + Math.max(0, (offset ?? 0) - ends[partition]!),
-        0,
+      const unwritten = sum(offsets[group], (offset, partition) =>
+        Math.max(0, (offset ?? 0) - ends[partition]!),
       );
       return { reread: this.#measure([...reread]), skipped: behind.length + unwritten };
     };
@@ -113,8 +113,7 @@ export class Ledger {
 
   #measure(ids: readonly number[]): Extent {
     const times = ids.flatMap((id) => this.acknowledged.primary.get(id) ?? []);
-    const firstNs = times.reduce((a, b) => Math.min(a, b), Infinity);
-    const lastNs = times.reduce((a, b) => Math.max(a, b), 0);
-    return { records: ids.length, ms: ceilMs(Math.max(0, lastNs - firstNs)) };
+    const [firstNs = 0, lastNs = 0] = extent(times);
+    return { records: ids.length, ms: ceilMs(lastNs - firstNs) };
   }
 }

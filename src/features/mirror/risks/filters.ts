@@ -1,10 +1,10 @@
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { compareVersions } from '../../../model/cluster/mode.ts';
-import type { MirrorFile } from '../run/config-file.ts';
+import type { MirrorFile } from '../run/options.ts';
 
 type Matches = (name: string) => boolean;
 
-export interface MirrorFilter {
+interface MirrorFilter {
   /** As the file has it. */
   written: string;
   isIncluded: Matches;
@@ -53,7 +53,7 @@ function compilePatterns(list: string): Matches | undefined {
 export const hasInternalSuffix = (name: string): boolean => /[.-]internal$/.test(name);
 
 /** MirrorMaker leaves out topics that look like its own, and before 4.0 it went by the suffix alone. */
-export function matchReservedNames(flow: MirrorFile): Matches {
+function matchReservedNames(flow: MirrorFile): Matches {
   const isOld = flow.version !== undefined && compareVersions(flow.version, '4.0') < 0;
   const hasOwnList = readExclusions(flow, 'topic') !== undefined;
   return (name) => (isOld && hasInternalSuffix(name)) || (!hasOwnList && name.endsWith('.replica'));

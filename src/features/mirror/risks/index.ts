@@ -4,7 +4,8 @@ import { isHidden } from '../../../kafka/setup/check-values.ts';
 import { findForm, mirrorForms } from '../../../model/cluster/setting-forms.ts';
 import { type AddedRisks, formatSome, getNames, type RealSetup } from '../../../session/risks/rule.ts';
 import { placeholderReason } from '../../../session/risks/unread-values.ts';
-import { type MirrorFile, readMirrorFlows } from '../run/config-file.ts';
+import { readMirrorFlows } from '../run/config-file.ts';
+import type { MirrorFile } from '../run/options.ts';
 import { hasInternalSuffix, matchCopiedTopics, readFlowSetting, readMirrorFilter } from './filters.ts';
 import {
   findGroup,

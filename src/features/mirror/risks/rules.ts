@@ -1,5 +1,6 @@
 /** What a standby cluster lacks when the primary region is lost. */
 
+import { max } from 'd3-array';
 import { UsageError } from '../../../base/errors.ts';
 import { formatCount, shortenText } from '../../../base/text/words.ts';
 import type { TeamFile } from '../../../kafka/access/team-files.ts';
@@ -14,7 +15,7 @@ import {
   type Rule,
   type Weakness,
 } from '../../../session/risks/rule.ts';
-import type { MirrorFile } from '../run/config-file.ts';
+import type { MirrorFile } from '../run/options.ts';
 import { readEffectiveSettings } from '../run/properties.ts';
 import { spellSetting } from '../spelling.ts';
 import { isGroupExcludedByDefault, matchCopiedTopics, readFlowSetting, readMirrorFilter } from './filters.ts';
@@ -134,7 +135,7 @@ export const mirrorRecordSize: Rule = {
         (each) => each.maxMessageBytes > limit + headerBytes && copies(each.name),
       );
       if (topics.length === 0) return [];
-      const largest = topics.reduce((most, { maxMessageBytes }) => Math.max(most, maxMessageBytes), 0);
+      const largest = max(topics, ({ maxMessageBytes }) => maxMessageBytes)!;
       return [
         {
           failure: 'region',

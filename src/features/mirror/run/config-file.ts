@@ -8,13 +8,11 @@ import { shortenList } from '../../../base/text/words.ts';
 import { parseProperties, refuseStrayLines } from '../../../kafka/access/property-lines.ts';
 import { checkValues } from '../../../kafka/setup/check-values.ts';
 import { mirrorForms } from '../../../model/cluster/setting-forms.ts';
-import { knownSettings, type SettingName } from '../model.ts';
+import { isOn, knownSettings, type SettingName } from '../model.ts';
 import { explainMisspelling, spellSetting } from '../spelling.ts';
-import type { MirrorOptions } from './options.ts';
+import type { MirrorFile } from './options.ts';
 import { isForeign, readEffectiveSettings } from './properties.ts';
 import { readStrimziMirrors } from './strimzi.ts';
-
-export type MirrorFile = Omit<MirrorOptions, 'version'> & { version?: string | undefined };
 
 /** They would leave out the topic of the run, its groups, or its first records. */
 const filterKey =
@@ -93,7 +91,7 @@ function readProperties(text: string, say: Say): MirrorFile[] {
   const [flow, ...others] = entries.flatMap(([key, value]) => {
     const [, source = '', target = ''] = /^(.+)->(.+)\.enabled$/.exec(key) ?? [];
     const isFlow = aliases.includes(source) && aliases.includes(target) && source !== target;
-    return isFlow && value.toLowerCase() === 'true' ? { source, target } : [];
+    return isFlow && isOn(value) ? { source, target } : [];
   });
   if (flow === undefined)
     throw new UsageError(

@@ -1,12 +1,12 @@
 /** Observes the copy of the topic in the standby cluster: its records, its settings, and its groups. */
 
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Admin } from '../../../kafka/requests/admin.ts';
 import { describeConfig } from '../../../kafka/requests/configuration.ts';
 import { followTopic } from '../../../kafka/requests/follow-topic.ts';
 import { fetchOffsets, sendToCoordinator } from '../../../kafka/requests/group-offsets.ts';
 import { fetchEndOffset, findLeaders } from '../../../kafka/requests/log-requests.ts';
 import { findTopics } from '../../../kafka/requests/own-resources.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import type { TopicDifference } from '../events.ts';
@@ -127,7 +127,7 @@ export function startSampler(copy: Copy, emit: Emit): Sampler {
   };
   const repeat = async () => {
     for (;;) {
-      await sleep(sampleEveryMs, undefined, { signal: end.signal }).catch(() => {});
+      await pause(sampleEveryMs, end.signal);
       if (end.signal.aborted) return;
       await sample();
     }

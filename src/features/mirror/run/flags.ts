@@ -3,8 +3,8 @@
 import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
 import type { ChangeExperiment, Flags, SessionExtension } from '../../../session/installed.ts';
-import { type MirrorFile, readMirrorFile } from './config-file.ts';
-import { mirrorVersion } from './options.ts';
+import { readMirrorFile } from './config-file.ts';
+import { type MirrorFile, mirrorVersion } from './options.ts';
 import { requireMirror } from './participant.ts';
 
 /** @throws UsageError for a wrong version; the result throws for a wrong file */

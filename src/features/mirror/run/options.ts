@@ -24,6 +24,7 @@ export const mirrorSchema = z.strictObject({
   file: z.enum(fileFormats).optional(),
 });
 export type MirrorOptions = z.output<typeof mirrorSchema>;
+export type MirrorFile = Omit<MirrorOptions, 'version'> & { version?: string | undefined };
 
 /** For a dry run. */
 export const describeMirror = ({ version }: MirrorOptions): string[] => [

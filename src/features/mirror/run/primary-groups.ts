@@ -2,10 +2,10 @@
  * The consumer groups in the primary cluster. They commit twice a second, and a record counts as processed
  * when its offset is committed. So whatever a group reads again is due to MirrorMaker.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
 import { followTopic } from '../../../kafka/requests/follow-topic.ts';
 import { requestCommit, sendToCoordinator } from '../../../kafka/requests/group-offsets.ts';
+import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import type { Access } from '../../../model/cluster/access.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 import { type GroupName, laggingByMs, mapGroups } from '../model.ts';
@@ -55,7 +55,7 @@ export async function openPrimaryGroups(
       } catch {
         // The next commit includes these records.
       }
-      await sleep(commitEveryMs, undefined, { signal: end.signal }).catch(() => {});
+      await pause(commitEveryMs, end.signal);
     }
   };
   const stop = async () => {

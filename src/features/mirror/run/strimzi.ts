@@ -9,7 +9,7 @@ import {
   optionalMap,
   parseResource,
 } from '../../../kafka/setup/strimzi/resources.ts';
-import { type MirrorOptions, mirrorVersion } from './options.ts';
+import { type MirrorFile, mirrorVersion } from './options.ts';
 import type { Properties } from './properties.ts';
 
 /** Kubernetes removes a key without a value. Only these two are often set to an empty text. */
@@ -55,10 +55,8 @@ const resource = z.object({
 });
 type StrimziMirror = z.output<typeof mirror>;
 
-type Flow = Omit<MirrorOptions, 'version'> & { version: string | undefined };
-
 /** @throws UsageError with the line or the field of the first problem */
-export function readStrimziMirrors(text: string, say: Say): Flow[] {
+export function readStrimziMirrors(text: string, say: Say): MirrorFile[] {
   const [first, ...others] = findResources(parseYaml(text, { isYaml11: true }), 'KafkaMirrorMaker2')
     .map((each) => parseResource(resource, each).spec)
     .flatMap((spec) => spec.mirrors.map((flow) => ({ spec, flow })));
@@ -79,7 +77,7 @@ export function readStrimziMirrors(text: string, say: Say): Flow[] {
 const isSuspended = ({ state = 'running', pause }: z.output<typeof connector> = {}): boolean =>
   state !== 'running' || pause === 'true';
 
-function translateFlow(spec: z.output<typeof resource>['spec'], flow: StrimziMirror, say: Say): Flow {
+function translateFlow(spec: z.output<typeof resource>['spec'], flow: StrimziMirror, say: Say): MirrorFile {
   const findCluster = (alias: string | undefined) => spec.clusters.find((each) => each.alias === alias);
   const source = flow.source ?? findCluster(flow.sourceCluster);
   const target = spec.target ?? findCluster(flow.targetCluster ?? spec.connectCluster);

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array';
+import { greatest, sum } from 'd3-array';
 import { formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { listDepartures, observationLagNs } from '../measure/group-history.ts';
@@ -65,7 +65,7 @@ function findOpenTransaction(evidence: CauseEvidence): Finding | undefined {
     if (ended === undefined || toNs - ended.toNs < longTransactionNs) return [];
     return { instance: ended.instance, waitedMs: ceilMs(toNs - ended.toNs) };
   });
-  return found.sort((a, b) => b.waitedMs - a.waitedMs)[0];
+  return greatest(found, ({ waitedMs }) => waitedMs);
 }
 
 /** The coordinator held back a rebalance until the session of an instance that had failed was over. */

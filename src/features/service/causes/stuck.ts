@@ -1,4 +1,6 @@
 /** Why a service never resumed. Most of these read what it was doing at the end, long after the healing. */
+
+import { max } from 'd3-array';
 import { formatCount, formatDuration } from '../../../base/text/words.ts';
 import { ceilMs, getLengthNs, nsPerMs } from '../../../model/history/measures/time.ts';
 import { observationLagNs } from '../measure/group-history.ts';
@@ -174,7 +176,7 @@ function findEnding(evidence: WireEvidence): Ending[] {
   if (last.length > 0) return findStoppedPart(last, evidence);
   // An API without a consumer is silent when its producer has stopped.
   if (listFetchedSources(evidence.progress).length === 0) return [];
-  const silentNs = endNs - wire.requests.reduce((latest, { toNs }) => Math.max(latest, toNs), 0);
+  const silentNs = endNs - (max(wire.requests, ({ toNs }) => toNs) ?? 0);
   return [{ kind: 'consumer-stopped', waitedMs: ceilMs(Math.min(silentNs, endNs - evidence.healedNs)) }];
 }
 

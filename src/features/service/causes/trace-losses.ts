@@ -1,5 +1,5 @@
 /** Follows each lost input through the model of progress, and through the writes of the service. */
-import { greatest } from 'd3-array';
+import { greatest, min } from 'd3-array';
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { observationLagNs } from '../measure/group-history.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
@@ -236,7 +236,7 @@ function findSkippedOffsets(lost: LostInput, offset: number, evidence: CauseEvid
   const found = { source, committedOffset: start.offset };
   if (wire === undefined) {
     const outputs = processed.filter(({ atNs }) => atNs > start.atNs + observationLagNs);
-    const first = outputs.reduce((lowest, each) => Math.min(lowest, each.offset - 1), Infinity);
+    const first = min(outputs, (each) => each.offset - 1) ?? Infinity;
     const isCalm = isGroupUndisturbed(evidence) && storeOutages.length === 0;
     const isSkip = isCalm && start.offset >= 0 && offset < first && first < Infinity;
     return isSkip ? { kind: 'skipped-after-restart', ...found, offset: first } : undefined;

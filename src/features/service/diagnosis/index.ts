@@ -95,8 +95,7 @@ declare module '../../../base/extension-types.ts' {
   }
 }
 
-/** Says between which two topics of a chain something went wrong. */
-
+/** Between which two topics of a chain something went wrong. */
 const describePlace = ({ service, from = 'the input', to = 'the store' }: MeasuredHop): string =>
   `between ${from} and ${to} (${service})`;
 

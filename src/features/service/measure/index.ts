@@ -1,6 +1,6 @@
 /** Judges a service by its records alone: did each input come out once, more often, or never? */
 
-import { sum } from 'd3-array';
+import { max, sum } from 'd3-array';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
 import { combineFolds, type Fold, mapResult } from '../../../model/history/measures/fold.ts';
@@ -111,7 +111,7 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
         malformed: malformed.length,
         defect: malformed[0]?.defect ?? null,
         duplicated: named.filter(({ copies }) => copies > 1).length,
-        maxCopies: named.reduce((most, { copies }) => Math.max(most, copies), 0),
+        maxCopies: max(named, ({ copies }) => copies) ?? 0,
         reordered: reordered?.length ?? null,
         aborted: problems === null && expect === 'exactly-once' ? ledger.countAborted() : null,
       };

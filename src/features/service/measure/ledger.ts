@@ -2,6 +2,8 @@
  * Joins the inputs of a service with their outputs, by number. An output can come before the acknowledgement
  * of its input.
  */
+
+import { max } from 'd3-array';
 import type { Entry, EventOf } from '../../../model/history/entry.ts';
 import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
 import { isPartial } from '../sinks.ts';
@@ -89,11 +91,7 @@ export function createServiceLedger() {
     }
     row.sinks = [...(row.sinks ?? []), sink];
     if (isPartial(row.sinks, began?.together ?? [])) return;
-    row.copies = Math.max(
-      ...Map.groupBy(row.sinks, String)
-        .values()
-        .map(({ length }) => length),
-    );
+    row.copies = max(Map.groupBy(row.sinks, String).values(), ({ length }) => length)!;
     if (row.copies > 1) row.secondNs ??= timeNs;
     row.first ??= output;
   };

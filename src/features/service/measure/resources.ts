@@ -3,6 +3,8 @@
  * replaces a producer, and fills its pools and its heap. So each resource has a tolerance, and only a larger
  * rise is growth.
  */
+
+import { sum } from 'd3-array';
 import { z } from 'zod';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { bytes, count } from '../../../model/history/measures/schema.ts';
@@ -75,7 +77,7 @@ export function trackResources(): Fold<Resources> {
       if (end !== undefined || 'isOther' in entry) return;
       if (kind === 'wire-connections') {
         open.set(entry.broker, entry.open);
-        now.connections = open.values().reduce((sum, each) => sum + each);
+        now.connections = sum(open.values());
         now.producers ??= 0;
       }
       // A new process needs new producers, and nobody knows how many.

@@ -2,7 +2,7 @@
  * How long each input partition of a service had no output, and whether it changed its consumer meanwhile.
  */
 
-import { sum } from 'd3-array';
+import { max, sum } from 'd3-array';
 import { z } from 'zod';
 import { count, ms } from '../../../model/history/measures/schema.ts';
 import { ceilMs, getLengthNs, nsPerMs, type Span } from '../../../model/history/measures/time.ts';
@@ -29,7 +29,7 @@ export function measureStalls(gaps: readonly OutputGap[]): z.output<typeof parti
     Map.groupBy(gaps, ({ source }) => source),
     ([source, own]) => {
       const stalls = own.filter(isStall);
-      const totalNs = sum(stalls, (stall) => getLengthNs(stall));
+      const totalNs = sum(stalls, getLengthNs);
       return { source, longestMs: getLongestMs(stalls), totalMs: ceilMs(totalNs) };
     },
   );
@@ -41,9 +41,8 @@ const proofNs = 5_000 * nsPerMs;
 
 /** How much longer than Kafka the service needed, after an outage that only the healing ended. */
 export function measureResumption({ outages, stalls, healedNs }: RecordedEvidence): { resumedMs?: number } {
-  const backNs = outages
-    .filter(({ topic, isOfRequests }) => !topic && !isOfRequests)
-    .reduce((latest, { toNs }) => Math.max(latest, toNs), -Infinity);
+  const ofCluster = outages.filter(({ topic, isOfRequests }) => !topic && !isOfRequests);
+  const backNs = max(ofCluster, ({ toNs }) => toNs) ?? -Infinity;
   if (backNs < healedNs - proofNs || backNs === Infinity) return {};
   const rests = stalls.map(({ fromNs, toNs }) => ({ fromNs: Math.max(fromNs, backNs), toNs }));
   return { resumedMs: getLongestMs(rests) };

@@ -5,7 +5,7 @@ import type { GroupMember } from '../../../model/cluster/group-member.ts';
 import { maxRate } from './inputs.ts';
 import { sendOddInput } from './odd-inputs.ts';
 import { getIdleMs, type RunState } from './run-state.ts';
-import type { AddedInstance, ServiceControl, TopicChanges } from './service-control.ts';
+import { type AddedInstance, graceMs, type ServiceControl, type TopicChanges } from './service-control.ts';
 import { hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
 
 /** What faults and steps can do with a running service. */
@@ -57,8 +57,6 @@ export function controlService(state: RunState, topics: TopicChanges): ServiceCo
 
 /** Beside the start itself: several heartbeat intervals, for the two rounds of a cooperative rebalance. */
 const joinWithinMs = 20_000;
-/** As long as Kubernetes waits. */
-const graceMs = 30_000;
 
 /** Starts a further instance of a service for a while, or finds out why it cannot share the work. */
 async function addInstance(state: RunState): Promise<AddedInstance> {

@@ -152,13 +152,14 @@ async function openRuntime(
   return containersOfProject ? runBesideProject(processes, containersOfProject) : processes;
 }
 
-/** Ends the start early if the service says that it reads numbers, and processes nothing. */
-
 const complaint = /Size of data received by (?:Long|Integer)Deserializer is not ([48])/;
 /** The complaint can be about another topic. The inputs then still come out. */
 const outputWithinMs = 10_000;
 
-/** @returns a function for each line that the service prints */
+/**
+ * Ends the start early if the service says that it reads numbers, and processes nothing.
+ * @returns a function for each line that the service prints
+ */
 export function watchKeyMismatch(
   format: RecordFormat,
   pending: Pick<PendingInputs, 'hasAny'>,

@@ -2,7 +2,7 @@
  * Which inputs a service has not put out yet. It decides only how long to wait: the verdict comes from the
  * history.
  */
-import { sum } from 'd3-array';
+import { max, sum } from 'd3-array';
 import type { WaitingInput } from '../events.ts';
 import type { Input } from './inputs.ts';
 
@@ -105,9 +105,7 @@ export function trackPendingInputs() {
     },
     /** The longest time that a judged input of this run has taken so far, in ms. */
     getSlowestMs: (): number =>
-      received
-        .values()
-        .reduce((most, { role, tookMs = 0 }) => Math.max(most, role === 'judged' ? tookMs : 0), 0),
+      max(received.values(), ({ role, tookMs }) => (role === 'judged' ? tookMs : 0)) ?? 0,
     hasAny: () => received.size > 0,
     /** For how long no new input has come out at all, in ms. */
     getIdleMs: (): number => performance.now() - Math.max(...sources.values().map(({ atMs }) => atMs)),
@@ -123,7 +121,7 @@ export function trackPendingInputs() {
      */
     getSilenceMs(some: readonly string[]): number {
       const partitions = some.map((source) => sources.get(source)!);
-      const ahead = sum(some, (source) => countForeignInputs(source));
+      const ahead = sum(some, countForeignInputs);
       const done = foreign.count - Math.max(...partitions.map(({ foreignOutputs }) => foreignOutputs));
       if (done < ahead) busyAtMs = Math.max(busyAtMs, foreign.atMs);
       return performance.now() - Math.max(busyAtMs, ...partitions.map(({ atMs }) => atMs));

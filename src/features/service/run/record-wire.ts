@@ -103,8 +103,7 @@ function remember(event: WireEventBody, seen: SeenOnWire): void {
 }
 
 function addTraffic(event: WireEventBody, service: string, all: Map<string, Traffic>): void {
-  const own: Traffic = all.get(service) ?? { reads: new Set(), writes: new Set(), groups: new Set() };
-  all.set(service, own);
+  const own = all.getOrInsert(service, { reads: new Set(), writes: new Set(), groups: new Set() });
   if (event.kind === 'wire-fetch') own.reads.add(getTopic(event.source));
   if (event.kind === 'wire-client' && event.group !== undefined) own.groups.add(event.group);
   if (event.kind === 'wire-requests' && event.outcome === 'ok')

@@ -145,3 +145,6 @@ export interface ServiceCommand {
 }
 
 export const localReach: ServiceReach = { mapUrl: (url) => url };
+
+/** From SIGTERM to SIGKILL, as in Kubernetes. */
+export const graceMs = 30_000;

@@ -1,6 +1,6 @@
 /** Judges a change that somebody else made. */
 
-import { formatDuration, shortenList } from '../../../base/text/words.ts';
+import { formatDuration } from '../../../base/text/words.ts';
 import {
   amend,
   type Check,
@@ -28,6 +28,7 @@ import { collectReasons } from '../../../judge/verdicts/decide-run.ts';
 import { listJudgedOutages } from '../../../judge/verdicts/objectives/limits.ts';
 import type { StatementName } from '../evidence/finding.ts';
 import type { MeasuredChange } from '../measure.ts';
+import { listNames } from '../names.ts';
 import { excuseBlindSpots, excuseDrainedBrokers } from './excuse-outages.ts';
 import { checkStatement, statements } from './findings.ts';
 
@@ -104,7 +105,7 @@ function claimLimit(run: MeasuredRun, limitMs: number): string {
     .filter((each) => getOutageMs(each) > limitMs)
     .map(({ topic }) => topic);
   const exceptions = [
-    ...(topics.length === 0 ? [] : [`in ${shortenList(topics.join(', '), 3)}`]),
+    ...(topics.length === 0 ? [] : [`in ${listNames(topics)}`]),
     ...listJudgedOutages(run).flatMap(({ measure, label }) => {
       const ms = getValue(run, measure) ?? 0;
       return ms > limitMs ? `${label} for ${formatDuration(ms)}` : [];

@@ -1,5 +1,3 @@
-import { shortenList } from '../../../base/text/words.ts';
-import type { Waiver } from '../allowed.ts';
 import type { Finding } from './finding.ts';
 
 /** What the checks of a watch share. They read the history, and send no request. */
@@ -19,12 +17,5 @@ export interface ChangeTimes {
   endedNs: number;
 }
 
-/**
- * Kafka Streams deletes their records itself, as soon as it has processed them. A foreign-key join has two of
- * them.
- */
-export const isRepartitionTopic = (topic: string): boolean =>
-  /-(repartition|subscription-(registration|response)(-\d+)?-topic)$/i.test(topic);
-
-/** "a, b, c and 12 more". */
-export const listNames = (names: Iterable<string>): string => shortenList([...names].join(', '), 3);
+/** The words that switch a statement off. They have to be written out: no pattern matches them. */
+type Waiver = 'overlapping-restarts' | 'latency' | 'lost-records';

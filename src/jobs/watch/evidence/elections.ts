@@ -7,8 +7,8 @@ import { isOwn, isSameTopic, type Partition } from '../../../model/cluster/parti
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { Silence } from '../events.ts';
-import { listNames } from './context.ts';
-import type { Finding } from './finding.ts';
+import { listNames } from '../names.ts';
+import { type Finding, notChecked } from './finding.ts';
 
 interface DoubtfulElection {
   /** False if metadata does not show whether the election was clean. */
@@ -82,10 +82,7 @@ export function describeElections(elections: readonly [partition: string, Doubtf
       const names = listNames(partitions);
       if (!same[0]![1].isUnclean)
         return {
-          statement,
-          state: 'not-checked',
-          text: `whether an election lost records of ${names}`,
-          reason,
+          ...notChecked(statement, `whether an election lost records of ${names}`, reason),
           partitions,
         };
       const text = `${names} may have lost ${same.length > 1 ? 'their' : 'its'} newest records: ${reason}`;

@@ -1,3 +1,5 @@
+import { z } from 'zod';
+
 /** What a verdict on a change says about the user's own topics, groups and clients. */
 export const statementNames = [
   'topic-records',
@@ -19,18 +21,21 @@ export type StatementName = (typeof statementNames)[number];
  */
 export const findingStates = ['proved', 'broken', 'unknown', 'not-checked', 'noted'] as const;
 
-/** Evidence for or against a statement. */
-export interface Finding {
-  statement: StatementName;
-  state: (typeof findingStates)[number];
-  /**
-   * What was found, or what was not checked. For `proved`, the claim in the first line, which may be empty.
-   */
-  text: string;
-  /** The consumer group whose members or progress it is about. */
-  group?: string | undefined;
-  /** The partitions whose records it is about. */
-  partitions?: string[] | undefined;
-  /** Why it was not checked. */
-  reason?: string | undefined;
-}
+/** Evidence for or against a statement. The text of `proved` is the claim in the first line, or empty. */
+export const finding = z.object({
+  statement: z.enum(statementNames),
+  state: z.enum(findingStates),
+  text: z.string().describe('What the check found, or what it could not check, as text'),
+  reason: z.string().optional().describe('Why the check was not possible'),
+  group: z.string().optional().describe('The consumer group whose members or progress it is about'),
+  partitions: z.array(z.string()).optional().describe('The partitions whose records it is about'),
+});
+export type Finding = z.output<typeof finding>;
+
+/** @param text what was not checked */
+export const notChecked = (statement: StatementName, text: string, reason: string): Finding => ({
+  statement,
+  state: 'not-checked',
+  text,
+  reason,
+});

@@ -2,6 +2,7 @@
 
 import { type GroupState, getTopic, type Offsets } from '../../../model/cluster/partitions.ts';
 import type { EvidenceContext } from './context.ts';
+import { notChecked } from './finding.ts';
 import { blameRestriction, judgeCommits, judgeLostMembers } from './judge-group.ts';
 import type { Restrictions, Traffic } from './restrictions.ts';
 import { type Backlog, TrackedGroup } from './tracked-group.ts';
@@ -70,7 +71,7 @@ export function trackGroupProgress(
         const text = `share group ${name}`;
         const reason = 'the brokers report no offsets for it; that needs Kafka 4.2 or newer';
         if (isDeleted) report({ statement, state: 'broken', text: `${text} no longer exists` });
-        else if (last.offsets.size === 0) report({ statement, state: 'not-checked', text, reason });
+        else if (last.offsets.size === 0) report(notChecked(statement, text, reason));
       }
       report({ statement, state: 'proved', text: '' });
     },

@@ -6,13 +6,13 @@
  */
 
 import { countNeededReplicas } from '../../../model/cluster/min-isr.ts';
-import { isOwn, type Partition } from '../../../model/cluster/partitions.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import { applyChanges } from '../../../model/history/changes.ts';
 import { decodeClusterStates } from '../../../model/history/cluster-state.ts';
 import type { BodyOf, Entry, Event, EventOf } from '../../../model/history/entry.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
-import { matchAllowed } from '../allowed.ts';
 import type { NewClient, Silence, WatchFacts } from '../events.ts';
+import { isJudgedTopic, matchAllowed } from '../names.ts';
 import type { EvidenceContext } from './context.ts';
 import type { Finding } from './finding.ts';
 import { type Latency, trackLatency } from './latency.ts';
@@ -23,11 +23,13 @@ import { judgeNewClient, listEventFindings, listUnchecked } from './simple-findi
 import { type TrafficEvidence, trackTraffic } from './traffic.ts';
 import { type Truncation, trackTruncation } from './truncation.ts';
 
+/** The stop of a broker that had none of the user's replicas. */
+export type EmptyStop = Omit<BodyOf<'empty-broker-stopped'>, 'kind'>;
+
 export interface Evidence {
   add(entry: Entry): void;
   listFindings(): Finding[];
-  /** The stops of brokers that had none of the user's replicas. */
-  listEmptyStops(): Omit<BodyOf<'empty-broker-stopped'>, 'kind'>[];
+  listEmptyStops(): EmptyStop[];
   truncation: Truncation;
   traffic: TrafficEvidence;
   latency: Latency;
@@ -55,7 +57,7 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
       facts.kafkaVersion,
     );
 
-  const isOfUser = ({ topic }: Partition): boolean => !isOwn(topic) && !context.isAllowed(topic);
+  const isOfUser = ({ topic }: Partition): boolean => isJudgedTopic(topic, context.isAllowed);
   // The test topic stands in for topics that cannot be seen.
   const needsStandIn = !facts.visible.allTopics || !first.partitions.values().some(isOfUser);
   const restarts = trackRestarts(

@@ -3,7 +3,7 @@
 import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { getTopic } from '../../../model/cluster/partitions.ts';
-import { listNames } from './context.ts';
+import { listNames } from '../names.ts';
 import type { Finding } from './finding.ts';
 import type { Restrictions } from './restrictions.ts';
 import { type Backlog, fewOffsets, type Position, type TrackedGroup } from './tracked-group.ts';

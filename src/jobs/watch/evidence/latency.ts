@@ -1,8 +1,9 @@
 import { formatDuration } from '../../../base/text/words.ts';
 import { computeMedianInterval } from '../../../judge/numbers/median.ts';
-import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { Operation } from '../../../model/history/entry.ts';
-import { type EvidenceContext, listNames } from './context.ts';
+import { nameBrokers } from '../names.ts';
+import type { EvidenceContext } from './context.ts';
+import { notChecked } from './finding.ts';
 
 /** Brokers that have just started are somewhat slower, until they have compiled their code. */
 const tooSlow = { factor: 3, ms: 100 };
@@ -60,16 +61,11 @@ export function trackLatency({ clock, report, isWaived }: EvidenceContext): Late
       const statement = 'latency';
       const measured = getMedians().size;
       if (before.size === 0 || measured === 0)
-        return report({
-          statement,
-          state: 'not-checked',
-          text: 'latency',
-          reason: 'no write succeeded at the end',
-        });
+        return report(notChecked(statement, 'latency', 'no write succeeded at the end'));
       const slower = findSlower(noticeable);
       if (slower.length === 0) return report({ statement, state: 'proved', text: '' });
       const where =
-        slower.length === measured ? '' : ` to ${listNames(slower.map(({ broker }) => nameBroker(broker)))}`;
+        slower.length === measured ? '' : ` to ${nameBrokers(slower.map(({ broker }) => broker))}`;
       const [after, was] = [slower[0]!.afterMs, slower[0]!.beforeMs].map(formatDuration);
       const text = `writes${where} are slower after the change: the median latency rose from ${was} to ${after}`;
       report({ statement, state: isTooSlow() ? 'broken' : 'noted', text });

@@ -3,10 +3,10 @@
  * back within five minutes.
  */
 
-import { isOwn, type Partition } from '../../../model/cluster/partitions.ts';
+import type { Partition } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
-import { listNames } from './context.ts';
+import { isWrittenByUser, listNames, nameBrokers } from '../names.ts';
 import type { Finding } from './finding.ts';
 
 export function compareLeaders(
@@ -15,9 +15,7 @@ export function compareLeaders(
   isAllowed: (topic: string) => boolean,
 ): Finding[] {
   const [was, is] = [before, after].map(({ partitions }) =>
-    [...partitions.values()].filter(
-      ({ topic, isInternal }) => !isOwn(topic) && !isInternal && !isAllowed(topic),
-    ),
+    [...partitions.values()].filter((each) => isWrittenByUser(each, isAllowed)),
   ) as [Partition[], Partition[]];
   const findLeaders = (partitions: readonly Partition[] = []) =>
     new Set(partitions.flatMap(({ leader }) => leader ?? []));
@@ -38,17 +36,10 @@ export function compareLeaders(
     ),
     ...(idle.length === 0
       ? []
-      : [
-          `${listNames(idle.map(nameBroker))} no longer ${idle.length > 1 ? 'lead' : 'leads'} any of your partitions`,
-        ]),
+      : [`${nameBrokers(idle)} no longer ${idle.length > 1 ? 'lead' : 'leads'} any of your partitions`]),
   ];
   const statement = 'leader-spread';
   if (texts.length === 0) return [{ statement, state: 'proved', text: '' }];
-  return [
-    {
-      statement,
-      state: 'noted',
-      text: `${texts.join('; ')} (a preferred leader election moves the leaders back)`,
-    },
-  ];
+  const text = `${texts.join('; ')} (a preferred leader election moves the leaders back)`;
+  return [{ statement, state: 'noted', text }];
 }

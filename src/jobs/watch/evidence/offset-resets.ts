@@ -6,7 +6,7 @@
 import { sum } from 'd3-array';
 import { pluralize } from '../../../base/text/words.ts';
 import type { GroupState } from '../../../model/cluster/partitions.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, notChecked } from './finding.ts';
 
 /** In this time, no consumer can join its group, read, commit and leave again. */
 const shortestVisitNs = 3e9;
@@ -30,14 +30,11 @@ export function trackOffsetResets(name: string, first: GroupState, firstNs: numb
     if (!last.isSubscriber) {
       const reason =
         'its offsets moved forward once while it had no members, which can mean either an offset reset or a consumer that uses assign()';
-      return [{ statement, state: 'not-checked', text: `whether group ${name} skipped records`, reason }];
+      return [notChecked(statement, `whether group ${name} skipped records`, reason)];
     }
-    const count = pluralize(
-      sum(jumps, ({ records }) => records),
-      'record',
-    );
+    const skipped = sum(jumps, ({ records }) => records);
     const isProved = first.hasMembers && jumps.some(({ withinNs }) => withinNs < shortestVisitNs);
-    const text = `group ${name} ${isProved ? 'skipped' : 'may have skipped'} ${count}: its offsets moved forward while it had no members`;
+    const text = `group ${name} ${isProved ? 'skipped' : 'may have skipped'} ${pluralize(skipped, 'record')}: its offsets moved forward while it had no members`;
     return [{ statement, state: isProved ? 'broken' : 'unknown', text }];
   };
 

@@ -8,6 +8,7 @@ import { formatDuration } from '../../../base/text/words.ts';
 import type { Changes } from '../../../model/history/changes.ts';
 import type { WithdrawnAcl } from '../events.ts';
 import type { EvidenceContext } from './context.ts';
+import { notChecked } from './finding.ts';
 
 export function trackWithdrawals({ clock, report, isAllowed }: EvidenceContext) {
   const statement = 'permissions-kept';
@@ -30,19 +31,14 @@ export function trackWithdrawals({ clock, report, isAllowed }: EvidenceContext) 
     },
     /** @param reason if the brokers cannot list ACLs */
     conclude(limitMs: number, reason = 'the Kafka user has no Describe permission') {
-      if (pauseMs === undefined) return report({ statement, state: 'not-checked', text: 'ACLs', reason });
+      if (pauseMs === undefined) return report(notChecked(statement, 'ACLs', reason));
       for (const [name, { permission, resourceName, ms }] of longest) {
         const text = `ACL ${name} was ${permission === 'DENY' ? 'in force' : 'missing'} for ${formatDuration(ms)} during the change`;
         if (!isAllowed(resourceName)) report({ statement, state: ms > limitMs ? 'broken' : 'noted', text });
       }
       if (pauseMs <= limitMs) return report({ statement, state: 'proved', text: '' });
       const text = `whether any ACL was missing for less than ${formatDuration(pauseMs)}`;
-      report({
-        statement,
-        state: 'not-checked',
-        text,
-        reason: 'the cluster has too many ACLs to poll them often enough',
-      });
+      report(notChecked(statement, text, 'the cluster has too many ACLs to poll them often enough'));
     },
   };
 }

@@ -50,8 +50,7 @@ export function trackRestarts(
   return {
     absences,
     notice(entry) {
-      if (entry.type === 'event' && entry.kind === 'brokers' && entry.what === 'left')
-        left.add(entry.broker!);
+      if (entry.kind === 'brokers' && entry.what === 'left') left.add(entry.broker!);
     },
     add({ askedNs, brokers, partitions }, silent) {
       for (const id of Iterator.from(brokers.keys())) seen.add(id);

@@ -1,11 +1,10 @@
 /** The findings that follow from a single event. */
 
 import { formatDuration } from '../../../base/text/words.ts';
-import { nameBroker } from '../../../model/cluster/watched.ts';
 import type { EventBody } from '../../../model/history/entry.ts';
 import type { NewClient, WatchFacts } from '../events.ts';
-import { listNames } from './context.ts';
-import type { Finding, StatementName } from './finding.ts';
+import { nameBrokers } from '../names.ts';
+import { type Finding, notChecked, type StatementName } from './finding.ts';
 
 export function listEventFindings(event: EventBody): Finding[] {
   if (event.kind === 'operator-warning')
@@ -13,22 +12,13 @@ export function listEventFindings(event: EventBody): Finding[] {
   if (event.kind === 'ca-renewed') {
     const reason =
       'kafka-chaos loaded it during the change, and clients with only the old CA cannot reconnect';
-    return [
-      {
-        statement: 'new-clients',
-        state: 'not-checked',
-        text: 'whether your clients trust the new CA',
-        reason,
-      },
-    ];
+    return [notChecked('new-clients', 'whether your clients trust the new CA', reason)];
   }
   if (event.kind !== 'unprobed-brokers') return [];
   const { brokers, reason } = event;
   const statement = 'brokers-measured';
   if (brokers.length === 0) return [{ statement, state: 'proved', text: '' }];
-  return [
-    { statement, state: 'not-checked', text: `writes to ${listNames(brokers.map(nameBroker))}`, reason },
-  ];
+  return [notChecked(statement, `writes to ${nameBrokers(brokers)}`, reason)];
 }
 
 /** @param isHealthy if not, a broker that does not answer says nothing new */
@@ -81,6 +71,6 @@ export function listUnchecked(
     ['the test records on followers', unsupported.followers, 'topic-records'],
   ];
   return gaps.flatMap(([text, reason, ...statements]) =>
-    reason ? statements.map((statement): Finding => ({ statement, state: 'not-checked', text, reason })) : [],
+    reason ? statements.map((statement) => notChecked(statement, text, reason)) : [],
   );
 }

@@ -26,6 +26,8 @@ export interface Position {
   longestPauseNs: number;
 }
 
+type Logs = { ends: Offsets; recent: ReadonlyMap<string, number> };
+
 /** The marker at the end of a transaction takes an offset that many consumers do not commit. */
 const markerOffsets = 1;
 /**
@@ -41,19 +43,14 @@ export class TrackedGroup {
   readonly hadMembers: boolean;
   last: GroupState;
 
-  readonly #logs: { ends: Offsets; recent: ReadonlyMap<string, number> };
+  readonly #logs: Logs;
   readonly #positions = new Map<string, Position>();
   #lastNs: number;
   #missedSamples = 0;
   /** Whether members came only later, like those of a scheduled job. */
   #isVisited = false;
 
-  constructor(
-    name: string,
-    first: GroupState,
-    askedNs: number,
-    logs: { ends: Offsets; recent: ReadonlyMap<string, number> },
-  ) {
+  constructor(name: string, first: GroupState, askedNs: number, logs: Logs) {
     this.name = name;
     this.resets = trackOffsetResets(name, first, askedNs);
     this.last = first;

@@ -3,7 +3,6 @@
 import {
   type GroupState,
   getTopic,
-  isOwn,
   type Offsets,
   type Partition,
   type Retention,
@@ -12,7 +11,8 @@ import { applyChanges } from '../../../model/history/changes.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
 import type { BodyOf, Event, EventOf } from '../../../model/history/entry.ts';
 import type { StoredGroup, StoredOffset } from '../events.ts';
-import { type EvidenceContext, listNames } from './context.ts';
+import { isWrittenByUser, listNames } from '../names.ts';
+import type { EvidenceContext } from './context.ts';
 import { type GroupProgress, trackGroupProgress } from './group-progress.ts';
 import { Restrictions, type Traffic } from './restrictions.ts';
 import type { Backlog } from './tracked-group.ts';
@@ -44,11 +44,9 @@ export function trackTraffic(
   const { ends } = truncation;
   const ofUser = [...first.partitions.values()].filter((each) => isWrittenByUser(each, context.isAllowed));
   const restrictions = new Restrictions();
-  const [sampledEnds, starts, boundaries] = [
-    new Map<string, StoredOffset>(),
-    new Map<string, number>(),
-    new Map<string, number>(),
-  ];
+  const sampledEnds = new Map<string, StoredOffset>();
+  const starts = new Map<string, number>();
+  const boundaries = new Map<string, number>();
   const decodeGroups = decodeGroupStates();
   const change = { beganNs: Infinity, endedNs: 0 };
   // The first events of a watch create these, before any event needs them.
@@ -131,11 +129,6 @@ export function trackTraffic(
   };
 }
 
-export const isWrittenByUser = (
-  { topic, isInternal }: Partition,
-  isAllowed: EvidenceContext['isAllowed'],
-): boolean => !isInternal && !isOwn(topic) && !isAllowed(topic);
-
 export const toLookups = ({ askedMs, foundMs }: BodyOf<'past-writes'>): Map<string, Lookup[]> =>
   new Map(
     foundMs.map(([name, times]) => [
@@ -170,9 +163,6 @@ function decodeGroupStates(): (event: EventOf<'group-states'>) => Map<string, Gr
 /**
  * Names topics whose records were all deleted during the change. That matters also without a consumer group,
  * as for a changelog.
- */
-
-/**
  * @param starts the log start offsets before the change, by partition name
  * @returns a function that takes those at the end, and returns the emptied topics
  */

@@ -15,9 +15,10 @@ import {
   type Partition,
 } from '../../../model/cluster/partitions.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
-import { type EvidenceContext, listNames } from './context.ts';
+import { listNames } from '../names.ts';
+import type { EvidenceContext } from './context.ts';
 import { describeElections, type Elections, trackElections } from './elections.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, notChecked } from './finding.ts';
 
 interface Mark extends EpochOffset {
   topicId: string;
@@ -143,22 +144,11 @@ export function trackTruncation(
       );
       for (const finding of describeElections(doubtful)) report(finding);
       if (whyNoEpochs !== undefined)
-        return report({
-          statement,
-          state: 'not-checked',
-          text: 'the records of your topics',
-          reason: whyNoEpochs,
-        });
+        return report(notChecked(statement, 'the records of your topics', whyNoEpochs));
       const unchecked = unanswered.filter(({ topic }) => !isAllowed(topic)).map(({ name }) => name);
       for (const [wasSeen, names] of Map.groupBy(unchecked, (name) => marks.has(name))) {
         const reason = wasSeen ? 'no leader responded at the end' : 'offline since before the change';
-        report({
-          statement,
-          state: 'not-checked',
-          text: `the records of ${listNames(names)}`,
-          reason,
-          partitions: names,
-        });
+        report({ ...notChecked(statement, `the records of ${listNames(names)}`, reason), partitions: names });
       }
       const skipped = new Set(unanswered.map(({ name }) => name));
       const checked = partitions.values().filter(({ name }) => marks.has(name) && !skipped.has(name));

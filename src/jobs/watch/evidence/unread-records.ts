@@ -11,7 +11,8 @@ import {
   type Offsets,
   type Retention,
 } from '../../../model/cluster/partitions.ts';
-import { type EvidenceContext, isRepartitionTopic } from './context.ts';
+import { isRepartitionTopic } from '../names.ts';
+import type { EvidenceContext } from './context.ts';
 import type { Finding } from './finding.ts';
 
 type Groups = ReadonlyMap<string, GroupState>;

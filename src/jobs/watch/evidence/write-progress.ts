@@ -1,10 +1,12 @@
 /** Checks that the topics and partitions that were written steadily are written again after the change. */
 
+import { max, sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Offsets, Partition } from '../../../model/cluster/partitions.ts';
 import type { PolledState } from '../../../model/history/cluster-state.ts';
-import { type ChangeTimes, type EvidenceContext, listNames } from './context.ts';
-import type { Finding } from './finding.ts';
+import { listNames } from '../names.ts';
+import type { ChangeTimes, EvidenceContext } from './context.ts';
+import { type Finding, notChecked } from './finding.ts';
 import type { Restrictions, TimedRestriction } from './restrictions.ts';
 import { type Lookup, WritePattern } from './write-pattern.ts';
 
@@ -79,9 +81,12 @@ export function trackWriteProgress(
         const isRestricted = (): boolean => topic.listRestrictions().length > 0;
         for (const { name, pattern } of answered) pattern.add(ends.get(name)!, nowNs, isRestricted);
         if (answered.length < known.length) continue;
-        const sum = (key: 'offset' | 'leaderEpoch') =>
-          known.reduce((total, { name }) => total + ends.get(name)![key], 0);
-        topic.pattern.add({ offset: sum('offset'), leaderEpoch: sum('leaderEpoch') }, nowNs, isRestricted);
+        const total = (key: 'offset' | 'leaderEpoch') => sum(known, ({ name }) => ends.get(name)![key]);
+        topic.pattern.add(
+          { offset: total('offset'), leaderEpoch: total('leaderEpoch') },
+          nowNs,
+          isRestricted,
+        );
       }
     },
     findAwaited: (change) => listStops(change).flatMap(({ name, pattern }) => (pattern.isSteady ? name : [])),
@@ -155,12 +160,7 @@ function* listPartlyChecked(resumed: readonly Topic[]): Generator<Finding> {
   for (const [cause, topics] of byCause) {
     if (cause === undefined) continue;
     const text = `whether some records for ${listNames(topics.map(({ name }) => name))} are now rejected`;
-    yield {
-      statement,
-      state: 'not-checked',
-      text,
-      reason: `${cause}, and offsets show only accepted records`,
-    };
+    yield notChecked(statement, text, `${cause}, and offsets show only accepted records`);
   }
 }
 
@@ -168,7 +168,7 @@ function* listPartlyChecked(resumed: readonly Topic[]): Generator<Finding> {
 function describeStops(stops: readonly Stop[], nowNs: number): Finding {
   const { kind, cause } = stops[0]!;
   const writes = `writes to ${listNames(stops.map(({ name }) => name))}`;
-  const lastNs = stops.reduce((ns, { pattern }) => Math.max(ns, pattern.writtenNs), -Infinity);
+  const lastNs = max(stops, ({ pattern }) => pattern.writtenNs)!;
   const silence = `had not resumed ${formatDuration((nowNs - lastNs) / 1e6)} later`;
   const findings = {
     'at-election': { state: 'broken', text: `${writes} stopped at a leader election, and ${silence}` },

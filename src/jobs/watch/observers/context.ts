@@ -2,6 +2,7 @@ import type { BrokerConnections } from '../../../kafka/requests/broker-connectio
 import type { Observation } from '../../../kafka/workloads/observers/observation.ts';
 import type { ClusterState, Partition } from '../../../model/cluster/partitions.ts';
 
+/** What all observers of a watch share. */
 export interface ObserverContext extends Observation {
   /** Whether `--allow` covers this topic or group. */
   isAllowed(name: string): boolean;
@@ -24,7 +25,6 @@ export interface Snapshot extends ClusterState {
   partitions: ReadonlyMap<string, SeenPartition>;
 }
 
-/** What all observers of a watch share. */
 export const listTopics = ({ partitions }: Snapshot): string[] => [
   ...new Set(partitions.values().map(({ topic }) => topic)),
 ];

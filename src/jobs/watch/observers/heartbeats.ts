@@ -96,8 +96,7 @@ export function trackHeartbeats(
       const everyTicks = Math.ceil(brokers.size / requestsPerTick);
       [...brokers].forEach(([broker, server], turn) => {
         const first = { answeredNs: clock.now(), isAsking: false, waitedTicks: null, isClosed: false };
-        const state: HeartbeatState = states.get(broker) ?? first;
-        states.set(broker, state);
+        const state = states.getOrInsert(broker, first);
         // The heartbeat may still be waiting for its turn to reconnect, while the broker already serves the
         // probe.
         const { responses } = getBudget(server);

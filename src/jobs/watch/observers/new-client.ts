@@ -58,11 +58,7 @@ export async function tryNewClient(
     await connectToAllBrokers(access);
   };
   try {
-    await pRetry(connect, {
-      ...retries,
-      ...(!isHealthy && { retries: 0 }),
-      signal,
-    });
+    await pRetry(connect, { ...retries, ...(!isHealthy && { retries: 0 }), signal });
     return { result: 'connected', hasLogin: isWithLogin };
   } catch (error) {
     signal.throwIfAborted();

@@ -9,10 +9,10 @@ import { logPositions } from '../../../kafka/requests/partition-offsets.ts';
 import { fetchRetention } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
 import { emitLags } from '../../../kafka/workloads/observers/topic-states.ts';
-import { type GroupState, isOwn, type Partition } from '../../../model/cluster/partitions.ts';
+import type { GroupState, Partition } from '../../../model/cluster/partitions.ts';
 import { trackChanges } from '../../../model/history/changes.ts';
-import { isRepartitionTopic, listNames } from '../evidence/context.ts';
 import type { Evidence } from '../evidence/index.ts';
+import { isJudgedTopic, isRepartitionTopic, listNames } from '../names.ts';
 import { type ConnectedContext, listTopics } from './context.ts';
 import { trackExpiry } from './retention.ts';
 import {
@@ -54,7 +54,7 @@ export async function observeOffsets(
   const readStarts = (wanted: (partition: Partition) => boolean) =>
     readOffsets(context, latest(), wanted, () => logPositions.logStart);
   const keepsRecords = ({ topic }: Partition): boolean =>
-    !isOwn(topic) && !isAllowed(topic) && !isRepartitionTopic(topic);
+    isJudgedTopic(topic, isAllowed) && !isRepartitionTopic(topic);
 
   emit(await lookUpPastWrites(context, latest()));
   const sampleEnds = recordEnds(context, latest, hasEpochs ? truncation.findSuspects : () => new Map());
@@ -170,8 +170,6 @@ export async function observeOffsets(
   };
 }
 
-/** Waits until the user's producers or consumers have resumed after the change. */
-
 /**
  * Longer than the default session of a consumer (45 s), and than the time between two commits of Kafka
  * Connect (60 s).
@@ -187,7 +185,10 @@ interface WaitOptions {
   signal: AbortSignal;
 }
 
-/** @param findAwaited takes a sample, and returns the names of all that has not resumed */
+/**
+ * Waits until the user's producers or consumers have resumed after the change.
+ * @param findAwaited takes a sample, and returns the names of all that has not resumed
+ */
 async function awaitTraffic(
   what: string,
   findAwaited: () => Promise<string[]>,

@@ -7,7 +7,6 @@ import type { Access } from '../../../model/cluster/access.ts';
 import {
   type ClusterState,
   getTopic,
-  isOwn,
   namePartition,
   type Partition,
 } from '../../../model/cluster/partitions.ts';
@@ -16,6 +15,7 @@ import type { Entry, Operation } from '../../../model/history/entry.ts';
 import { isThrottled } from '../../../model/history/measures/outcomes.ts';
 import { getThresholdNs } from '../../../model/history/measures/windows.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
+import { isJudgedTopic } from '../names.ts';
 import type { WatchPlan } from '../plan.ts';
 import { trackBlindSpots } from './blind-spots.ts';
 import { type ConnectedContext, listTopics, type Snapshot } from './context.ts';
@@ -52,7 +52,7 @@ export async function observePartitions(context: ConnectedContext, options: Part
   const recordMinIsr = () => emit({ kind: 'min-isr', topics: findNewMinIsr(minIsr) });
   recordMinIsr();
   const inspect = inspectPartitions(minIsr, plan.cluster.release);
-  const isOfUser = ({ topic }: Partition) => !isOwn(topic) && !isAllowed(topic);
+  const isOfUser = ({ topic }: Partition) => isJudgedTopic(topic, isAllowed);
 
   /**
    * By probed partition, its last acknowledged write. Stalls are counted in ticks, as the silence of a broker

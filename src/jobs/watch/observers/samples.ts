@@ -11,9 +11,9 @@ import {
 import { trackChanges } from '../../../model/history/changes.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import type { StoredGroup, StoredOffset } from '../events.ts';
-import { isWrittenByUser } from '../evidence/traffic.ts';
 import type { Truncation } from '../evidence/truncation.ts';
 import { oldAgesS, recentAgesS } from '../evidence/write-pattern.ts';
+import { isWrittenByUser } from '../names.ts';
 import type { ConnectedContext, Snapshot } from './context.ts';
 
 export async function readOffsets(
@@ -23,12 +23,8 @@ export async function readOffsets(
   getPosition: () => number,
   isolation?: 'read_committed',
 ): Promise<[name: string, offset: number][]> {
-  const found = await listOffsets(
-    { connections, brokers },
-    partitions.values().filter(isWanted),
-    getPosition,
-    isolation,
-  );
+  const wanted = partitions.values().filter(isWanted);
+  const found = await listOffsets({ connections, brokers }, wanted, getPosition, isolation);
   return Array.from(found, ([name, { offset }]) => [name, offset]);
 }
 
@@ -88,11 +84,9 @@ export function encodeGroupStates(): (
   starts: [name: string, offset: number][],
   askedNs: number,
 ) => BodyOf<'group-states'> {
-  const [ofGroups, ofCommits, ofStarts] = [
-    trackChanges<StoredGroup>(),
-    trackChanges<number>(),
-    trackChanges<number>(),
-  ];
+  const ofGroups = trackChanges<StoredGroup>();
+  const ofCommits = trackChanges<number>();
+  const ofStarts = trackChanges<number>();
   return (groups, starts, askedNs) => ({
     kind: 'group-states',
     askedNs,

@@ -5,11 +5,11 @@ import { type Config, fetchConfigs } from '../../../kafka/requests/configuration
 import { fetchQuotas } from '../../../kafka/requests/quotas.ts';
 import { fetchSettings } from '../../../kafka/requests/topic-limits.ts';
 import { pause } from '../../../kafka/workloads/observers/observation.ts';
-import { isOwn } from '../../../model/cluster/partitions.ts';
 import { nameBroker } from '../../../model/cluster/watched.ts';
 import { type Changes, trackChanges } from '../../../model/history/changes.ts';
 import type { StoredRestriction } from '../events.ts';
 import { nameTraffic, type Traffic } from '../evidence/restrictions.ts';
+import { isJudgedTopic } from '../names.ts';
 import { type ConnectedContext, listTopics, type ObserverContext, type Snapshot } from './context.ts';
 import { compareQuotas, compareSettings, type Restriction, recordChecks } from './restriction-rules.ts';
 
@@ -78,7 +78,7 @@ export async function observeSettings(
   let names: string[] | undefined;
   let ofTopics = new Map<string, Config>();
   const readTopics = async (): Promise<Map<string, Config>> => {
-    const wanted = names ?? listTopics(getSnapshot()).filter((topic) => !isOwn(topic) && !isAllowed(topic));
+    const wanted = names ?? listTopics(getSnapshot()).filter((topic) => isJudgedTopic(topic, isAllowed));
     ofTopics = await fetchSettings(context, wanted, listKeys('topic'), (config) => config);
     names ??= [...ofTopics.keys()];
     return ofTopics;

@@ -1,10 +1,11 @@
 import { labelRows, type Row } from '../../../base/document/blocks.ts';
-import { formatDuration, formatLongDuration, pluralize, shortenList } from '../../../base/text/words.ts';
+import { formatDuration, formatLongDuration, pluralize } from '../../../base/text/words.ts';
 import { addId, type SummaryRow } from '../../../judge/extensions/view.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { exactResolutionMs, getOutageMs } from '../../../judge/numbers/fragile-topics.ts';
 import { describeLags } from '../../../reports/run/other-topics.ts';
 import type { MeasuredChange } from '../measure.ts';
+import { listNames } from '../names.ts';
 
 export const summarizeChange = (run: Run): { opening: SummaryRow[]; closing: SummaryRow[] } => ({
   opening: addId('change', introduceChange(run, run.change!)),
@@ -100,7 +101,7 @@ export function describeYourTopics({ otherTopics, change }: Pick<Run, 'otherTopi
   // Earlier versions observed them as in an experiment.
   if (otherTopics === null || resolutionMs === null) return [];
   const reported = new Set(findings.flatMap(({ partitions = [] }) => partitions));
-  const broken = shortenList(brokenBefore.filter((each) => !reported.has(each)).join(', '), 3);
+  const broken = listNames(brokenBefore.filter((each) => !reported.has(each)));
   const hasFinding = (group: string) =>
     findings.some((each) => each.group === group && each.state !== 'not-checked');
   // The lag of an idle group only grows, which is no news.

@@ -1,12 +1,12 @@
 /** A cluster as plain data, for the observers of a watch. */
 
-import { matchAllowed } from '../../../../src/jobs/watch/allowed.ts';
 import type { StoredOffset, WatchFacts } from '../../../../src/jobs/watch/events.ts';
 import type { Finding } from '../../../../src/jobs/watch/evidence/finding.ts';
 import { trackEvidence } from '../../../../src/jobs/watch/evidence/index.ts';
 import type { Restrictions, Traffic } from '../../../../src/jobs/watch/evidence/restrictions.ts';
 import { listEventFindings } from '../../../../src/jobs/watch/evidence/simple-findings.ts';
 import type { Truncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
+import { matchAllowed } from '../../../../src/jobs/watch/names.ts';
 import type { SeenPartition, Snapshot } from '../../../../src/jobs/watch/observers/context.ts';
 import { observeOffsets } from '../../../../src/jobs/watch/observers/offsets.ts';
 import { recordEnds } from '../../../../src/jobs/watch/observers/samples.ts';

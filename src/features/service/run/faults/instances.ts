@@ -7,7 +7,7 @@ import type { Admin } from '../../../../kafka/requests/admin.ts';
 import { removeMembers, sendToCoordinator } from '../../../../kafka/requests/group-offsets.ts';
 import type { ControlledProcess } from '../../../../model/cluster/built-program.ts';
 import { isExisting } from '../../../../model/cluster/cluster.ts';
-import type { ServiceControl } from '../service-control.ts';
+import { graceMs, type ServiceControl } from '../service-control.ts';
 import { hasFallenSilent } from '../user-service.ts';
 
 const instanceParameters = z.strictObject({
@@ -129,9 +129,6 @@ export const killService = serviceFault({
   parameters: instanceParameters,
   apply: (instance) => instance.end('SIGKILL'),
 });
-
-/** As long as Kubernetes waits. */
-const graceMs = 30_000;
 
 export const stopService = serviceFault({
   kind: 'stop-service',

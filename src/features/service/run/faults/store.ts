@@ -7,7 +7,7 @@ import { defineFault, type Fault, NoEffectError } from '../../../../faults/fault
 import { request } from '../../../../faults/request.ts';
 import type { ControlledProcess } from '../../../../model/cluster/built-program.ts';
 import { isService } from '../../../../model/cluster/topology.ts';
-import type { ServiceControl } from '../service-control.ts';
+import { graceMs, type ServiceControl } from '../service-control.ts';
 import { hasFallenSilent } from '../user-service.ts';
 
 const idleService =
@@ -73,8 +73,6 @@ async function getsInputs({ countAccepted }: ServiceControl, signal: AbortSignal
   const before = countAccepted();
   return await waitUntil(async () => countAccepted() > before, { atMostMs: 3_000, signal });
 }
-
-const graceMs = 30_000;
 
 /** Like a failover of a database: every write gets an error. */
 export const stopStore = storeFault({

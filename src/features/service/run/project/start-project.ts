@@ -156,8 +156,7 @@ export async function startProject(
   };
 }
 
-/** The memory and the file descriptors of a container. Its engine can be on another machine. */
-
+/** The engine can be on another machine. */
 const readWithinMs = 3_000;
 
 async function readContainerUsage(container: Docker.Container): Promise<Usage> {

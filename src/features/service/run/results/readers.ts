@@ -1,4 +1,4 @@
-import { mode, sum } from 'd3-array';
+import { mode, rollup, sum } from 'd3-array';
 import { UsageError } from '../../../../base/errors.ts';
 import { pluralize, shortenText } from '../../../../base/text/words.ts';
 import { isTotal } from '../../result-kinds.ts';
@@ -135,10 +135,5 @@ function readOutputsPerInput(format: RecordFormat, expected: number): ResultRead
   };
 }
 
-const tally = <T>(items: readonly T[]): Map<T, number> =>
-  new Map(
-    Array.from(
-      Map.groupBy(items, (item) => item),
-      ([item, { length }]) => [item, length],
-    ),
-  );
+const tally = (words: readonly string[]): Map<string, number> =>
+  rollup(words, ({ length }) => length, String);
