@@ -1,6 +1,6 @@
 import type { EventFields } from '../../model/history/validate.ts';
 
-export type AlertEventBody =
+type AlertEventBody =
   /** What happened to an alert rule during the run, as Prometheus evaluated it. */
   | {
       kind: 'alert';
@@ -26,7 +26,6 @@ declare module '../../base/extension-types.ts' {
   }
 }
 
-/** What Prometheus saw during a run. */
 export const events: EventFields<AlertEventBody> = {
   alert: { alert: 'string', forMs: 'number', active: 'array', missing: 'array' },
   metric: { name: 'string', values: 'array' },

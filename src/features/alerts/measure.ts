@@ -1,4 +1,3 @@
-/** Alerts: which ones fired after the first fault, and how long that took. */
 import { z } from 'zod';
 import type { EventOf, PhaseName } from '../../model/history/entry.ts';
 import { trackInjection } from '../../model/history/measures/faults.ts';

@@ -1,5 +1,3 @@
-/** Alert rules that Prometheus evaluates during a run. */
-
 import { formatLongDuration, pluralize } from '../../base/text/words.ts';
 import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';

@@ -1,5 +1,3 @@
-/** The background load (`--load`): producers and consumers that keep the cluster busy. */
-
 import { formatBytes, formatRate } from '../../base/text/bytes.ts';
 import type { Check } from '../../judge/extensions/check.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';

@@ -21,7 +21,6 @@ const phases = ['before', 'during', 'after'] as const;
 const mostCatchUps = 3;
 const limitedByMachine = "limited by the test machine's CPUs";
 
-/** What happened to the background load, as rows of a summary. */
 export function summarizeLoad(load: Load, run: JudgedContext): SummaryParts {
   const longest = load.catchUps.toSorted(
     (a, b) => Number(a.isFinished) - Number(b.isFinished) || b.forMs - a.forMs,

@@ -1,5 +1,3 @@
-/** What the run of a mirror and its measurement agree on. */
-
 export const mirrorPartitions = 3;
 export const recordsPerSecond = 100;
 

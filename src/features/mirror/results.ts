@@ -1,5 +1,3 @@
-/** A standby cluster in another region, to which MirrorMaker 2 copies a topic and its consumer groups. */
-
 import { pluralize } from '../../base/text/words.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';

@@ -1,4 +1,3 @@
-/** The rows of a run's summary about its standby cluster. */
 import { formatCount, formatDuration, formatKnown, pluralize } from '../../base/text/words.ts';
 import { type Answer, row, type SummaryRow } from '../../judge/extensions/view.ts';
 import { listCauses, spellChanges } from './explain.ts';

@@ -1,4 +1,3 @@
-/** The words for what piles up in a service. */
 import { formatQuantity } from '../../base/text/quantity.ts';
 import { formatCount, joinWithAnd, pluralize } from '../../base/text/words.ts';
 import type { Resource, Rise } from './measure/resources.ts';

@@ -1,4 +1,4 @@
-/** The records that the fault `odd-record` can write. */
+/** The records that the fault `odd-record` can write. Stored files have the key as `oddity`. */
 export const oddRecordNames = {
   invalid: 'an invalid record',
   repeated: 'a repeated record',

@@ -24,7 +24,6 @@ import { listRises } from './measure/resources.ts';
 import type { MeasuredService } from './measure/schema.ts';
 import type { OddRecordKind } from './odd-records.ts';
 
-/** The rows of a run's summary about its service. */
 export function summarizeService(
   service: MeasuredService,
   { faults, actions, objectives }: RunContext,

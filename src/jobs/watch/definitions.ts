@@ -7,7 +7,6 @@ import { atMostOneDay, duration, rate } from '../../session/options/values.ts';
 const { attach } = clusterCommands;
 const { namespace, context, kafkaUser } = attach.options;
 
-/** Commands that measure a change of somebody else. */
 export const watchCommands = {
   watch: {
     summary: 'Measure how your own change to an existing cluster affects clients.',

@@ -1,4 +1,3 @@
-/** Finds the cluster to watch: at an address, in a Kubernetes namespace, or in a cluster file. */
 import { resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';

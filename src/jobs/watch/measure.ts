@@ -1,5 +1,3 @@
-/** A change that somebody else made while `watch` measured, and what Kafka showed of it. */
-
 import { z } from 'zod';
 import { gapSchema } from '../../base/gap.ts';
 import { brokerEvents, changeEndings, type EventOf } from '../../model/history/entry.ts';

@@ -1,4 +1,3 @@
-/** The topic of a watch: a new one with a leader on every broker, or one that the user names. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UsageError } from '../../base/errors.ts';
 import type { FoundCluster } from '../../drivers/attached/find-cluster.ts';

@@ -1,5 +1,3 @@
-/** `watch`: measures how a change that somebody else makes affects clients. */
-
 import { once } from 'node:events';
 import { EnvironmentError, exitStatus, Interruption } from '../../base/errors.ts';
 import { unlessAborted } from '../../base/promises.ts';

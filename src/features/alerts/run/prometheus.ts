@@ -57,7 +57,6 @@ declare module '../../../base/extension-types.ts' {
 
 /** The folder of all rule files in the container. */
 export const rulesFolder = `${configurationDirectory}/rules`;
-/** The port of Prometheus' API. */
 const prometheusPort = 9090;
 const agentPort = 9404;
 /** A scrape takes about 0.1 s of processor time on each node. */

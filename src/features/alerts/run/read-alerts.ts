@@ -1,5 +1,3 @@
-/** Reads what happened to each alert during a run, as Prometheus evaluated it. */
-
 import { suggestNames } from '../../../base/text/suggest.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';

@@ -6,7 +6,6 @@ import { UsageError } from '../../../base/errors.ts';
 import { helmTemplate } from '../../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../../base/text/read-text-file.ts';
 
-/** A file of alert rules, as Prometheus reads them. */
 export interface RuleFile {
   name: string;
   content: string;

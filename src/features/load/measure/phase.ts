@@ -1,4 +1,3 @@
-/** The rate, latency and cost of the load in one period of a run. */
 import { sum } from 'd3-array';
 import { z } from 'zod';
 import type { EventOf } from '../../../model/history/entry.ts';

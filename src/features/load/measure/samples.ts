@@ -1,4 +1,3 @@
-/** What samples of the load mean, both while it runs and afterwards. */
 import { sum } from 'd3-array';
 import { formatRate } from '../../../base/text/bytes.ts';
 import type { EventOf } from '../../../model/history/entry.ts';

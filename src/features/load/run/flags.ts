@@ -1,5 +1,3 @@
-/** Options that describe the background load. */
-
 import { UsageError } from '../../../base/errors.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import type { Flags } from '../../../session/installed.ts';

@@ -1,4 +1,3 @@
-/** The background load, as an experiment describes it. */
 import { z } from 'zod';
 import { formatBytes, formatRate, parseBytes, parseRate } from '../../../base/text/bytes.ts';
 import { pluralize } from '../../../base/text/words.ts';
@@ -47,7 +46,7 @@ export const loadSchema = z.strictObject({
   /** On Kubernetes, the image of kafka-chaos with which the load runs in one pod for each broker. */
   image: z.string().min(1, { error: 'must name an image' }).optional(),
 });
-export type Load = z.output<typeof loadSchema>;
+type Load = z.output<typeof loadSchema>;
 
 export function toShape(load: Load, brokers: number, replicationFactor: number): LoadShape {
   return {

@@ -1,5 +1,3 @@
-/** Producers and consumers that keep the cluster busy. */
-
 import { sum } from 'd3-array';
 import { java } from '../../../kafka/clients/java.ts';
 import type { ClientRole } from '../../../kafka/clients/library.ts';

@@ -1,4 +1,3 @@
-/** The risks of a team's MirrorMaker configuration, and what they cannot cover. */
 import type { Gap } from '../../../base/gap.ts';
 import { isHidden } from '../../../kafka/setup/check-values.ts';
 import { findForm, mirrorForms } from '../../../model/cluster/setting-forms.ts';

@@ -1,5 +1,3 @@
-/** A standby cluster, MirrorMaker 2, and the clients of a mirrored topic. */
-
 import { UsageError } from '../../../base/errors.ts';
 import type { BuiltProgram } from '../../../model/cluster/built-program.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';

@@ -1,5 +1,3 @@
-/** The phrases that the wordings of several causes share. */
-
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import type { Finding, Wording } from './cause.ts';
 

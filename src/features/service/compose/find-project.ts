@@ -1,4 +1,3 @@
-/** Finds the Compose files in the current folder or below it that make a project with Kafka. */
 import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';

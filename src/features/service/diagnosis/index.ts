@@ -95,7 +95,6 @@ declare module '../../../base/extension-types.ts' {
   }
 }
 
-/** Between which two topics of a chain something went wrong. */
 const describePlace = ({ service, from = 'the input', to = 'the store' }: MeasuredHop): string =>
   `between ${from} and ${to} (${service})`;
 

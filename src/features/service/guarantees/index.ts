@@ -1,4 +1,3 @@
-/** The guarantees of a service. A run fails if one is broken, and names those that were not checked. */
 import { z } from 'zod';
 import { count } from '../../../model/history/measures/schema.ts';
 import type { CauseEvidence } from '../causes/evidence.ts';

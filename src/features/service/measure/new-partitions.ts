@@ -1,4 +1,3 @@
-/** What a service did with partitions that were added to its input. */
 import { z } from 'zod';
 import { count } from '../../../model/history/measures/schema.ts';
 import type { RecordedEvidence } from '../causes/evidence.ts';

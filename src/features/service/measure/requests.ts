@@ -1,5 +1,3 @@
-/** How the HTTP API of a service answered its inputs. */
-
 import { z } from 'zod';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { count, ms } from '../../../model/history/measures/schema.ts';

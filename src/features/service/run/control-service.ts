@@ -8,7 +8,6 @@ import { getIdleMs, type RunState } from './run-state.ts';
 import { type AddedInstance, graceMs, type ServiceControl, type TopicChanges } from './service-control.ts';
 import { hasOutput, untilDelivered, untilDrained, untilFlowing } from './warm-up.ts';
 
-/** What faults and steps can do with a running service. */
 export function controlService(state: RunState, topics: TopicChanges): ServiceControl {
   const { currentRun, started, inputs, pending, wire, began, read, hasApiOrCommandInput } = state.service;
   const { group, output, nextTopic, rate, startMs, hasOtherClients, otherReader } = state.service;

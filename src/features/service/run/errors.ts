@@ -1,4 +1,3 @@
-/** Records the errors that a service prints, so that a result can quote them. */
 import { stripVTControlCharacters } from 'node:util';
 import { maskText } from '../../../base/secrets/mask-text.ts';
 import { shortenText } from '../../../base/text/words.ts';

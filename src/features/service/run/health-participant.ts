@@ -1,5 +1,3 @@
-/** The health check of the user's service. */
-
 import { join as joinPath } from 'node:path';
 import { z } from 'zod';
 import { NoEffectError, type UserService } from '../../../faults/fault.ts';

@@ -1,5 +1,3 @@
-/** The ids of one run's inputs, and the forms in which they are recognized. */
-
 const numberDigits = 8;
 /** An id takes 7 or 8 bytes as a varint. */
 const varints = /[\x80-\xff]{6,7}[^\x80-\xff]/g;

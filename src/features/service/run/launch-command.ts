@@ -1,4 +1,3 @@
-/** Runs a command of the team where it belongs: in a service, or on this machine. */
 import { type Ending, launch } from '../../../base/launch.ts';
 import { unlessAborted } from '../../../base/promises.ts';
 import { type Command, listServiceAddresses } from '../command.ts';
@@ -18,7 +17,7 @@ interface CommandOptions {
   mayCreate?: boolean;
 }
 
-export interface CommandResult {
+interface CommandResult {
   /** Undefined if the signal has ended the command. */
   ending: Ending | undefined;
   stdout: string;

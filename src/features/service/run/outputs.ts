@@ -1,5 +1,3 @@
-/** Follows the results and the dead letters of a service, and finds the inputs in them. */
-
 import { crc32 } from 'node:zlib';
 import type { Access } from '../../../model/cluster/access.ts';
 import { parseCommand } from '../command.ts';

@@ -1,5 +1,3 @@
-/** Judges a change that somebody else made. */
-
 import { formatDuration } from '../../../base/text/words.ts';
 import {
   amend,

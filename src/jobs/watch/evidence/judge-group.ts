@@ -1,5 +1,3 @@
-/** Says why a group has not resumed after the change, and how certain that is. */
-
 import { sum } from 'd3-array';
 import { formatCount, formatDuration, pluralize } from '../../../base/text/words.ts';
 import { getTopic } from '../../../model/cluster/partitions.ts';

@@ -1,4 +1,4 @@
-/** The findings that follow from a single event. */
+/** The findings that follow from a single event, and so need no state. */
 
 import { formatDuration } from '../../../base/text/words.ts';
 import type { EventBody } from '../../../model/history/entry.ts';

@@ -1,5 +1,3 @@
-/** Records the offsets of the user's partitions and consumer groups. */
-
 import { sum } from 'd3-array';
 import { waitUntil } from '../../../base/promises.ts';
 import type { Say } from '../../../base/say.ts';

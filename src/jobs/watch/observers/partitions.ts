@@ -41,7 +41,6 @@ interface PartitionOptions {
   getIntervalMs(): number;
 }
 
-/** Follows the brokers and partitions of a watched cluster. */
 export async function observePartitions(context: ConnectedContext, options: PartitionOptions) {
   const { clock, emit, signal, isAllowed } = context;
   const { plan, access, snapshots, isBusy, record, getIntervalMs } = options;

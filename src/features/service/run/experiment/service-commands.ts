@@ -1,4 +1,3 @@
-/** What the commands of a service need, and which of them cannot work. */
 import {
   type Command,
   entersOwnProject,

@@ -1,4 +1,3 @@
-/** The kind of results that a service has, and what that kind needs of its other fields. */
 import { UsageError } from '../../../../base/errors.ts';
 import { findEndpoint } from '../../endpoint.ts';
 import { isPerKey, type Results } from '../../result-kinds.ts';

@@ -1,4 +1,3 @@
-/** Gets the id of a schema from a registry with Confluent's API. */
 import { EnvironmentError, UsageError } from '../../../../base/errors.ts';
 import { waitUntil } from '../../../../base/promises.ts';
 import { formatDuration } from '../../../../base/text/words.ts';
