@@ -6,7 +6,7 @@ import type { Admin } from '../../../src/kafka/requests/admin.ts';
 import { fetchOffer } from '../../../src/kafka/requests/apis.ts';
 import { fetchClusterState } from '../../../src/kafka/requests/partitions.ts';
 import { fullOffer } from '../../kafka/requests/fake-connection.ts';
-import { partition, snapshot } from './evidence/scene.ts';
+import { partition, snapshot } from './evidence/context.ts';
 
 const all = { allTopics: true, allGroups: true };
 const fine = { missing: [], worse: [] };

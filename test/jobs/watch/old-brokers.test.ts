@@ -14,8 +14,8 @@ import { explainUnsupported } from '../../../src/kafka/requests/needed-requests.
 import type { ClusterDescription } from '../../../src/model/cluster/description.ts';
 import { fullOffer } from '../../kafka/requests/fake-connection.ts';
 import { toInventory, type WrittenInventory } from '../../kafka/requests/written-inventory.ts';
+import { createContext, partition, sampleEnds, say, snapshot } from './evidence/context.ts';
 import { type Log, leadersOf } from './evidence/logs.ts';
-import { createScene, partition, sampleEnds, say, snapshot } from './evidence/scene.ts';
 
 const noId = '00000000-0000-0000-0000-000000000000';
 
@@ -98,11 +98,11 @@ test('without topic ids, a lower leader epoch is outdated at first, and a new to
 describe('the records of a topic', () => {
   async function follow(states: [topicId: string, log: Log][], whyNoEpochs?: string) {
     const logs: Record<string, Log> = {};
-    const { scene, said } = createScene([], leadersOf(logs));
-    const truncation = trackTruncation(scene, whyNoEpochs);
+    const { context, said } = createContext([], leadersOf(logs));
+    const truncation = trackTruncation(context, whyNoEpochs);
     for (const [topicId, log] of states) {
       logs['orders-0'] = log;
-      await sampleEnds(scene, truncation, snapshot(0, [partition('orders-0', { topicId })]));
+      await sampleEnds(context, truncation, snapshot(0, [partition('orders-0', { topicId })]));
     }
     truncation.conclude(snapshot(0, [partition('orders-0')]), []);
     return [...say(truncation.listLosses()), ...said()];

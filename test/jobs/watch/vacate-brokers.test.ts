@@ -11,7 +11,7 @@ import {
 import { defaultSizes } from '../../../src/model/cluster/mode.ts';
 import { createTopology } from '../../../src/model/cluster/topology.ts';
 import { apiKeys, clusterOf, emptyCluster } from '../../kafka/requests/fake-cluster.ts';
-import { partition, snapshot } from './evidence/scene.ts';
+import { partition, snapshot } from './evidence/context.ts';
 
 vi.mock('../../../src/kafka/workloads/observers/observation.ts', () => ({ pause: async () => {} }));
 

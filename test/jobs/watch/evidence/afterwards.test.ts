@@ -3,12 +3,12 @@ import { trackLatency } from '../../../../src/jobs/watch/evidence/latency.ts';
 import { compareLeaders } from '../../../../src/jobs/watch/evidence/leader-spread.ts';
 import { rememberContents } from '../../../../src/jobs/watch/evidence/traffic.ts';
 import type { Operation } from '../../../../src/model/history/entry.ts';
-import { createScene, partition, snapshot } from './scene.ts';
+import { createContext, partition, snapshot } from './context.ts';
 
 /** @param afterMs the latency of each broker after the change; it was 8 ms before */
 function compareLatency(afterMs: number[], allowed: string[] = []) {
-  const { scene, said } = createScene(allowed);
-  const latency = trackLatency(scene);
+  const { context, said } = createContext(allowed);
+  const latency = trackLatency(context);
   const write = (times: number[]) => {
     for (let i = 0; i < 20; i++)
       for (const [index, ms] of times.entries())
@@ -55,6 +55,6 @@ test('names a topic that was emptied, but not one that only lost its oldest reco
       ['orders-0', orders],
     ]);
   const ends = new Map(['changelog-0', 'orders-0'].map((name) => [name, { offset: 50, leaderEpoch: 0 }]));
-  const findEmptied = rememberContents(createScene().scene, byName(0, 0), ends, new Map());
+  const findEmptied = rememberContents(createContext().context, byName(0, 0), ends, new Map());
   expect(findEmptied(byName(50, 20))).toEqual(['changelog']);
 });

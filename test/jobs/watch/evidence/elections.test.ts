@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeElections, trackElections } from '../../../../src/jobs/watch/evidence/elections.ts';
-import { partition, snapshot } from './scene.ts';
+import { partition, snapshot } from './context.ts';
 
 // Each case has the ISR at each poll, with the leader first. With eligible leader replicas, it can be empty
 // (-).

@@ -4,7 +4,7 @@ import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.t
 import { compareAcls } from '../../../../src/jobs/watch/observers/restriction-rules.ts';
 import type { GroupState } from '../../../../src/model/cluster/partitions.ts';
 import { toAcl } from '../../../kafka/requests/written-inventory.ts';
-import { createScene, recordInto } from './scene.ts';
+import { createContext, recordInto } from './context.ts';
 
 /**
  * The topic gets 10 records a second, and the change ends at second 10.
@@ -16,7 +16,7 @@ function follow(
   perSecond = 10,
   restrictions = new Restrictions(),
 ) {
-  const { scene, time, said } = createScene();
+  const { context, time, said } = createContext();
   const ends = new Map([['orders-0', { offset: 100, leaderEpoch: 0 }]]);
   const read = () => {
     const [offset, hasMembers] = getState(time.second);
@@ -25,7 +25,7 @@ function follow(
     ]);
   };
   // The records from offset 50 on were written in the last minutes.
-  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', 50]]), restrictions);
+  const progress = trackGroupProgress(context, ends, new Map([['orders-0', 50]]), restrictions);
   progress.add(read(), 0, true);
   while (time.second++ < 69) {
     ends.set('orders-0', { offset: 100 + perSecond * time.second, leaderEpoch: 0 });
@@ -113,9 +113,9 @@ function followPartitions(
   getState: (second: number) => [end: number, offset: number],
   { openAt, ...fields }: Partial<GroupState> & { openAt?: number } = {},
 ) {
-  const { scene, time, said } = createScene();
+  const { context, time, said } = createContext();
   const ends = new Map<string, { offset: number; leaderEpoch: number }>();
-  const progress = trackGroupProgress(scene, ends, new Map([['orders-0', 50]]), new Restrictions());
+  const progress = trackGroupProgress(context, ends, new Map([['orders-0', 50]]), new Restrictions());
   for (; time.second < 70; time.second++) {
     const [end, offset] = getState(time.second);
     ends.set('orders-0', { offset: end, leaderEpoch: 0 });
@@ -186,8 +186,8 @@ test.each([
 ])('%s is removed at second %i; it is blamed for a stop at second 5: %s', (right, second, isBlamed) => {
   const acl = `User:a from host * ALLOW ${right} (LITERAL)`;
   const restrictions = new Restrictions();
-  const { scene, time } = createScene();
-  const record = recordInto(restrictions, scene, [{ topic: 'orders', group: 'billing' }]);
+  const { context, time } = createContext();
+  const record = recordInto(restrictions, context, [{ topic: 'orders', group: 'billing' }]);
   record('ACLs', [], second * 1e9);
   time.second = second + 1;
   record('ACLs', compareAcls([toAcl(acl)], []), (second + 1) * 1e9);

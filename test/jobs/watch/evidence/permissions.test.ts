@@ -5,7 +5,7 @@ import { listWithdrawn } from '../../../../src/jobs/watch/observers/permissions.
 import { formatAcl } from '../../../../src/model/cluster/description.ts';
 import { trackChanges } from '../../../../src/model/history/changes.ts';
 import { toAcl, writeAcl } from '../../../kafka/requests/written-inventory.ts';
-import { createScene } from './scene.ts';
+import { createContext } from './context.ts';
 
 const rule = (user: string, right: string) => toAcl(writeAcl(user, right));
 
@@ -16,8 +16,8 @@ test('measures how long an ALLOW was missing or a DENY existed, and ignores new 
     rule('a', 'DENY READ'),
     rule('b', 'DENY READ'),
   ];
-  const { scene, time, said } = createScene();
-  const withdrawals = trackWithdrawals(scene);
+  const { context, time, said } = createContext();
+  const withdrawals = trackWithdrawals(context);
   const findChanges = trackChanges<WithdrawnAcl>();
   for (const [second, acls] of [
     [1, [read]],

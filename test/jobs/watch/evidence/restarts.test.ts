@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { trackRestarts } from '../../../../src/jobs/watch/evidence/restarts.ts';
 import type { Snapshot } from '../../../../src/jobs/watch/observers/context.ts';
-import { createScene, partition, silence, snapshot } from './scene.ts';
+import { createContext, partition, silence, snapshot } from './context.ts';
 
 type Step = Snapshot | [Snapshot, ReturnType<typeof silence>];
 
 function follow(steps: Step[], allowed: string[] = []) {
-  const { scene, said } = createScene(allowed);
-  const restarts = trackRestarts(scene, () => true);
+  const { context, said } = createContext(allowed);
+  const restarts = trackRestarts(context, () => true);
   for (const step of steps) restarts.add(...(Array.isArray(step) ? step : ([step, new Map()] as const)));
   restarts.conclude();
   return said();

@@ -6,7 +6,7 @@ import { compareSettings } from '../../../../src/jobs/watch/observers/restrictio
 import { observeSettings } from '../../../../src/jobs/watch/observers/settings.ts';
 import { acl } from '../../../../src/kafka/requests/acls.ts';
 import { type Contents, clusterOf, emptyCluster } from '../../../kafka/requests/fake-cluster.ts';
-import { createScene, partition, recordInto, snapshot } from './scene.ts';
+import { createContext, partition, recordInto, snapshot } from './context.ts';
 
 type Edit = (contents: Contents) => unknown;
 
@@ -42,17 +42,17 @@ async function follow(
     acls: [acl('shop', ['ALLOW', 'WRITE'], ['TOPIC', 'orders'])],
   });
   for (const edit of prepare) edit(contents);
-  const { scene, time, said } = createScene([], admin.connections);
+  const { context, time, said } = createContext([], admin.connections);
   const cluster = snapshot(0, [partition('orders-0'), partition('logs-0')], [1]);
   const restrictions = new Restrictions();
-  const record = recordInto(restrictions, scene, [{ topic: 'orders' }, { topic: 'logs' }]);
+  const record = recordInto(restrictions, context, [{ topic: 'orders' }, { topic: 'logs' }]);
   const observers = [
-    await observeSettings(scene, () => cluster, record),
-    await observePermissions(scene, record),
+    await observeSettings(context, () => cluster, record),
+    await observePermissions(context, record),
   ];
   const end = { offset: 0, leaderEpoch: 0 };
   const writes = trackWriteProgress(
-    scene,
+    context,
     [partition('orders-0')],
     new Map([['orders-0', end]]),
     new Map(),

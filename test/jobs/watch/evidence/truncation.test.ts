@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { trackTruncation } from '../../../../src/jobs/watch/evidence/truncation.ts';
+import { createContext, partition, sampleEnds, say, silence, snapshot } from './context.ts';
 import { type Log, leadersOf } from './logs.ts';
-import { createScene, partition, sampleEnds, say, silence, snapshot } from './scene.ts';
 
 async function follow(states: Log[], allowed: string[] = []) {
   const logs: Record<string, Log> = {};
-  const { scene, said } = createScene(allowed, leadersOf(logs));
-  const truncation = trackTruncation(scene);
+  const { context, said } = createContext(allowed, leadersOf(logs));
+  const truncation = trackTruncation(context);
   const cluster = snapshot(0, [partition('payments-0')]);
   for (const state of states) {
     logs['payments-0'] = state;
-    await sampleEnds(scene, truncation, cluster);
+    await sampleEnds(context, truncation, cluster);
   }
   truncation.conclude(cluster, []);
   return [...say(truncation.listLosses()), ...said()];
@@ -35,13 +35,13 @@ test('finds a truncation although the log has grown again', async () => {
 
 test('a loss that two samples find is one finding', async () => {
   const logs: Record<string, Log> = { 'payments-0': { end: 70 }, 'payments-1': { end: 30 } };
-  const { scene } = createScene([], leadersOf(logs));
-  const truncation = trackTruncation(scene);
+  const { context } = createContext([], leadersOf(logs));
+  const truncation = trackTruncation(context);
   const cluster = snapshot(0, [partition('payments-0'), partition('payments-1')]);
-  await sampleEnds(scene, truncation, cluster);
+  await sampleEnds(context, truncation, cluster);
   for (const name of Object.keys(logs)) {
     logs[name] = { end: 0, epochs: [[2, 0]] };
-    await sampleEnds(scene, truncation, cluster);
+    await sampleEnds(context, truncation, cluster);
   }
   expect(truncation.listLosses()).toMatchObject([
     { text: 'topic payments lost at least 100 records: the log of payments-0, payments-1 was truncated' },
@@ -105,8 +105,8 @@ test('a topic that may stop may not lose records, unless that is allowed, too', 
 });
 
 test('an unclean election is not proved harmless by an old high watermark', () => {
-  const { scene, said } = createScene();
-  const truncation = trackTruncation(scene);
+  const { context, said } = createContext();
+  const truncation = trackTruncation(context);
   truncation.add(snapshot(1, [partition('payments-0', { isr: [1] })]), silence(0, 1));
   const after = snapshot(9, [partition('payments-0', { isr: [2] })]);
   truncation.add(after, new Map());
@@ -117,9 +117,9 @@ test('an unclean election is not proved harmless by an old high watermark', () =
 });
 
 test('a partition without a leader is not checked', async () => {
-  const { scene, said } = createScene([], leadersOf({ 'ledger-1': { end: 5 } }));
-  const truncation = trackTruncation(scene);
+  const { context, said } = createContext([], leadersOf({ 'ledger-1': { end: 5 } }));
+  const truncation = trackTruncation(context);
   const cluster = snapshot(0, [partition('ledger-0', { leader: null }), partition('ledger-1')]);
-  truncation.conclude(cluster, await sampleEnds(scene, truncation, cluster));
+  truncation.conclude(cluster, await sampleEnds(context, truncation, cluster));
   expect(said()).toEqual(['not-checked: the records of ledger-0', 'proved: no records lost in 1 topic']);
 });

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { trackUnreadRecords } from '../../../../src/jobs/watch/evidence/unread-records.ts';
 import { trackExpiry } from '../../../../src/jobs/watch/observers/retention.ts';
 import type { Retention } from '../../../../src/model/cluster/partitions.ts';
+import { createContext, partition, snapshot } from './context.ts';
 import { type Log, leadersOf } from './logs.ts';
-import { createScene, partition, snapshot } from './scene.ts';
 
 const hour = 3_600_000;
 
@@ -31,12 +31,12 @@ async function follow(
     'retention.ms': String(newRetentionMs),
     'retention.bytes': String(newBytes),
   });
-  const { scene, said } = createScene(allowed, connections);
+  const { context, said } = createContext(allowed, connections);
   const retention = new Map([[topic, { ms: hour, bytes: Infinity, ...limits }]]);
   const ends = new Map([[name, { offset: 5_000, leaderEpoch: 0 }]]);
   const [unread, expiry] = [
-    trackUnreadRecords(scene, retention, ends),
-    trackExpiry(scene, retention, ends, () => 500),
+    trackUnreadRecords(context, retention, ends),
+    trackExpiry(context, retention, ends, () => 500),
   ];
   const cluster = snapshot(0, [partition(name)]);
   for (const [start, committed] of [steps[0]!, ...steps]) {

@@ -3,8 +3,8 @@ import { Restrictions } from '../../../../src/jobs/watch/evidence/restrictions.t
 import { toLookups } from '../../../../src/jobs/watch/evidence/traffic.ts';
 import { trackWriteProgress } from '../../../../src/jobs/watch/evidence/write-progress.ts';
 import { lookUpPastWrites } from '../../../../src/jobs/watch/observers/samples.ts';
+import { createContext, partition, snapshot } from './context.ts';
 import { leadersOf } from './logs.ts';
-import { createScene, partition, snapshot } from './scene.ts';
 
 // The leaders and the lookups must agree on the age of each record, to the millisecond.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
@@ -29,13 +29,13 @@ async function follow(...producers: Producer[]) {
       { end: seconds.length, ageMs: (at: number) => -1_000 * seconds[at]! },
     ] as const;
   });
-  const { scene, time, said } = createScene([], leadersOf(Object.fromEntries(logs)));
+  const { context, time, said } = createContext([], leadersOf(Object.fromEntries(logs)));
   const ends = new Map(logs.map(([name, { end }]) => [name, { offset: end, leaderEpoch: 0 }]));
   const writes = trackWriteProgress(
-    scene,
+    context,
     partitions,
     ends,
-    toLookups(await lookUpPastWrites(scene, cluster)),
+    toLookups(await lookUpPastWrites(context, cluster)),
     new Restrictions(),
   );
   for (; time.second < 130; time.second++) {

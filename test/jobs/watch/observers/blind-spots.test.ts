@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Silence } from '../../../../src/jobs/watch/events.ts';
 import { trackBlindSpots } from '../../../../src/jobs/watch/observers/blind-spots.ts';
 import { type Probed, trackStalls } from '../../../../src/jobs/watch/observers/stalls.ts';
-import { createScene, partition, silence, snapshot } from '../evidence/scene.ts';
+import { createContext, partition, silence, snapshot } from '../evidence/context.ts';
 
 const refusing = new Map([[1, { ...silence(10, 1).get(1)!, refusal: 'has an unknown CA' }]]);
 
@@ -16,8 +16,8 @@ const probe = (second: number, stalled: number[], leaderEpoch = 0): Probed[] =>
 
 /** From second 11 to 30, some brokers are silent, and writes to the `stalled` leaders wait. */
 function follow(silent: Map<number, Silence>, stalled: number[], { laterEpoch = 0, endsAt = 40 } = {}) {
-  const { scene, time, events } = createScene();
-  const spots = trackBlindSpots(scene);
+  const { context, time, events } = createContext();
+  const spots = trackBlindSpots(context);
   for (time.second = 11; time.second < endsAt; time.second++) {
     if (time.second <= 30) spots.add(snapshot(10, []), silent, probe(time.second, stalled));
     else spots.add(snapshot(time.second, []), new Map(), probe(time.second, [], laterEpoch));

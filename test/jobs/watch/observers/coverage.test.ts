@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { coverBrokers } from '../../../../src/jobs/watch/observers/coverage.ts';
-import { createScene, partition, snapshot } from '../evidence/scene.ts';
+import { createContext, partition, snapshot } from '../evidence/context.ts';
 
 /** The warm-up takes 20 s, and the test partition is written from this second on. */
 function follow(probedFrom: number) {
-  const { scene, time, said } = createScene();
-  const coverage = coverBrokers(scene, {
+  const { context, time, said } = createContext();
+  const coverage = coverBrokers(context, {
     plan: { cluster: { brokers: [{ id: 0 }] }, topic: { isNew: true } },
     counts: () => true,
     listProbed: () => (time.second < probedFrom ? [] : ['probe-0']),

@@ -11,7 +11,7 @@ import { kafkajsAccess } from '../../../../src/kafka/requests/security.ts';
 import { accessThrough, splitAddress } from '../../../../src/model/cluster/access.ts';
 import { tlsOptions } from '../../../../src/model/cluster/tls-options.ts';
 import { fakeBroker } from '../../../kafka/requests/fake-broker.ts';
-import { createScene } from '../evidence/scene.ts';
+import { createContext } from '../evidence/context.ts';
 
 vi.mock('../../../../src/drivers/attached/kubernetes/kubectl.ts');
 
@@ -61,8 +61,8 @@ test("follows a CA that so far only Strimzi's Secret has, and trusts no other", 
   published = newCa;
   const error = (await tryBroker(newCa))!;
   expect(explainOwnRefusal(error, access)).toContain('not in the trust store');
-  const { scene, said } = createScene();
-  await followCredentials(scene, sources, access)(error);
+  const { context, said } = createContext();
+  await followCredentials(context, sources, access)(error);
 
   expect([await tryBroker(newCa), await tryBroker(oldCa)]).toEqual([undefined, undefined]);
   expect(await tryBroker(await createAuthority('stranger'))).toBeInstanceOf(Error);

@@ -2,8 +2,8 @@ import { expect, test, vi } from 'vitest';
 import type { SeenPartition } from '../../../../src/jobs/watch/observers/context.ts';
 import { trackHandovers } from '../../../../src/jobs/watch/observers/handovers.ts';
 import { inspectPartitions } from '../../../../src/kafka/workloads/observers/topic-states.ts';
+import { createContext, partition, snapshot } from '../evidence/context.ts';
 import { leadersOf } from '../evidence/logs.ts';
-import { createScene, partition, snapshot } from '../evidence/scene.ts';
 
 const pause = vi.hoisted(() => vi.fn());
 vi.mock('../../../../src/kafka/workloads/observers/observation.ts', () => ({ pause }));
@@ -23,13 +23,13 @@ async function follow({ metadata, gap = [0, 0], answersFrom = 0 }: Story) {
   const leaders = leadersOf(logs);
   const answering = Promise.withResolvers<void>();
   const send: typeof leaders.send = (...args) => answering.promise.then(() => leaders.send(...args));
-  const { scene, time } = createScene([], { ...leaders, send });
+  const { context, time } = createContext([], { ...leaders, send });
   const end = new AbortController();
   const describe = (second: number) => {
     const [orders, other] = metadata[second]!;
     return snapshot(second, [partition('orders-0', orders), partition('other-0', other)]);
   };
-  const handovers = trackHandovers({ ...scene, signal: end.signal }, describe(0), () => true);
+  const handovers = trackHandovers({ ...context, signal: end.signal }, describe(0), () => true);
   const seen = new Map<number, { state: string; since: number }>();
   const advancingAt: number[] = [];
   pause.mockImplementation(async () => {

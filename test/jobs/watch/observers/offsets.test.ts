@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { fetchGroupStates } from '../../../../src/kafka/requests/group-states.ts';
 import type { GroupState } from '../../../../src/model/cluster/partitions.ts';
-import { observeLogs, partition, snapshot } from '../evidence/scene.ts';
+import { observeLogs, partition, snapshot } from '../evidence/context.ts';
 
 vi.mock('../../../../src/kafka/requests/group-states.ts', () => ({ fetchGroupStates: vi.fn() }));
 vi.mock('../../../../src/kafka/requests/topic-limits.ts', () => ({
@@ -43,9 +43,9 @@ test.each([
   vi.mocked(fetchGroupStates).mockResolvedValue(
     new Map(Array.from({ length: count }, (_, n) => [`group-${n}`, state])),
   );
-  const { scene, start, said } = observeLogs({} as never, () => snapshot(0, [partition('orders-0')]));
+  const { context, start, said } = observeLogs({} as never, () => snapshot(0, [partition('orders-0')]));
   const groupPauseMs = (await start()).getGroupPauseMs();
-  scene.emit({ kind: 'awaited', what: 'all', isHealthy: true, groupPauseMs });
+  context.emit({ kind: 'awaited', what: 'all', isHealthy: true, groupPauseMs });
   expect(said().filter((line) => line.includes('reset'))).toEqual(expected);
 });
 
@@ -62,9 +62,11 @@ test('a history has only the offsets that changed, and they are enough to find a
         ),
       );
   commit(1);
-  const { scene, start, events, said } = observeLogs({} as never, () => snapshot(0, [partition('orders-0')]));
+  const { context, start, events, said } = observeLogs({} as never, () =>
+    snapshot(0, [partition('orders-0')]),
+  );
   const observer = await start();
-  scene.emit({ kind: 'change-began', command: null, maxOutageMs: null, allowed: [] });
+  context.emit({ kind: 'change-began', command: null, maxOutageMs: null, allowed: [] });
   vi.mocked(fetchGroupStates).mockResolvedValueOnce(new Map(await commit(0)({} as never, [])));
   commit(1);
   await observer.conclude(1, () => {});

@@ -8,7 +8,7 @@ import type { BrokerConnections } from '../../../../src/kafka/requests/broker-co
 import { inspectPartitions } from '../../../../src/kafka/workloads/observers/topic-states.ts';
 import type { Event } from '../../../../src/model/history/entry.ts';
 import { measureOtherTopics } from '../../../../src/model/history/measures/other-topics.ts';
-import { createScene, partition, silence, snapshot } from '../evidence/scene.ts';
+import { createContext, partition, silence, snapshot } from '../evidence/context.ts';
 
 type Step = [
   second: number,
@@ -19,9 +19,9 @@ type Step = [
 
 /** @returns the outage of each topic in seconds */
 function measure(steps: Step[]) {
-  const { scene, events } = createScene();
+  const { context, events } = createContext();
   const inspect = inspectPartitions(new Map([['orders', 2]]), '3.9');
-  const outages = trackTopicOutages(scene, snapshot(0, steps[0]![1]), inspect);
+  const outages = trackTopicOutages(context, snapshot(0, steps[0]![1]), inspect);
   const findStalls = trackStalls();
   const fold = measureOtherTopics();
   for (const [second, partitions, silent = new Map(), probed = []] of steps) {
@@ -155,11 +155,11 @@ describe('the probe shows', () => {
 });
 
 test('a broker that has muted the heartbeats because of a quota is not silent', async () => {
-  const { scene, time } = createScene();
+  const { context, time } = createContext();
   // Only the first request is answered, with a throttle time of one second.
   const answers = [Promise.resolve(1_000)];
   const send = () => answers.shift() ?? new Promise(() => {});
-  const heartbeats = trackHeartbeats({ send } as unknown as BrokerConnections, scene.clock);
+  const heartbeats = trackHeartbeats({ send } as unknown as BrokerConnections, context.clock);
   const tickUntil = async (second: number) => {
     for (; time.second < second; time.second += 0.1) {
       heartbeats.tick(new Map([[1, 'b:1']]));
@@ -179,7 +179,7 @@ test("the time that the probe has waited for a quota is no stall of the user's p
 
 test('a broker that joins the ISR before it can be reached delays writes only once it is the leader', () => {
   const send = () => new Promise(() => {});
-  const heartbeats = trackHeartbeats({ send } as unknown as BrokerConnections, createScene().scene.clock);
+  const heartbeats = trackHeartbeats({ send } as unknown as BrokerConnections, createContext().context.clock);
   heartbeats.add(snapshot(0, [partition('orders-0', { isr: [2, 3] })]));
   for (let tick = 0; tick < 10; tick++) heartbeats.tick(new Map([[1, 'b:1']]));
   heartbeats.add(snapshot(4, [partition('orders-0', { isr: [2, 3, 1] })]));

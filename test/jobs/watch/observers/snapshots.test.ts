@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Snapshots, takeSnapshots } from '../../../../src/jobs/watch/observers/snapshots.ts';
 import type { BrokerConnections } from '../../../../src/kafka/requests/broker-connections.ts';
-import { createScene, partition, snapshot } from '../evidence/scene.ts';
+import { createContext, partition, snapshot } from '../evidence/context.ts';
 
 const state = snapshot(0, [partition('orders-0')]);
 
@@ -19,8 +19,11 @@ async function poll(answerOfFirst: (snapshots: Snapshots) => Promise<unknown>, s
     if (asked.push(server) === 3) end.abort();
     return server === 'b:1' ? answerOfFirst(snapshots) : state;
   };
-  const { scene } = createScene([], { send, sendToAny: async () => state } as unknown as BrokerConnections);
-  const snapshots: Snapshots = await takeSnapshots({ ...scene, signal: end.signal });
+  const { context } = createContext([], {
+    send,
+    sendToAny: async () => state,
+  } as unknown as BrokerConnections);
+  const snapshots: Snapshots = await takeSnapshots({ ...context, signal: end.signal });
   await snapshots.follow(
     (id) => silent.includes(id),
     () => {},

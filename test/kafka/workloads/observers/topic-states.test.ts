@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { inspectPartitions } from '../../../../src/kafka/workloads/observers/topic-states.ts';
-import { partition } from '../../../jobs/watch/evidence/scene.ts';
+import { partition } from '../../../jobs/watch/evidence/context.ts';
 
 test('since Kafka 3.7, a topic needs no more replicas in sync than it has', () => {
   const inspect = (kafkaVersion: string) =>

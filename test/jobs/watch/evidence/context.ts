@@ -17,11 +17,11 @@ import { getTopic, type Partition } from '../../../../src/model/cluster/partitio
 import { encodeClusterStates } from '../../../../src/model/history/cluster-state.ts';
 import type { EventBody } from '../../../../src/model/history/entry.ts';
 
-export function createScene(allowed: string[] = [], connections = {} as BrokerConnections) {
+export function createContext(allowed: string[] = [], connections = {} as BrokerConnections) {
   const findings: Finding[] = [];
   const events: EventBody[] = [];
   const time = { second: 0 };
-  const scene = {
+  const context = {
     connections,
     clock: { startedAt: new Date(), now: () => time.second * 1e9, at: () => 0 },
     emit: (event: EventBody) => void events.push(event),
@@ -32,7 +32,7 @@ export function createScene(allowed: string[] = [], connections = {} as BrokerCo
   };
   const said = () => say([...findings, ...events.flatMap(listEventFindings)]);
 
-  return { scene, time, events, said };
+  return { context, time, events, said };
 }
 
 /** By default it has replicas on brokers 1 to 3, all in sync, and the first one in the ISR leads it. */
@@ -64,7 +64,7 @@ export function observeLogs(
   getSnapshot: () => Snapshot,
   facts: Partial<WatchFacts> = {},
 ) {
-  const { scene, events } = createScene([...(facts.allowed ?? [])], connections);
+  const { context, events } = createContext([...(facts.allowed ?? [])], connections);
   const all = {
     topic: 'kafka-chaos',
     kafkaVersion: '4.0',
@@ -76,15 +76,15 @@ export function observeLogs(
   };
   const encode = encodeClusterStates();
   const evidence = trackEvidence(all, { type: 'event', timeNs: 0, ...encode(getSnapshot(), 0) });
-  scene.emit = (body) => {
+  context.emit = (body) => {
     events.push(body);
     evidence.add(JSON.parse(JSON.stringify({ type: 'event', timeNs: 0, ...body })));
   };
   const snapshots = { latest: getSnapshot, hurry() {} } as Snapshots;
   return {
-    scene,
+    context,
     events,
-    start: () => observeOffsets(scene, snapshots, evidence, true),
+    start: () => observeOffsets(context, snapshots, evidence, true),
     said: (statement?: string) =>
       say(evidence.listFindings().filter((each) => each.statement === (statement ?? each.statement))),
   };
@@ -96,7 +96,7 @@ export const say = (findings: Finding[]) =>
 
 /** One sample of the high watermarks. @returns the partitions without an answer */
 export async function sampleEnds(
-  scene: ReturnType<typeof createScene>['scene'],
+  context: ReturnType<typeof createContext>['context'],
   truncation: Truncation,
   cluster: Snapshot,
 ) {
@@ -107,21 +107,21 @@ export async function sampleEnds(
     if (event.kind === 'log-ends')
       unanswered = truncation.addEnds(cluster, toOffsets(event.ends.set), toOffsets(event.epochEnds));
   };
-  await recordEnds({ ...scene, emit }, () => cluster, truncation.findSuspects)();
+  await recordEnds({ ...context, emit }, () => cluster, truncation.findSuspects)();
   return unanswered;
 }
 
 export const recordInto = (
   restrictions: Restrictions,
-  scene: ReturnType<typeof createScene>['scene'],
+  context: ReturnType<typeof createContext>['context'],
   traffic: Traffic[],
 ) =>
   recordRestrictions(
     {
-      ...scene,
+      ...context,
       emit: (event) =>
         event.kind === 'restrictions' &&
-        restrictions.add(event.source, event.found, event.askedNs, scene.clock.now()),
+        restrictions.add(event.source, event.found, event.askedNs, context.clock.now()),
     },
     () => traffic,
   );
