@@ -179,8 +179,10 @@ async function readRollouts(kubectl: Kubectl, pods: readonly Pod[]): Promise<Map
 /** Why something is not permitted; undefined if it is. */
 export type Refusals = Record<HelperKind | 'logs' | 'delete' | 'evict' | 'drain', string | undefined>;
 
-/** @param place a Role can be limited to the names of the pods, so each question names one */
-/** Asks Kubernetes what the user may do, without doing it. */
+/**
+ * Asks Kubernetes what the user may do, without doing it.
+ * @param place a Role can be limited to the names of the pods, so each question names one
+ */
 async function askPermissions(
   kubectl: Kubectl,
   { helperImage, allowDrain }: KubernetesSection,
