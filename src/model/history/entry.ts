@@ -365,6 +365,8 @@ type ActionName = (typeof actionNames)[number];
 export type NodeLogSign =
   | 'fenced'
   | 'session-expired'
+  | 'registration-refused'
+  | 'registered'
   | 'isr-shrunk'
   | 'controller-elected'
   | 'leader-started'

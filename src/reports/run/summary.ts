@@ -1,6 +1,6 @@
 /** A run as labelled lines of plain text that fit one screen. */
 
-import { sum } from 'd3-array';
+import { greatest, sum } from 'd3-array';
 import { labelRows, type Row } from '../../base/document/blocks.ts';
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import { askFeatures, hasLeftCluster } from '../../judge/extensions/installed.ts';
@@ -183,7 +183,12 @@ function describeStart(run: Run): string | undefined {
     listStarts(run).some(
       ({ fromMs, toMs }) => longest.fromMs < fromMs && toMs - 1_000 < (longest.toMs ?? Infinity),
     );
-  return `${time} (depends on the machine${hasWaited ? ', and is included in the write outage' : ''})`;
+  const refusal = greatest(run.processes.refusals ?? [], ({ forMs }) => forMs);
+  const cause =
+    refusal === undefined
+      ? 'depends on the machine'
+      : `includes ${formatDuration(refusal.forMs)} in which ${refusal.node} waited for its old session to expire`;
+  return `${time} (${cause}${hasWaited ? ', and is included in the write outage' : ''})`;
 }
 
 /** Without a fault in Kafka, "none" would go without saying. */

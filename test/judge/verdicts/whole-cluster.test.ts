@@ -261,6 +261,25 @@ test('an upgrade notices the errors that are neither old nor routine', async () 
   ]);
 });
 
+test.each([
+  ['a long wait in a rolling restart', 40, 'broker-2', 'register broker-2 for 18.0 s'],
+  ['a short wait', 24, 'broker-2', undefined],
+  ['the wait of a broker that no step has shut down', 40, 'broker-1', undefined],
+])(
+  'a refused registration gets a notice only if it delays a planned restart: %s',
+  async (_, at, node, text) => {
+    const log = (seconds: number, what: 'registration-refused' | 'registered') =>
+      s(seconds, { kind: 'node-log', node: 'broker-2', what, line: what });
+    const result = await judge('prompt-registration', [
+      phase(10_000, 'fault'),
+      [exit(15, 143), start(16), log(22, 'registration-refused'), log(23, 'registration-refused')],
+      log(at, 'registered'),
+      s(45, { kind: 'action', what: 'roll', tookMs: 34_000, detail: '', node, kafka: '4.4.0' }),
+    ]);
+    expect(result?.notices).toEqual(text && [expect.stringContaining(text)]);
+  },
+);
+
 describe('the past', () => {
   const entry = (partition: number, key: string) => ({ topic: 'work', partition, key, value: 'first' });
   const write = (more: Partial<BodyOf<'past-write'>>) =>

@@ -5,6 +5,7 @@ import { noNewErrors } from './whole-cluster/new-errors.ts';
 import { pastIsKept, workContinues } from './whole-cluster/past.ts';
 import { noCrash } from './whole-cluster/processes.ts';
 import { consistentRecords } from './whole-cluster/records.ts';
+import { promptRegistration } from './whole-cluster/registration.ts';
 import { replicasOnDisks, replicasRecover } from './whole-cluster/replicas.ts';
 
 /**
@@ -18,6 +19,7 @@ export const commonChecks: readonly Check[] = [
   pastIsKept,
   workContinues,
   stableMembership,
+  promptRegistration,
   noNewErrors,
 ];
 

@@ -29,6 +29,9 @@ export async function observeProcesses(
 const logPatterns: readonly [NodeLogSign, RegExp][] = [
   ['fenced', /Fencing broker \d+/],
   ['session-expired', /Expiring session 0x/],
+  // A KRaft controller refuses a new process as long as the session of the old one lasts.
+  ['registration-refused', /Unable to register broker \d+ .* DUPLICATE_BROKER_REGISTRATION/],
+  ['registered', /Successfully registered broker \d+/],
   ['isr-shrunk', /Shrinking ISR from/],
   ['controller-elected', /Becoming the active controller at epoch|successfully elected as the controller/],
   // A ZooKeeper server leaves the ensemble, or has joined it and is synchronised.

@@ -47,6 +47,11 @@ test.each([
     'controller-elected',
     '1 successfully elected as the controller. Epoch incremented to 2 (kafka.controller.KafkaController)',
   ],
+  [
+    'registration-refused',
+    'Unable to register broker 2 because the controller returned error DUPLICATE_BROKER_REGISTRATION',
+  ],
+  ['registered', '[BrokerLifecycleManager id=2] Successfully registered broker 2 with broker epoch 816'],
   ['ensemble-left', 'Peer state changed: looking (org.apache.zookeeper.server.quorum.QuorumPeer)'],
   ['ensemble-joined', 'Peer state changed: following - broadcast (org.apache.zookeeper…)'],
   ['ensemble-joined', 'Peer state changed: leading - broadcast (org.apache.zookeeper…)'],
