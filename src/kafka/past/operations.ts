@@ -6,9 +6,9 @@ import { pluralize } from '../../base/text/words.ts';
 import { rotateReplicas } from '../../model/cluster/partitions.ts';
 import type { Admin } from '../requests/admin.ts';
 import { isReassigning, reassign, registeredBrokers } from '../requests/administration.ts';
-import { alterConfig, describeConfig } from '../requests/configuration.ts';
+import { alterConfig, type Config, fetchConfigs } from '../requests/configuration.ts';
 import { deleteTopics, findTopics } from '../requests/own-resources.ts';
-import { errorNamesOf, retryRequest } from '../requests/request.ts';
+import { errorNamesOf, retryRequest, sendTo } from '../requests/request.ts';
 import { addPartitions, type TopicSpec } from '../requests/topics.ts';
 import { createEntries, type Ledger, pastTopics, store } from './ledger.ts';
 
@@ -22,13 +22,22 @@ export const settingsPlace = { topic: 'settings', partition: 0 } as const;
 
 /** Lowers a setting of all brokers by one, which no client notices. */
 export async function changeSetting({ admin, ledger }: Office, key: string): Promise<string> {
-  const [broker] = await registeredBrokers(admin);
-  const value = String(Number((await describeConfig(admin, { broker: broker! })).get(key)!.value) - 1);
+  const value = String(Number((await describeAnyBroker(admin)).get(key)!.value) - 1);
   await ledger.record({ origin: 'dynamic setting', entries: [{ ...settingsPlace, key, value }] }, () =>
     alterConfig(admin, 'all-brokers', { [key]: value }),
   );
   return `set ${key}=${value} for all brokers`;
 }
+
+/** Each attempt chooses anew, because a broker that has just shut down is still listed for a moment. */
+export const describeAnyBroker = (admin: Admin): Promise<Config> =>
+  retryRequest('the configuration of the brokers cannot be read', async () => {
+    const broker = (await registeredBrokers(admin))[0]!;
+    const [config] = await sendTo(admin.connections, broker, (connection) =>
+      fetchConfigs(connection, [{ broker }]),
+    );
+    return config!;
+  });
 
 /** @returns what was done; it has not necessarily ended */
 type Operation = (office: Office) => Promise<string>;

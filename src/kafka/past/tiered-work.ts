@@ -4,13 +4,11 @@ import { waitUntil } from '../../base/promises.ts';
 import { namePartition } from '../../model/cluster/partitions.ts';
 import { tieredStorageKey } from '../../model/cluster/tiered-storage.ts';
 import type { Admin } from '../requests/admin.ts';
-import { registeredBrokers } from '../requests/administration.ts';
-import { describeConfig } from '../requests/configuration.ts';
 import { fetchPage } from '../requests/log-requests.ts';
 import { listOffsets, logPositions } from '../requests/partition-offsets.ts';
 import { fetchClusterState } from '../requests/partitions.ts';
 import { createEntries, type Ledger, pastTopics, produce } from './ledger.ts';
-import { describeTopic } from './operations.ts';
+import { describeAnyBroker, describeTopic } from './operations.ts';
 import type { Round } from './work.ts';
 
 const topic = pastTopics.tiered;
@@ -18,9 +16,7 @@ const movedWithinMs = 10_000;
 
 /** @returns false if the brokers have no tiered storage */
 export async function createTieredTopic(admin: Admin, replicas: number): Promise<boolean> {
-  const [broker] = await registeredBrokers(admin);
-  if ((await describeConfig(admin, { broker: broker! })).get(tieredStorageKey)?.value !== 'true')
-    return false;
+  if ((await describeAnyBroker(admin)).get(tieredStorageKey)?.value !== 'true') return false;
   const spec = describeTopic(topic, 1, replicas);
   const tiers = { 'remote.storage.enable': 'true', 'local.retention.ms': '1' };
   await admin.createTopic({ ...spec, config: { ...spec.config, ...tiers } });
