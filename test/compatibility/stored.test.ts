@@ -107,6 +107,14 @@ test.each([
   print.mockRestore();
 });
 
+test.each(['run-4-release/watch', 'run-4-observed/upgrade'])(
+  'report prints the Go of %s once',
+  async (name) => {
+    const { stdout } = await execute(['report', join(root, name), '--out', join(root, `${name}-report`)]);
+    expect(stdout.match(/^ *Go\b/gm)).toHaveLength(1);
+  },
+);
+
 test('from run-3 on, reads are those of the probe, and the group has numbers of its own', () => {
   const getReads = (version: string) => {
     const { run } = readResults(join(root, version, 'night')).results.at(-1)!;

@@ -68,7 +68,7 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   });
   if (documents) process.stdout.write(documents.formatVerdict());
 
-  process.stdout.write(formatFindings(results, compared, shortenPath(folder)));
+  process.stdout.write(formatFindings(results, compared, shortenPath(folder), documents !== undefined));
   process.stdout.write(formatSuiteSections(results));
   printTotals({ suite: results, folder, hasReports: true, compared });
   if (documents) process.stdout.write(documents.formatPaths(shortenPath(folder)));
@@ -82,7 +82,13 @@ async function findDocuments(folder: string, results: readonly Result[]): Promis
   return (await own?.documents?.load())?.readDocuments(folder, results);
 }
 
-function formatFindings(suite: Results, compared: ComparedFolders | undefined, folder: string): string {
+/** @param hasOwnVerdict the job has printed its verdict already */
+function formatFindings(
+  suite: Results,
+  compared: ComparedFolders | undefined,
+  folder: string,
+  hasOwnVerdict: boolean,
+): string {
   const answer = answerNight(suite, compared);
   if (answer !== undefined && !isSingleExperiment(suite)) return formatAnswer(answer, folder);
   const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
@@ -90,7 +96,8 @@ function formatFindings(suite: Results, compared: ComparedFolders | undefined, f
     return formatSummaries(notPassed, answer) + formatAnswer(answer, folder, getFinalResults(suite.results));
   // An upgrade and a watch have their verdict instead.
   const hasTable = suite.results.some(({ run }) => run !== undefined && isExperiment(run));
-  const runs = (hasTable ? `\n${formatImpact(suite.results)}\n\n` : '') + formatSummaries(notPassed);
+  const summarized = hasTable || hasOwnVerdict ? notPassed : getFinalResults(suite.results);
+  const runs = (hasTable ? `\n${formatImpact(suite.results)}\n\n` : '') + formatSummaries(summarized);
   const risks = suite.assessment ? formatRisks(suite.assessment) : '';
   return risks + (compared === undefined ? runs : formatWorsened(compared) + (runs || '\n'));
 }
