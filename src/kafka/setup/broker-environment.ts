@@ -1,9 +1,11 @@
 /** Reads the environment variables that configure the images of Apache, Confluent and Bitnami. */
+import { lineError } from '../../base/text/parse-yaml.ts';
 import { shortenList } from '../../base/text/words.ts';
+import { findLine } from '../access/property-lines.ts';
 import { type BrokerSettings, collectSettings } from './broker-properties.ts';
 
 const assignment = /^[ \t]*(?:export +|declare -x )?(KAFKA_\w+)[ \t]*=[ \t]*(?:"([^"]*)"|'([^']*)'|(.*))/gm;
-const property = /^[ \t]*[a-z]+(\.[\w-]+)+[ \t]*[=:]/m;
+const property = /^[ \t]*[a-z]+(\.[\w-]+)+[ \t]*[=:]/gm;
 
 /** The variables of the start scripts, and those that Kubernetes sets for a Service named kafka. */
 const otherVariable =
@@ -11,18 +13,35 @@ const otherVariable =
 
 const separators: Record<string, string> = { _: '.', __: '_', ___: '-' };
 
-export const isBrokerEnvironment = (text: string): boolean =>
-  text.search(assignment) !== -1 && !property.test(text);
+/** Start scripts can leave a few variables in a properties file, so the more frequent form decides. */
+export function isBrokerEnvironment(text: string): boolean {
+  const names = Array.from(text.matchAll(assignment), ([, name]) => name!);
+  const properties = text.match(property);
+  if (properties === null) return names.length > 0;
+  return names.filter((name) => !otherVariable.test(name)).length > properties.length;
+}
 
-/** @throws UsageError if a value refers to another variable */
+/** In Bitnami's image, the variables without CFG configure the image itself. */
+export const findVariablePrefix = (text: string): string =>
+  text.matchAll(assignment).some(([, name]) => name!.startsWith('KAFKA_CFG_')) ? 'KAFKA_CFG_' : 'KAFKA_';
+
+export const toVariable = (key: string, prefix: string): string =>
+  prefix + key.toUpperCase().replaceAll('_', '__').replaceAll('-', '___').replaceAll('.', '_');
+
+/** @throws UsageError if a value refers to another variable, or a line has the form of server.properties */
 export function readBrokerEnvironment(text: string): BrokerSettings {
+  const prefix = findVariablePrefix(text);
+  const [stray] = text.matchAll(property);
+  if (stray !== undefined)
+    throw lineError(
+      findLine(text, stray.index),
+      `this file has environment variables, so no broker reads this setting; name it ${toVariable(stray[0].slice(0, -1).trim(), prefix)}`,
+    );
   const variables = Array.from(text.matchAll(assignment), (match) => ({
     name: match[1]!,
     value: (match[2] ?? match[3] ?? match[4]!.replace(/(^|\s)#.*/, '')).trim(),
     offset: match.index,
   }));
-  // In Bitnami's image, the variables without CFG configure the image itself.
-  const prefix = variables.some(({ name }) => name.startsWith('KAFKA_CFG_')) ? 'KAFKA_CFG_' : 'KAFKA_';
   const isSetting = (name: string): boolean => name.startsWith(prefix) && !otherVariable.test(name);
   const written = variables
     .filter(({ name, value }) => isSetting(name) && value !== '')
@@ -31,7 +50,8 @@ export function readBrokerEnvironment(text: string): BrokerSettings {
   const others = variables.map(({ name }) => name).filter((name) => !isSetting(name));
   if (others.length > 0)
     notes.push(`ignoring variables that are not broker settings: ${shortenList(others.join(', '))}`);
-  return { settings, notes };
+  const [, keyword = ''] = /^[ \t]*(export |declare -x ) *KAFKA_/m.exec(text) ?? [];
+  return { settings, notes, variablePrefix: keyword + prefix };
 }
 
 const toKey = (name: string): string => name.toLowerCase().replaceAll(/_{1,3}/g, (each) => separators[each]!);

@@ -35,6 +35,8 @@ export interface BrokerSettings {
   hidden?: string[];
   /** The keys that have a dynamic value, which overrides the file of a broker. */
   dynamic?: string[];
+  /** What precedes each name in a file of environment variables, such as `export KAFKA_`. */
+  variablePrefix?: string;
   /** All settings, by Kafka's names. */
   settings: Record<string, string>;
   /** What the user must be told about the file: phrases without its name. */

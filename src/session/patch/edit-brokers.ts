@@ -2,7 +2,7 @@ import { shortenPath } from '../../base/shorten-path.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';
 import { isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import { isBrokerDescription } from '../../kafka/setup/broker-description.ts';
-import { isBrokerEnvironment } from '../../kafka/setup/broker-environment.ts';
+import { findVariablePrefix, isBrokerEnvironment, toVariable } from '../../kafka/setup/broker-environment.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
 import { type BrokerConfigFile, findMode } from '../../kafka/setup/read-setup.ts';
 import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
@@ -45,10 +45,8 @@ function addToResource(text: string, { name, value }: SettingChange): string {
 }
 
 function addLine(text: string, { name, value }: SettingChange, document: number): string {
-  const lines = listProperties(text);
-  const prefix = lines.some((each) => each.name.startsWith('KAFKA_CFG_')) ? 'KAFKA_CFG_' : 'KAFKA_';
-  const key = isBrokerEnvironment(text) ? prefix + name.toUpperCase().replaceAll('.', '_') : name;
-  if (lines.some((each) => each.name === key && each.line.includes('${')))
+  const key = isBrokerEnvironment(text) ? toVariable(name, findVariablePrefix(text)) : name;
+  if (listProperties(text).some((each) => each.name === key && each.line.includes('${')))
     throw new PatchRefusal('variable', name);
   return addProperty(text, document, key, value);
 }

@@ -140,6 +140,12 @@ describe('environment variables', () => {
     expect([settings['num.partitions'], settings['client.users']]).toEqual(['4', undefined]);
   });
 
+  test('are refused together with a property, which the image would not read', () => {
+    expect(() => read('KAFKA_BROKER_ID=1', 'KAFKA_NUM_PARTITIONS=4', 'listener.name.a_b.x-y = 3')).toThrow(
+      /line 3: .* name it KAFKA_LISTENER_NAME_A__B_X___Y$/,
+    );
+  });
+
   test('must not refer to other variables', () => {
     expect(() => read('A=1', 'KAFKA_NUM_PARTITIONS=$A')).toThrow(/^line 2: this is a template/);
   });

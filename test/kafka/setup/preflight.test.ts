@@ -160,6 +160,21 @@ describe('without an image', () => {
     expect(heads).toEqual(['@@ a.properties @@']);
   });
 
+  test.each([
+    ['KAFKA_LOG_MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS=900', 'KAFKA_LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS=900'],
+    [
+      'export KAFKA_CFG_LOG_MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS=900',
+      'export KAFKA_CFG_LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS=900',
+    ],
+    ['log.message.timestamp.difference.max.ms: 900', 'log.message.timestamp.after.max.ms: 900'],
+  ])('the diff has the spelling of a file with %s', (line, added) => {
+    const strimzi = `apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: { name: a }\nspec: { kafka: { replicas: 3, listeners: [{ name: a, port: 9092, type: internal, tls: false }], config: { ${line} } } }`;
+    const files = { brokerConfig: { path: 'a', ...parseBrokerFile(line.includes('=') ? line : strimzi) } };
+    expect(writeDiff(files, inspectFiles(files, upgrade))).toEqual(
+      expect.arrayContaining([`-${line}`, `+${added}`]),
+    );
+  });
+
   test('the diff hides secrets, and keeps a successor that is already set', () => {
     const config = { 'message.timestamp.difference.max.ms': '900', 'message.timestamp.after.max.ms': '5' };
     const topics = ['a', 'b'].map((name) => ({ name, partitions: 1, replicationFactor: 3, config }));

@@ -2,7 +2,8 @@
 
 import { basename } from 'node:path';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
-import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { toVariable } from '../../../kafka/setup/broker-environment.ts';
+import type { BrokerConfigFile, SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { applyEdit, type Edit, type Properties } from '../model/edit.ts';
 import { formatSetting, type SetupProblem } from './finding.ts';
 
@@ -25,14 +26,14 @@ export function applyFindings(files: SetupFiles, findings: readonly SetupProblem
   };
 }
 
-/** The lines have the form of server.properties, whatever the format of the file. Secrets are masked. */
+/** The lines for the brokers have the spelling of their file. Secrets are masked. */
 export function writeDiff(files: SetupFiles, findings: readonly SetupProblem[]): string[] {
   const { brokerConfig: file, topics = [], internalTopics = [] } = files;
   const same = Map.groupBy([...topics, ...internalTopics], ({ name, config }) =>
     listChanges(config, mergeEdits(findings, name)).join('\n'),
   );
   same.delete('');
-  const ofBrokers = listChanges(file?.settings ?? {}, mergeEdits(findings));
+  const ofBrokers = listChanges(file?.settings ?? {}, mergeEdits(findings), file);
   return [
     ...(file && ofBrokers.length > 0 ? [`@@ ${basename(file.path)} @@`, ...ofBrokers] : []),
     ...[...same].flatMap(([changes, changed]) => [
@@ -42,8 +43,15 @@ export function writeDiff(files: SetupFiles, findings: readonly SetupProblem[]):
   ];
 }
 
-const listChanges = (settings: Properties, edit: Edit): string[] =>
+const listChanges = (settings: Properties, edit: Edit, file?: BrokerConfigFile): string[] =>
   Object.entries(edit).flatMap(([key, value]) => [
-    ...(settings[key] === undefined ? [] : [`-${formatSetting(key, settings[key])}`]),
-    ...(value === null ? [] : [`+${formatSetting(key, value)}`]),
+    ...(settings[key] === undefined ? [] : [`-${formatLine(key, settings[key], file)}`]),
+    ...(value === null ? [] : [`+${formatLine(key, value, file)}`]),
   ]);
+
+function formatLine(key: string, value: string, file?: BrokerConfigFile): string {
+  const name = file?.variablePrefix ? toVariable(key, file.variablePrefix) : key;
+  const shown = formatSetting(key, value).slice(`${key}=`.length);
+  // Strimzi needs a version as a string, and YAML would read it as a number.
+  return file?.cluster ? `${name}: ${shown.replace(/^\d+\.\d+$/, '"$&"')}` : `${name}=${shown}`;
+}
