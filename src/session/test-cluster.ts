@@ -43,10 +43,11 @@ export async function chooseTestCluster(
  * @throws UsageError for a value that the Kafka version refuses
  */
 export async function addSetup(
-  wanted: WantedCluster,
+  requested: WantedCluster,
   files: SetupFiles,
   surroundings: SetupSurroundings,
 ): Promise<WantedCluster> {
+  const wanted = spreadManagedQuorum(requested, files);
   if ((files.brokerConfig ?? files.topics) === undefined) return wanted;
   const cluster = addSecurity(wanted, files);
   const { say, reportsDifferences } = surroundings;
@@ -66,6 +67,12 @@ export async function addSetup(
     setup: { brokerSettings, topics: keepMinIsr(fitted, files), logDirectories, differences },
   };
 }
+
+/** The risks and the advice assume that the quorum of a managed service survives the loss of any zone. */
+const spreadManagedQuorum = (cluster: WantedCluster, { provider }: SetupFiles): WantedCluster =>
+  provider !== undefined && cluster.sizes.zones === 2
+    ? { ...cluster, sizes: { ...cluster.sizes, zones: { brokers: 'ab' } } }
+    : cluster;
 
 /** `--security` overrides the listeners of the file. */
 export function addSecurity(cluster: WantedCluster, { brokerConfig }: SetupFiles): WantedCluster {

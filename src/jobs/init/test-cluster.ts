@@ -155,7 +155,7 @@ function chooseZones({ racks = [], brokers = usualNodes }: Original, most: numbe
   if (sizes.length === 2)
     return {
       value: 2,
-      note: `Your brokers are in two racks, and the quorum is assumed to be there too. If it has a third site, set "zones" to brokers=aabb,controllers=abc (or zookeepers=abc), and "brokers" to 4.`,
+      note: `Your brokers are in two racks. The quorum is assumed to be there too, unless a managed service runs it. If it has a third site, set "zones" to brokers=aabb,controllers=abc (or zookeepers=abc), and "brokers" to 4.`,
     };
   // With three brokers, either the large zone or the third zone would be missing.
   if (Math.max(...sizes) * 2 >= racks.length)

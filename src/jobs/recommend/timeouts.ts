@@ -223,7 +223,7 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
     const words = [
       ...['run', ...(experiments ? [...experiments, ...pauses] : ['--suite', 'timeout-advice'])],
       ...['--mode', mode, ...(readsClientFile(library) ? ['--client', client] : [])],
-      ...((project?.brokers ?? Infinity) < brokersForFailover ? ['--brokers', `${brokersForFailover}`] : []),
+      ...(project?.brokers === 1 ? ['--brokers', `${brokersForFailover}`] : []),
       ...['--max-outage', `${maxOutageMs / 1_000}s`],
       ...(pauseMs === undefined ? [] : ['--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`]),
       ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),

@@ -65,3 +65,17 @@ test('a dry run reports the quorum and the topics that cannot spare one of two z
   expect(prose).toContain('If one of your zones is lost, writes to bills fail');
   expect(prose).not.toContain('Not checked: whether your production replicas');
 });
+
+test('the quorum of a managed service with two zones survives the test of the advice', async () => {
+  enterProject({
+    'server.properties': 'default.replication.factor=2\nadvertised.listeners=A://b.kafka.x.amazonaws.com:1\n',
+    'kafka-chaos.yaml': 'broker-config: server.properties\nbrokers: 2\nzones: 2\n',
+  });
+  const { stdout } = await execute(recommend.split(' '));
+  expect(stdout).toMatch(estimate);
+  const tested = await execute([...readProofCommand(stdout), '--dry-run']);
+  expect(tested.status).toBe(0);
+  // A single largest zone would be listed with its nodes.
+  expect(tested.stdout).toContain('the largest zone (the one with the active controller, if possible)');
+  expect(tested.stdout).not.toContain('broker-3');
+});
