@@ -183,8 +183,10 @@ function cellSection(
   const shown = isSideBySide
     ? comparisons.filter((each) => all || isWorthShowing(each))
     : comparisons.toSorted(worstFirst);
+  const { length: repeated } = cell.repetitions;
+  const omitted = repeated === 0 ? '' : `, without ${pluralize(repeated, 'repetition')} in HEAD`;
   return {
-    title: `${cellName(cell)}, ${formatSizes(cell.base.length, cell.head.length)}`,
+    title: `${cellName(cell)}, ${formatSizes(cell.base.length, cell.head.length - repeated)}${omitted}`,
     notes: own.length === 0 ? [] : [`changed: ${formatList(own, '; ', false)}`],
     heads: ['', ...sides, ...(isBrief ? ['difference', ''] : ['difference (95 % CI)', 'p', ''])],
     rows: shown.map((each) => {

@@ -79,13 +79,9 @@ export function formatSizes(base: number, head: number): string {
   return `${pluralize(base, 'run')} vs. ${formatCount(head)}`;
 }
 
-/** "312 comparisons need at least 8 runs on each side". */
-export function formatNeededRuns({
-  neededRuns,
-  possibleTests,
-}: Pick<ComparedFolders, 'neededRuns' | 'possibleTests'>): string {
-  return `${pluralize(possibleTests, 'comparison')} ${possibleTests === 1 ? 'needs' : 'need'} at least ${neededRuns} runs on each side`;
-}
+/** The more comparisons a report has, the more runs each one needs. */
+export const formatNeededRuns = ({ neededRuns }: Pick<ComparedFolders, 'neededRuns'>): string =>
+  `you need at least ${neededRuns} runs on each side`;
 
 /** "3 in 2 of 8 runs", "none in 8 runs". */
 export function formatFindings({ count, affectedRuns, runs }: Violations): string {

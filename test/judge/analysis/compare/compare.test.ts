@@ -146,6 +146,13 @@ test('reports too few runs and how many are needed', () => {
   expect(text(base, head)).toMatch(/ 5\sruns/);
 });
 
+test('the title of a table counts only the runs that its rows use', () => {
+  const head = folder(repeats([40_000]), repeats([50_000], { n: 2, isRepetition: true }));
+  const printed = text(folder(repeats([8_000])), head, true);
+  expect(printed).toContain('kill-leader kraft, 1 run vs. 1, without 1 repetition in HEAD');
+  expect(printed).toMatch(/failed runs +0 of 1 +0 of 1/);
+});
+
 test('lists cells on one side only and counts unused runs', () => {
   const base = folder(
     repeats([1, 2]),
