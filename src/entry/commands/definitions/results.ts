@@ -31,7 +31,9 @@ export const resultCommands = {
       '<head>': 'folder with the new results',
     },
     options: {
-      gate: yes('exit with status 1 if anything got worse, and with 2 if runs are missing; for CI'),
+      gate: yes(
+        'exit with status 1 if anything got worse, and with 2 if an experiment gave no result or most are missing; for CI',
+      ),
       all: yes('also show the experiments whose results did not change'),
       smallestPercent: option(
         '<n>',

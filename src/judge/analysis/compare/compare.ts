@@ -101,7 +101,7 @@ export function compareFolders(
     ),
     damaged: base.damaged ?? [],
     rateChange: findRateChange(both, base, head),
-    gaps: listGaps(base, head, { common: both.length, missing: onlyBase.length, suspects }),
+    gaps: listGaps(base, head, { common: both.length, missing: onlyBase, suspects }),
   };
 }
 

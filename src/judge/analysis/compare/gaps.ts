@@ -2,15 +2,16 @@
 
 import { pluralize } from '../../../base/text/words.ts';
 import type { Results } from '../../formats/suite-json.ts';
-import { getFinalResults, isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
+import { filterConclusive, getFinalResults, isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
 import { mean } from '../statistics/bootstrap.ts';
 import { mannWhitney } from '../statistics/significance.ts';
+import type { Cell } from './cells.ts';
 import { significanceLevel } from './judge.ts';
 
 interface Coverage {
   /** Cells that both sides have, and that only BASE has. */
   common: number;
-  missing: number;
+  missing: readonly Cell[];
   /** Cells that look worse, without proof either way. */
   suspects: number;
 }
@@ -37,8 +38,16 @@ function listGapsOfHead(base: Results, head: Results, { common, missing, suspect
   }
   if (notRun.length > 0) return notRun;
   if (common === 0) return ['no experiment could be compared with the earlier results'];
-  if (missing > common && head.shard === undefined)
-    return [`${missing} of ${pluralize(missing + common, 'experiment')} have no result this time`];
+  // Another suite can leave out some experiments on purpose, but not those that it has tried to run.
+  const isTried = ({ experiment, mode }: Cell): boolean => {
+    const own = head.results.filter((each) => each.experiment === experiment && each.mode === mode);
+    return own.length > 0 && filterConclusive(own).length === 0;
+  };
+  const { length } = missing;
+  if (missing.some(isTried) || (length > common && head.shard === undefined))
+    return [
+      `${length} of ${pluralize(length + common, 'experiment')} ${length === 1 ? 'has' : 'have'} no result this time`,
+    ];
   return hasMoreInconclusiveRuns(base, head) ? ['more runs were inconclusive than before'] : [];
 }
 

@@ -178,6 +178,13 @@ test('results of another suite that lack most experiments of the baseline are in
   expect(compareFolders(base, head).gaps).toEqual(['2 of 3 experiments have no result this time']);
 });
 
+test('an experiment may be left out, but it must have a result if it ran', () => {
+  const base = folder(repeats([1]), repeats([1], { experiment: 'a' }));
+  expect(compareFolders(base, folder(repeats([1]))).gaps).toEqual([]);
+  const head = folder(repeats([1]), repeats([1], { experiment: 'a', outcome: 'inconclusive' }));
+  expect(compareFolders(base, head).gaps).toEqual(['1 of 2 experiments has no result this time']);
+});
+
 test('shortens long lists unless --all is set', () => {
   const many = folder(
     repeats([1]),
