@@ -49,6 +49,11 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const merged = out === undefined ? sources[0]!.results : mergeResults(sources.map((each) => each.results));
   const copies = merged.results.map((each) => ({ ...each, folder: maskFolder(each) }));
   const results = { ...merged, what: title ?? merged.what, ...(out !== undefined && { results: copies }) };
+  // Results are often kept or passed on without their patch.
+  if (results.patched && !folders.some((each) => existsSync(join(each, patchName)))) {
+    delete results.patched;
+    delete results.unpatched;
+  }
   const stored = results.isGated ? readStoredBaseline(folders.flatMap(findSuites)) : undefined;
   const previous = since === undefined ? stored : readBaseline(since, folders[0]);
   const compared = previous && compareFolders(previous, results);

@@ -34,6 +34,16 @@ test('overwrites no report of another program in a folder that only has results 
   for (const _ of ['writes', 'replaces']) expect(await report({ dir: [place] }, terminalOf())).toBe(0);
 });
 
+test.each([true, false])('mentions the patch only if the folder has it: %s', async (hasPatch) => {
+  using write = vi.spyOn(process.stdout, 'write').mockClear().mockReturnValue(true);
+  const [source, out] = [join(place, 'source'), join(place, 'out')];
+  const patched = [{ path: 'topics.txt', isCopy: false, covers: [] }];
+  writeResults(source, { ...literalResults([literalResult()]), patched });
+  if (hasPatch) writeFileSync(join(source, 'changes.patch'), '');
+  await report({ dir: [source], out }, terminalOf());
+  expect(write.mock.calls.join().includes('git apply')).toBe(hasPatch);
+});
+
 test('reports the missing shards if only one is combined', async () => {
   vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
   const shard = { ...literalResults([literalResult()]), shard: { index: 1, of: 2 } };
