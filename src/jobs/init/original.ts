@@ -12,6 +12,8 @@ export interface Original {
   version?: string | undefined;
   /** What the settings suggest, if the version is unknown. */
   likelyVersion?: string | undefined;
+  /** The same for the mode. */
+  likelyMode?: StandingMode | undefined;
   /** `kraft-combined` if at least one broker is also a controller. */
   mode?: StandingMode | undefined;
   brokers?: number | undefined;

@@ -8,9 +8,10 @@ import { readTeamFiles, type TeamFile } from '../../kafka/access/team-files.ts';
 import { findProtocol, findSecurity, listProtocols } from '../../kafka/setup/broker-security.ts';
 import { readSetup, type SetupFiles, type SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
-import { defaultKafkaVersion } from '../../model/cluster/mode.ts';
+import { defaultKafkaVersion, type Mode } from '../../model/cluster/mode.ts';
 import { formatClient, listClientPaths, parseClients } from '../../model/cluster/team-client.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
+import { isOfOtherMode } from '../../session/team-cluster.ts';
 import type { FoundSetup, Original } from './original.ts';
 import { isOutsideRepository } from './repository.ts';
 
@@ -77,13 +78,20 @@ function describeOriginal(files: SetupFiles, clientFiles: readonly TeamFile[]): 
   const { zones = 0 } = brokerConfig?.managed ?? {};
   const knownRacks = zones > 0 ? Array.from({ length: zones }, (_, zone) => `${zone}`) : Object.values(racks);
   const protocolVersion = settings['inter.broker.protocol.version']?.match(/^\d+\.\d+/)?.[0];
+  const keys = [settings, ...[...topics, ...internalTopics].map(({ config }) => config)].flatMap(Object.keys);
+  const hasKeysOfOtherThan = (other: Mode): boolean => keys.some((key) => isOfOtherMode(key, other));
+  const likelyMode = hasKeysOfOtherThan('kraft') && !hasKeysOfOtherThan('zk') ? 'zk' : undefined;
+  // KRaft ignores both settings, but Kafka 4.0 has removed them.
+  const isBeforeKafka4 = protocolVersion || keys.some((key) => key.endsWith('message.format.version'));
   const ofClients =
     listProtocols(settings).length === 0 ? clientFiles.map(readClientSecurity).find(Boolean) : undefined;
   return {
     otherService,
     version,
-    // KRaft ignores the value, but Kafka 4.0 has removed the setting.
-    likelyVersion: protocolVersion && (mode === 'zk' ? protocolVersion : defaultKafkaVersion),
+    likelyVersion:
+      ((mode ?? likelyMode) === 'zk' && protocolVersion) ||
+      (isBeforeKafka4 ? defaultKafkaVersion : undefined),
+    likelyMode,
     mode,
     brokers: brokers ?? (mode === 'kraft-combined' && voters ? Math.max(voters, mostReplicas) : undefined),
     voters,

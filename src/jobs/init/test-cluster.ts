@@ -92,9 +92,11 @@ const fromDevelopment = (subject: string, { file }: DevelopmentKafka): string =>
 const isRemoved = (mode: StandingMode, version: string): boolean =>
   mode === 'zk' && compareVersions(version, '4.0') >= 0;
 
-function guessMode({ version }: Original, { development }: Hints): Choice<StandingMode> {
-  if (development?.mode === undefined || (version !== undefined && isRemoved(development.mode, version)))
-    return { value: 'kraft', note: 'The mode is unknown, so kraft is a guess.' };
+function guessMode({ version, likelyMode }: Original, { development }: Hints): Choice<StandingMode> {
+  const guess = (value: StandingMode) => ({ value, note: `The mode is unknown, so ${value} is a guess.` });
+  const isPossible = (mode: StandingMode): boolean => version === undefined || !isRemoved(mode, version);
+  if (likelyMode !== undefined && isPossible(likelyMode)) return guess(likelyMode);
+  if (development?.mode === undefined || !isPossible(development.mode)) return guess('kraft');
   return { value: development.mode, note: fromDevelopment(`The mode ${development.mode}`, development) };
 }
 

@@ -213,3 +213,15 @@ test('names of topics and racks put no formula, markup or control character into
   expect(Object.values(written).join()).not.toMatch(/<i>|(?![\t\n])\p{Cc}/u);
   expect(written['kafka-chaos/reassignment.json']).toContain('"topic":"-B2"');
 });
+
+test.each([
+  ['zookeeper.session.timeout.ms=18000', '', { kafka: '3.9.2', mode: 'zk' }],
+  ['num.io.threads=8', 'message.format.version=3.0-IV1', { kafka: '3.9.2', mode: 'kraft' }],
+  ['process.roles=broker\nzookeeper.session.timeout.ms=18000', '', { mode: 'kraft' }],
+])('the guess follows the settings %j and %j', async (brokers, config, expected) => {
+  const { files } = await init('--broker-config a.properties --topics topics.txt', {
+    'a.properties': brokers,
+    'topics.txt': `Topic: orders PartitionCount: 3 ReplicationFactor: 3 Configs: ${config}\n`,
+  });
+  expect(parse(files['kafka-chaos.yaml']!)).toMatchObject(expected);
+});
