@@ -64,6 +64,9 @@ export function readBrokerConfigFile(path: string): BrokerConfigFile {
   });
 }
 
+/** Amazon MSK monitors its brokers with these topics, and the team must not change them. */
+const ofProvider = /^__amazon_msk_canary/;
+
 function readTopicsFile(path: string, brokers: BrokerFile | undefined, say: Say): SetupFiles {
   const name = `--topics ${path}`;
   const text = readTextFile(path, { name, maxMegabytes: maxTopicsMegabytes });
@@ -80,7 +83,11 @@ function readTopicsFile(path: string, brokers: BrokerFile | undefined, say: Say)
     );
     const partitions = readDescribedPartitions(text);
     refuseIncompleteListing([...topics, ...internalTopics], partitions, text);
-    return { topics, internalTopics, partitions };
+    return {
+      topics: topics.filter(({ name }) => !ofProvider.test(name)),
+      internalTopics,
+      partitions: partitions.filter(({ topic }) => !ofProvider.test(topic)),
+    };
   });
 }
 

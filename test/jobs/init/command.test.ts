@@ -225,3 +225,13 @@ test.each([
   });
   expect(parse(files['kafka-chaos.yaml']!)).toMatchObject(expected);
 });
+
+test('the topics of Amazon MSK itself get no advice', async () => {
+  const lines = ['orders', '__amazon_msk_canary'].map(
+    (name) => `Topic: ${name} PartitionCount: 1 ReplicationFactor: 2 Configs: min.insync.replicas=1
+Topic: ${name} Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n`,
+  );
+  const { printed } = await init('--topics topics.txt', { 'topics.txt': lines.join('') });
+  expect(printed).toContain('min.insync.replicas=2 for orders');
+  expect(printed).not.toContain('canary');
+});
