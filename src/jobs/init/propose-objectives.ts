@@ -19,7 +19,10 @@ const exampleAccept =
   '# accept: { broker-hangs: { max-outage: 70s, of: [clients, service], why: we keep a timeout of 60 s } }';
 
 /** Proposes objectives that the team's present timeouts can meet. */
-export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluster): ProposedObjectives {
+export function proposeObjectives(
+  found: FoundSetup,
+  { mode, zones, brokers }: TestCluster,
+): ProposedObjectives {
   const { brokerSettings: settings = {} } = found;
   const defaults: TimeoutSources = {
     brokerFile: undefined,
@@ -45,11 +48,20 @@ export function proposeObjectives(found: FoundSetup, { mode, zones }: TestCluste
     .find(({ length }) => length > 0)!
     .toSorted((a, b) => b.atMostMs - a.atMostMs);
   const crash = outages.find(({ failure }) => failure.cause === brokerCrash.cause)!;
-  const longer = outages.filter((each) => chooseLimitSeconds(each) > chooseLimitSeconds(crash));
+  const isSingle = brokers.value === 1;
+  const longer = outages
+    .filter(({ failure }) => failure.isOfConsumer || !isSingle)
+    .filter((each) => chooseLimitSeconds(each) > chooseLimitSeconds(crash));
+  const reason = isSingle
+    ? '# If your only broker fails, the outage lasts until it is back. No run tests this.'
+    : explain(
+        [crash],
+        'To see which timeouts a lower limit needs, change it and run "kafka-chaos recommend".',
+      );
   const byCause = Map.groupBy(longer, ({ failure }) => failure.cause);
   const accept = Array.from(byCause.values(), ([longest]) => longest!);
   return {
-    maxOutage: `${explain([crash], 'To see which timeouts a lower limit needs, change it and run "kafka-chaos recommend".')}\nmax-outage: ${chooseLimitSeconds(crash)}s`,
+    maxOutage: `${reason}\nmax-outage: ${chooseLimitSeconds(crash)}s`,
     accept: accept.length > 0 ? proposeAcceptance(accept) : exampleAccept,
   };
 }

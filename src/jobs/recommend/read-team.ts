@@ -12,6 +12,7 @@ import {
 } from '../../kafka/access/team-files.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import { checkClusterSettings } from '../../model/cluster/cluster-settings.ts';
 import { getLibrary, serviceLibraries } from '../../model/cluster/libraries/index.ts';
@@ -74,6 +75,7 @@ export function readTeam(
     ...traits,
     mode,
     kafkaVersion: cluster.kafkaVersion,
+    hasSingleBroker: findRealNodes(files).brokers === 1,
     settings,
     clients,
     serviceClients: seen,

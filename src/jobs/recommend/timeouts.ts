@@ -196,7 +196,10 @@ function listProofs(
   );
   const fitsSuite = all.every(
     ({ situation }) =>
-      mayHaveTransactions(situation) && situation.pauseMs !== undefined && !situation.hasZones,
+      mayHaveTransactions(situation) &&
+      situation.pauseMs !== undefined &&
+      !situation.hasZones &&
+      !situation.hasSingleBroker,
   );
   if (failing.length === 0 && fitsSuite) return undefined;
   const estimated = all.flatMap(({ outages }) => outages.flatMap(({ failure }) => listExperiments(failure)));
@@ -208,7 +211,7 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
   const startsService = project?.service !== undefined;
   const typedSettings = typed?.options.flatMap(([flag, value]) => (flag === '--set' ? value! : [])) ?? [];
   const lines = all.flatMap((advice) => {
-    const { mode, pauseMs, library, owners } = advice.situation;
+    const { mode, pauseMs, library, owners, hasSingleBroker } = advice.situation;
     // The clients of a described team are tested together, because each may have only one role.
     const team = advice.situation.describedClients?.filter((each) => readsClientFile(each.library));
     const together = team ? all : [advice];
@@ -223,7 +226,7 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
     const words = [
       ...['run', ...(experiments ? [...experiments, ...pauses] : ['--suite', 'timeout-advice'])],
       ...['--mode', mode, ...(readsClientFile(library) ? ['--client', client] : [])],
-      ...(project?.brokers === 1 ? ['--brokers', `${brokersForFailover}`] : []),
+      ...(project?.brokers === 1 && !hasSingleBroker ? ['--brokers', `${brokersForFailover}`] : []),
       ...['--max-outage', `${maxOutageMs / 1_000}s`],
       ...(pauseMs === undefined ? [] : ['--longest-pause', `${Math.ceil(pauseMs) / 1_000}s`]),
       ...(typed?.options ?? []).filter(([flag]) => setupOptions.includes(flag)).flat(),

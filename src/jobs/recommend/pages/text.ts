@@ -176,7 +176,7 @@ function formatOutages(
   { maxOutageMs, lacksReplicas }: Presentation,
 ): string {
   // The estimates depend on the library.
-  if (situation.owners.length === 0) return '';
+  if (situation.owners.length === 0 || outages.length === 0) return '';
   const heads = [
     hasSeveral
       ? `Estimated outage of ${situation.seen || situation.library === 'other' ? 'your service' : situation.library} if`

@@ -82,11 +82,13 @@ function estimateRetryMs({ producerBackoff, consumerBackoff }: Values, situation
 
 /** How long a write can take if its broker stops responding, or waits for a follower. */
 export const estimateSlowestWriteMs: Estimate = (values, situation) =>
-  reconnectMs +
-  Math.max(
-    estimateSilenceMs('producer', values, situation) + values.producerBackoff,
-    estimateIsrShrinkMs(values),
-  );
+  situation.hasSingleBroker
+    ? (situation.pauseMs ?? 0) + estimateRetryMs(values, situation)
+    : reconnectMs +
+      Math.max(
+        estimateSilenceMs('producer', values, situation) + values.producerBackoff,
+        estimateIsrShrinkMs(values),
+      );
 
 /** How long a consumer can be without a heartbeat if its group coordinator stops responding. */
 const estimateHeartbeatGapMs: Estimate = (values, situation) =>

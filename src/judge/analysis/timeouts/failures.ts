@@ -172,7 +172,10 @@ export const isHang = ({ cause }: Failure): boolean => cause === brokerHang.caus
 export const getFailure = (id: FailureId): Failure => failures.find((each) => each.id === id)!;
 
 export const listFailures = (situation: Situation): Failure[] =>
-  failures.filter(({ applies }) => applies?.(situation) ?? true);
+  failures.filter(
+    ({ applies, isOfConsumer }) =>
+      (isOfConsumer || !situation.hasSingleBroker) && (applies?.(situation) ?? true),
+  );
 
 export const listLimitedFailures = (situation: Situation): Failure[] =>
   listFailures(situation).filter((failure) => !isUnlimited(failure, situation));

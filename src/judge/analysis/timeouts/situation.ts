@@ -19,6 +19,8 @@ export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
   mode: StandingMode;
   /** Of the brokers. Missing if nothing tells it. */
   kafkaVersion?: string | undefined;
+  /** Production has no failover and no follower, so no timeout shortens the failure of its broker. */
+  hasSingleBroker?: boolean;
   library: AdvisedLibrary;
   /** The clients with this library, and `service`. Without any, only the cluster gets advice. */
   owners: readonly string[];
@@ -118,7 +120,7 @@ export const hasTransactions = ({ transactions }: Situation): boolean =>
 
 /** The kafkajs test client is left out, because no timeout limits how long it waits for a silent broker. */
 export const canHangInTransaction = (situation: Situation): boolean =>
-  hasTransactions(situation) && !isTestKafkajs(situation);
+  hasTransactions(situation) && !isTestKafkajs(situation) && !situation.hasSingleBroker;
 
 /** A transaction timeout in the team's settings is a sign of transactions, but no proof. */
 export function mayHaveTransactions(situation: Situation): boolean {

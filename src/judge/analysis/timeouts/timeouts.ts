@@ -230,7 +230,7 @@ export const timeouts: readonly Timeout[] = [
   {
     id: 'quorumFetch',
     find: onlyIf(
-      ({ mode }) => mode === 'kraft-combined',
+      ({ mode, hasSingleBroker }) => mode === 'kraft-combined' && !hasSingleBroker,
       setting('broker', 'controller.quorum.fetch.timeout.ms', 2_000),
     ),
     least: (_, situation) => outlastPause(situation),
@@ -378,7 +378,9 @@ export const timeouts: readonly Timeout[] = [
     find: findSession,
     least: estimateLeastSessionMs,
     best: (values, situation) =>
-      getRecovery(situation).canLoseMembership ? 0 : estimateSafeSessionMs(values, situation),
+      getRecovery(situation).canLoseMembership || situation.hasSingleBroker
+        ? 0
+        : estimateSafeSessionMs(values, situation),
     most: ({ consumerRequest }, situation) =>
       getRecovery(situation).isSessionBelowRequest && consumerRequest < findConsumerRequest(situation).current
         ? consumerRequest - joinMarginMs
