@@ -66,6 +66,19 @@ test('two producers keep their own files, and a client without one has the share
   expect((await read(`run broker-crashes --dry-run --client ${flags.client}`)).text).toContain('use acks=1');
 });
 
+test.each([
+  ['client: java:2.4.1', '1'],
+  ['client: [java:producer:2.4.1, kafkajs:consumer=producer.properties]', '1'],
+  ['client: java:3.9.1', 'all'],
+  ['client: java:2.4.1\nset: [producer:acks=all]', 'all'],
+])('without a file, the producer of %j has acks=%s', async (project, acks) => {
+  writeFileSync('kafka-chaos.yaml', `topics: topics.txt\n${project}`);
+  const { text } = await read('run broker-crashes --dry-run');
+  expect(text).toContain(` ms with acks=${acks}`);
+  for (const each of [text, (await read('recommend --max-outage 20s')).text])
+    expect(each.includes('weak-acks')).toBe(acks === '1');
+});
+
 test('one library can have a file for each role', async () => {
   writeFileSync('reader.properties', 'request.timeout.ms=9000');
   const workload = await equip({

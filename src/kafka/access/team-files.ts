@@ -39,6 +39,18 @@ function addWeakDefaults(
     : settings;
 }
 
+/**
+ * The producers that have no file, and whose version has acks=1 by default.
+ * @param overrides the producer settings of `set`
+ */
+export const listWeakWithoutFile = (
+  options: ClientOptions,
+  overrides: ClientFile['settings'] = {},
+): TeamClient[] =>
+  parseClients(options.client)
+    .filter((each) => hasRole(each, 'producer') && (each.config ?? options.clientConfig) === undefined)
+    .filter((each) => addWeakDefaults(overrides, [each]) !== overrides);
+
 const hasWeakAcks = ({ library, version }: TeamClient): boolean =>
   library === 'java' && version !== undefined && getLibrary(library, version).hasWeakAcks === true;
 

@@ -4,7 +4,12 @@ import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import type { Say } from '../../base/say.ts';
 import { type ClientFile, otherClientsReason } from '../../kafka/access/client-settings.ts';
-import { combineSettings, findTeamFile, readTeamFiles } from '../../kafka/access/team-files.ts';
+import {
+  combineSettings,
+  findTeamFile,
+  listWeakWithoutFile,
+  readTeamFiles,
+} from '../../kafka/access/team-files.ts';
 import { describeIgnored, formatSettingName } from '../../kafka/clients/ignored-settings.ts';
 import {
   type ClientChoice,
@@ -16,6 +21,7 @@ import {
 import type { ClientLibrary, ClientSettings } from '../../kafka/clients/library.ts';
 import { librdkafkaPrefix } from '../../kafka/clients/library-settings.ts';
 import { librdkafka } from '../../kafka/clients/librdkafka.ts';
+import { parseSettings } from '../../model/cluster/settings.ts';
 import {
   type ClientOptions,
   clientRoles,
@@ -35,7 +41,7 @@ import {
 import { oneOf } from './values.ts';
 
 /** A test client, with what the team's own clients of its library do. */
-export type TeamApplication = ClientChoice & Pick<Application, 'zone' | 'writes' | 'reads'>;
+export type TeamApplication = ClientChoice & Pick<Application, 'zone' | 'writes' | 'reads'> & { acks?: '1' };
 
 export interface TeamClients {
   /** The value of `--client`, or else the library of the file. */
@@ -47,7 +53,10 @@ export interface TeamClients {
 }
 
 /** @throws UsageError if a library is unknown or cannot have its role, or a file has no client settings */
-export function readTeamClients(flags: ClientOptions, say: Say = () => {}): TeamClients {
+export function readTeamClients(
+  flags: ClientOptions & { set?: readonly string[] | undefined },
+  say: Say = () => {},
+): TeamClients {
   const written = readTeamFiles(flags, say);
   const client = flags.client ?? (written[0] && chooseLibrary(written[0], say));
   const clients =
@@ -58,7 +67,17 @@ export function readTeamClients(flags: ClientOptions, say: Say = () => {}): Team
       : client;
   const team = parseClients(clients).map((each) => ({ ...each, choice: chooseClient(each.library) }));
   const byName = Map.groupBy(team, ({ choice }) => choice.client);
-  const applications = Array.from(byName.values(), (same) => ({ ...same[0]!.choice, ...findTasks(same) }));
+  const weak = listWeakWithoutFile(flags, parseSettings(flags.set ?? []).producer).map(
+    ({ library }) => library,
+  );
+  const applications = Array.from(
+    byName.values(),
+    (same): TeamApplication => ({
+      ...same[0]!.choice,
+      ...findTasks(same),
+      ...(weak.includes(same[0]!.library) && { acks: '1' }),
+    }),
+  );
   if (written.length === 0)
     return { client, applications, configure: (workload) => workload, notChecked: [] };
 

@@ -11,7 +11,7 @@ import { matchPatterns } from '../../base/text/patterns.ts';
 import { type Assessment, isOpenRisk } from '../../judge/formats/risks.ts';
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
 import { findClientTraits } from '../../kafka/access/client-settings.ts';
-import { readTeamFiles } from '../../kafka/access/team-files.ts';
+import { listWeakWithoutFile, readTeamFiles } from '../../kafka/access/team-files.ts';
 import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
@@ -65,7 +65,7 @@ export function assessRisks(
 ): FullAssessment {
   const { brokerConfig, topics } = options;
   // A typed --set is an experiment, and says nothing about production.
-  const { broker, controller, zookeeper } = parseSettings(project?.set ?? []);
+  const { broker, controller, zookeeper, producer } = parseSettings(project?.set ?? []);
   const nodes = findRealNodes(files);
   const added: AddedSetup = Object.assign({}, ...listAddedRisks().map((each) => each.read(options, nodes)));
   const clients = readTeamFiles(options);
@@ -76,6 +76,7 @@ export function assessRisks(
     topics: listRealTopics(files, { ...controller, ...broker }, hasTransactions),
     defaults: findTopicDefaults(files, { ...controller, ...broker }),
     clients,
+    hasWeakDefaultAcks: listWeakWithoutFile(options, producer).length > 0,
     ...added,
   };
   const { basis, gaps } = inspectBasis(

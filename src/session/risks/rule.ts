@@ -25,6 +25,8 @@ export interface RealSetup extends AddedSetup {
   /** Missing without a broker configuration. */
   defaults?: TopicDefaults | undefined;
   clients?: readonly TeamFile[];
+  /** A producer has no file, and its version has acks=1 by default. */
+  hasWeakDefaultAcks?: boolean;
 }
 
 export interface FoundRisk extends Risk {

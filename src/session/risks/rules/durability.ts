@@ -13,15 +13,16 @@ import {
 import { countRackSizes, countReplicasForRacks, listCrowdedTopics } from './racks.ts';
 import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
 
-/** One value for each file of a producer; undefined if the file does not tell. */
-export const listAcks = ({ clients = [] }: RealSetup): (string | undefined)[] =>
+/** One value for each file of a producer, undefined if the file does not tell, and a weak default. */
+export const listAcks = ({ clients = [], hasWeakDefaultAcks }: RealSetup): (string | undefined)[] =>
   clients
     .filter((file) => hasRole(file, 'producer'))
     .map(({ settings }) => {
       const read = (key: string): string | undefined =>
         (settings[`producer.${key}`] ?? settings[key])?.trim();
       return read('acks') ?? (read('enable.idempotence') === 'true' ? 'all' : undefined);
-    });
+    })
+    .concat(hasWeakDefaultAcks ? ['1'] : []);
 
 export const weakAcks: Rule = {
   find(setup) {
