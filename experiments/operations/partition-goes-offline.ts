@@ -7,7 +7,7 @@ export default defineEssential({
   suites: ['operations'],
   workload: { past: {} },
   method: [
-    // One replica stands for a larger cluster that loses the whole ISR of a partition, and keeps its coordinator.
+    // One replica stands for a larger cluster that loses a whole ISR, but not the transaction coordinator.
     { do: 'inject', fault: 'open-transaction', with: { replicas: 1 } },
     { do: 'inject', fault: 'stop', target: { followerOf: 0 } },
     { do: 'heal', only: 'open-transaction' },

@@ -108,10 +108,10 @@ test.each([
 });
 
 test.each(['run-4-release/watch', 'run-4-observed/upgrade'])(
-  'report prints the Go of %s once',
+  'report prints the verdict of %s once',
   async (name) => {
     const { stdout } = await execute(['report', join(root, name), '--out', join(root, `${name}-report`)]);
-    expect(stdout.match(/^ *Go\b/gm)).toHaveLength(1);
+    expect(stdout.match(/^ *(Go|No change)\b/gm)).toHaveLength(1);
   },
 );
 

@@ -1,4 +1,4 @@
-/** The transactions of a cluster with a past. Like the Java client, they use version 2 if the cluster has it. */
+/** Transactions in a cluster with a past. Like the Java client, they use version 2 where Kafka has it. */
 
 import { range } from 'd3-array';
 import type { LedgerEntry } from '../../model/history/past.ts';
