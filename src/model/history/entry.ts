@@ -365,6 +365,8 @@ type ActionName = (typeof actionNames)[number];
 export type NodeLogSign =
   | 'fenced'
   | 'session-expired'
+  | 'shutdown-began'
+  | 'shutdown-approved'
   | 'registration-refused'
   | 'registered'
   | 'isr-shrunk'

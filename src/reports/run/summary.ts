@@ -183,7 +183,8 @@ function describeStart(run: Run): string | undefined {
     listStarts(run).some(
       ({ fromMs, toMs }) => longest.fromMs < fromMs && toMs - 1_000 < (longest.toMs ?? Infinity),
     );
-  const refusal = greatest(run.processes.refusals ?? [], ({ forMs }) => forMs);
+  const refusals = run.wholeCluster?.controllerWaits?.filter(({ is }) => is === 'registration') ?? [];
+  const refusal = greatest(refusals, ({ forMs }) => forMs);
   const cause =
     refusal === undefined
       ? 'depends on the machine'

@@ -270,7 +270,7 @@ test.each([
   async (_, at, node, text) => {
     const log = (seconds: number, what: 'registration-refused' | 'registered') =>
       s(seconds, { kind: 'node-log', node: 'broker-2', what, line: what });
-    const result = await judge('prompt-registration', [
+    const result = await judge('prompt-restarts', [
       phase(10_000, 'fault'),
       [exit(15, 143), start(16), log(22, 'registration-refused'), log(23, 'registration-refused')],
       log(at, 'registered'),
@@ -279,6 +279,16 @@ test.each([
     expect(result?.notices).toEqual(text && [expect.stringContaining(text)]);
   },
 );
+
+test.each([
+  [81, ['broker-2 waited 61.0 s until the controller approved its controlled shutdown']],
+  [24, undefined],
+])('a controlled shutdown from 20 s to %i s gets the notices %j', async (at, notices) => {
+  const log = (seconds: number, what: 'shutdown-began' | 'shutdown-approved') =>
+    s(seconds, { kind: 'node-log', node: 'broker-2', what, line: what });
+  const result = await judge('prompt-restarts', [log(20, 'shutdown-began'), log(at, 'shutdown-approved')]);
+  expect(result?.notices).toEqual(notices);
+});
 
 describe('the past', () => {
   const entry = (partition: number, key: string) => ({ topic: 'work', partition, key, value: 'first' });

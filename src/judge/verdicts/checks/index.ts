@@ -5,8 +5,8 @@ import { noNewErrors } from './whole-cluster/new-errors.ts';
 import { pastIsKept, workContinues } from './whole-cluster/past.ts';
 import { noCrash } from './whole-cluster/processes.ts';
 import { consistentRecords } from './whole-cluster/records.ts';
-import { promptRegistration } from './whole-cluster/registration.ts';
 import { replicasOnDisks, replicasRecover } from './whole-cluster/replicas.ts';
+import { promptRestarts } from './whole-cluster/restarts.ts';
 
 /**
  * The checks of every run: experiments, upgrades and watches. To add one, write its file and list it here.
@@ -19,7 +19,7 @@ export const commonChecks: readonly Check[] = [
   pastIsKept,
   workContinues,
   stableMembership,
-  promptRegistration,
+  promptRestarts,
   noNewErrors,
 ];
 

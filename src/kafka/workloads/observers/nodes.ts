@@ -29,6 +29,11 @@ export async function observeProcesses(
 const logPatterns: readonly [NodeLogSign, RegExp][] = [
   ['fenced', /Fencing broker \d+/],
   ['session-expired', /Expiring session 0x/],
+  ['shutdown-began', /(Beginning|Starting) controlled shutdown/],
+  [
+    'shutdown-approved',
+    /asked us to exit controlled shutdown|Controlled shutdown (succeeded|request returned successfully)/,
+  ],
   // A KRaft controller refuses a new process as long as the session of the old one lasts.
   ['registration-refused', /Unable to register broker \d+ .* DUPLICATE_BROKER_REGISTRATION/],
   ['registered', /Successfully registered broker \d+/],

@@ -34,18 +34,6 @@ export const processes = z
       )
       .optional()
       .describe('The nodes that were started again after a fault; missing if this was not observed'),
-    refusals: z
-      .array(
-        z.object({
-          node: z.string(),
-          fromMs: ms('When the controller first refused it, counted from the start of the run'),
-          forMs: ms('Time from then until it had registered'),
-        }),
-      )
-      .optional()
-      .describe(
-        'The restarted brokers that had to wait until their old sessions expired; missing if none had to',
-      ),
   })
   .describe('Nodes that started, crashed, or left their ensemble');
 type ProcessLives = z.output<typeof processes>;
@@ -56,8 +44,6 @@ export function measureProcesses(): Fold<ProcessLives> {
   const starts: NonNullable<ProcessLives['starts']> = [];
   /** By node, when its first process began. With ZooKeeper, it exits until its old session has expired. */
   const startingNs = new Map<string, number>();
-  const refusals: NonNullable<ProcessLives['refusals']> = [];
-  const refusedNs = new Map<string, number>();
   const dead = new Set<string>();
   const outsideEnsemble = new Set<string>();
   let isWatched = false;
@@ -72,7 +58,6 @@ export function measureProcesses(): Fold<ProcessLives> {
         isWatched = true;
         // A new process starts with a new membership.
         outsideEnsemble.delete(node);
-        refusedNs.delete(node);
         if (!running) dead.add(node);
         else if (dead.delete(node) && !startingNs.has(node)) startingNs.set(node, timeNs);
         if (hasBegun && isCrashCode(exitCode)) exits.push({ atMs: ceilMs(timeNs), node, exitCode });
@@ -86,12 +71,6 @@ export function measureProcesses(): Fold<ProcessLives> {
         }
       }
       if (entry.kind !== 'node-log') return;
-      if (entry.what === 'registration-refused') refusedNs.getOrInsert(entry.node, entry.timeNs);
-      if (entry.what === 'registered' && refusedNs.has(entry.node)) {
-        const fromNs = refusedNs.get(entry.node)!;
-        refusals.push({ node: entry.node, fromMs: ceilMs(fromNs), forMs: ceilMs(entry.timeNs - fromNs) });
-        refusedNs.delete(entry.node);
-      }
       if (entry.what === 'ensemble-joined') outsideEnsemble.delete(entry.node);
       if (entry.what !== 'ensemble-left') return;
       outsideEnsemble.add(entry.node);
@@ -101,14 +80,7 @@ export function measureProcesses(): Fold<ProcessLives> {
       if (!isWatched || marks.result().beganNs === undefined)
         return { crashes: null, leftEnsemble: null, down: null, exits: [] };
       const down = new Set([...dead, ...outsideEnsemble]).size;
-      return {
-        crashes: exits.length,
-        leftEnsemble,
-        down,
-        exits: [...exits],
-        starts: [...starts],
-        ...(refusals.length > 0 && { refusals: [...refusals] }),
-      };
+      return { crashes: exits.length, leftEnsemble, down, exits: [...exits], starts: [...starts] };
     },
   };
 }

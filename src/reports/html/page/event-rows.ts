@@ -137,6 +137,8 @@ function sinceSteady<T extends { atMs: number }>(events: readonly T[], timeline:
 const signNames = {
   fenced: 'fenced',
   'session-expired': 'session expired',
+  'shutdown-began': 'controlled shutdown began',
+  'shutdown-approved': 'controlled shutdown approved',
   'registration-refused': 'registration refused',
   registered: 'registered',
   'isr-shrunk': 'ISR shrank',

@@ -6,6 +6,7 @@
 import { z } from 'zod';
 import { combineFolds, type Fold } from '../fold.ts';
 import type { NamedNode } from '../recovery.ts';
+import { controllerWaits, findControllerWaits } from './controller-waits.ts';
 import { deaths, findDeaths } from './deaths.ts';
 import { collectDisks, disks } from './disks.ts';
 import { findMembershipChanges, membership } from './membership.ts';
@@ -13,7 +14,15 @@ import { groupNodeErrors, nodeErrors } from './node-errors.ts';
 import { measurePast, past } from './past.ts';
 import { findUnrecovered, unrecovered } from './unrecovered.ts';
 
-export const wholeCluster = z.object({ deaths, unrecovered, disks, membership, nodeErrors, past });
+export const wholeCluster = z.object({
+  deaths,
+  unrecovered,
+  disks,
+  membership,
+  controllerWaits,
+  nodeErrors,
+  past,
+});
 export type WholeCluster = z.output<typeof wholeCluster>;
 
 export const measureWholeCluster = (nodes: readonly NamedNode[]): Fold<WholeCluster> =>
@@ -22,6 +31,7 @@ export const measureWholeCluster = (nodes: readonly NamedNode[]): Fold<WholeClus
     unrecovered: findUnrecovered(nodes),
     disks: collectDisks(nodes),
     membership: findMembershipChanges(nodes),
+    controllerWaits: findControllerWaits(),
     nodeErrors: groupNodeErrors(),
     past: measurePast(nodes),
   });
