@@ -55,7 +55,6 @@ export function dataFiles(
   });
 }
 
-function withIds(properties: string, ids: Readonly<Record<string, string>>): string {
-  const others = properties.split('\n').filter((line) => line !== '' && !(line.split('=')[0]! in ids));
-  return [...others, ...Object.entries(ids).map(([key, value]) => `${key}=${value}`), ''].join('\n');
-}
+/** Adds no key: before 3.7, Kafka has no directory ids, and refuses log directories whose files differ. */
+const withIds = (properties: string, ids: Readonly<Record<string, string>>): string =>
+  properties.replace(/^([\w.]+)=.*$/gm, (line, key: string) => (key in ids ? `${key}=${ids[key]}` : line));

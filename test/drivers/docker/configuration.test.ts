@@ -183,7 +183,7 @@ describe('the data directory before the first start', () => {
   const formatted = [
     {
       name: 'meta.properties',
-      content: '#written by the tool\nversion=1\ncluster.id=any\nnode.id=1\nnew.key=x\n',
+      content: '#written by the tool\nversion=1\ncluster.id=any\nnode.id=1\ndirectory.id=any\nnew.key=x\n',
     },
     { name: '__cluster_metadata-0/', content: '' },
     { name: '__cluster_metadata-0/0.checkpoint', content: 'features' },
@@ -194,9 +194,18 @@ describe('the data directory before the first start', () => {
     const topology = createTopology('kraft', defaultSizes);
     const [meta, ...others] = dataFiles(findNode(topology, 'controller-1'), 'quorum', 'cluster', formatted);
     expect(meta!.content).toMatch(
-      /^#written by the tool\nversion=1\nnew.key=x\ncluster.id=cluster\nnode.id=101\ndirectory.id=[\w-]{22}\n$/,
+      /^#written by the tool\nversion=1\ncluster.id=cluster\nnode.id=101\ndirectory.id=[\w-]{22}\nnew.key=x\n$/,
     );
     expect(others).toEqual(formatted.slice(1));
+  });
+
+  test('has equal log directories before Kafka 3.7, which has no directory ids', () => {
+    const broker = findNode(createTopology('kraft', defaultSizes), 'broker-2');
+    const old = [{ name: 'meta.properties', content: 'cluster.id=any\nversion=1\nnode.id=1\n' }];
+    const files = dataFiles(broker, 'quorum', 'cluster', old, { directories: ['log-1', 'log-2'] });
+    expect(files.filter(({ name }) => name.endsWith('.properties')).map(({ content }) => content)).toEqual(
+      Array(2).fill('cluster.id=cluster\nversion=1\nnode.id=2\n'),
+    );
   });
 
   test('has myid for a ZooKeeper server, and is empty for a broker in ZooKeeper mode', () => {
