@@ -46,6 +46,7 @@ export function nodeFault<
   needs: readonly Needs[];
   parameters: Parameters;
   validateTopology?(topology: Topology): string | undefined;
+  validateVersion?: NonNullable<Fault['validateVersion']>;
   /** Prepares the damage to one node. Throws if the node cannot be damaged now. */
   damage(context: FaultContext<Needs>, node: Node, parameters: z.output<Parameters>): Promise<Damage>;
 }): Fault<Kind, 'nodes', Parameters> {

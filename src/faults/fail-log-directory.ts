@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { UsageError } from '../base/errors.ts';
 import { describeLogDirectories, type LogDirectory } from '../kafka/requests/log-dirs.ts';
 import type { Cluster } from '../model/cluster/cluster.ts';
-import { compareVersions } from '../model/cluster/mode.ts';
+import { compareVersions, type Mode } from '../model/cluster/mode.ts';
 import { proveServing, requireRunning, shutDown } from '../model/cluster/process-life.ts';
 import type { Node } from '../model/cluster/topology.ts';
 import { nodeFault } from './damage.ts';
@@ -30,6 +30,7 @@ export const failLogDirectory = nodeFault({
     mode === 'zk-to-kraft'
       ? 'during a migration, a broker exits if any of its log directories fails'
       : undefined,
+  validateVersion,
   async damage({ cluster, admin, topic }, node, { folder }) {
     const refuse = (reason: string): Error =>
       new UsageError(`${folder} of ${node.name} cannot fail: ${reason}`);
@@ -83,9 +84,14 @@ function explainUnsupported(
   if (!node.roles.includes('broker'))
     return 'only brokers have log directories; choose a broker as the target';
   if (topology.mode === 'zk') return undefined;
-  if (compareVersions(kafkaVersion, '3.7') < 0)
-    return 'KRaft handles failed log directories only since Kafka 3.7; use a newer version, or --mode zk';
   if (folder === metadataDirectory)
     return 'it contains the metadata log, so the whole broker would exit; choose another folder';
-  return undefined;
+  // The plan does not know the version of the user's own image.
+  return validateVersion(kafkaVersion, topology.mode);
+}
+
+function validateVersion(kafkaVersion: string, mode: Mode): string | undefined {
+  return mode !== 'zk' && compareVersions(kafkaVersion, '3.7') < 0
+    ? 'KRaft handles failed log directories only since Kafka 3.7; use a newer version, or --mode zk'
+    : undefined;
 }

@@ -14,6 +14,7 @@ import type { RunningGroup } from '../kafka/workloads/consumer.ts';
 import type { AbilityName, Need } from '../model/cluster/abilities/index.ts';
 import { type ClusterWith, withAbilities } from '../model/cluster/cluster.ts';
 import type { LinkTarget } from '../model/cluster/link-targets.ts';
+import type { Mode } from '../model/cluster/mode.ts';
 import type { Link, Node, Topology } from '../model/cluster/topology.ts';
 import type { Demand } from '../model/cluster/turn.ts';
 import type { Evidence } from '../model/history/entry.ts';
@@ -142,6 +143,8 @@ export interface Fault<
   describe?(parameters: z.output<Parameters>): string;
   /** Returns the reason why a topology does not support the fault, or undefined if it does. */
   validateTopology?(topology: Topology): string | undefined;
+  /** Returns the reason why a Kafka version does not support the fault, or undefined if it does. */
+  validateVersion?(kafkaVersion: string, mode: Mode): string | undefined;
   /**
    * Damages the target, and waits until the effect is proven.
    * @throws after undoing the damage, if the effect is not proven in time

@@ -5,6 +5,7 @@ import type { AddedFacts } from '../../base/extension-types.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData, rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
+import { findFault } from '../../faults/index.ts';
 import { explainUnmet, isAbility } from '../../model/cluster/abilities/index.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
 import { explainUnsupported, type Mode, type Sizes } from '../../model/cluster/mode.ts';
@@ -16,7 +17,7 @@ import { rejectUnusedDefaults } from '../experiment/topic.ts';
 import { listDoubtfulNames, refuseUnmeasuredExpectations } from '../experiment/unmeasured.ts';
 import { chooseSizes, validateMode } from '../experiment/validate-mode.ts';
 import type { RunPlan } from '../loop/plan.ts';
-import { allSteps, findStepKind, listSeededTopics } from '../method.ts';
+import { allSteps, findStepKind, listFaults, listSeededTopics } from '../method.ts';
 import {
   findRefusal,
   hasService,
@@ -169,6 +170,9 @@ function findObstacle(
   const needs = listClusterNeeds(experiment);
   const missing =
     explainMissingTransactions(workload, kafkaVersion) ??
+    listFaults(experiment.method)
+      .map(({ fault }) => findFault(fault).validateVersion?.(kafkaVersion, mode))
+      .find(Boolean) ??
     (running ? undefined : explainUnbootable(settings, needs.filter(isAbility))) ??
     explainUnmet(needs, missingOnEngine);
   if (missing !== undefined)

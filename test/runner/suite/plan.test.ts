@@ -87,6 +87,15 @@ describe('a plan', () => {
     ]);
   });
 
+  test.each([
+    ['kraft', '3.6.2', 0],
+    ['kraft', '3.7.0', 1],
+    ['zk', '3.6.2', 1],
+  ] as const)('has a failed log directory only if Kafka survives it: %s %s', async (mode, kafka, runs) => {
+    const experiments = [await loadExperiment('log-directory-fails'), experiment('b')];
+    expect(plan(experiments, wantCluster([mode], { kafka }, {}), { skipUnfit: true })).toHaveLength(runs + 1);
+  });
+
   test('gives each run the sizes and settings of its experiment, and on top of them those of the request', () => {
     const mine = experiment('a', {
       sizes: { brokers: 4, controllers: 1 },
