@@ -24,7 +24,7 @@ const newer = { kafkaVersion: '4.3.1' } as KafkaImage;
 const clientPorts = new Map([['clients->broker-1', 40_001]]);
 
 const formatted = [
-  { name: 'meta.properties', content: 'version=1\ncluster.id=any\n' },
+  { name: 'meta.properties', content: 'version=1\ncluster.id=any\nnode.id=1\n' },
   { name: 'bootstrap.checkpoint', content: 'features' },
 ];
 
