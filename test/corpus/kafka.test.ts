@@ -1,4 +1,4 @@
-/** Whole histories of Kafka's public defects, each on a release that has it and on one that has its fix. */
+/** Whole histories of Kafka's public defects, each on a release that has it and on one that does not. */
 import { globSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -27,6 +27,11 @@ const defects: Record<string, { truth: string; reason?: RegExp; notice?: RegExp 
     truth: 'A new coordinator sends transaction markers that old brokers do not understand.',
     reason: /transactions failed .*UnsupportedVersionException.*WriteTxnMarkers/,
   },
+  'kafka-20734': {
+    truth:
+      'The coordinator drops the marker for a partition without a leader, so the transaction hangs there.',
+    reason: /^a transaction never got its marker in kafka-chaos-past-transaction1-\d, so it hangs/,
+  },
   'kafka-16992': {
     truth: 'In a roll with transactions, new brokers send a request that the old ones refuse.',
     notice: /InvalidRequestException.*ADD_PARTITIONS_TO_TXN/,
@@ -43,8 +48,8 @@ test.for(Object.entries(defects))('%s is named', async ([name, { truth, reason, 
   if (notice) expect(decision!.notes, truth).toEqual([expect.stringMatching(notice)]);
 });
 
-test.for(['kafka-14616', 'kafka-16814', 'kafka-16583', 'kafka-20322'])(
-  'the release with the fix of %s passes',
+test.for(['kafka-14616', 'kafka-16814', 'kafka-16583', 'kafka-20322', 'kafka-20734'])(
+  'a release without %s passes',
   async (name) => {
     expect((await evaluate(findHistory(`${name}-fixed`))).outcome).toBe('passed');
   },
