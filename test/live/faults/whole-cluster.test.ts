@@ -7,7 +7,7 @@ import { execute, resultsFolder } from '../program.ts';
 
 const plant = `"${process.execPath}" "${join(import.meta.dirname, '../fixtures/plant-record.ts')}"`;
 
-async function runControl(fields: object) {
+async function runControl(fields: object, options: string[] = []) {
   const out = resultsFolder();
   const path = `${out}-experiment.ts`;
   const experiment = {
@@ -21,7 +21,7 @@ async function runControl(fields: object) {
   };
 
   writeFileSync(path, `export default ${JSON.stringify(experiment)};`);
-  const { status, stdout, stderr } = await execute(['run', path, '--no-retry', '--out', out]);
+  const { status, stdout, stderr } = await execute(['run', path, ...options, '--no-retry', '--out', out]);
   expect(status, stderr + stdout).toBe(1);
   return readResults(out).results[0]!.run!;
 }
@@ -41,9 +41,12 @@ test('a hanging transaction fails the run', async () => {
 
 test('a node that cannot start fails the run within seconds, with the cause from its log', async () => {
   // Kafka 3.9 cannot read the metadata of Kafka 4.
-  const { decision, wholeCluster, durationMs } = await runControl({
-    method: [{ do: 'roll', role: 'broker', kafka: '3.9.2' }],
-  });
+  const { decision, wholeCluster, durationMs } = await runControl(
+    {
+      method: [{ do: 'roll', role: 'broker', kafka: '3.9.2' }],
+    },
+    ['--kafka', '4.4.0'],
+  );
   expect(decision!.reasons).toEqual([
     expect.stringMatching(/^node-1 crashed after its restart, .*MetadataVersion/),
   ]);
