@@ -48,7 +48,7 @@ test('a node that cannot start fails the run within seconds, with the cause from
     ['--kafka', '4.4.0'],
   );
   expect(decision!.reasons).toEqual([
-    expect.stringMatching(/^node-1 crashed after its restart, .*MetadataVersion/),
+    expect.stringMatching(/^node-1 crashed after its restart, .*UnsupportedVersionException/),
   ]);
   expect(durationMs - wholeCluster!.deaths![0]!.atMs).toBeLessThan(10_000);
 });
