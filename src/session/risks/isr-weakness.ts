@@ -47,7 +47,7 @@ export function assessIsr(
 
 /** Without a list of topics, one topic stands for all that have the brokers' defaults. */
 export function listKnownTopics(files: SetupFiles, added: Readonly<Record<string, string>>): RealTopic[] {
-  if (files.topics?.length) return listRealTopics(files, added, false);
+  if (files.topics?.length) return listRealTopics(files, added);
   const replicationFactor = Number(
     { ...files.brokerConfig?.settings, ...added }['default.replication.factor'] ?? 1,
   );
@@ -55,6 +55,5 @@ export function listKnownTopics(files: SetupFiles, added: Readonly<Record<string
   return listRealTopics(
     { ...files, topics: [{ name, partitions: 1, replicationFactor, config: {} }] },
     added,
-    false,
   );
 }

@@ -1,5 +1,7 @@
 /** The team's topics with their effective settings, Kafka's internal topics included. */
 
+import { matchPatterns } from '../../base/text/patterns.ts';
+import type { StateTopic } from '../../kafka/access/state-topics.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import {
@@ -33,11 +35,17 @@ export interface TopicDefaults {
   allowsUncleanElection: boolean;
 }
 
+/** What the files of the clients tell about the topics of the cluster. */
+export interface ClientUse {
+  hasTransactions?: boolean;
+  stateTopics?: readonly StateTopic[];
+}
+
 /** @param added the settings of brokers and controllers that only the project file has */
 export function listRealTopics(
   files: SetupFiles,
   added: Readonly<Record<string, string>>,
-  hasTransactions: boolean,
+  { hasTransactions = false, stateTopics = [] }: ClientUse = {},
 ): RealTopic[] {
   const { brokerConfig, topics = [], internalTopics = [], partitions = [] } = files;
   const written = { ...brokerConfig?.settings, ...added };
@@ -73,12 +81,17 @@ export function listRealTopics(
       partitions: byTopic.get(name) ?? [],
     };
   };
-  const unlisted = brokerConfig === undefined ? [] : inferInternalTopics(ofBrokers, hasTransactions);
+  const inferred = [
+    ...(brokerConfig === undefined ? [] : inferInternalTopics(ofBrokers, hasTransactions)),
+    // Somebody may have created them by hand, and a stateless topology has none.
+    ...stateTopics.map((topic) => ({ ...topic, partitions: 0, config: {}, isAssumed: true })),
+  ];
+  const listed = [...topics, ...internalTopics].map(({ name }) => name);
   return [
     ...topics.map((topic) => resolve(topic, false)),
     ...internalTopics.map((topic) => resolve(topic, true)),
-    ...unlisted
-      .filter(({ name }) => internalTopics.every((listed) => listed.name !== name))
+    ...inferred
+      .filter(({ name }) => !listed.some(matchPatterns([name])))
       .map(({ isAssumed, ...topic }) => ({ ...resolve(topic, true), isAssumed })),
   ];
 }

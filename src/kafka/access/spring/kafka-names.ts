@@ -83,7 +83,7 @@ export const clientProperties: Readonly<Record<string, readonly KnownProperty[]>
     ['max-poll-records'],
     ['value-deserializer'],
   ],
-  streams: [['application-id']],
+  streams: [['application-id'], ['replication-factor']],
 };
 
 /** These configure Kafka Streams itself, and none of its clients. */

@@ -58,7 +58,7 @@ function describeWeakTopics(topics: readonly RealTopic[]): Weakness {
     failure: 'broker',
     isAssumed,
     problem: `${mentionReassignment(partitions)}while one broker is down, ${replicationFactor === 1 ? 'reads and ' : ''}writes to ${formatSome(names)} fail (${causes})${stopped && `, so ${stopped}`}`,
-    remedy: isAssumed ? `if the topic exists as your broker settings describe it, ${remedy}` : remedy,
+    remedy: isAssumed ? `if the topic exists as your settings describe it, ${remedy}` : remedy,
     topics: getNames(topics),
     fragileTopics: getNames(topics),
     partitions,
