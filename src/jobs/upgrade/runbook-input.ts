@@ -43,9 +43,9 @@ export function listReplacedBySet({ brokerConfig }: SetupFiles, { broker = {} }:
 }
 
 export function maskFinding(found: SetupProblem): Finding {
-  const { severity, problem, remedy, edit, topics } = found;
+  const { severity, problem, remedy, edit, topics, fixedVersion } = found;
   const step = chooseStep(found);
-  if (step === undefined) return { severity, problem, remedy };
+  if (step === undefined) return { severity, problem, remedy, ...(fixedVersion && { fixedVersion }) };
   const masked = Object.entries(edit ?? {}).map(([key, value]) => [
     key,
     value === null || value === unknownValue ? value : maskSetting(key, value),

@@ -22,6 +22,7 @@ const finding = z.object({
     .describe('When the runbook makes the change; missing if the user has to make it first'),
   edit: z.record(z.string(), z.string().nullable()).optional().describe('New values; null removes a setting'),
   topics: texts.optional().describe('The topics to which the edit applies, instead of the brokers'),
+  fixedVersion: z.string().optional().describe('The version of Kafka without these known bugs'),
 });
 export type Finding = z.output<typeof finding>;
 

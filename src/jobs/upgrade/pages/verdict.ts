@@ -18,6 +18,7 @@ import { pluralize, shortenList } from '../../../base/text/words.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
 import { isMeasuredTopicFragile, listFragileTopics } from '../../../judge/numbers/fragile-topics.ts';
 import { adviceOnReplicas } from '../../../judge/verdicts/checks/topics.ts';
+import { adviceOnDefect } from '../../../judge/verdicts/checks/whole-cluster/define.ts';
 import { listUncheckedObjectives } from '../../../judge/verdicts/objectives/limits.ts';
 import { modeNames } from '../../../model/cluster/mode.ts';
 import { verdictWords } from '../../../reports/run/verdict-word.ts';
@@ -160,13 +161,17 @@ const describeFinding = ({ problem, remedy }: Finding, step = 0): string =>
   `${endSentence(problem)} ${endSentence(step === 0 ? remedy : `${remedy} (step ${step} of the runbook)`)}`;
 
 /** What a run that ended with a no-go asks for. */
-function listRemedies({ verdict, advice = [], report }: Known): string[] {
+function listRemedies({ request, verdict, advice = [], report }: Known): string[] {
   if (verdict !== 'no-go' || !report) return [];
   const ofTopics = listTopicRemedies(report.run);
-  const all = [...ofTopics, ...advice.filter((each) => each !== adviceOnReplicas || ofTopics.length === 0)];
-  return all.length > 0
-    ? all
-    : ['Find the cause in report.html, which has the logs of the nodes, and fix it.'];
+  if (ofTopics.length + advice.length === 0)
+    return ['Find the cause in report.html, which has the logs of the nodes, and fix it.'];
+  // Other changes say the same, but name the topics or the version.
+  const replaced = [
+    ofTopics.length > 0 && adviceOnReplicas,
+    listFindings(request).some(({ fixedVersion }) => fixedVersion) && adviceOnDefect,
+  ];
+  return [...ofTopics, ...advice.filter((each) => !replaced.includes(each))];
 }
 
 function listTopicRemedies(run: Run): string[] {

@@ -32,6 +32,8 @@ export interface SetupProblem {
   topics?: ReadonlySet<string>;
   /** When the runbook makes the change. Without one, an edit is made together with the new version. */
   step?: Finding['step'];
+  /** The remedy is to use this version of Kafka. */
+  fixedVersion?: string;
   /** No step of the runbook can make the edit. */
   isManual?: boolean;
 }

@@ -114,10 +114,10 @@ export const checkPatches = (settings: Properties, upgrade: Upgrade): SetupProbl
   ...openBugs
     .filter(({ versions }) => versions.test(upgrade.to))
     .map(
-      ({ id, effect, workaround }): SetupProblem => ({
+      (bug): SetupProblem => ({
         severity: 'optional',
-        problem: `Kafka ${upgrade.to} has the bug ${id}: ${effect}`,
-        remedy: workaround,
+        problem: describeBugs(upgrade.to, [bug]),
+        remedy: bug.workaround,
       }),
     ),
 ];
@@ -137,12 +137,13 @@ function findFixedBugs(settings: Properties, upgrade: Upgrade): SetupProblem[] {
     const newest = completeVersion(getRelease(versions.at(-1)!));
     const remedy = `upgrade to ${newest} ${isMigration ? 'before the migration' : 'instead'}`;
     if (bugs.length > 0)
-      return bugs.map(({ id, effect }) => ({
-        severity: 'required',
-        problem: `Kafka ${version} has the bug ${id}: ${effect}`,
-        remedy,
-      }));
+      return [{ severity: 'required', problem: describeBugs(version, bugs), remedy, fixedVersion: newest }];
     const problem = `Kafka ${version} lacks the bug fixes of the newer patch ${newest}`;
     return compareVersions(newest, version) > 0 ? [{ severity: 'optional', problem, remedy }] : [];
   });
+}
+
+function describeBugs(version: string, bugs: readonly Pick<KnownBug, 'id' | 'effect'>[]): string {
+  const effects = bugs.map(({ id, effect }) => `${id}: ${effect}`).join('. ');
+  return `Kafka ${version} has ${bugs.length === 1 ? 'the bug' : `${bugs.length} known bugs.`} ${effects}`;
 }

@@ -7,10 +7,13 @@ import {
   renderUpgradeHtml,
   renderUpgradeMarkdown,
 } from '../../../../src/jobs/upgrade/pages/document.ts';
-import { writeVerdict } from '../../../../src/jobs/upgrade/pages/verdict.ts';
+import { listRequiredChanges, writeVerdict } from '../../../../src/jobs/upgrade/pages/verdict.ts';
+import { checkPatches } from '../../../../src/jobs/upgrade/preflight/patches.ts';
 import { outlineRunbook } from '../../../../src/jobs/upgrade/runbook/outline.ts';
+import { maskFinding } from '../../../../src/jobs/upgrade/runbook-input.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { migrateRun, readResults } from '../../../../src/judge/storage/read-results.ts';
+import { adviceOnDefect } from '../../../../src/judge/verdicts/checks/whole-cluster/define.ts';
 import { evaluateRehearsal } from '../checks/evaluate-rehearsal.ts';
 import {
   fullMigration,
@@ -75,6 +78,21 @@ describe('"What must change first"', () => {
     expect(readFirstPage(refuseMigration())).toContain(
       '\n1. Blocking: The file sets no broker.id. Set one.\n',
     );
+  });
+
+  it('names the version with the fix, in place of the general advice on defects', () => {
+    const rehearsal = { ...rehearseMigration(longOutage), advice: [adviceOnDefect] };
+    expect(listRequiredChanges(rehearsal)).toContain(adviceOnDefect);
+    const findings = checkPatches({}, { from: '4.1.2', to: '4.2.0', mode: 'kraft' }).map(maskFinding);
+    const configuration = {
+      ...rehearsal.request.configuration!,
+      preflight: { findings, diff: [], notChecked: [] },
+    };
+    expect(listRequiredChanges({ ...rehearsal, request: { ...rehearsal.request, configuration } })).toEqual([
+      expect.stringMatching(
+        /^Kafka 4\.2\.0 has 3 known bugs\. KAFKA-20322: .* Upgrade to 4\.2\.2 instead\.$/,
+      ),
+    ]);
   });
 
   it('leaves optional changes and the diff to the details', () => {

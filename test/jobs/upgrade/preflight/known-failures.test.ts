@@ -91,13 +91,12 @@ test.each<[from: string, to: string, Upgrade['mode'], Properties, bugs: number[]
   ['4.2.0', '4.2.1', 'kraft', {}, []],
 ])('%s to %s in %s with %j has the bugs %j', (from, to, mode, settings, bugs, version?) => {
   const findings = checkPatches(settings, { from, to, mode });
-  expect(findings.filter(({ severity }) => severity !== 'optional')).toEqual(
-    bugs.map((number) => ({
-      severity: 'required',
-      problem: expect.stringContaining(`Kafka ${to} has the bug KAFKA-${number}: `),
-      remedy: `upgrade to ${version} instead`,
-    })),
+  const required = findings.filter(({ severity }) => severity !== 'optional');
+  // One version removes all of them, so they are one change.
+  expect(required).toMatchObject(
+    version ? [{ severity: 'required', remedy: `upgrade to ${version} instead`, fixedVersion: version }] : [],
   );
+  expect(required.flatMap(({ problem }) => problem.match(/(?<=KAFKA-)\d+/g)!.map(Number))).toEqual(bugs);
 });
 
 test.each([

@@ -23,7 +23,7 @@ export const pastIsKept = defineClusterCheck({
         finding: [...failures, ...doubts].join('; '),
         advice: adviceOnDefect,
       };
-    if (replicas === 0) return notChecked('not checked: the run ended early');
+    if (replicas === 0) return notChecked('the run ended early');
     return {
       ...held(`${formatCount(acknowledged)} keyed and transactional records, all intact`),
       claims: ['every replica kept the reassigned partitions and the keyed records'],
