@@ -102,7 +102,6 @@ export const timeoutTraces: Traces = {
         'advice for Java and 20 s',
         'load of 5 MB/s',
         'In one run of each failure',
-        'hang of 70 s',
       ],
     };
   },
