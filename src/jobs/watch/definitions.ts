@@ -21,7 +21,7 @@ export const watchCommands = {
       for: 'stop watching after this time, such as 10m',
       maxOutage: 'No-go if an outage is longer than this, such as 5s',
       allow: 'a topic, group or setting that may stop or change',
-      client: 'also measure these client libraries, such as java',
+      client: 'also measure these client libraries, such as kafkajs',
       namespace: "Kubernetes namespace of Strimzi's Kafka resource",
       out: 'new folder for the results',
       dryRun: 'check the permissions and print the plan',

@@ -75,6 +75,12 @@ test.each(Object.keys(commands))('"%s -h" fits one screen, and points to --help'
   expect(lines.at(-1)).toContain(`${name} --help" shows`);
 });
 
+test.each(['-h', '--help'])('"watch %s" suggests only client libraries that watch accepts', async (flag) => {
+  const { printed } = await execute('watch', flag);
+  expect(printed).toMatch(/libraries,\s+such\s+as\s+kafkajs/);
+  expect(printed).not.toMatch(/such\s+as\s+java/);
+});
+
 test('-h is short after other arguments too, and --help wins over it', async () => {
   expect(await execute('run', 'kill-leader', '--mode', 'zk', '-h')).toEqual(await execute('run', '-h'));
   expect(await execute('upgrade', '-h', '--help')).toEqual(await execute('upgrade', '--help'));
