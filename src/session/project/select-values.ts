@@ -18,6 +18,8 @@ export interface Selection {
   project: Project;
   /** The entries that take effect. */
   used: Entry[];
+  /** The command injects a fault into its change, so `max-planned-outage` does not apply. */
+  hasFault: boolean;
 }
 
 /** @param names of the command's options */
@@ -91,7 +93,8 @@ export async function selectValues(
   };
   // `run` checks these names when it has loaded its experiments. The import loads the whole runner.
   if (use.objectives === 'change') await (await import('./limited-names.ts')).checkLimitedNames(project);
-  return { values: omit(values, unset), used: entries.filter(isUsed), project };
+  const hasFault = given.faultIn !== undefined;
+  return { values: omit(values, unset), used: entries.filter(isUsed), project, hasFault };
 }
 
 const findValueOfRun = ({ entries }: ProjectFile, names: readonly string[]): unknown =>
@@ -142,10 +145,13 @@ function listUnusedObjectives(file: ProjectFile, use: CommandUse, names: readonl
 }
 
 /** What a command says before it starts. */
-export function describeSelection({ project: { path, unused }, used }: Selection, use: CommandUse): string[] {
+export function describeSelection(
+  { project: { path, unused }, used, hasFault }: Selection,
+  use: CommandUse,
+): string[] {
   const hasLimitOfCrashes =
     use.objectives === 'change' &&
-    !unused.includes('max-planned-outage') &&
+    !hasFault &&
     used.some(({ key, section }) => key === 'max-outage' && section === undefined);
   return [
     `using ${path}${unused.length === 0 ? '' : `, except for ${unused.join(', ')}`}`,

@@ -209,6 +209,10 @@ test('says when the limit for crashes also applies to a planned change', async (
   expect((await intercept('upgrade', `${teamYaml}max-planned-outage: 5s`)).said).not.toContain('stricter');
 });
 
+test('does not ask for a limit for planned changes in a rehearsal with a fault', async () => {
+  expect((await intercept('upgrade --fault-in brokers=kill:broker-1')).said).not.toContain('stricter');
+});
+
 test('the project of init judges planned changes more strictly than a killed broker needs', async () => {
   enterProject({ 'server.properties': 'process.roles=broker\nnum.io.threads=4\n' });
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
