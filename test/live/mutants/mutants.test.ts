@@ -23,18 +23,30 @@ beforeAll(async () => {
   await buildImage(docker, image);
 });
 
-/** The experiment with min.insync.replicas=1. */
-function withMinIsrOne(experiment: ExperimentInput): string {
-  const path = join(files, `${experiment.name}.ts`);
-  const topic = { ...experiment.topic, config: { ...experiment.topic?.config, 'min.insync.replicas': '1' } };
-  writeFileSync(path, `export default ${JSON.stringify({ ...experiment, topic })};\n`);
+function writeExperiment(experiment: ExperimentInput): string {
+  const path = join(mkdtempSync(join(files, 'copy-')), `${experiment.name}.ts`);
+  writeFileSync(path, `export default ${JSON.stringify(experiment)};\n`);
   return path;
 }
+
+function withMinIsrOne(experiment: ExperimentInput): string {
+  const topic = { ...experiment.topic, config: { ...experiment.topic?.config, 'min.insync.replicas': '1' } };
+  return writeExperiment({ ...experiment, topic });
+}
+
+/** The built-in limits leave out the start of a node, because it depends on the machine. */
+const timedStop = writeExperiment({
+  ...stopLeader,
+  expectations: [
+    ...stopLeader.expectations,
+    { name: 'every replica is in sync again', measure: 'recovery.fullIsrMs', atMost: 30_000 },
+  ],
+});
 
 test.each([
   {
     mutant: 'a Kafka that takes 40 s longer to start',
-    run: ['stop-leader', 'partition-leader-from-followers', '--image', slowStart, '--kafka', '3.9.2'],
+    run: [timedStop, 'partition-leader-from-followers', '--image', slowStart, '--kafka', '3.9.2'],
     outcomes: { 'stop-leader': 'failed', 'partition-leader-from-followers': 'passed' },
   },
   {
