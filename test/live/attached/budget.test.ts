@@ -17,10 +17,7 @@ afterAll(() => cluster?.[Symbol.asyncDispose]());
 
 function expectWithinBudget({ status, stdout, stderr, counts }: Outcome) {
   console.log(stdout, counts);
-  // With a third of a core, the JVM of a killed broker can need the whole minute that kill-leader allows.
-  const failures = stdout.match(/^ {2}Failed .*/gm) ?? [];
-  const hasSlowStart = failures.length === 1 && failures[0].includes('in sync again: measured');
-  expect(status, stderr + stdout).toBe(hasSlowStart ? 1 : 0);
+  expect(status, stderr + stdout).toBe(0);
   for (const { connections, handshakes } of Object.values(counts)) {
     expect(connections).toBeGreaterThan(0);
     expect(connections).toBeLessThanOrEqual(budgetLimits.connections);
