@@ -106,10 +106,7 @@ test('heal can log in after a kill -9, although the operator has emptied the sta
       '(java) T',
     );
   await waitFor('the controller is frozen', isFrozen, 1_000);
-  running.process.kill('SIGKILL');
-  await running.ended;
-  // The journal is on the disk now.
-  expect(user.findLeaks(strimzi.secrets)).toEqual([]);
+  // Before the kill, because the watchdog begins to heal at once.
   for (const resource of ['kafka/shop', 'kafkauser/chaos']) {
     const setStatus = async (status: unknown) =>
       void (await namespace.run('patch', resource, '--type=merge', '--patch', JSON.stringify({ status })));
@@ -117,6 +114,10 @@ test('heal can log in after a kill -9, although the operator has emptied the sta
     await setStatus(null);
     onTestFinished(() => setStatus(status));
   }
+  running.process.kill('SIGKILL');
+  await running.ended;
+  // The journal is on the disk now.
+  expect(user.findLeaks(strimzi.secrets)).toEqual([]);
   expect(await user.run('heal')).toMatchObject({ status: 0 });
   expect(await isFrozen()).toBe(false);
 });
