@@ -72,7 +72,8 @@ export async function writeProject(folder: string, project: Project): Promise<st
     expect: 'at-least-once',
     'max-outage': '30s',
     'longest-pause': '2s',
-    set: [...soundTopics, ...set],
+    // A single broker has no room for three replicas.
+    set: [...(keys?.brokers === 1 ? [] : soundTopics), ...set],
     ...keys,
   };
   const path = join(folder, 'kafka-chaos.yaml');
