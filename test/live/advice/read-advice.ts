@@ -4,11 +4,10 @@ export type Values = Record<string, string>;
 const places = { consumer: 'in the consumer', producer: 'in the producer', broker: 'on the brokers' };
 export type Role = keyof typeof places;
 
-/** Reads phrases such as "set a=1 and b=2 on the brokers" and "read with a=1". */
+/** Reads phrases such as "set a=1 and b=2 on the brokers". */
 export function readAdvisedSettings(advice: string, role: Role): Values {
   const phrases = advice.matchAll(new RegExp(`[Ss]et (\\S+=\\S+(?: and \\S+=\\S+)*) ${places[role]}`, 'g'));
   const settings = [...phrases].flatMap(([, list]) => list!.split(' and '));
-  if (role === 'consumer') settings.push(...(advice.match(/(?<=read with )\S+=\w+/g) ?? []));
   if (settings.length === 0) throw new Error(`the advice sets nothing ${places[role]}: ${advice}`);
   return Object.fromEntries(settings.map((setting) => setting.split('=')));
 }
