@@ -9,6 +9,8 @@ const project = `kafka: 3.9.2
 mode: zk
 broker-config: server.properties
 max-outage: 25s
+# Without this, the advice withholds a shorter session.
+longest-pause: 2s
 # By default, ZooKeeper would shorten the doubled session to 40 s.
 set: [zookeeper:maxSessionTimeout=60000]`;
 
