@@ -1,5 +1,6 @@
-FROM maven:3.9.9-eclipse-temurin-17 AS plugins
-RUN mvn --batch-mode --quiet dependency:copy -DoutputDirectory=/plugins \
+FROM maven:3.10.3-eclipse-temurin-25 AS plugins
+RUN mvn --batch-mode --quiet org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+      -DoutputDirectory=/plugins \
       -Dartifact=io.debezium:debezium-connector-postgres:3.7.1.Final:tar.gz:plugin \
  && cd /plugins && tar xzf *.tar.gz && rm *.tar.gz
 
