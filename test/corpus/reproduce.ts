@@ -39,12 +39,16 @@ process.once('SIGINT', () => {
   isInterrupted = true;
 });
 
+/** With Kafka's default, the slow follower of the night would stop a correct service for too long. */
+const shortLagTime = { target: 'broker', name: 'replica.lag.time.max.ms', value: '10000' } as const;
+
 /** @returns how the run differs from the true answer */
 async function reproduce(name: string, truth: Case): Promise<string[]> {
   const isNight = options.includes('--night');
   const folder = getProjectFolder(isNight ? `${name}-night` : name);
   const project = toProject(isNight ? { ...truth, experiment: '--suite=essentials' } : truth);
-  const { args, out } = await prepareRun(folder, project);
+  const changes = [...(project.changes ?? []), ...(isNight ? [shortLagTime] : [])];
+  const { args, out } = await prepareRun(folder, { ...project, changes });
   const child = spawn(process.execPath, [join(root, 'src/cli.ts'), ...args, ...runOptions]);
   child.stdout.pipe(process.stdout);
   child.stderr.pipe(process.stderr);

@@ -23,6 +23,10 @@ accept:
     max-outage: 50s
     of: service
     why: the depots have unreliable links, so the service keeps a session timeout of 35 s
+  client-crashes:
+    max-outage: 50s
+    of: clients
+    why: the test client has the session timeout of the service
 
 upgrade:
   to: kraft
