@@ -80,7 +80,6 @@ export async function provideCluster({
   ...rest
 }: ClusterOptions): Promise<{ cluster: Cluster; seed: number }> {
   const options = parseData(optionsSchema, rest, 'startCluster', 'option');
-  const { brokers } = options;
   const given = options.settings as Settings;
   const files = readSetup(options, say);
   const ofTeam = readTeamCluster(
@@ -90,8 +89,13 @@ export async function provideCluster({
   const mode = chooseModes(ofTeam)[0]!;
   const requested = wantCluster([mode], { ...options, kafka: ofTeam.kafkaVersion }, given);
   const wanted = await addSetup(requested, files, { say, signal });
-  const { brokerSettings = replicateTopics(brokers), topics = [] } = wanted.setup ?? {};
   const sizes = mergeSizes(wanted.sizes);
+  const topics = wanted.setup?.topics ?? [];
+  const brokerSettings = {
+    ...(files.brokerConfig === undefined &&
+      replicateTopics(sizes.brokers, { hasTopicsFile: files.topics !== undefined })),
+    ...wanted.setup?.brokerSettings,
+  };
   const topology = createTopology(mode, sizes);
   const driver = await prepareEnvironment(wanted, say, signal);
   const settings = mergeSettings(spreadOverRoles(brokerSettings, mode), wanted.settings);

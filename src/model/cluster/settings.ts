@@ -6,7 +6,7 @@
  * would otherwise measure the defaults.
  */
 import { UsageError } from '../../base/errors.ts';
-import { defaultSizes, type Mode } from './mode.ts';
+import type { Mode } from './mode.ts';
 import { findNodes, type Role, type Topology } from './topology.ts';
 import { isZooKeeperKey } from './zookeeper-settings.ts';
 
@@ -58,12 +58,18 @@ export function mergeSettings(below: Settings, above: Settings): Settings {
   return Object.fromEntries(configurable.map((role) => [role, { ...below[role], ...above[role] }]));
 }
 
-/** Settings of brokers that give replicas to topics without options, as in most production clusters. */
-export function replicateTopics(brokers = defaultSizes.brokers): Record<string, string> {
+/**
+ * Settings of brokers that give replicas to topics without options, as in most production clusters.
+ * @param options.hasTopicsFile the topics of that file would inherit `min.insync.replicas`, so it is left out
+ */
+export function replicateTopics(
+  brokers: number,
+  { hasTopicsFile }: { hasTopicsFile: boolean },
+): Record<string, string> {
   const replicas = Math.min(3, brokers);
   return {
     'default.replication.factor': String(replicas),
-    'min.insync.replicas': String(Math.max(1, replicas - 1)),
+    ...(!hasTopicsFile && { 'min.insync.replicas': String(Math.max(1, replicas - 1)) }),
   };
 }
 

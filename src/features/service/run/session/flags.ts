@@ -221,12 +221,9 @@ function readHealthCheck(flags: Flags, { mayRunAlready = false } = {}): Workload
 /** The settings of brokers for the topics that a service creates automatically. */
 function shapeNewTopics(flags: Flags, { sizes }: Experiment): Record<string, string> {
   const brokers = flags.brokers ?? sizes.brokers ?? defaultSizes.brokers;
-  const { 'min.insync.replicas': minIsr, ...replicas } = replicateTopics(brokers);
   const hasInnerTopics = findEndpoint(flags.input) || flags.inputCommand || flags.service?.includes(',');
   return {
-    ...replicas,
-    // The team's own topics would inherit it.
-    ...(flags.topics === undefined && { 'min.insync.replicas': minIsr! }),
+    ...replicateTopics(brokers, { hasTopicsFile: flags.topics !== undefined }),
     // A fault of one broker could miss a single partition.
     ...(hasInnerTopics && { 'num.partitions': String(brokers) }),
   };
