@@ -14,7 +14,6 @@ import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts'
 import { type Culprit, describeProof, findCulprit, formatDivision } from '../../reports/run/delays.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { findService } from '../../session/installed.ts';
 import { runSelected } from '../../session/run-selected.ts';
 import type { Command, Request } from './definitions/index.ts';
 
@@ -99,7 +98,7 @@ const gatherEvidence =
  * The delays of the client that lost most time to a setting, with their run: of the user's application, or of
  * the clients that the command names, if any.
  */
-function findSlowest(runs: readonly Run[], request: Request<'run'>) {
+export function findSlowest(runs: readonly Run[], request: Request<'run'>) {
   const { client } = request;
   const nameOf = (each: string) => (isPath(each) ? nameProgram(each) : each.replace(/@.*/, ''));
   const asked =
@@ -107,7 +106,8 @@ function findSlowest(runs: readonly Run[], request: Request<'run'>) {
       ? undefined
       : parseClients(client).map(({ library }) => nameOf(library));
   const isAsked = (delay: Delay) => {
-    if (findService(request)?.hasCommand) return delay.does === 'serves';
+    // Without a health check, a service has no such delays: its causes come from its records.
+    if (request.serviceHealth !== undefined) return delay.does === 'serves';
     return asked === undefined || asked.includes(delay.client);
   };
   const getLostMs = (delay: Delay) => findCulprit(delay)?.ms ?? 0;
