@@ -25,7 +25,7 @@ export const replace = defineStep({
   modes: ['zk', 'kraft'],
   needs: upgradeNeeds,
   describe: ({ role }, topology) =>
-    `replace the dead ${role} with ${findSpare(topology, role)!.name}, which gets ${role === 'broker' ? 'a new' : 'the same'} id`,
+    `replace the dead ${role} with ${findSpare(topology, role)!.name}, which gets ${role === 'controller' ? 'the same' : 'a new'} id`,
   validate: ({ role }, topology) =>
     findSpare(topology, role) === undefined
       ? `replace: the cluster has no spare ${role}; add it to sizes.spares`

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { replaceNode } from '../../../../src/jobs/upgrade/run/replace.ts';
+import { replace, replaceNode } from '../../../../src/jobs/upgrade/run/replace.ts';
 import { defaultSizes, type Mode, type SpareRole } from '../../../../src/model/cluster/mode.ts';
 import { findNode, findSpare } from '../../../../src/model/cluster/topology.ts';
 import { useSimulatedTime } from '../../../faults/simulated-cluster.ts';
@@ -104,4 +104,15 @@ test('the new broker gets every replica of the dead one, and only those', async 
     '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}',
   );
   expect(commands.at(-1)).toMatch('unregister --bootstrap-server broker-4:9207 --id 3');
+});
+
+test.each([
+  ['kraft', 'controller', 'the same'],
+  ['kraft', 'broker', 'a new'],
+  ['zk', 'zookeeper', 'a new'],
+] as const)('the plan in %s mode says that a new %s gets %s id', (mode, role, id) => {
+  const { topology } = new UpgradeScene(mode, { ...defaultSizes, spares: [role] });
+  expect(replace.describe({ do: 'replace', role }, topology)).toBe(
+    `replace the dead ${role} with ${role}-4, which gets ${id} id`,
+  );
 });
