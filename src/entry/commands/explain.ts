@@ -14,6 +14,7 @@ import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts'
 import { type Culprit, describeProof, findCulprit, formatDivision } from '../../reports/run/delays.ts';
 import { isPath } from '../../runner/experiment/data-file.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { findService } from '../../session/installed.ts';
 import { runSelected } from '../../session/run-selected.ts';
 import type { Command, Request } from './definitions/index.ts';
 
@@ -32,6 +33,8 @@ export const explain: Command<'run'> = async (flags, terminal) => {
   }
   if (runs.length === 0) return status;
   const slowest = findSlowest(runs, flags);
+  if (findService(flags) !== undefined && flags.serviceHealth === undefined)
+    terminal.say('--explain leaves out the service, because it has no health check (--service-health)');
   if (slowest === undefined) process.stdout.write(`\n${formatDivision(undefined)}\n`);
   // Writes and reads of the same client often have the same culprit.
   const { run: first, delays = [] } = slowest ?? {};
