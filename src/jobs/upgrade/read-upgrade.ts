@@ -160,7 +160,7 @@ function readRollingUpgrade(
     rollbackAfter,
     topics,
     meanwhile,
-    mayKeepVersion: isBusy(flags),
+    mayKeepVersion: isBusy(flags) || flags.setAfter !== undefined,
   });
   return { request, experiment };
 }

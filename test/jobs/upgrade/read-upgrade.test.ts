@@ -38,6 +38,14 @@ test('a file with ZooKeeper is upgraded with ZooKeeper, and keeps --set-after in
   ]);
 });
 
+test('the same version is rehearsed only if something else changes', () => {
+  const flags = { from: '4.3.1', to: '4.3.1' };
+  expect(() => read(flags, {})).toThrow('the two versions are the same');
+  expect(read({ ...flags, setAfter: ['broker:a=1'] }, {}).experiment.method).toContainEqual(
+    expect.objectContaining({ do: 'roll', brokerSettings: { a: '1' } }),
+  );
+});
+
 test.each([{}, { topics: [{ name: 'a', partitions: 1, replicationFactor: 2, config: {} }] }])(
   'two brokers are enough: %j',
   (files) => {

@@ -28,7 +28,7 @@ export interface UpgradeOptions {
   maxOutageMs?: number | undefined;
   /** Topics to create before the upgrade, and to compare after it. */
   topics?: TopicSpec[] | undefined;
-  /** With a load, a rehearsal with the same version shows the noise, or the effect of new settings. */
+  /** A rehearsal with the same version shows the effect of new settings, or the noise of a load. */
   mayKeepVersion?: boolean;
   /** Steps to execute during a part of the final upgrade. */
   meanwhile?: Partial<Record<UpgradePart, StepInput[]>>;
