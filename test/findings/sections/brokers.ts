@@ -166,7 +166,7 @@ export const brokerTraces: Traces = {
         figure`by default | ${median(kraft, elected)} |`,
         figure`is a broker | ${median(zk, elected)} |`,
         figure`${methodWithoutProbe(kraft, zk)}`,
-        figure`writes were unavailable for ${range(blocked, writes)}`,
+        figure`its partitions accepted no writes for ${range(blocked, writes)}`,
         figure`${method(blocked)}`,
         figure`in ${deposed(before)} on Kafka ${common(before, ({ kafkaVersion }) => kafkaVersion)}, and in ${deposed(after)} on the newer versions`,
         figure`${methodWithoutProbe([...before, ...after])}`,
@@ -209,6 +209,7 @@ export const brokerTraces: Traces = {
       parameters: [
         'one of three zones dies',
         'one of two zones with brokers dies',
+        'the topic has four replicas',
         'a zone with two of four brokers dies',
         'two of three voters',
         'restarted after 40 s',

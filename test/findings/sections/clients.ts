@@ -149,6 +149,7 @@ export const clientTraces: Traces = {
     const visible = (runs: Run[]) => total(runs, ({ safety }) => safety.phantom);
     return {
       figures: [
+        figure`After ${total(lateCommit, ({ faults }) => faults.length)} commit responses`,
         figure`kafkajs read ${redelivered('kafkajs')} records again, @platformatic/kafka ${redelivered('platformatic')}, and the Java consumer ${redelivered('java')}.`,
         figure`${methodWithoutProbe(lateCommit)}`,
         figure`${visible(version1)} records became visible`,

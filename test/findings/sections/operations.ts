@@ -46,6 +46,7 @@ export const operationTraces: Traces = {
         figure`| a ZooKeeper server | ${median(zookeeper, writes)} | ${median(zookeeper, admin)} |`,
         figure`${method(dynamic, fixed, zookeeper)}`,
         figure`records, ${total([...dynamic, ...fixed, ...zookeeper], lost)} were lost`,
+        figure`writes stopped for ${longest(select('machines', 'zookeeper-replaced'), writes)}`,
       ],
       parameters: ['two of three controllers'],
     };

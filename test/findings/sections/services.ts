@@ -152,7 +152,7 @@ export const applicationTraces: Traces = {
         figure`processed ${total(aborted, ({ service }) => service?.aborted)} inputs of an aborted`,
         figure`${methodWithoutProbe(aborted)}`,
       ],
-      versions: ['franz-go 1.22.4, sarama 1.62.0, kafka-go 0.4.51 and Spring Kafka 4.2.1'],
+      versions: ['franz-go 1.22.4, sarama 1.62.0, kafka-go 0.4.51 and Spring Boot 4.2.1'],
       settings: ['only 3 times, 100 ms apart'],
       parameters: ['differences below 2 s', 'lasts 10 s'],
     };

@@ -125,6 +125,7 @@ export const timeoutTraces: Traces = {
         figure`for ${longest(throttled, writesOf('java'))}, and ${total(throttled, failedIn('java'))} of its`,
         figure`${methodWithoutProbe(throttled)}`,
       ],
+      versions: ['@platformatic/kafka 2.20'],
     };
   },
 };
