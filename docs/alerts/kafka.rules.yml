@@ -187,4 +187,4 @@ groups:
         annotations:
           summary: Half of the requests of broker {{ $labels.instance }} to ZooKeeper take longer than {{ $value }} ms.
           description: Look at the disks of the ZooKeeper servers, and at the network.
-          experiments: zk-slow-12s
+          experiments: zk-slow-18s
