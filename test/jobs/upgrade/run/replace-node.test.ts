@@ -112,7 +112,7 @@ test.each([
   ['zk', 'zookeeper', 'a new'],
 ] as const)('the plan in %s mode says that a new %s gets %s id', (mode, role, id) => {
   const { topology } = new UpgradeScene(mode, { ...defaultSizes, spares: [role] });
-  expect(replace.describe({ do: 'replace', role }, topology)).toBe(
+  expect(replace.describe!({ do: 'replace', role }, topology)).toBe(
     `replace the dead ${role} with ${role}-4, which gets ${id} id`,
   );
 });
