@@ -1,11 +1,10 @@
 /** What the user's file says about the behaviour of the cluster after an upgrade. */
 
 import { maskSetting } from '../../base/secrets/mask-settings.ts';
-import { reachesVersion } from '../../model/cluster/mode.ts';
 import { sessionKeys } from '../../model/cluster/session.ts';
 import type { Properties } from './model/edit.ts';
 import type { OwnBehaviour } from './model/upgrade-json.ts';
-import { splitList, type Upgrade } from './preflight/finding.ts';
+import { enablesEligibleReplicas, splitList, type Upgrade } from './preflight/finding.ts';
 import { successors } from './preflight/upgrade-notes.ts';
 
 type Retirement = readonly [keys: RegExp, instead: string];
@@ -43,7 +42,7 @@ export function describeOwnBehaviour(
   const isMigration = upgrade.mode === 'zk-to-kraft';
   const rules = [
     ...(isMigration ? retiredByKRaft : []),
-    ...(reachesVersion(upgrade, '4.1') ? [retiredByFeatures] : []),
+    ...(enablesEligibleReplicas(upgrade) ? [retiredByFeatures] : []),
   ];
   const retired = Object.keys(written).flatMap((key): OwnBehaviour['retired'] => {
     const rule = rules.find(([keys]) => keys.test(key));

@@ -81,6 +81,11 @@ export function addMetadataVersion(cluster: WantedCluster, files: SetupFiles): W
   return { ...cluster, settings: { ...settings, cluster: { metadataVersion, ...settings.cluster } } };
 }
 
+const describeUpgrade = (request: UpgradeRequest, cluster: TestCluster | undefined): Upgrade => ({
+  ...request,
+  oldMetadataVersion: cluster?.settings.cluster?.metadataVersion,
+});
+
 /**
  * For a dry run: the findings of the rehearsal, or those that need no image if one is not on this machine.
  */
@@ -97,7 +102,7 @@ export async function previewConfiguration(
   const subject = `whether Kafka ${request.to} accepts your settings, classes and plug-ins`;
   const reason = 'the Kafka images are not on this machine yet';
   const { cluster, ...original } = user;
-  const findings = inspectFiles(original, request);
+  const findings = inspectFiles(original, describeUpgrade(request, cluster));
   const notChecked = [
     ...((original.brokerConfig ?? original.topics) === undefined ? [] : [{ subject, reason }]),
     ...compareTraits(cluster?.settings ?? {}, original, request).notChecked,
@@ -172,7 +177,8 @@ export async function checkConfiguration(
   const openBridge = async (version: string): Promise<Release> =>
     version === to ? after : openRelease(await findKafkaImage(docker, { version, say }), version);
   const releases = { before, after, ...(via && { bridge: await openBridge(via) }) };
-  const { findings, notChecked } = await inspectSetup(original, request, releases, settingsAfter);
+  const upgrade = describeUpgrade(request, cluster);
+  const { findings, notChecked } = await inspectSetup(original, upgrade, releases, settingsAfter);
   const { files, fitted, internal } = fitChangedFiles(user, findings, before);
   const { brokerConfig, topics = [] } = files;
   const written = brokerConfig?.settings ?? {};
@@ -202,9 +208,9 @@ export async function checkConfiguration(
       kept: Object.keys(selectUsed(written, fitted.brokerConfig)).length,
       ...others,
       behaviour: describeOwnBehaviour(
-        // A dynamic value keeps its effect.
-        omitKeys(findRealState(original).settings, (key) => brokerConfig?.dynamic?.includes(key) ?? false),
-        request,
+        // A cluster-wide dynamic value keeps its effect.
+        omitKeys(findRealState(original).settings, (key) => brokerConfig?.dynamic?.[key] === 'cluster'),
+        upgrade,
         (key) => before.nodes.has(key) && !after.nodes.has(key),
       ),
       ...(traits.copied.length > 0 && { copied: traits.copied }),

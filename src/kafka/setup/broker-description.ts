@@ -13,7 +13,7 @@ interface Section {
   /** Such as `broker 1` or `topic orders`. */
   entity: string;
   values: Values;
-  dynamic: string[];
+  dynamic: NonNullable<BrokerSettings['dynamic']>;
   /** Also those that have their default. */
   names: string[];
 }
@@ -53,7 +53,9 @@ export function readBrokerDescription(text: string): BrokerSettings {
   const [broker, values = defaults] = [...kinds.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? [];
   const hidden = Object.keys(values).filter((key) => values[key] === null);
   const ignored = hidden.filter((key) => !isSiteSpecific(key));
-  const dynamic = [...new Set(sections.flatMap((section) => section.dynamic))];
+  const scopes = sections.flatMap((section) => Object.entries(section.dynamic));
+  // The value of one broker overrides the cluster-wide default.
+  const dynamic = Object.fromEntries([...scopes, ...scopes.filter(([, scope]) => scope === 'broker')]);
   const isPartial = !sections.some(({ scope }) => scope === 'All');
   const racks = Array.from(brokers, ([entity, own]) => [
     entity.replace('broker ', ''),
@@ -72,7 +74,7 @@ export function readBrokerDescription(text: string): BrokerSettings {
     ),
     notes: notes.filter((note) => note !== false),
     ...(hidden.length > 0 && { hidden }),
-    ...(dynamic.length > 0 && { dynamic }),
+    ...(scopes.length > 0 && { dynamic }),
     ...(different.length > 0 && { differing: different }),
     ...(isPartial ? { unread: staticSettings } : brokers.size > 1 && { racks: Object.fromEntries(racks) }),
   };
@@ -106,7 +108,7 @@ function readSections(text: string): Section[] {
   for (const [index, untrimmed] of text.split('\n').entries()) {
     const line = untrimmed.trim();
     const [, scope, entity] = heading.exec(line) ?? [];
-    if (scope !== undefined) sections.push({ scope, entity: entity!, values: {}, dynamic: [], names: [] });
+    if (scope !== undefined) sections.push({ scope, entity: entity!, values: {}, dynamic: {}, names: [] });
     if (scope !== undefined || !partOfEntry.test(line)) continue;
     const [, key, value, sensitive, synonyms = ''] = entry.exec(line) ?? [];
     if (key === undefined || synonyms.includes(' synonyms={'))
@@ -116,13 +118,14 @@ function readSections(text: string): Section[] {
       );
     // grep removes the heading.
     if (sections.length === 0)
-      sections.push({ scope: 'All', entity: 'broker without an id', values: {}, dynamic: [], names: [] });
+      sections.push({ scope: 'All', entity: 'broker without an id', values: {}, dynamic: {}, names: [] });
     const section = sections.at(-1)!;
     section.names.push(key);
     // Synonyms are in the order of precedence, so the first one is the source of the value.
     if (/^\w+_BROKER_CONFIG:([^=]+)/.exec(synonyms)?.[1] !== key) continue;
     section.values[key] = sensitive === 'true' || value === 'null' ? null : value!;
-    if (synonyms.startsWith('DYNAMIC_')) section.dynamic.push(key);
+    if (synonyms.startsWith('DYNAMIC_'))
+      section.dynamic[key] = synonyms.startsWith('DYNAMIC_DEFAULT_') ? 'cluster' : 'broker';
   }
   return sections;
 }

@@ -33,8 +33,8 @@ export interface BrokerSettings {
   differing?: string[];
   /** The keys that are set, but whose values Kafka hides. `settings` lacks them. */
   hidden?: string[];
-  /** The keys that have a dynamic value, which overrides the file of a broker. */
-  dynamic?: string[];
+  /** The keys that have a dynamic value, which overrides the file of a broker, and for whom it is set. */
+  dynamic?: Record<string, 'broker' | 'cluster'>;
   /** What precedes each name in a file of environment variables, such as `export KAFKA_`. */
   variablePrefix?: string;
   /** All settings, by Kafka's names. */

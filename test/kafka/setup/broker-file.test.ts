@@ -23,7 +23,7 @@ describe('the output of kafka-configs.sh', () => {
     );
     expect(file).toEqual({
       hidden: ['ssl.key.password'],
-      dynamic: ['num.io.threads'],
+      dynamic: { 'num.io.threads': 'cluster' },
       settings: { 'node.id': '1', listeners: 'SSL://:9093', 'num.io.threads': '4' },
     });
   });
@@ -53,7 +53,7 @@ describe('the output of kafka-configs.sh', () => {
     expect(
       read('Dynamic configs for broker 1 are:', entry('num.io.threads=6', 'DYNAMIC_BROKER'), ...defaults),
     ).toEqual({
-      dynamic: ['num.io.threads', 'min.insync.replicas'],
+      dynamic: { 'num.io.threads': 'broker', 'min.insync.replicas': 'cluster' },
       settings: { 'num.io.threads': '6', 'min.insync.replicas': '2' },
       unread: expect.objectContaining({ reason: expect.stringContaining('only the dynamic settings') }),
     });

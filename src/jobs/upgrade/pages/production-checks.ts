@@ -1,5 +1,5 @@
 import { type Block, tableSection } from '../../../base/document/blocks.ts';
-import { reachesVersion } from '../../../model/cluster/mode.ts';
+import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';
 import { tieredStorageKey } from '../../../model/cluster/tiered-storage.ts';
 import type { Step } from '../checks/steps.ts';
 import { commands, formatWithLogin } from '../model/commands.ts';
@@ -128,6 +128,11 @@ const protocolVersion: Check = [
   `${formatWithLogin(commands.describeBrokerSettings)} shows the present value.`,
 ];
 
+const zooKeeperVersion: Check = [
+  "ZooKeeper has version 3.8.3 or newer, as Kafka's upgrade notes require.",
+  'The command srvr on the client port of each server prints its version.',
+];
+
 const remoteStore: Check = [
   'Your plug-in for tiered storage works with the new version. Check this after the first broker, while you can still roll back.',
   'On that broker, the metric RemoteCopyBytesPerSec rises, RemoteCopyErrorsPerSec stays at 0, and a consumer can read the oldest offset of a tiered partition that it leads.',
@@ -141,10 +146,12 @@ function listUpgradeNotes(request: UpgradeRequest): Check[] {
     "Your controllers have the same values as your brokers' file, as the rehearsal assumed.",
     `Look for ${own.join(', ')} in the configuration of the controllers.`,
   ];
+  const withZooKeeper = findStage(request, 'zookeeper-upgrade');
   const isTiered = configuration?.replaced?.includes(tieredStorageKey);
   return [
     ...(isTiered ? [remoteStore] : []),
-    ...(findStage(request, 'zookeeper-upgrade') ? [protocolVersion] : []),
+    ...(withZooKeeper ? [protocolVersion] : []),
+    ...(withZooKeeper && compareVersions(withZooKeeper.to, '3.8') >= 0 ? [zooKeeperVersion] : []),
     ...(mode === 'zk-to-kraft' ? ofMigration : []),
     ...(mode.startsWith('kraft') ? [metadataVersion] : []),
     ...(mode === 'kraft' && own.length > 0 ? [controllers] : []),

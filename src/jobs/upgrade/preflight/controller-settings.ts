@@ -4,7 +4,7 @@ import { addHiddenSettings, findRealState } from '../../../kafka/setup/real-stat
 import { findInterBrokerListener } from '../../../model/cluster/listeners.ts';
 import { reachesVersion } from '../../../model/cluster/mode.ts';
 import { chooseControllerSuperUsers, needsControllerPrincipals } from '../runbook/super-users.ts';
-import type { SetupProblem, Upgrade } from './finding.ts';
+import { enablesEligibleReplicas, type SetupProblem, type Upgrade } from './finding.ts';
 
 /** Finds what the controllers need from the brokers' configuration. */
 export function checkControllerSettings(files: SetupFiles, upgrade: Upgrade): SetupProblem[] {
@@ -12,7 +12,7 @@ export function checkControllerSettings(files: SetupFiles, upgrade: Upgrade): Se
   if (files.brokerConfig?.cluster !== undefined) return [];
   if (upgrade.mode === 'zk-to-kraft')
     return files.provider === undefined ? [...copyToControllers(files), ...giveControllersAccess(files)] : [];
-  return upgrade.mode === 'kraft' && reachesVersion(upgrade, '4.1') ? keepMinIsr(files) : [];
+  return enablesEligibleReplicas(upgrade) ? keepMinIsr(files, upgrade) : [];
 }
 
 function copyToControllers(files: SetupFiles): SetupProblem[] {
@@ -55,21 +55,25 @@ function giveControllersAccess(files: SetupFiles): SetupProblem[] {
 
 /**
  * The features of Kafka 4.1 set it for all brokers, to the value of the controllers (KIP-966). That precedes
- * the brokers' own files.
+ * the brokers' own files, and deletes the dynamic values of single brokers.
  */
-function keepMinIsr({ brokerConfig, topics }: SetupFiles): SetupProblem[] {
+function keepMinIsr({ brokerConfig, topics }: SetupFiles, upgrade: Upgrade): SetupProblem[] {
   const { 'min.insync.replicas': minIsr = '1', 'default.replication.factor': replicas = Infinity } =
     brokerConfig?.settings ?? {};
   // Without the user's topics, the test topic has these defaults, and too few replicas are a no-go.
   const isAtRisk = Number(minIsr) > 1 && (topics !== undefined || Number(minIsr) < Number(replicas));
-  if (!isAtRisk || brokerConfig?.dynamic?.includes('min.insync.replicas')) return [];
+  const scope = brokerConfig?.dynamic?.['min.insync.replicas'];
+  // A combined node has one file for both roles.
+  const isKept = scope === 'cluster' || (scope === undefined && upgrade.mode !== 'kraft');
+  if (!isAtRisk || isKept) return [];
   return [
     {
       severity: 'required',
       problem:
         "the feature upgrade replaces the brokers' min.insync.replicas with that of the controllers, which is 1 by default",
       remedy: `set min.insync.replicas=${minIsr} as a cluster-wide dynamic default`,
-      step: 'features',
+      // Otherwise, the team may finalize its last upgrade before the runbook begins.
+      ...(reachesVersion(upgrade, '4.1') && { step: 'features' }),
     },
   ];
 }

@@ -5,7 +5,7 @@ import { maskSetting } from '../../../base/secrets/mask-settings.ts';
 import { shortenList } from '../../../base/text/words.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
-import { getRelease, type Mode } from '../../../model/cluster/mode.ts';
+import { getRelease, type Mode, reachesVersion } from '../../../model/cluster/mode.ts';
 import type { Edit } from '../model/edit.ts';
 import type { Finding } from '../model/upgrade-json.ts';
 
@@ -14,11 +14,17 @@ export interface Upgrade {
   via?: string | undefined;
   to: string;
   mode: Mode;
+  /** At the start, if it is older than `from`. */
+  oldMetadataVersion?: string | undefined;
 }
 
 /** Whether an upgrade of a KRaft cluster ends with a new metadata version. A patch has none. */
 export const raisesMetadataVersion = ({ from, to, mode }: Upgrade): boolean =>
   mode.startsWith('kraft') && getRelease(from) !== getRelease(to);
+
+/** Whether the cluster gets the features of Kafka 4.1, with eligible leader replicas (KIP-966). */
+export const enablesEligibleReplicas = ({ from, oldMetadataVersion = from, to }: Upgrade): boolean =>
+  reachesVersion({ from: getRelease(oldMetadataVersion), to }, '4.1');
 
 export interface SetupProblem {
   /** `blocking` is a no-go. A go depends on the `required` changes, but not on the `optional` ones. */

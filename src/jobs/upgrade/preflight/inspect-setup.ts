@@ -38,13 +38,14 @@ export function inspectFiles(files: SetupFiles, upgrade: Upgrade): SetupProblem[
     ...checkPresentState(files, upgrade),
     ...checkReplicas(files, upgrade),
     ...ofNotes,
-    ...checkPatches(settings, upgrade),
+    ...checkPatches(settings, upgrade, files.topics),
   ];
 }
 
 /** A dynamic value overrides the file, so no step of the runbook can change it. */
 function adaptToDynamic(finding: SetupProblem, { brokerConfig }: SetupFiles): SetupProblem {
-  const isDynamic = !finding.topics && brokerConfig?.dynamic?.some((key) => key in (finding.edit ?? {}));
+  const isDynamic =
+    !finding.topics && Object.keys(finding.edit ?? {}).some((key) => brokerConfig?.dynamic?.[key]);
   return isDynamic
     ? { ...finding, remedy: `${finding.remedy}, in the dynamic configuration`, isManual: true }
     : finding;

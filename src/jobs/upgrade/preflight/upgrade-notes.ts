@@ -3,7 +3,7 @@
 import { isUnresolved } from '../../../kafka/setup/broker-properties.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
-import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';
+import { compareVersions, completeVersion, reachesVersion } from '../../../model/cluster/mode.ts';
 import type { Properties } from '../model/edit.ts';
 import { inspectTopics, listNames, type SetupProblem, splitList, type Upgrade } from './finding.ts';
 import { omitKeys } from './parser-input.ts';
@@ -17,12 +17,18 @@ export function checkUpgradeNotes(files: SetupFiles, upgrade: Upgrade): SetupPro
       ...findSuccessors(settings),
       // A topic with the brokers' value inherits its successors too.
       ...inspectTopics(files, (config) =>
-        findSuccessors(omitKeys(config, (key) => config[key] === settings[`log.${key}`])),
+        findSuccessors(omitKeys(config, (key) => config[key] === settings[`log.${key}`])).map((finding) =>
+          requireNewNames(finding, upgrade),
+        ),
       ),
       ...inspectTopics(files, (config) => findRemovedOverrides(config, upgrade.to)),
       ...keepJmxReporter(settings),
       ...allowOAuthUrls(settings),
     );
+  }
+  if (upgrade.mode.startsWith('kraft') && reachesVersion(upgrade, '3.9')) {
+    const ofBrokers = findUncleanElections(settings);
+    findings.push(...(ofBrokers.length > 0 ? ofBrokers : inspectTopics(files, findUncleanElections)));
   }
   if (reachesVersion(upgrade, '4.2')) findings.push(...inspectTopics(files, findRepeatedPolicies));
   return findings;
@@ -70,6 +76,20 @@ function findSuccessors(settings: Properties): SetupProblem[] {
       edit: { [key]: null, ...Object.fromEntries(missing.map((each) => [each, settings[key]!])) },
     };
   });
+}
+
+/** The runbook changes topics before the restarts, and the timestamp limits came with Kafka 3.6. */
+function requireNewNames(finding: SetupProblem, { from, via = from }: Upgrade): SetupProblem {
+  if (compareVersions(via, '3.6') >= 0) return finding;
+  const remedy = `upgrade to ${completeVersion('3.9')} first, and then ${finding.remedy}, which Kafka ${via} does not know`;
+  return { ...finding, remedy, isManual: true };
+}
+
+function findUncleanElections(settings: Properties): SetupProblem[] {
+  const key = 'unclean.leader.election.enable';
+  if (settings[key]?.trim().toLowerCase() !== 'true') return [];
+  const problem = `KRaft ignores ${key}=true before Kafka 3.9, so the upgrade enables elections that can lose records`;
+  return [{ severity: 'optional', problem, remedy: 'set it to false, unless you prefer availability' }];
 }
 
 /** The controller validates all overrides of a topic when one changes. Kafka 4.3 drops the unknown ones. */

@@ -118,7 +118,9 @@ function upgradeFeatures({ request, step, raised }: StepContext): Instructions {
     };
   const tool = connect(`"${getInstallation(to)}/bin/kafka-features.sh"`);
   // Other controllers have the brokers' value in their own file.
-  const canLowerMinIsr = request.mode === 'kraft' && 'eligible.leader.replicas.version' in raised;
+  const canLowerMinIsr =
+    (request.mode === 'kraft' && 'eligible.leader.replicas.version' in raised) ||
+    listFindings(request).some(({ step }) => step === 'features');
   return {
     blocks: [
       place('one broker'),

@@ -127,7 +127,7 @@ describe('upgrade.md', () => {
 
       ## If you must go back after the feature upgrade
 
-      Kafka generally cannot downgrade metadata.version. As a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray.
+      Kafka downgrades metadata.version only if the releases in between have no metadata changes, as from 4.2 to 4.1. That is not rehearsed. Otherwise, as a last resort, restore a backup of the metadata. You then lose every metadata change since the backup, and brokers move the data of topics created after the backup to directories that end in -stray.
 
       ## Steps of the rehearsal
 

@@ -19,7 +19,24 @@ test('min.insync.replicas has to be set for all brokers, before Kafka takes it f
   expect(checkControllerSettings(withTopics, upgrade)).toHaveLength(1);
 });
 
+const setDynamically = (scope: 'broker' | 'cluster') => ({
+  brokerConfig: { ...file().brokerConfig, dynamic: { 'min.insync.replicas': scope } },
+});
+
+test.each(['kraft', 'kraft-combined'] as const)(
+  'the dynamic value of single brokers is lost in %s',
+  (mode) => {
+    expect(checkControllerSettings(setDynamically('broker'), { ...upgrade, mode })).toHaveLength(1);
+  },
+);
+
+test('if the last upgrade was not finalized, the value has to be set before anything else', () => {
+  const findings = checkControllerSettings(file(), { ...upgrade, from: '4.1.2', oldMetadataVersion: '4.0' });
+  expect(findings.map(({ severity, step }) => [severity, step])).toEqual([['required', undefined]]);
+});
+
 test.each([
+  ['a cluster-wide default', setDynamically('cluster'), upgrade],
   ['no file', {}, upgrade],
   ['the default of 1', file({ 'min.insync.replicas': '1' }), upgrade],
   ['a value that needs another correction first', file({ 'min.insync.replicas': '3' }), upgrade],

@@ -6,6 +6,7 @@ import { applyFindings } from '../../../../src/jobs/upgrade/preflight/edits.ts';
 import type { Upgrade } from '../../../../src/jobs/upgrade/preflight/finding.ts';
 import { inspectFiles } from '../../../../src/jobs/upgrade/preflight/inspect-setup.ts';
 import { checkPatches } from '../../../../src/jobs/upgrade/preflight/patches.ts';
+import { maskFinding } from '../../../../src/jobs/upgrade/runbook-input.ts';
 import { findSecurity } from '../../../../src/kafka/setup/broker-security.ts';
 
 /** The new version has no known bug. */
@@ -69,6 +70,7 @@ test('names newer patches, even without files', () => {
 });
 
 const unverified = { 'transaction.partition.verification.enable': 'false' };
+const tiered = { 'remote.log.storage.system.enable': 'true' };
 const month = { 'log.retention.hours': '720' };
 
 test.each<[from: string, to: string, Upgrade['mode'], Properties, bugs: number[], remedy?: string]>([
@@ -89,6 +91,13 @@ test.each<[from: string, to: string, Upgrade['mode'], Properties, bugs: number[]
   ['4.1.2', '4.2.0', 'kraft', {}, [20322, 20505, 20254], '4.2.2'],
   ['3.9.2', '4.2.0', 'zk-to-kraft', {}, [20322, 20505, 20254], '4.2.2'],
   ['4.2.0', '4.2.1', 'kraft', {}, []],
+  ['3.8.1', '3.9.0', 'kraft-combined', { listeners: 'CONTROLLER://0.0.0.0:9093' }, [18281], '3.9.2'],
+  ['3.8.1', '3.9.0', 'kraft-combined', { listeners: 'CONTROLLER://:9093' }, []],
+  ['3.9.2', '4.1.1', 'kraft', { 'log.dirs': '/a,/b' }, [19571], '4.1.2'],
+  ['3.9.2', '4.0.1', 'kraft', { 'offsets.topic.compression.codec': '4' }, [19760], '4.0.2'],
+  ['3.9.2', '4.0.1', 'kraft', { 'offsets.topic.compression.codec': '0', 'log.dirs': '/a' }, []],
+  ['4.2.2', '4.3.1', 'kraft', tiered, [20732], '4.3.2'],
+  ['4.2.2', '4.3.2', 'kraft', tiered, []],
 ])('%s to %s in %s with %j has the bugs %j', (from, to, mode, settings, bugs, version?) => {
   const findings = checkPatches(settings, { from, to, mode });
   const required = findings.filter(({ severity }) => severity !== 'optional');
@@ -107,6 +116,42 @@ test.each([
   expect(checkPatches({}, { from: '4.1.2', to, mode: 'kraft' })).toMatchObject(
     Array(count).fill({ severity: 'optional', problem: expect.stringContaining('KAFKA-20734') }),
   );
+});
+
+test.each([
+  [{ 'remote.storage.enable': 'true', 'retention.bytes': '1000' }, {}, 1],
+  [{ 'remote.storage.enable': 'true' }, { 'log.retention.bytes': '1000' }, 1],
+  [{ 'remote.storage.enable': 'true', 'retention.bytes': '-1' }, { 'log.retention.bytes': '1000' }, 0],
+  [{ 'remote.storage.enable': 'true' }, {}, 0],
+  [{ 'retention.bytes': '1000' }, {}, 0],
+])('a release that never got a fix needs the workaround: %j, %j', (config, settings, count) => {
+  const topics = [{ name: 'a', partitions: 1, replicationFactor: 3, config }];
+  const change = { from: '4.1.2', to: '4.2.2', mode: 'kraft' } as const;
+  expect(checkPatches({ ...tiered, ...settings }, change, topics)).toMatchObject(
+    Array(count).fill({ severity: 'required', remedy: expect.stringContaining('retention.bytes=-1') }),
+  );
+});
+
+test.each([
+  ['3.5.2', undefined],
+  ['3.6.2', 'topics'],
+])('a topic gets the new timestamp limits only from a version that knows them: %s', (from, step) => {
+  const config = { 'message.timestamp.difference.max.ms': '1000' };
+  const topics = [{ name: 'a', partitions: 1, replicationFactor: 3, config }];
+  const [finding] = inspectFiles({ topics }, { from, to: '4.2.2', mode: 'kraft' }).map(maskFinding);
+  expect(finding!.step).toBe(step);
+  expect(finding!.remedy.startsWith('upgrade to 3.9.2 first')).toBe(step === undefined);
+});
+
+test.each([
+  ['3.8.1', 'kraft', 1],
+  ['3.9.1', 'kraft', 0],
+  ['3.8.1', 'zk', 0],
+] as const)('the upgrade from %s in %s can enable unclean elections', (from, mode, count) => {
+  const config = { 'unclean.leader.election.enable': 'true' };
+  const topics = [{ name: 'a', partitions: 1, replicationFactor: 3, config }];
+  const findings = inspectFiles({ topics }, { from, to: '3.9.2', mode });
+  expect(findings.filter(({ problem }) => problem.includes('KRaft ignores unclean'))).toHaveLength(count);
 });
 
 test('a removed topic setting must be deleted, unless the new version drops it', () => {
