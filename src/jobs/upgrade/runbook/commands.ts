@@ -50,6 +50,12 @@ export const isControllerCaughtUp: Check = {
   output: '0',
 };
 
+export const areVotersCaughtUp: Check = {
+  meaning: 'No controller is down or behind.',
+  command: `${useVariables(commands.describeVoters)} | awk '$(NF) == "Follower" && $(NF - 3) != 0'`,
+  output: '',
+};
+
 export const isInstalled = (version: string): Check => ({
   meaning: `This machine's Java can run Kafka ${version}.`,
   command: `"${getInstallation(version)}/bin/kafka-topics.sh" --version | cut -d ' ' -f 1`,
@@ -63,9 +69,9 @@ export const canUseZooKeeper: Check = {
   output: '1',
 };
 
-/** Kafka would accept the placeholder as a password. @returns no check if the lines have none */
+/** Kafka would accept a placeholder as a password or a path. @returns no check if the lines have none */
 export function hasNoPlaceholders(lines: readonly string[]): Check[] {
-  const pattern = '<(your|a new|the) ';
+  const pattern = '^[^#]*(<(your|a new|the) |[$][{][A-Z_]+[}])';
   if (!lines.some((line) => new RegExp(pattern).test(line))) return [];
   return [
     { meaning: 'All placeholders are replaced.', command: `grep -cE '${pattern}' "$CONFIG"`, output: '0' },

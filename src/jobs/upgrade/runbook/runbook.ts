@@ -127,7 +127,8 @@ function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Sec
   const blocks = toBlocks(steps.map((step) => [step.blocks, step.wayBack]));
   const code = blocks.flatMap((block) => (block.kind === 'command' ? block.lines : [])).join('\n');
   const functions = [
-    `PATH="${getInstallation(via)}/bin:$PATH"`,
+    // The first step runs before the next version is installed.
+    `PATH="${[...new Set([via, from])].map((each) => `${getInstallation(each)}/bin:`).join('')}$PATH"`,
     ...declareFunctions(code, brokers),
     ...(isUsed('list_access', code) ? declareAccessListing(brokers) : []),
   ];

@@ -18,6 +18,7 @@ import {
 } from './blocks.ts';
 import {
   areReplicasInSync,
+  areVotersCaughtUp,
   configsTool,
   connect,
   hasNoPlaceholders,
@@ -165,6 +166,13 @@ const checks: Record<NodeKind, Check[]> = {
   node: [isControllerCaughtUp, isBrokerRunning, areReplicasInSync],
 };
 
+/** Days may have passed since the last step, and with one node down, the next stop causes an outage. */
+const preconditions: Record<NodeKind, Check[]> = {
+  broker: [areReplicasInSync],
+  controller: [areVotersCaughtUp],
+  node: [areVotersCaughtUp, areReplicasInSync],
+};
+
 export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }: Restart): Instructions {
   const copy = `"$CONFIG.before-step-${number}"`;
   const restoreFile = `cp -p "$CONFIG" "$CONFIG.undone-step-${number}" && mv ${copy} "$CONFIG"`;
@@ -180,6 +188,8 @@ export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }:
   ];
   return {
     blocks: [
+      place('one broker, before the first restart'),
+      check(...preconditions[kind]),
       place(`each ${kind}, one at a time`),
       from !== to && [
         `Install Kafka ${to}, with your plug-ins and your logging configuration.`,
@@ -192,6 +202,7 @@ export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }:
     ],
     wayBack: [
       place(`each ${kind} that you have changed, one at a time`),
+      `If a ${kind} is down or has failed a check, begin with that one.`,
       shell(...(diff.length === 0 ? [] : [restoreFile]), restart(from)),
       check(isRunningVersion(from), ...checks[kind]),
     ],

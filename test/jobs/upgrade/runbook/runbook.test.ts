@@ -26,6 +26,33 @@ const readControllerFile = (runbook: string) => parse(listCode(runbook, 'propert
 const readDiff = (runbook: string, title: string) =>
   listCode(findStep(runbook, title), 'diff')[0]!.split('\n');
 
+const readCheck = (instructions: string, meaning: string) =>
+  instructions.split(`# ${meaning}`)[1]!.split('\n')[1]!;
+
+test('no controller is stopped while another one is down', () => {
+  const step = findStep(write(rolling, { 'process.roles': 'broker' }), 'Restart the controllers');
+  const filter = readCheck(step.split('stop_kafka')[0]!, 'No controller is down').split(' | ')[1]!;
+  const listBehind = (...rows: string[]) =>
+    execFileSync('sh', ['-c', filter], { input: rows.join('\n'), encoding: 'utf8' }).match(/^\d+/gm);
+  const healthy = [
+    'NodeId\tDirectoryId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus  \t',
+    '101\tAAA\t900\t0\t17\t17\tLeader  \t',
+    '102\tBBB\t900\t0\t17\t17\tFollower\t',
+    '1\tCCC\t800\t100\t17\t17\tObserver\t',
+  ];
+  expect(listBehind(...healthy)).toBeNull();
+  expect(listBehind(...healthy, '103\tDDD\t-1\t901\t-1\t-1\tFollower\t')).toEqual(['103']);
+});
+
+test('a variable that is left in a file counts as a placeholder', () => {
+  const step = findStep(write(migration, withZooKeeper), 'Start the KRaft controllers');
+  const command = readCheck(step, 'All placeholders').replace('"$CONFIG"', '|| true');
+  const count = (input: string) => Number(execFileSync('sh', ['-c', command], { input }));
+  const [file] = listCode(step, 'properties') as [string];
+  expect(count(file)).toBe(5);
+  expect(count(`${file.replaceAll(/\$\{\w+\}/g, 'x')}\n# \${OLD}\na=\${env:A}`)).toBe(0);
+});
+
 describe('the steps', () => {
   const wholeWay = write({ ...migration, from: '3.6.2', via: '3.9.2' }, withZooKeeper);
 
