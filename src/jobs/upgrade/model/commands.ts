@@ -21,7 +21,8 @@ const configs = 'kafka-configs.sh --bootstrap-server HOST:9092';
 const quorum = 'kafka-metadata-quorum.sh --bootstrap-server HOST:9092';
 const reassign =
   'kafka-reassign-partitions.sh --bootstrap-server HOST:9092 --reassignment-json-file replicas.json';
-const format = 'kafka-storage.sh format --cluster-id CLUSTER --config server.properties';
+/** An id from ZooKeeper can begin with a dash. */
+const format = 'kafka-storage.sh format --cluster-id=CLUSTER --config server.properties';
 const kraft = ['kraft'] as const;
 const zk = ['zk'] as const;
 const dynamic = { modes: kraft, quorum: 'dynamic', since: '3.9' } as const;

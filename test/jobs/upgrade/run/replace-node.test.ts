@@ -57,7 +57,7 @@ test('a dynamic quorum replaces a voter without a restart, and the new one gets 
     [
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --status",
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 remove-controller --controller-id 103 --controller-directory-id dir-3",
-      "on controller-4: set node.id=103 and controller.quorum.bootstrap.servers=controller-1:9301,controller-2:9302,controller-4:9307, then kafka-storage.sh format --cluster-id ABC --config server.properties --no-initial-controllers, then kafka-server-start.sh server.properties",
+      "on controller-4: set node.id=103 and controller.quorum.bootstrap.servers=controller-1:9301,controller-2:9302,controller-4:9307, then kafka-storage.sh format --cluster-id=ABC --config server.properties --no-initial-controllers, then kafka-server-start.sh server.properties",
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --replication, until the Lag of 103 is 1 or less",
       "on controller-4: kafka-metadata-quorum.sh --bootstrap-controller controller-1:9301 --command-config server.properties add-controller",
     ]
@@ -75,7 +75,7 @@ test('in a static quorum, the new controller gets the id, and the leader restart
   expect(actions.map(({ command }) => command)).toMatchInlineSnapshot(`
     [
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --replication, until the Lag of 101 and 102 is 1 or less",
-      "on controller-4: set node.id=103 and controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then kafka-storage.sh format --cluster-id ABC --config server.properties, then kafka-server-start.sh server.properties",
+      "on controller-4: set node.id=103 and controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then kafka-storage.sh format --cluster-id=ABC --config server.properties, then kafka-server-start.sh server.properties",
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --replication, until the Lag of 103 is 1 or less",
       "on controller-2: set controller.quorum.voters=101@controller-1:9301,102@controller-2:9302,103@controller-4:9307, then restart",
       "on broker-1: kafka-metadata-quorum.sh --bootstrap-server broker-1:9204 describe --replication, until the Lag of 102 is 1 or less",
