@@ -4,6 +4,7 @@ import { checkRisks } from '../../../src/jobs/upgrade/preflight/risks.ts';
 import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
 import { answerRisks } from '../../../src/reports/risks.ts';
 import { assessRisks, type FullAssessment } from '../../../src/session/risks/assess.ts';
+import { assessIsr } from '../../../src/session/risks/isr-weakness.ts';
 import { enterProject } from '../project/in-project.ts';
 import { printTopics } from './files.ts';
 
@@ -31,6 +32,11 @@ test.each([
     'only its leader has',
     'make sure that each topic has 3 replicas, then set min.insync.replicas=2',
   ],
+  [
+    'process.roles=broker\ndefault.replication.factor=3',
+    'only its leader has',
+    'make sure that each topic has 3 replicas, then set min.insync.replicas=2 (from Kafka 4.1 on, as a cluster-wide dynamic default)',
+  ],
   ['min.insync.replicas=2', 'only 1 replica', 'set default.replication.factor=3'],
   [
     `${safe}min.insync.replicas=3`,
@@ -51,6 +57,17 @@ test('a higher minimum waits for the topics that it would stop', () => {
   expect(assess('default.replication.factor=3', topics).risks.at(-1)!.remedy).toBe(
     'give carts 3 replicas, then set min.insync.replicas=2',
   );
+});
+
+test('an internal topic with min.insync.replicas=1 is a risk, and keeps shorter timeouts from being safe', () => {
+  const orders = printTopics([{ name: 'orders', replicas: [[1, 2, 3]] }]);
+  const { risks } = assess(safe, `${orders}\n${printTopic('__transaction_state', [1, 2, 3])}`);
+  expect(risks).toMatchObject([{ name: 'low-min-isr', topics: ['__transaction_state'] }]);
+  const files = readSetup({ brokerConfig: 'brokerConfig', topics: 'topics' }, () => {});
+  expect(assessIsr(files, {}, {})).toMatchObject({
+    hasSafeMinIsr: false,
+    isrWeakness: { kind: 'low-min-isr' },
+  });
 });
 
 test("a provider's own defaults are unknown, and not Kafka's", () => {

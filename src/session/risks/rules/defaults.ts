@@ -43,10 +43,14 @@ function describeRemedy(defaults: TopicDefaults, setup: RealSetup, isReplication
   const steps = [
     isTooSmall && `run ${needed} brokers`,
     settings.length > 0 && `set ${settings.join(' and ')}`,
-    ...(defaults.minIsr === 1 ? [describePrecondition(setup), 'set min.insync.replicas=2'] : []),
+    ...(defaults.minIsr === 1 ? [describePrecondition(setup), raiseMinIsr(setup)] : []),
   ];
   return steps.filter(Boolean).join(', then ');
 }
+
+/** With eligible leader replicas, a dynamic default overrides the files. Strimzi sets that itself. */
+const raiseMinIsr = ({ nodes: { mode, pools } }: RealSetup): string =>
+  `set min.insync.replicas=2${mode?.startsWith('kraft') && !pools ? ' (from Kafka 4.1 on, as a cluster-wide dynamic default)' : ''}`;
 
 /**
  * Existing topics inherit the new minimum at once. With fewer than three replicas, they would need all of

@@ -40,7 +40,7 @@ export const weakAcks: Rule = {
 };
 
 export const hasLowMinIsr = (topic: RealTopic): boolean =>
-  !topic.isInternal && topic.hasKnownSettings && topic.minIsr === 1 && topic.replicationFactor > 1;
+  !topic.isAssumed && topic.hasKnownSettings && topic.minIsr === 1 && topic.replicationFactor > 1;
 
 export const lowMinIsr: Rule = {
   isAboutBrokers: true,
