@@ -94,6 +94,10 @@ export function readClientFile(path: string, say?: Say): ClientFile {
   const otherClients = [...ignored, ...(file.otherClients ?? [])];
   if (otherClients.length > 0)
     say?.(`${path}: ignoring ${shortenList(otherClients.join(', '))}, because ${otherClientsReason}`);
+  if (isConnectWorker(names))
+    say?.(
+      `${path}: not checked: the tasks of a dead Connect worker also wait for scheduled.rebalance.max.delay.ms (5 minutes by default)`,
+    );
   const settings = Object.fromEntries(
     used
       // The more specific name wins, wherever it is in the file.
