@@ -397,3 +397,12 @@ test.each([
 ])('with %s, the command says what it leaves out', async (options, sentence) => {
   expect((await recommend(`--max-outage 40s ${options}`)).prose).toContain(sentence);
 });
+
+test('a long commit interval of Kafka Streams is blamed for the outage that it prolongs', async () => {
+  const file = save(
+    'streams.properties',
+    'application.id=totals\nprocessing.guarantee=exactly_once_v2\ncommit.interval.ms=5000\n',
+  );
+  const { prose } = await recommend(`--max-outage 15s --longest-pause 3s --client-config ${file}`);
+  expect(prose).toContain('does not shorten it. As a result, if a consumer crashes in a transaction,');
+});

@@ -2,7 +2,7 @@ import { mergeSettings } from '../../../model/cluster/settings.ts';
 import type { Change } from './change.ts';
 import { refuseMissingProtocol } from './cluster-rules.ts';
 import { listConstraints } from './constraints.ts';
-import { roundUp, type Values } from './estimates.ts';
+import { roundUp, type TimeoutId, type Values } from './estimates.ts';
 import { type Failure, isUnlimited, listFailures } from './failures.ts';
 import { type Goal, listGoals } from './goals.ts';
 import { findMinimum, isPermitted } from './providers.ts';
@@ -160,13 +160,21 @@ const listKeptTimeouts = (values: Values, all: readonly Outage[], situation: Sit
       isOpen && found.current > (best?.(values, situation) ?? 0) ? listHazards(needs, situation) : [];
     if (!minimum && !isChosen && hazards.length === 0) return [];
     // Another long timeout can hide the effect of this one.
-    const doubled = { ...values, [id]: 2 * values[id] };
+    const doubled = doubleTimeout(id, values, situation);
     const outages = all
       .filter(isMissed)
       .filter(({ estimate }) => estimate(doubled, situation) > estimate(values, situation));
     const reason = risk ?? findCost?.(situation) ?? lowered.cost;
     return outages.length === 0 ? [] : { ...found, reason, hazards, outages, ...(minimum && { minimum }) };
   });
+
+/** The timeouts that have to outlast it grow with it. */
+function doubleTimeout(id: TimeoutId, values: Values, situation: Situation): Values {
+  const doubled = { ...values, [id]: 2 * values[id] };
+  for (const each of timeouts)
+    doubled[each.id] += findLeast(each, doubled, situation) - findLeast(each, values, situation);
+  return doubled;
+}
 
 function followConstraints(
   values: Values,

@@ -434,7 +434,7 @@ export const timeouts: readonly Timeout[] = [
       cost: 'every transaction that takes longer is aborted, including the time that it waits for a failed broker.',
     },
     raised: {
-      gain: 'A transaction outlasts its waits for a failed broker.',
+      gain: 'A transaction outlasts a write that waits for a failed broker.',
       cost: 'the open transaction of a crashed producer blocks read_committed consumers for longer.',
     },
   },
