@@ -162,7 +162,8 @@ export const knownBugs: readonly KnownBug[] = [
     appliesTo: limitsTieredSize,
     effect:
       'if a topic with tiered storage has a retention.bytes, a change of its leader can delete records that are within the retention',
-    workaround: 'set retention.bytes=-1 for those topics before the first restart',
+    workaround:
+      'until you run Kafka 4.3.2 or newer, limit those topics with local.retention.bytes and retention.ms, and then set their retention.bytes=-1',
   },
   {
     id: 'KAFKA-20734',
