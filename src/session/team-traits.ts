@@ -89,7 +89,7 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     ...(unread.length > 0 && producer?.acks === undefined && { unreadProducers: formatSome(unread) }),
     hasZones: options.zones !== undefined,
     zoneWeakness: findZoneWeakness(files, broker, options, project),
-    ...assessIsr(files, broker, options),
+    ...assessIsr(files, broker, options, clientFiles),
     isManaged:
       adviceFor === undefined
         ? provider !== undefined || mayHaveFixedBrokerSession(files.brokerConfig?.cluster)

@@ -11,7 +11,7 @@ import { type PropertiesFile, readPropertiesFile } from './properties-file.ts';
 
 /** What belongs to one cluster, to one application, or to Java. */
 const ofOthers =
-  /^(bootstrap\.servers|metadata\.broker\.list|client\.(id|rack)|group\.(id|instance\.id)|(transactional|application)\.id|replication\.factor|metric)|^(security|sasl|ssl|schema\.registry|(basic|bearer)\.auth|spring)\.|serializer|serde|converter|password|secret|\.class(es|name)?$|^(config|(offset|status)\.storage|auto\.include\.jmx)/;
+  /^(bootstrap\.servers|metadata\.broker\.list|client\.(id|rack)|group\.(id|instance\.id)|(transactional|application)\.id|replication\.factor|topic\.min\.insync|metric)|^(security|sasl|ssl|schema\.registry|(basic|bearer)\.auth|spring)\.|serializer|serde|converter|password|secret|\.class(es|name)?$|^(config|(offset|status)\.storage|auto\.include\.jmx)/;
 
 /** Those of them that change how a client behaves in a failure. */
 const ofApplication =

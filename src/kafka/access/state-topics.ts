@@ -7,21 +7,25 @@ export interface StateTopic {
   /** For Kafka Streams, a pattern: the names depend on the topology. */
   name: string;
   replicationFactor: number;
+  config: Record<string, string>;
 }
 
 /** Only those whose replication factor the file sets. With -1, they get the default of the brokers. */
 export function listStateTopics(file: PropertiesFile): StateTopic[] {
   const read = (name: string): string | undefined => getIfResolved(file, name)?.trim();
-  const ofConnect = ['offset', 'config', 'status'].map((kind) => ({
-    name: read(`${kind}.storage.topic`) ?? `connect-${kind}*`,
-    replicationFactor: Number(read(`${kind}.storage.replication.factor`)),
-  }));
+  const describe = (name: string, ofReplicas: string, ofConfig: string): StateTopic => {
+    const minIsr = read(`${ofConfig}min.insync.replicas`);
+    const config = minIsr === undefined ? {} : { 'min.insync.replicas': minIsr };
+    return { name, replicationFactor: Number(read(`${ofReplicas}replication.factor`)), config };
+  };
+  const ofConnect = ['offset', 'config', 'status'].map((kind) =>
+    describe(read(`${kind}.storage.topic`) ?? `connect-${kind}*`, `${kind}.storage.`, `${kind}.storage.`),
+  );
   const prefix = file.format === 'spring' ? 'streams.' : '';
   const isStreams = prefix !== '' || file.names.includes('application.id');
-  const ofStreams = ['changelog', 'repartition'].map((kind) => ({
-    name: `${read(`${prefix}application.id`) ?? '*'}-*-${kind}`,
-    replicationFactor: Number(read(`${prefix}replication.factor`)),
-  }));
+  const ofStreams = ['changelog', 'repartition'].map((kind) =>
+    describe(`${read(`${prefix}application.id`) ?? '*'}-*-${kind}`, prefix, `${prefix}topic.`),
+  );
   return [...ofConnect, ...(isStreams ? ofStreams : [])].filter(
     ({ replicationFactor }) => replicationFactor > 0,
   );

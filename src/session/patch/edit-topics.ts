@@ -37,7 +37,8 @@ export function editTopics(
     ),
   );
   for (const name of safeguard?.topics ?? []) if (!changes.has(name)) changes.set(name, { minIsr: 2 });
-  if (safeguard?.topics.length) covers.push(safeguard.key);
+  if (safeguard?.topics.length && safeguard.topics.every((name) => listed.has(name)))
+    covers.push(safeguard.key);
   const moved = new Map(
     own
       .toReversed()

@@ -10,8 +10,6 @@ import type { Gap } from '../../base/gap.ts';
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { type Assessment, isOpenRisk } from '../../judge/formats/risks.ts';
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
-import { findClientTraits } from '../../kafka/access/client-settings.ts';
-import { listStateTopics } from '../../kafka/access/state-topics.ts';
 import { listWeakWithoutFile, readTeamFiles } from '../../kafka/access/team-files.ts';
 import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
@@ -70,14 +68,10 @@ export function assessRisks(
   const nodes = findRealNodes(files);
   const added: AddedSetup = Object.assign({}, ...listAddedRisks().map((each) => each.read(options, nodes)));
   const clients = readTeamFiles(options);
-  const use = {
-    hasTransactions: clients.some((file) => findClientTraits(file, false).hasTransactionalId),
-    stateTopics: clients.flatMap(listStateTopics),
-  };
   const setup: RealSetup = {
     nodes,
     zones: readDeclaredZones(options, nodes, files),
-    topics: listRealTopics(files, { ...controller, ...broker }, use),
+    topics: listRealTopics(files, { ...controller, ...broker }, clients),
     defaults: findTopicDefaults(files, { ...controller, ...broker }),
     clients,
     hasWeakDefaultAcks: listWeakWithoutFile(options, producer).length > 0,

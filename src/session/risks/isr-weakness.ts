@@ -1,6 +1,7 @@
 /** Whether the team's topics are safe if followers leave the ISR sooner, as shorter timeouts make them. */
 
 import type { IsrWeakness, TeamTraits } from '../../judge/formats/team-traits.ts';
+import type { PropertiesFile } from '../../kafka/access/properties-file.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { needsAllReplicas } from '../../model/cluster/min-isr.ts';
@@ -19,9 +20,12 @@ export function assessIsr(
   files: SetupFiles,
   added: Readonly<Record<string, string>>,
   options: ZoneOptions,
+  clients: readonly PropertiesFile[] = [],
 ): Pick<TeamTraits, 'hasSafeMinIsr' | 'isrWeakness'> {
   const isListed = Boolean(files.topics?.length);
-  const topics = listKnownTopics(files, added).filter(({ replicationFactor }) => replicationFactor > 1);
+  const topics = listKnownTopics(files, added, clients).filter(
+    ({ replicationFactor }) => replicationFactor > 1,
+  );
   const report = (kind: IsrWeakness['kind'], some: readonly RealTopic[]) =>
     some.length === 0
       ? undefined
@@ -46,8 +50,12 @@ export function assessIsr(
 }
 
 /** Without a list of topics, one topic stands for all that have the brokers' defaults. */
-export function listKnownTopics(files: SetupFiles, added: Readonly<Record<string, string>>): RealTopic[] {
-  if (files.topics?.length) return listRealTopics(files, added);
+export function listKnownTopics(
+  files: SetupFiles,
+  added: Readonly<Record<string, string>>,
+  clients: readonly PropertiesFile[] = [],
+): RealTopic[] {
+  if (files.topics?.length) return listRealTopics(files, added, clients);
   const replicationFactor = Number(
     { ...files.brokerConfig?.settings, ...added }['default.replication.factor'] ?? 1,
   );
@@ -55,5 +63,6 @@ export function listKnownTopics(files: SetupFiles, added: Readonly<Record<string
   return listRealTopics(
     { ...files, topics: [{ name, partitions: 1, replicationFactor, config: {} }] },
     added,
+    clients,
   );
 }

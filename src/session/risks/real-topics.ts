@@ -1,7 +1,9 @@
 /** The team's topics with their effective settings, Kafka's internal topics included. */
 
 import { matchPatterns } from '../../base/text/patterns.ts';
-import type { StateTopic } from '../../kafka/access/state-topics.ts';
+import { findClientTraits } from '../../kafka/access/client-settings.ts';
+import type { PropertiesFile } from '../../kafka/access/properties-file.ts';
+import { listStateTopics } from '../../kafka/access/state-topics.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import {
@@ -35,17 +37,11 @@ export interface TopicDefaults {
   allowsUncleanElection: boolean;
 }
 
-/** What the files of the clients tell about the topics of the cluster. */
-export interface ClientUse {
-  hasTransactions?: boolean;
-  stateTopics?: readonly StateTopic[];
-}
-
 /** @param added the settings of brokers and controllers that only the project file has */
 export function listRealTopics(
   files: SetupFiles,
   added: Readonly<Record<string, string>>,
-  { hasTransactions = false, stateTopics = [] }: ClientUse = {},
+  clients: readonly PropertiesFile[] = [],
 ): RealTopic[] {
   const { brokerConfig, topics = [], internalTopics = [], partitions = [] } = files;
   const written = { ...brokerConfig?.settings, ...added };
@@ -81,10 +77,11 @@ export function listRealTopics(
       partitions: byTopic.get(name) ?? [],
     };
   };
+  const hasTransactions = clients.some((file) => findClientTraits(file, false).hasTransactionalId);
   const inferred = [
     ...(brokerConfig === undefined ? [] : inferInternalTopics(ofBrokers, hasTransactions)),
     // Somebody may have created them by hand, and a stateless topology has none.
-    ...stateTopics.map((topic) => ({ ...topic, partitions: 0, config: {}, isAssumed: true })),
+    ...clients.flatMap(listStateTopics).map((topic) => ({ ...topic, partitions: 0, isAssumed: true })),
   ];
   const listed = [...topics, ...internalTopics].map(({ name }) => name);
   return [
@@ -92,7 +89,12 @@ export function listRealTopics(
     ...internalTopics.map((topic) => resolve(topic, true)),
     ...inferred
       .filter(({ name }) => !listed.some(matchPatterns([name])))
-      .map(({ isAssumed, ...topic }) => ({ ...resolve(topic, true), isAssumed })),
+      .map(({ isAssumed, ...topic }) => ({
+        ...resolve(topic, true),
+        isAssumed,
+        // The brokers' defaults say too little about a topic that may not exist.
+        ...(isAssumed && { hasKnownSettings: 'min.insync.replicas' in topic.config }),
+      })),
   ];
 }
 

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import { listSettingLines } from '../../../src/reports/objectives/setting-lines.ts';
+import { editTopics } from '../../../src/session/patch/edit-topics.ts';
 import { applyPatch, splitMarked } from './apply-patch.ts';
 
 const changes: SettingChange[] = [
@@ -162,4 +163,12 @@ test('the brokers keep their timeouts if the patch cannot raise min.insync.repli
   ]);
   expect(diff).toBe('');
   expect(unpatched).toMatchObject([{ obstacle: { kind: 'safeguard', name: 'min.insync.replicas' } }]);
+});
+
+test.each([
+  [['a'], ['safeguard']],
+  [['a', '__consumer_offsets'], []],
+])('the patch has the safeguard only if it reaches all of %j', (topics, covers) => {
+  const files = { topics: [{ name: 'a', partitions: 1, replicationFactor: 3, config: {} }] };
+  expect(editTopics('topics.yaml', files, [], { key: 'safeguard', topics }).parts[0]!.covers).toEqual(covers);
 });

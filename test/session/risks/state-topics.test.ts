@@ -5,14 +5,18 @@ import { assessRisks } from '../../../src/session/risks/assess.ts';
 import { enterProject } from '../project/in-project.ts';
 import { printTopics } from './files.ts';
 
-function listFragile(clientConfig: string, topics?: string) {
-  const brokerConfig = 'default.replication.factor=3\nmin.insync.replicas=2\n';
+function listRisks(clientConfig: string, topics?: string, ofBrokers = '') {
+  const brokerConfig = `default.replication.factor=3\nmin.insync.replicas=2\n${ofBrokers}`;
   enterProject({ brokerConfig, clientConfig, topics: topics ?? '' });
   const paths = { brokerConfig: 'brokerConfig', clientConfig: 'clientConfig', topics: topics && 'topics' };
-  const { risks } = assessRisks(
+  return assessRisks(
     readSetup(paths, () => {}),
     paths,
-  );
+  ).risks;
+}
+
+function listFragile(clientConfig: string, topics?: string) {
+  const risks = listRisks(clientConfig, topics);
   expect(risks).toMatchObject(risks.map(() => ({ name: 'too-few-replicas', isAssumed: true })));
   return risks.flatMap((risk) => risk.topics);
 }
@@ -44,4 +48,13 @@ test('a topic that exists is judged by its real replicas', () => {
   );
   expect(listFragile(worker(1), listed)).toEqual(['config-topic', 'status-topic']);
   expect(listFragile('application.id=orders\nreplication.factor=1', listed)).toEqual([ofStreams[1]]);
+});
+
+test('a topic that gets min.insync.replicas=1 from a file stays writable, but can lose records', () => {
+  const streams = 'application.id=orders\nreplication.factor=2\ntopic.min.insync.replicas=1';
+  expect(listRisks(streams)).toMatchObject([{ name: 'low-min-isr', topics: ofStreams }]);
+  const [risk] = listRisks('acks=all', undefined, 'transaction.state.log.min.isr=1');
+  expect(risk).toMatchObject({ name: 'low-min-isr', topics: ['__transaction_state'] });
+  expect(risk!.remedy).toContain('transaction.state.log.min.isr=2');
+  expect(risk!.command).toBeUndefined();
 });

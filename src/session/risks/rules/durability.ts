@@ -40,7 +40,7 @@ export const weakAcks: Rule = {
 };
 
 export const hasLowMinIsr = (topic: RealTopic): boolean =>
-  !topic.isAssumed && topic.hasKnownSettings && topic.minIsr === 1 && topic.replicationFactor > 1;
+  topic.hasKnownSettings && topic.minIsr === 1 && topic.replicationFactor > 1;
 
 export const lowMinIsr: Rule = {
   isAboutBrokers: true,
@@ -48,13 +48,20 @@ export const lowMinIsr: Rule = {
   find(setup) {
     const topics = setup.topics.filter(hasLowMinIsr);
     if (topics.length === 0) return [];
+    // Kafka creates that topic with a minimum of its own.
+    const ofNewTopic = topics.some(
+      ({ name, partitionCount }) => name === '__transaction_state' && !partitionCount,
+    )
+      ? ', and transaction.state.log.min.isr=2 on the brokers'
+      : '';
     const first = listPreconditions({ ...setup, topics }).join(' and ');
     return [
       {
         failure: 'several',
         problem: `with min.insync.replicas=1, records of ${formatSome(getNames(topics))} are lost if a leader is the only in-sync replica and never returns`,
-        remedy: `${first && `first ${first}; then `}set min.insync.replicas=2 for ${formatTopics(topics)}`,
-        command: 'run lone-leader-is-lost',
+        remedy: `${first && `first ${first}; then `}set min.insync.replicas=2 for ${formatTopics(topics)}${ofNewTopic}`,
+        // The experiment loses only records of the test topic.
+        ...(topics.some(({ isInternal }) => !isInternal) && { command: 'run lone-leader-is-lost' }),
         topics: getNames(topics),
       },
     ];
