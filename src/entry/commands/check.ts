@@ -16,7 +16,7 @@ import {
 } from '../../judge/storage/read-results.ts';
 import { writeAddedFiles } from '../../judge/storage/write-results.ts';
 import { evaluate } from '../../judge/verdicts/evaluate.ts';
-import { isExperiment } from '../../judge/verdicts/outcomes.ts';
+import { isExperiment, isFinalAttempt } from '../../judge/verdicts/outcomes.ts';
 import { listReasons } from '../../judge/verdicts/reasons.ts';
 import { worstOutcome } from '../../model/history/checkers/checker.ts';
 import { describeCauses } from '../../reports/objectives/causes.ts';
@@ -30,7 +30,7 @@ import type { Command } from './definitions/index.ts';
  * is missing
  */
 export const check: Command<'check'> = async ({ dir: folder }) => {
-  const { histories, withoutHistory } = findHistories(folder);
+  const { histories, withoutHistory, retried } = findHistories(folder);
   if (histories.length === 0)
     throw new UsageError(
       `there is no history.ndjson in ${folder} or its subfolders; specify the folder of a run`,
@@ -45,7 +45,8 @@ export const check: Command<'check'> = async ({ dir: folder }) => {
     const stored = existsSync(join(dirname(path), 'run.json')) ? readRunFile(dirname(path)) : undefined;
     const run = keepEarlierVerdict(recomputed, stored);
     const differences = stored && compareWithStored(stored, run);
-    outcomes.push(run.outcome, differences === undefined || differences.length === 0 ? 'passed' : 'failed');
+    if (!retried.includes(dirname(path))) outcomes.push(run.outcome);
+    outcomes.push(differences === undefined || differences.length === 0 ? 'passed' : 'failed');
     const beside =
       differences === undefined
         ? ['the folder has no run.json to compare the recomputed results with']
@@ -91,22 +92,27 @@ async function evaluateHistory(path: string, isOnly: boolean): Promise<Run | und
 
 const historyFiles = ['history.ndjson', 'history.ndjson.gz'];
 
-/** The histories in a folder and below, and the folders of the runs that should have one. */
-function findHistories(folder: string): { histories: string[]; withoutHistory: string[] } {
+/**
+ * The histories in a folder and below, the folders of the runs that should have one, and those of the
+ * attempts that do not count.
+ */
+function findHistories(folder: string): Record<'histories' | 'withoutHistory' | 'retried', string[]> {
   if (statSync(folder, { throwIfNoEntry: false })?.isFile())
-    return { histories: [folder], withoutHistory: [] };
-  const listed = findSuites(folder).flatMap((suite) =>
-    readResultList(suite)
-      .results.filter(({ outcome }) => outcome !== 'not run')
-      .map((result) => join(suite, result.folder)),
-  );
+    return { histories: [folder], withoutHistory: [], retried: [] };
+  const listed = findSuites(folder).flatMap((suite) => {
+    const { results } = readResultList(suite);
+    return results
+      .filter(({ outcome }) => outcome !== 'not run')
+      .map((result) => ({ path: join(suite, result.folder), isFinal: isFinalAttempt(result, results) }));
+  });
   const found = findFoldersWith([...historyFiles, 'run.json'], folder).map((run) => join(run));
-  const runs = [...new Set([...listed, ...found])].sort();
+  const runs = [...new Set([...listed.map(({ path }) => path), ...found])].sort();
   const listHistories = (run: string): string[] =>
     historyFiles.map((name) => join(run, name)).filter(existsSync);
   return {
     histories: runs.flatMap(listHistories),
     withoutHistory: runs.filter((run) => listHistories(run).length === 0),
+    retried: listed.flatMap(({ path, isFinal }) => (isFinal ? [] : path)),
   };
 }
 
@@ -142,7 +148,7 @@ function* findDifferences(stored: unknown, now: unknown, path: string): Generato
   // Earlier versions did not write every field.
   if (stored === undefined || isDeepStrictEqual(stored, now)) return;
   // Another version may quote another line of the same log, or explain the same numbers better.
-  if (path === 'service.errors' || path === 'service.causes') return;
+  if (path === 'service.errors' || path === 'service.causes' || path.endsWith('.isRoutine')) return;
   if (typeof stored === 'string' && typeof now === 'string' && sentencePaths.test(path)) return;
   const isObject = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null;

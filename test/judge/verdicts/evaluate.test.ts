@@ -1,4 +1,12 @@
-import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -326,6 +334,27 @@ describe('"check"', () => {
     writeFileSync(join(folder, 'suite.json'), serializeSuite(head, [{ ...listed, outcome: 'passed' }]));
     expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.inconclusive);
     expect(lines.at(-1)).toContain(`${lost} was not checked`);
+  });
+
+  test('counts the retry of an inconclusive run, as the run did', async () => {
+    printed();
+    const retry = join(folder, 'retry');
+    mkdirSync(retry);
+    renameSync(writePassingHistory(), join(retry, 'history.ndjson'));
+    // It ends before the final read.
+    const { experiment, mode, kafkaVersion, startedAt, outcome } = await evaluate(history(whole.slice(0, 5)));
+    expect(outcome).toBe('inconclusive');
+    mkdirSync(join(folder, 'first'));
+    renameSync(join(folder, 'history.ndjson'), join(folder, 'first/history.ndjson'));
+    const planned = { index: 0, experiment, mode, n: 1 };
+    const head = { what: 'ours', startedAt, seed: 1, parallel: 1, kafkaVersion, planned: [planned] };
+    const listed = { ...planned, kafkaVersion, tookMs: 1 };
+    const attempts = [
+      { ...listed, attempt: 1, folder: 'first', outcome },
+      { ...listed, attempt: 2, folder: 'retry', outcome: 'passed' as const },
+    ];
+    writeFileSync(join(folder, 'suite.json'), serializeSuite(head, attempts));
+    expect(await check({ dir: folder }, terminalOf())).toBe(exitStatus.passed);
   });
 
   test('refuses a folder without a history', async () => {
