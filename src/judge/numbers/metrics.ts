@@ -8,6 +8,7 @@ import { isIdempotent } from './clients.ts';
 import { guarantees } from './guarantees.ts';
 import { isDuration, type Measure } from './measures.ts';
 import { isStrained } from './strain.ts';
+import { hasLostQuorum } from './until-healed.ts';
 
 export interface Metric extends MetricMeaning {
   measure: Measure;
@@ -37,13 +38,13 @@ export function listMetrics(run: MeasuredRun): Metric[] {
     .map((metric) => ({ ...metric, unit: isDuration(metric.measure) ? 'ms' : 'times' }));
 }
 
-const ofCluster = ({ otherTopics }: MeasuredRun): Declared[] => [
+const ofCluster = (run: MeasuredRun): Declared[] => [
   outage('produce.longestMs', 'writes unavailable', 'writes were unavailable'),
   { measure: 'produce.unavailableMs', label: 'writes unavailable in total' },
   outage('consume.longestMs', 'reads unavailable', 'reads were unavailable'),
   outage('admin.longestMs', 'administration unavailable', 'admin requests were unavailable'),
   outage('newClients.longestMs', 'new clients unavailable', 'new clients could not connect'),
-  ...(otherTopics === null
+  ...(run.otherTopics === null || hasLostQuorum(run)
     ? []
     : [outage('topics.longestOutageMs', 'your topics unavailable', 'your topics were unavailable')]),
   { measure: 'actions.createTopicsMs', label: 'topic creation' },

@@ -49,3 +49,7 @@ export function findShortage(
   if (isMeasuredTopicFragile(run)) return { of: 'replicas', replicationFactor, minIsr };
   return brokers.lost > 1 ? { of: 'brokers', ...brokers } : undefined;
 }
+
+/** Without a quorum, nobody detects a failure or elects a leader, and the metadata shows no trouble. */
+export const hasLostQuorum = (run: Parameters<typeof findShortage>[0]): boolean =>
+  findShortage(run)?.of === 'voters';

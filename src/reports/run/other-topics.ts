@@ -1,11 +1,18 @@
 import { formatCount, formatDuration, pluralize } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
+import { hasLostQuorum } from '../../judge/numbers/until-healed.ts';
 
 type OtherTopics = NonNullable<Run['otherTopics']>;
 
-export function describeOtherTopics({ otherTopics }: Pick<Run, 'otherTopics'>): string | undefined {
+export function describeOtherTopics(run: Run): string | undefined {
+  const { otherTopics } = run;
   if (otherTopics === null) return undefined;
-  const texts = [...describePartitions(otherTopics), ...describeLags(otherTopics.groups)];
+  const texts = [
+    ...(hasLostQuorum(run)
+      ? ['outages unknown, because the metadata does not change without a quorum']
+      : describePartitions(otherTopics)),
+    ...describeLags(otherTopics.groups),
+  ];
   return texts.join('; ') || `${pluralize(otherTopics.partitions, 'partition')} stayed in sync`;
 }
 

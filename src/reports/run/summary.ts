@@ -21,6 +21,7 @@ import {
   splitAtHealing,
 } from '../../judge/numbers/several-faults.ts';
 import { addTestTopic, isKafkajsWanted, nameRecords } from '../../judge/numbers/test-records.ts';
+import { hasLostQuorum } from '../../judge/numbers/until-healed.ts';
 import { describeThrottling } from '../../judge/verdicts/checks/throttling.ts';
 import { pastIsKept } from '../../judge/verdicts/checks/whole-cluster/past.ts';
 import { listUsedAcceptances } from '../../judge/verdicts/objectives/acceptances.ts';
@@ -127,7 +128,7 @@ export function listSummaryRows(run: Run): SummaryRow[] {
     row(
       'prediction',
       'Expected',
-      predicted === null ? [] : describePrediction(run, predicted),
+      predicted === null || hasLostQuorum(run) ? [] : describePrediction(run, predicted),
       isAsPredicted ? inTable : {},
     ),
     testMachine,
@@ -329,7 +330,7 @@ const maxElectionMs = 5_000;
 function hasWaitedForReplica(run: Run, affected: number, faultNumber: number): boolean {
   const { faults, workload, produce, replication, recovery } = run;
   const fault = faults[faultNumber - 1];
-  if (fault === undefined) return false;
+  if (fault === undefined || hasLostQuorum(run)) return false;
   const led = Number(fault.evidence['partitions led'] ?? Infinity);
   // Without a change of the ISR, the partitions were slow for another reason.
   if (workload.acks !== 'all' || affected <= led || replication.isrShrinks === 0) return false;
