@@ -94,13 +94,14 @@ export function listImprovements(compared: ComparedFolders): string[] {
 }
 
 function describeImprovements(compared: ComparedFolders, { cell }: ComparedCell): string[] {
-  const { repaired, shorter, isPassingAgain } = findImprovements(compared, cell);
+  const { repaired, shorter, isPassingAgain, hadBrokenCheck } = findImprovements(compared, cell);
   const phrases = [
     ...repaired.map(({ label, count }) => `${label}: 0 instead of ${formatCount(count)}`),
     // One stall shows in several measures.
     ...shorter.slice(0, 1).map(describeOutage),
   ];
-  return phrases.length === 0 && isPassingAgain ? ['it passes now'] : phrases;
+  // A shorter outage would not tell that a node no longer crashes.
+  return isPassingAgain && (phrases.length === 0 || hadBrokenCheck) ? ['it passes now', ...phrases] : phrases;
 }
 
 export const listExclusions = ({ excluded }: ComparedFolders): string[] =>

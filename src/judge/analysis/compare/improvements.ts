@@ -6,6 +6,7 @@
 import type { Run } from '../../formats/run-json.ts';
 import { getValue } from '../../numbers/measures.ts';
 import type { Metric } from '../../numbers/metrics.ts';
+import { listBrokenCommonChecks } from '../../verdicts/checks/index.ts';
 import { listJudgedOutages } from '../../verdicts/objectives/limits.ts';
 import type { Cell } from './cells.ts';
 import { type ComparedFolders, defaultThreshold } from './compare.ts';
@@ -21,6 +22,8 @@ export interface Improvements {
   /** The outage that was longest comes first. */
   shorter: Omit<LongerOutage, 'state'>[];
   isPassingAgain: boolean;
+  /** The last earlier run failed a check of every run. */
+  hadBrokenCheck?: boolean;
 }
 
 /** The earlier runs of a cell that did not join the baseline. */
@@ -78,6 +81,7 @@ export function findImprovements(compared: ComparedFolders, cell: Cell): Improve
       .filter(({ measure }) => later.every((run) => getValue(run, measure) === 0))
       .map(({ label, measure }) => ({ label, count: getValue(last, measure)! })),
     shorter: shorter.sort((a, b) => b.before[0]!.value - a.before[0]!.value),
+    hadBrokenCheck: listBrokenCommonChecks(last).length > 0,
     isPassingAgain:
       last.outcome === 'failed' &&
       later.every(({ outcome }) => outcome === 'passed') &&
