@@ -20,6 +20,7 @@ const namesPerExperiment = 3;
 export function formatErrorTable(variants: readonly Variant[], isSweep: boolean): string {
   const experiments = Map.groupBy(variants, ({ experiment }) => experiment);
   const names = [...new Set(variants.map(({ name }) => name))];
+  if (variants.flatMap(selectProbed).length === 0) return '';
   const all = addUpErrors(variants.flatMap(selectProbed));
   if (
     all.length === 0 ||
