@@ -25,7 +25,7 @@ const defects: Record<string, { truth: string; reason?: RegExp; notice?: RegExp 
   },
   'kafka-20322': {
     truth: 'A new coordinator sends transaction markers that old brokers do not understand.',
-    reason: /transactions failed .*UnsupportedVersionException.*WriteTxnMarkers/,
+    reason: /transactions still failed .*UnsupportedVersionException.*WriteTxnMarkers/,
   },
   'kafka-20734': {
     truth:

@@ -47,6 +47,8 @@ const messages = [
   /to exist, but it was missing\. Creating/,
   /the new leader -1 is unavailable/,
   /STALE_BROKER_EPOCH/,
+  // The controller of Kafka 3.3 prints only the name of the exception.
+  /because of NotControllerException/,
   // The group coordinator prints only the text of NOT_LEADER_OR_FOLLOWER.
   /failed due to: For requests intended only for the leader/,
 ];

@@ -108,4 +108,4 @@ export const workContinues = defineClusterCheck({
 });
 
 const describeStall = ({ work, when, forMs, error, logged }: Stall): string =>
-  `${when}, ${work} failed for ${formatDuration(forMs)} (${error})${logged === null ? '' : `, and ${logged.node} logged ${logged.error}`}`;
+  `${when}, ${work} still failed after ${formatDuration(forMs)} (${error})${logged === null ? '' : `, and ${logged.node} logged ${logged.error}`}`;
