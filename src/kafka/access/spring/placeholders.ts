@@ -22,8 +22,12 @@ export function resolvePlaceholders(
   resolving: readonly string[] = [],
 ): string {
   if (external.test(text)) {
+    const remedy =
+      subject === 'spring.profiles.active'
+        ? 'set SPRING_PROFILES_ACTIVE to the profile of production'
+        : `replace it with the actual value, or with \${AN_ENVIRONMENT_VARIABLE}`;
     throw new UsageError(
-      `${subject} is encrypted or is filled in by another tool, so kafka-chaos cannot read it; replace it with the actual value, or with \${AN_ENVIRONMENT_VARIABLE}`,
+      `${subject} is encrypted or is filled in by another tool, so kafka-chaos cannot read it; ${remedy}`,
     );
   }
   const start = text.indexOf('${');
