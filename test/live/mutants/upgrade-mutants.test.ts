@@ -34,8 +34,9 @@ test.each([
     mutant: 'a restart without waiting for the ISR',
     file: 'src/jobs/upgrade/run/rolling-restart.ts',
     // Without waiting for the node either, because it may be in sync before the next check.
-    text: 'await restartUntilServing(context, node);',
-    instead: "context.recordAction({ ...action, node: node.name, detail: '' }); return;",
+    text: 'await cluster.replacement.exchange(node, change);',
+    instead:
+      "await cluster.replacement.exchange(node, change); context.recordAction({ ...action, node: node.name, detail: '' }); return;",
     mode: 'kraft-combined',
     reason: /Replicas were out of sync after/,
   },
@@ -51,8 +52,8 @@ test.each([
     mutant: 'features upgraded too early',
     // Not in the plan, because the verdict compares the executed steps with that plan.
     file: 'src/jobs/upgrade/rehearsal/rehearsal-method.ts',
-    text: '...final.flatMap(',
-    instead: "{ do: 'finalize' }, ...final.flatMap(",
+    text: '...steps.slice(preparation.length)',
+    instead: "{ do: 'finalize' }, ...steps.slice(preparation.length)",
     mode: 'kraft',
     reason: /feature/,
   },
