@@ -1,4 +1,4 @@
-/** Without a quorum, the metadata stands still, so it proves nothing. */
+/** Without a quorum, the metadata does not change, so it proves nothing. */
 import { expect, test } from 'vitest';
 import { listMetrics } from '../../../src/judge/numbers/metrics.ts';
 import { listSummaryRows } from '../../../src/reports/run/summary.ts';
