@@ -176,7 +176,9 @@ const listNames = (run: MeasuredRun): Measure[] =>
 /** Lists every measure that the run has a value of. Each spelling of an error has only its own count. */
 export function listValues(run: MeasuredRun): { measure: Measure; value: number }[] {
   return listNames(run).flatMap((measure) => {
-    const value = getTraits(measure).countsErrors ? (read(run, measure) as number) : getValue(run, measure);
+    const value = getTraits(measure).countsErrors
+      ? (read(run, measure) as number)
+      : getReportedValue(run, measure);
     return value === null ? [] : [{ measure, value }];
   });
 }
@@ -186,7 +188,7 @@ export function listNeverReached(run: MeasuredRun): Measure[] {
   return listNames(run).filter((measure) => {
     const { isOptional, needsFault } = getTraits(measure);
     if (isOptional || (needsFault && run.faults.length === 0)) return false;
-    return getValue(run, measure) === null && isNeverWhenNull(run, measure);
+    return getReportedValue(run, measure) === null && isNeverWhenNull(run, measure);
   });
 }
 
@@ -218,6 +220,13 @@ export function getValue(run: MeasuredRun, measure: Measure): number | null {
   return isAbsent ? 0 : null;
 }
 
+/**
+ * The recovery is measured on the test topic, which can recover while another topic does not. A check judges
+ * the other topics, so limits can ignore them, but a trend or a comparison must not show a recovery.
+ */
+const getReportedValue = (run: MeasuredRun, measure: Measure): number | null =>
+  measure === 'recovery.afterStartMs' && run.wholeCluster?.unrecovered ? null : getValue(run, measure);
+
 function sumErrors(run: MeasuredRun, measure: Measure): number | null {
   const client = read(run, measure, 2) as { produce?: Availability; errors?: Record<string, number> } | null;
   if (!client) return null;
@@ -236,7 +245,7 @@ function sumErrors(run: MeasuredRun, measure: Measure): number | null {
  *   notice them
  */
 export function getComparableValue(run: MeasuredRun, measure: Measure, thresholdMs = 0): number | null {
-  const value = getValue(run, measure);
+  const value = getReportedValue(run, measure);
   if (value === null) return isNeverWhenNull(run, measure) ? Infinity : null;
   const availability = findAvailability(run, measure);
   if (!availability || availability.thresholdMs >= thresholdMs) return value;

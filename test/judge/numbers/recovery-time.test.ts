@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
+import { getComparableValue, listNeverReached, listValues } from '../../../src/judge/numbers/measures.ts';
 import {
   measureKafkaRecoveryMs,
   measureRecoveryMs,
@@ -98,4 +99,20 @@ test('a start lasts from the first process of a node until its fault proves that
 test('a recovery that never came fails its expectation', () => {
   const judge = (run: Run) => judgeExpectations([recoversAfterHealing], run)[0]!.outcome;
   expect([base, { ...base, ...withFullIsr(null) }].map(judge)).toEqual(['passed', 'failed']);
+});
+
+test('comparisons and trends show no recovery if only the test topic recovered', () => {
+  const measure = 'recovery.afterStartMs';
+  const unrecovered = { waitedMs: 120_000, problems: [], causedBy: 'kafka' };
+  const show = (run) => [
+    getComparableValue(run, measure),
+    listValues(run).some((each) => each.measure === measure),
+    listNeverReached(run).includes(measure),
+  ];
+  expect(show(base)).toEqual([4_300, true, false]);
+  expect(show({ ...base, wholeCluster: { ...base.wholeCluster, unrecovered } })).toEqual([
+    Infinity,
+    false,
+    true,
+  ]);
 });
