@@ -43,7 +43,7 @@ import {
   noHealthLimit,
 } from '../../judge/numbers/health-summary.ts';
 import { groupRepeats } from '../../judge/numbers/repeats.ts';
-import { nameRecords } from '../../judge/numbers/test-records.ts';
+import { isKafkajsWanted, nameRecords } from '../../judge/numbers/test-records.ts';
 import { listBlindSpots } from '../../judge/verdicts/objectives/limits.ts';
 import {
   formatOutcomeCounts,
@@ -197,7 +197,9 @@ function explainSilentLeaders(repeats: readonly Result[][]): Content {
 function tabulateRuns(repeats: readonly Result[][]): Block {
   const always = ['writes', 'reads'] as const;
   const runs = listRuns(repeats.flat());
-  const activities = sortServiceFirst([...always, ...listActivities(runs, always)]);
+  const activities = sortServiceFirst([...always, ...listActivities(runs, always)]).filter(
+    (activity) => activity !== 'kafkajs group' || runs.some(isKafkajsWanted),
+  );
   const leading = listLeadingColumns(runs);
   const records = nameRecords(runs);
   const heads = [

@@ -7,7 +7,8 @@ import type { Run, UndecidedRun } from '../../../src/judge/formats/run-json.ts';
 import { findInexactness } from '../../../src/judge/verdicts/checks/inexactness.ts';
 import { decideRun, makeDecision } from '../../../src/judge/verdicts/decide-run.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
-import { literalRun } from '../../judge/literal-results.ts';
+import { summaryMd } from '../../../src/reports/suite/summary-md.ts';
+import { literalResult, literalResults, literalRun } from '../../judge/literal-results.ts';
 
 const change: MeasuredChange = {
   command: './upgrade.sh',
@@ -273,4 +274,18 @@ test.each([
 ])('knows that a measurement is inexact: %s', (kind, changes) => {
   const run = { ...base, change, produce: { ...outage(0), ...changes } };
   expect(findInexactness(run, { measure: 'produce.longestMs' })).toEqual({ kind, hiddenMs: 30_000 });
+});
+
+test('summary.md shows the wait of the kafkajs group only if the watch judges it', () => {
+  const show = (applications) => {
+    const run = literalRun({
+      ...healthy,
+      change,
+      groups: { kafkajs: outage(35_000) },
+      workload: { ...base.workload, applications },
+    });
+    return summaryMd(literalResults([literalResult({ run: decideRun(run) })]));
+  };
+  expect(show([])).not.toContain('35.0 s');
+  expect(show([{ client: 'kafkajs', intervalMs: 100, acks: 'all' }])).toContain('35.0 s');
 });
