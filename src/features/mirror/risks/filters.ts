@@ -15,8 +15,12 @@ interface MirrorFilter {
 export const readFlowSetting = ({ source, target, settings }: MirrorFile, key: string): string | undefined =>
   settings[`${source}->${target}.${key}`] ?? settings[key];
 
-const readExclusions = (flow: MirrorFile, noun: 'topic' | 'group'): string | undefined =>
-  readFlowSetting(flow, `${noun}s.exclude`) ?? readFlowSetting(flow, `${noun}s.blacklist`);
+/** MirrorMaker 4.0 and later ignore the older name of this list. */
+function readExclusions(flow: MirrorFile, noun: 'topic' | 'group'): string | undefined {
+  const knowsOldName = flow.version === undefined || compareVersions(flow.version, '4.0') < 0;
+  const ofOldName = knowsOldName ? readFlowSetting(flow, `${noun}s.blacklist`) : undefined;
+  return readFlowSetting(flow, `${noun}s.exclude`) ?? ofOldName;
+}
 
 /** The default of `groups.exclude`. */
 export const isGroupExcludedByDefault = (flow: MirrorFile, group: string): boolean =>

@@ -16,7 +16,7 @@ import {
   type Weakness,
 } from '../../../session/risks/rule.ts';
 import type { MirrorFile } from '../run/options.ts';
-import { readEffectiveSettings } from '../run/properties.ts';
+import { internalTopics, readEffectiveSettings, storageTopics } from '../run/properties.ts';
 import { spellSetting } from '../spelling.ts';
 import { isGroupExcludedByDefault, matchCopiedTopics, readFlowSetting, readMirrorFilter } from './filters.ts';
 
@@ -97,12 +97,30 @@ export const mirrorLoop: Rule = {
   },
 };
 
+/**
+ * The lines that take effect. A connector prefers the line of its flow. A worker ignores that line, and
+ * prefers the one without a prefix to that of its cluster.
+ */
+function listReplicationKeys(flow: MirrorFile): string[] {
+  const find = (names: readonly string[], prefixes: readonly string[]): string[] =>
+    names.flatMap(
+      (name) =>
+        prefixes.map((prefix) => `${prefix}${name}replication.factor`).find((key) => key in flow.settings) ??
+        [],
+    );
+  return [
+    ...find(['', ...internalTopics.map((name) => `${name}.`)], [`${nameFlow(flow)}.`, '']),
+    ...find(
+      storageTopics.map((name) => `${name}.`),
+      ['', `${flow.target}.`],
+    ),
+  ];
+}
+
 export const mirrorReplicas: Rule = {
   find: (setup) =>
     listOutgoingFlows(setup).flatMap((flow): Weakness[] => {
-      const keys = Object.keys(flow.settings).filter(
-        (key) => key.endsWith('replication.factor') && readFlowSetting(flow, key) === '1',
-      );
+      const keys = listReplicationKeys(flow).filter((key) => flow.settings[key] === '1');
       if (keys.length === 0) return [];
       return [
         {
@@ -110,6 +128,31 @@ export const mirrorReplicas: Rule = {
           problem: `MirrorMaker creates topics with only 1 replica (${formatSome(keys)}), so mirroring stops while one broker is down`,
           remedy:
             'set the replication factors of MirrorMaker to 3, and add replicas to the topics that exist already',
+        },
+      ];
+    }),
+};
+
+/** A setting of the producer that writes the copies. The connector's line overrides that of the worker. */
+const readProducerSetting = (flow: MirrorFile, name: string): string | undefined =>
+  flow.settings[`${nameFlow(flow)}.producer.override.${name}`] ??
+  flow.settings[`${flow.target}.producer.${name}`];
+
+const spellProducerSetting = (flow: MirrorFile, name: string, value: string | number): string =>
+  flow.file === 'strimzi'
+    ? `producer.override.${name}: ${value} (config of sourceConnector)`
+    : `${nameFlow(flow)}.producer.override.${name}=${value}`;
+
+export const mirrorAcks: Rule = {
+  find: (setup) =>
+    listOutgoingFlows(setup).flatMap((flow): Weakness[] => {
+      const acks = readProducerSetting(flow, 'acks');
+      if (acks !== '0' && acks !== '1') return [];
+      return [
+        {
+          failure: 'region',
+          problem: `MirrorMaker writes with acks=${acks}, so if a leader of the standby cluster fails, copies are lost and never copied again`,
+          remedy: `set ${spellProducerSetting(flow, 'acks', 'all')}`,
         },
       ];
     }),
@@ -123,13 +166,7 @@ export const mirrorRecordSize: Rule = {
   isPerTopic: true,
   find: (setup) =>
     listOutgoingFlows(setup).flatMap((flow): Weakness[] => {
-      const key = 'producer.override.max.request.size';
-      const ofFlow = `${nameFlow(flow)}.${key}`;
-      const limit = Number(
-        flow.settings[ofFlow] ??
-          flow.settings[`${flow.target}.producer.max.request.size`] ??
-          defaultRequestBytes,
-      );
+      const limit = Number(readProducerSetting(flow, 'max.request.size') ?? defaultRequestBytes);
       const copies = matchCopiedTopics(flow);
       const topics = listOwnTopics(setup).filter(
         (each) => each.maxMessageBytes > limit + headerBytes && copies(each.name),
@@ -140,7 +177,7 @@ export const mirrorRecordSize: Rule = {
         {
           failure: 'region',
           problem: `records of ${formatSome(getNames(topics))} can have ${formatCount(largest)} bytes, but MirrorMaker stops copying at the first one over ${formatCount(limit)} bytes`,
-          remedy: `set ${flow.file === 'strimzi' ? `${key}: ${largest} (config of sourceConnector)` : `${ofFlow}=${largest}`}, and allow this size in the standby cluster`,
+          remedy: `set ${spellProducerSetting(flow, 'max.request.size', largest)}, and allow this size in the standby cluster`,
           topics: getNames(topics),
         },
       ];
@@ -176,13 +213,22 @@ export const offsetsNotMirrored: Rule = {
 /** The changes that turn on the sync of offsets. A placeholder needs none, and is listed as not checked. */
 function listSyncChanges(flow: MirrorFile): string[] {
   const settings = readEffectiveSettings(flow, flow.settings);
-  return (['emit.checkpoints', 'sync.group.offsets'] as const)
-    .flatMap((task) => [
-      /^false$/i.test(settings[`${task}.enabled`]) && spellSetting(flow, `${task}.enabled`, 'true'),
+  const isOff = (value = ''): boolean => /^false$/i.test(value);
+  const isStrimzi = flow.file === 'strimzi';
+  const offsetSyncs = 'emit.offset-syncs.enabled';
+  return [
+    // A connector that is missing, paused or stopped is read as one that emits nothing.
+    isStrimzi && isOff(settings['emit.checkpoints.enabled']) && 'state: running (in checkpointConnector)',
+    ...(['emit.checkpoints', 'sync.group.offsets'] as const).flatMap((task) => [
+      isOff(settings[`${task}.enabled`]) && spellSetting(flow, `${task}.enabled`, 'true'),
       Number(settings[`${task}.interval.seconds`]) < 0 &&
         spellSetting(flow, `${task}.interval.seconds`, '60'),
-    ])
-    .filter((change) => change !== false);
+    ]),
+    isOff(readFlowSetting(flow, offsetSyncs)) &&
+      (isStrimzi
+        ? `${offsetSyncs}: true (config of sourceConnector)`
+        : `${nameFlow(flow)}.${offsetSyncs}=true`),
+  ].filter((change) => change !== false);
 }
 
 /** @returns undefined if the file names no consumer group, and null if the id cannot be interpreted */

@@ -96,8 +96,8 @@ export function readEffectiveSettings(
   return Object.fromEntries(entries);
 }
 
-const internalTopics = ['checkpoints.topic', 'heartbeats.topic', 'offset-syncs.topic'];
-const storageTopics = ['offset.storage', 'status.storage', 'config.storage'];
+export const internalTopics = ['checkpoints.topic', 'heartbeats.topic', 'offset-syncs.topic'];
+export const storageTopics = ['offset.storage', 'status.storage', 'config.storage'];
 
 /** @param brokers of each cluster */
 export function completeProperties(

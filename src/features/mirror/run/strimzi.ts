@@ -115,7 +115,7 @@ function mergeConnectors(flow: StrimziMirror, say: Say): Properties {
   });
   if (sourceConnector === undefined)
     throw new UsageError('spec.mirrors: no sourceConnector is running, so MirrorMaker copies no records');
-  const [ofSource = {}, ofCheckpoint = {}] = [sourceConnector.config, checkpointConnector?.config];
+  const [ofSource = {}, ofCheckpoint = {}] = [sourceConnector.config, flow.checkpointConnector?.config];
   for (const [key, defaultValue] of Object.entries(checkpointConnector ? sharedDefaults : {})) {
     const [one, other] = [ofSource, ofCheckpoint].map((config) =>
       (config[key] ?? defaultValue).replace(/^[\w.]+\.(?=[A-Z])/, ''),
