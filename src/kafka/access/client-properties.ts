@@ -7,10 +7,13 @@ import { parseProperties } from './property-lines.ts';
  */
 export type SettingValues = Record<string, string | UsageError>;
 
+/** What stands before Kafka's name in a line for each client, and in a line for Kafka Streams itself. */
+export type Prefixes = Readonly<Record<'producer' | 'consumer', string> & { streams?: string }>;
+
 export interface ClientValues {
   values: SettingValues;
-  /** What the file has in place of `producer.` and `consumer.`, if the application chooses that. */
-  prefixes?: Readonly<Record<'producer' | 'consumer', string>>;
+  /** Missing if a new line needs at most `producer.` or `consumer.`. */
+  prefixes?: Prefixes;
   /** Names in the file that configure further producers and consumers. */
   otherClients?: readonly string[];
   /** What the application may also read, and `values` lacks. */
@@ -53,6 +56,12 @@ const securityLine = /^[ \t]*(producer\.|consumer\.)?(sasl|ssl)\.(?!\w+\.pem\b).
 
 /** The settings of a connector have this prefix, and win over those of its worker. */
 const overridePrefix = /^(producer|consumer)\.override\./;
+
+/** A connector ignores client settings without "override". */
+export const findConnectorPrefixes = (text: string): Pick<ClientValues, 'prefixes'> =>
+  /^[ \t]*(connector\.class|(producer|consumer)\.override\.)/m.test(text)
+    ? { prefixes: { producer: 'producer.override.', consumer: 'consumer.override.' } }
+    : {};
 
 export function parseClientProperties(text: string): SettingValues {
   // The programs that read files for librdkafka know no escapes.

@@ -6,6 +6,7 @@ import type { Say } from '../../base/say.ts';
 import { lineError } from '../../base/text/parse-yaml.ts';
 import { shortenList } from '../../base/text/words.ts';
 import { clientFlag, clientForms, explainWrongValue, findForm } from '../../model/cluster/setting-forms.ts';
+import type { Prefixes } from './client-properties.ts';
 import { locateSetting } from './locate-setting.ts';
 import { type PropertiesFile, readPropertiesFile } from './properties-file.ts';
 
@@ -29,12 +30,24 @@ export const isOfProducerAcks = (name: string): boolean => /outgoing|acks$/.test
 const isConnectWorker = (names: readonly string[]): boolean =>
   names.some((name) => name.startsWith('offset.storage.'));
 
+/** Connect replaces the defaults of the Java producer with these, in all versions. */
+function listConnectDefaults({ names, get }: PropertiesFile): Record<string, string> {
+  if (!isConnectWorker(names)) return {};
+  const isExactlyOnce = get('exactly.once.source.support')?.trim().toLowerCase() === 'enabled';
+  return {
+    'producer.acks': 'all',
+    'producer.enable.idempotence': String(isExactlyOnce),
+    'producer.max.in.flight.requests.per.connection': '1',
+    'producer.delivery.timeout.ms': String(2 ** 31 - 1),
+  };
+}
+
 /** What the names in a file tell about the application. */
 export interface ClientTraits {
   isStreams: boolean;
   hasTransactionalId: boolean;
   /** The prefixes that a new line needs so that no other line of the file overrides it. */
-  prefixes: Readonly<Record<'producer' | 'consumer', string>>;
+  prefixes: Prefixes;
 }
 
 export function findClientTraits({ names, prefixes }: PropertiesFile, isOfSpring: boolean): ClientTraits {
@@ -53,6 +66,23 @@ export function findClientTraits({ names, prefixes }: PropertiesFile, isOfSpring
         : { producer: '', consumer: '' }),
   };
 }
+
+/** @returns the keys of a line that sets `name` for one client. YAML nests them, and other files join them. */
+export function listKeys(file: PropertiesFile, role: 'producer' | 'consumer', name: string): string[] {
+  const { isStreams, prefixes } = findClientTraits(file, file.format === 'spring');
+  const prefixed = (isStreams && isOfStreamsItself(name) ? (prefixes.streams ?? '') : prefixes[role]) + name;
+  if (file.format === 'plain') return [prefixed];
+  if (file.format === 'quarkus') return prefixed.match(/"[^"]*"|[^.]+/g)!;
+  return [
+    'spring',
+    'kafka',
+    isStreams ? 'streams' : role,
+    ...(prefixed === 'acks' ? [] : ['properties']),
+    prefixed,
+  ];
+}
+
+const isOfStreamsItself = (name: string): boolean => name === 'commit.interval.ms';
 
 export interface ClientFile extends PropertiesFile {
   /**
@@ -98,12 +128,13 @@ export function readClientFile(path: string, say?: Say): ClientFile {
     say?.(
       `${path}: not checked: the tasks of a dead Connect worker also wait for scheduled.rebalance.max.delay.ms (5 minutes by default)`,
     );
-  const settings = Object.fromEntries(
+  const written = Object.fromEntries(
     used
       // The more specific name wins, wherever it is in the file.
       .sort((a, b) => Number(a.includes('main.consumer.')) - Number(b.includes('main.consumer.')))
       .map((name) => [toClientName(name), readValue(file, name)]),
   );
+  const settings = { ...listConnectDefaults(file), ...written };
   for (const name of ['acks', 'enable.idempotence'])
     if (`producer.${name}` in settings) delete settings[name];
   const applicationOnly = names.filter((name) => ofApplication.test(name.replace(clientPrefix, '')));

@@ -9,6 +9,7 @@ import { type EncodedText, readEncodedText } from '../../base/text/read-text-fil
 import {
   type ClientValues,
   type FileLibrary,
+  findConnectorPrefixes,
   parseClientProperties,
   recognizeLibrary,
   type SettingValues,
@@ -73,7 +74,7 @@ export function readPropertiesFile(
   const format = findFormat(file.text, path);
   const read = (decode: Decode, say: Say): ClientValues => {
     const text = decode(file, path);
-    if (format === 'plain') return { values: parseClientProperties(text) };
+    if (format === 'plain') return { values: parseClientProperties(text), ...findConnectorPrefixes(text) };
     const own =
       format === 'spring' ? readSpringFiles(path, file, decode, say) : readQuarkusFile(text, path, say);
     // One properties file can serve both the application and Kafka's command-line tools.

@@ -1,6 +1,7 @@
-/** Translates `kafka.*` and `mp.messaging.*` into the settings that Quarkus gives to Kafka's clients. */
+/** Translates `kafka.*`, `kafka-streams.*` and `mp.messaging.*` into the settings that Quarkus gives to Kafka's clients. */
 import { basename } from 'node:path';
 import type { Say } from '../../base/say.ts';
+import { clientForms, findForm } from '../../model/cluster/setting-forms.ts';
 import type { ClientValues, SettingValues } from './client-properties.ts';
 import { parseSpringFile, relaxName, type SpringDocument } from './spring/config-files.ts';
 import { readMap } from './spring/kafka-settings.ts';
@@ -13,14 +14,18 @@ const connector = 'smallrye-kafka';
 /** They say what a channel is connected to, and not how its client behaves. */
 const wiring = /^(connector|topics?|pattern)$/;
 
-/** The test has one producer and one consumer, which get the first Kafka channel of each direction. */
+/**
+ * The test has one producer and one consumer, which get the first Kafka channel of each direction. Without a
+ * channel, they get the settings of Kafka Streams.
+ */
 export function readQuarkusFile(
   text: string,
   path: string,
   say: Say,
   profiles = process.env.QUARKUS_PROFILE || 'prod',
 ): ClientValues {
-  const properties = applyProfiles(parseSpringFile(text, path), profiles);
+  const documents = parseSpringFile(text, path);
+  const properties = applyProfiles(documents, profiles);
   const [outgoing, ...otherOutgoing] = listChannels(properties, 'outgoing');
   const [incoming, ...otherIncoming] = listChannels(properties, 'incoming');
   const read = (prefix: string | undefined, role = ''): SettingValues =>
@@ -29,12 +34,24 @@ export function readQuarkusFile(
         .filter(([name]) => !wiring.test(name))
         .map(([name, value]) => [role + name, value]),
     );
-  const values = {
+  const ofQuarkusStreams = readMap(properties, 'quarkus.kafka-streams');
+  const ofStreams = read('kafka-streams');
+  const hasStreams = Object.keys({ ...ofQuarkusStreams, ...ofStreams }).length > 0;
+  const isStreams = hasStreams && outgoing === undefined && incoming === undefined;
+  const values: SettingValues = {
     ...read('kafka'),
     ...read(`mp.messaging.connector.${connector}`),
     ...read(outgoing, 'producer.'),
     ...read(incoming, 'consumer.'),
+    ...(isStreams && {
+      ...ofStreams,
+      'application.id':
+        ofQuarkusStreams['application-id'] ?? readMap(properties, 'quarkus.application').name ?? '*',
+    }),
   };
+  const toPrefix = (section: string): string =>
+    `${findProfilePrefix(documents, profiles, section)}${section}.`;
+  const streams = toPrefix('kafka-streams');
   const get = (name: string): unknown => values[`producer.${name}`] ?? values[name];
   const needsAllAcks = get('enable.idempotence') === 'true' || get('transactional.id') !== undefined;
   if (outgoing !== undefined && get('acks') === undefined && !needsAllAcks) {
@@ -47,8 +64,14 @@ export function readQuarkusFile(
   const locations = ['quarkus.config.locations'].filter((name) => properties.has(name));
   return {
     values,
-    prefixes: { producer: `${outgoing ?? 'kafka'}.`, consumer: `${incoming ?? 'kafka'}.` },
-    otherClients: [...otherOutgoing, ...otherIncoming].map((channel) => `${channel}.*`),
+    prefixes: isStreams
+      ? { producer: `${streams}producer.`, consumer: `${streams}consumer.`, streams }
+      : { producer: toPrefix(outgoing ?? 'kafka'), consumer: toPrefix(incoming ?? 'kafka') },
+    otherClients: [
+      ...otherOutgoing,
+      ...otherIncoming,
+      ...(hasStreams && !isStreams ? ['kafka-streams'] : []),
+    ].map((section) => `${section}.*`),
     unread: [...ofProfiles.map(({ name }) => name), ...locations].map((subject) => ({
       subject,
       reason: 'kafka-chaos reads only one file of a Quarkus application',
@@ -63,11 +86,27 @@ function applyProfiles(documents: readonly SpringDocument[], profiles: string): 
     .split(',')
     .flatMap((profile) =>
       all.flatMap(({ parts: [first = '', ...parts], value }) =>
-        first.startsWith('%') && first.slice(1).split(',').includes(profile) ? { parts, value } : [],
+        isOfProfile(first, profile) ? { parts, value } : [],
       ),
     );
   return new Map([...all, ...ofProfiles].map((each) => [relaxName(each.parts.join('.')), each]));
 }
+
+/** A new line needs the profile if a line of that profile tunes the same client, because that one would win. */
+function findProfilePrefix(documents: readonly SpringDocument[], profiles: string, section: string): string {
+  const isTuned = (profile: string): boolean =>
+    documents.some((document) =>
+      document.values().some(({ parts: [first = '', ...parts] }) => {
+        const name = parts.join('.');
+        return isOfProfile(first, profile) && name.startsWith(`${section}.`) && findForm(clientForms, name);
+      }),
+    );
+  const profile = profiles.split(',').findLast(isTuned);
+  return profile === undefined ? '' : `%${profile}.`;
+}
+
+const isOfProfile = (firstPart: string, profile: string): boolean =>
+  firstPart.startsWith('%') && firstPart.slice(1).split(',').includes(profile);
 
 /** @returns their prefixes */
 function listChannels(properties: SpringDocument, direction: 'incoming' | 'outgoing'): string[] {

@@ -93,7 +93,7 @@ function explainHazard(hazard: Hazard): string {
     case 'no-idempotence':
       return `${retryHarm}, and ${getLibrary(hazard.library).title} is not known to have an idempotent producer that prevents this. Use a library or a version that has one`;
     case 'idempotence-is-off':
-      return `${retryHarm}, and you have turned off idempotence in ${getLibrary(hazard.library).title}. First turn it on`;
+      return `${retryHarm}, and idempotence is turned off in ${getLibrary(hazard.library).title}. First turn it on`;
     case 'idempotence-needs-acks':
       return `${retryHarm}. Idempotence prevents this, but needs acks=all. In ${getLibrary(hazard.library).title}, first ${getLibrary(hazard.library).remedies['acks-all']}`;
     case 'too-many-in-flight':

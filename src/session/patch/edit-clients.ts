@@ -4,7 +4,7 @@ import { shortenPath } from '../../base/shorten-path.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';
 import { getChangeKey, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import type { SettingValues } from '../../kafka/access/client-properties.ts';
-import { findClientTraits } from '../../kafka/access/client-settings.ts';
+import { listKeys } from '../../kafka/access/client-settings.ts';
 import { type PropertiesFile, readPropertiesFile } from '../../kafka/access/properties-file.ts';
 import { readQuarkusFile } from '../../kafka/access/quarkus.ts';
 import { readKafkaSettings } from '../../kafka/access/spring/kafka-settings.ts';
@@ -37,17 +37,14 @@ export function editClients(
     read(text) {
       return known.getOrInsertComputed(text, () => readValues(path, text));
     },
-    findName: (change) => locate(change, file).name,
+    findName: (change) => findName(change, file),
     isKeyOf: (key, change) => isKeyOf(key, change, file),
     add(text, change, document) {
       if (hasVariable(path, text, change, file)) throw new PatchRefusal('variable', change.name);
-      const { keys } = locate(change, file);
+      const keys = listKeys(file, change.target, change.name);
       if (isYaml(text, path))
         return editYaml(text, (_, index) => (index === document ? [{ keys, value: change.value }] : []));
-      // A connector ignores client settings without "override".
-      const isConnector = /^[ \t]*(connector\.class|(producer|consumer)\.override\.)/m.test(text);
-      const name = isConnector ? `${change.target}.override.${change.name}` : keys.join('.');
-      return addProperty(text, document, name, change.value);
+      return addProperty(text, document, keys.join('.'), change.value);
     },
   };
   return {
@@ -84,7 +81,7 @@ const findSubject = ({ name }: ClientChange): EditPart['subject'] =>
 const kafkaKeys = {
   plain: /^/,
   spring: /^\.?spring\.kafka\./i,
-  quarkus: /^\.?(%[\w,-]+\.)?(kafka|mp\.messaging)\./,
+  quarkus: /^\.?(%[\w,-]+\.)?(kafka(-streams)?|mp\.messaging)\./,
 };
 const keysOfOtherClient = { producer: /\b(consumer|incoming)\./, consumer: /\b(producer|outgoing)\./ };
 
@@ -112,22 +109,14 @@ function spell(change: ClientChange, { library, names }: PropertiesFile): Client
   return written.length === 0 ? [change] : written.map((name) => ({ ...change, name }));
 }
 
-/** @returns the name that the reader gives to the setting, and the keys of a new line */
-function locate({ target, name }: ClientChange, file: PropertiesFile): { name: string; keys: string[] } {
-  const { isStreams, prefixes } = findClientTraits(file, file.format === 'spring');
-  // Kafka Streams reads this setting itself.
-  const prefixed = isStreams && name === 'commit.interval.ms' ? name : prefixes[target] + name;
-  if (file.format === 'plain') return { name: prefixed, keys: [prefixed] };
-  if (file.format === 'quarkus')
-    return {
-      name: prefixes[target] === 'kafka.' ? name : `${target}.${name}`,
-      keys: prefixed.match(/"[^"]*"|[^.]+/g)!,
-    };
-  const client = isStreams ? 'streams' : target;
-  return {
-    name: `${client}.${prefixed}`,
-    keys: ['spring', 'kafka', client, ...(prefixed === 'acks' ? [] : ['properties']), prefixed],
-  };
+/** The name that the reader gives to the line of `listKeys`. */
+function findName({ target, name }: ClientChange, file: PropertiesFile): string {
+  const keys = listKeys(file, target, name);
+  if (file.format === 'spring') return `${keys[2]}.${keys.at(-1)}`;
+  return keys
+    .join('.')
+    .replace(/^(%[\w-]+\.)?kafka(-streams)?\./, '')
+    .replace(/^(%[\w-]+\.)?mp\.messaging\.\w+\.("[^"]*"|[^.]+)|^\w+\.override/, target);
 }
 
 /** The values of a client file that the proof compares. */

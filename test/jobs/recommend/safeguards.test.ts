@@ -61,7 +61,7 @@ test.each([
 
 test.each([
   ['acks=1', 'needs acks=all'],
-  ['enable.idempotence=false', 'you have turned off idempotence'],
+  ['enable.idempotence=false', 'idempotence is turned off'],
   ['max.in.flight.requests.per.connection=10', 'allows only 5 requests in flight'],
 ])('a producer with %s keeps its request timeout', async (line, reason) => {
   const { lines, prose } = await recommend(`${objective} --client-config clients`, { clients: line });

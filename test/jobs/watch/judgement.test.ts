@@ -277,7 +277,7 @@ test.each([
 });
 
 test('summary.md shows the wait of the kafkajs group only if the watch judges it', () => {
-  const show = (applications) => {
+  const show = (applications: Run['workload']['applications']) => {
     const run = literalRun({
       ...healthy,
       change,

@@ -103,14 +103,14 @@ test('a recovery that never came fails its expectation', () => {
 
 test('comparisons and trends show no recovery if only the test topic recovered', () => {
   const measure = 'recovery.afterStartMs';
-  const unrecovered = { waitedMs: 120_000, problems: [], causedBy: 'kafka' };
-  const show = (run) => [
+  const unrecovered = { waitedMs: 120_000, problems: [], causedBy: 'kafka' as const };
+  const show = (run: Run) => [
     getComparableValue(run, measure),
     listValues(run).some((each) => each.measure === measure),
     listNeverReached(run).includes(measure),
   ];
   expect(show(base)).toEqual([4_300, true, false]);
-  expect(show({ ...base, wholeCluster: { ...base.wholeCluster, unrecovered } })).toEqual([
+  expect(show({ ...base, wholeCluster: { ...base.wholeCluster!, unrecovered } })).toEqual([
     Infinity,
     false,
     true,

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { readClientFile } from '../../../src/kafka/access/client-settings.ts';
+import { listKeys, readClientFile } from '../../../src/kafka/access/client-settings.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -68,4 +68,37 @@ test.each([
   ['main.consumer.max.poll.records=1', 'consumer.max.poll.records=2', { 'consumer.max.poll.records': '1' }],
 ])('%s wins over %s in any order', (specific, general, expected) => {
   expect([read(specific, general), read(general, specific)]).toEqual([expected, expected]);
+});
+
+test('a Connect worker has the producer defaults of Connect, and not those of the Java client', () => {
+  const worker = 'offset.storage.topic=connect-offsets';
+  expect(read(worker)).toMatchObject({ 'producer.acks': 'all', 'producer.enable.idempotence': 'false' });
+  expect(read(worker, 'producer.acks=1')).toMatchObject({ 'producer.acks': '1' });
+  expect(read(worker, 'exactly.once.source.support=enabled')).toMatchObject({
+    'producer.enable.idempotence': 'true',
+  });
+});
+
+test('Quarkus gives the settings of Kafka Streams to the clients, unless it has a channel', () => {
+  const streams = [
+    'quarkus.kafka-streams.application-id=a',
+    'kafka-streams.consumer.session.timeout.ms=9000',
+  ];
+  expect(read(...streams)).toEqual({ 'consumer.session.timeout.ms': '9000' });
+  expect(read(...streams, 'mp.messaging.incoming.a.topic=a')).toEqual({});
+  expect(readClientFile(join(folder, 'client.properties')).otherClients).toEqual(['kafka-streams.*']);
+});
+
+test.each([
+  ['retries=1', 'acks'],
+  ['offset.storage.topic=offsets', 'producer.acks'],
+  ['connector.class=FileStreamSource', 'producer.override.acks'],
+  ['spring.kafka.producer.retries=1', 'spring.kafka.producer.acks'],
+  ['mp.messaging.outgoing.a.acks=1', 'mp.messaging.outgoing.a.acks'],
+  ['%prod.mp.messaging.outgoing.a.acks=1', '%prod.mp.messaging.outgoing.a.acks'],
+  ['%prod.mp.messaging.outgoing.a.topic=a', 'mp.messaging.outgoing.a.acks'],
+  ['quarkus.kafka-streams.topics=a', 'kafka-streams.producer.acks'],
+])('beside %s, a new line takes effect as %s', (line, key) => {
+  read(line);
+  expect(listKeys(readClientFile(join(folder, 'client.properties')), 'producer', 'acks').join('.')).toBe(key);
 });

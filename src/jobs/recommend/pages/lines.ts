@@ -3,6 +3,7 @@
 import { indent, wrapText } from '../../../base/text/words.ts';
 import type { Change } from '../../../judge/analysis/timeouts/change.ts';
 import type { ClientRole } from '../../../judge/analysis/timeouts/situation.ts';
+import type { Prefixes } from '../../../kafka/access/client-properties.ts';
 import {
   formatValue,
   getLibrary,
@@ -13,7 +14,7 @@ import {
 /** How the team's files spell settings. */
 export interface Syntax {
   isSpring: boolean;
-  prefixes: Readonly<Record<ClientRole, string>>;
+  prefixes: Prefixes;
   isStreams: boolean;
   isStrimzi: boolean;
   ofOwnFiles?: (Syntax & { library: string | undefined; role: ClientRole | undefined })[];
@@ -85,7 +86,7 @@ function formatChange(change: Change, syntax: Syntax): string {
     return comment(getLibrary(library).commentSign ?? '#') + (library === 'other' ? `Set ${line}.` : line);
   }
   const ofSpring = syntax.isSpring ? `spring.kafka.${syntax.isStreams ? 'streams' : role}.properties.` : '';
-  return `${comment('#')}${ofSpring}${change.isOfStreams ? '' : syntax.prefixes[role]}${name}=${formatValue(library, key, value)}`;
+  return `${comment('#')}${ofSpring}${change.isOfStreams ? (syntax.prefixes.streams ?? '') : syntax.prefixes[role]}${name}=${formatValue(library, key, value)}`;
 }
 
 function findKafkajsPlace({ role, key, name }: Change): string {

@@ -1,3 +1,5 @@
+import { listKeys } from '../../../kafka/access/client-settings.ts';
+import type { TeamFile } from '../../../kafka/access/team-files.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import { hasRole } from '../../../model/cluster/team-client.ts';
 import { listConcerned, listImpacts, mapRacks, namePartition } from '../impacts.ts';
@@ -14,25 +16,29 @@ import { countRackSizes, countReplicasForRacks, listCrowdedTopics } from './rack
 import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
 
 /** One value for each file of a producer, undefined if the file does not tell, and a weak default. */
-export const listAcks = ({ clients = [], hasWeakDefaultAcks }: RealSetup): (string | undefined)[] =>
-  clients
-    .filter((file) => hasRole(file, 'producer'))
-    .map(({ settings }) => {
-      const read = (key: string): string | undefined =>
-        (settings[`producer.${key}`] ?? settings[key])?.trim();
-      return read('acks') ?? (read('enable.idempotence') === 'true' ? 'all' : undefined);
-    })
-    .concat(hasWeakDefaultAcks ? ['1'] : []);
+export const listAcks = (setup: RealSetup): (string | undefined)[] =>
+  listProducerFiles(setup)
+    .map(readAcks)
+    .concat(setup.hasWeakDefaultAcks ? ['1'] : []);
+
+const listProducerFiles = ({ clients = [] }: RealSetup): TeamFile[] =>
+  clients.filter((file) => hasRole(file, 'producer'));
+
+function readAcks({ settings }: TeamFile): string | undefined {
+  const read = (key: string): string | undefined => (settings[`producer.${key}`] ?? settings[key])?.trim();
+  return read('acks') ?? (read('enable.idempotence') === 'true' ? 'all' : undefined);
+}
 
 export const weakAcks: Rule = {
   find(setup) {
     const acks = listAcks(setup).find((each) => each === '0' || each === '1');
     if (acks === undefined) return [];
+    const file = listProducerFiles(setup).find((each) => readAcks(each) === acks);
     return [
       {
         failure: 'broker',
         problem: `your producers use acks=${acks}, so a leader that fails loses the records that its followers have not fetched yet`,
-        remedy: 'set acks=all',
+        remedy: `set ${file === undefined ? 'acks' : listKeys(file, 'producer', 'acks').join('.')}=all`,
         command: 'run leader-loses-cluster',
       },
     ];
