@@ -1,7 +1,8 @@
 /** The verdicts of the matchers for test runners, with the messages of their failures. */
 
+import { inspect } from 'node:util';
 import { formatDuration } from '../../base/text/words.ts';
-import type { TopicRecord } from './cluster.ts';
+import { type Found, listMissingIds } from './find-ids.ts';
 import { acknowledgedBeforeRead, type FaultAwareWatch, type WatchResult } from './watch.ts';
 
 export interface MatcherResult {
@@ -14,6 +15,9 @@ export interface MatcherResult {
  * @throws Error if that is inconclusive, so that a test with `not` fails, too
  */
 export function describeAvailability(result: WatchResult, limitMs: number): MatcherResult {
+  // Test runners check no types, and every comparison with '5s' or NaN would pass.
+  if (typeof limitMs !== 'number' || !(limitMs >= 0))
+    throw new TypeError(`the limit must be a number of milliseconds, not ${inspect(limitMs)}`);
   const { name, windows, longestMs, thresholdMs, longestMaskedMs, ok, errors } = result;
   if (ok === 0) return fail(`${name} never succeeded: ${listErrors(errors)}`);
   // Shorter outages than the threshold are not noticed.
@@ -46,8 +50,6 @@ export function describeAvailability(result: WatchResult, limitMs: number): Matc
   return { pass: true, message: () => `${name} ${took}, which is within the limit of ${limit}` };
 }
 
-type Found = Iterable<string | Pick<TopicRecord, 'key' | 'value'>>;
-
 /**
  * Like `describeLosses`. An item that was acknowledged after the read began need not be among what was found.
  * @throws Error if such items cannot be told from lost ones
@@ -63,46 +65,23 @@ export function describeLossesOfWatch(watch: FaultAwareWatch, found: Found): Mat
 
 /**
  * Whether every acknowledged string is among what was found.
- * @throws Error if nothing was acknowledged
+ * @throws Error if the strings are no ids, or if `found` has neither records nor strings
  */
 export function describeLosses(acknowledged: readonly string[], found: Found): MatcherResult {
-  if (acknowledged.length === 0) {
-    throw new Error(
-      'nothing was acknowledged, so data loss cannot be checked; the watched function must return the id of the item that it wrote',
-    );
-  }
-  const whole = new Set<string>();
-  const values: string[] = [];
-  for (const each of found) {
-    if (typeof each === 'string') whole.add(each);
-    else {
-      whole.add(each.key).add(each.value);
-      values.push(each.value);
-    }
-  }
-  const text = values.join('\n');
-  const words = joinWords(text);
-  const isFound = (id: string) =>
-    whole.has(id) || words.includes(joinWords(id)) || (id.length >= longIdLength && text.includes(id));
-  const lost = acknowledged.filter((id) => !isFound(id));
-  const [example] = lost;
-  if (example === undefined) {
+  const [first] = acknowledged;
+  const remedy =
+    'so data loss cannot be checked; the watched function must return the id of the item that it wrote';
+  if (first === undefined) throw new Error(`nothing was acknowledged, ${remedy}`);
+  if (2 * new Set(acknowledged).size < acknowledged.length)
+    throw new Error(`most calls returned the same text as another call, such as ${first}, ${remedy}`);
+  const lost = listMissingIds(acknowledged, found);
+  if (lost.length === 0)
     return { pass: true, message: () => `all ${acknowledged.length} acknowledged items were found` };
-  }
+  const doubt =
+    lost.length === acknowledged.length ? '; check that the watched function returns nothing but the id' : '';
   return fail(
-    `${lost.length} of ${acknowledged.length} acknowledged items were lost, for example ${example}`,
+    `${lost.length} of ${acknowledged.length} acknowledged items were lost, for example ${lost[0]}${doubt}`,
   );
-}
-
-/**
- * In a binary format, such as Avro, another letter can stand directly before an id. A long id is unique all
- * the same.
- */
-const longIdLength = 16;
-
-/** Compares whole words, because order 7 is not order 17. */
-function joinWords(text: string): string {
-  return ` ${text.match(/[\p{L}\p{N}_-]+/gu)?.join(' ') ?? text} `;
 }
 
 function fail(message: string): MatcherResult {

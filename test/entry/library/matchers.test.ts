@@ -92,7 +92,25 @@ describe('losses', () => {
     expect(verdict.message()).toBe('1 of 2 acknowledged items were lost, for example 7');
   });
 
+  test('does not take a quantity or a customer for a lost numeric id', () => {
+    const order = (id: number) => ({ key: '2', value: JSON.stringify({ id, items: [{ quantity: 2 }] }) });
+    expect(describeLosses(['1', '2', '3'], [1, 2, 3].map(order)).pass).toBe(true);
+    expect(describeLosses(['1', '2', '3'], [1, 3].map(order)).message()).toMatch(/^1 of 3 .* 2$/);
+  });
+
+  test('a response that is always the same proves nothing', () => {
+    expect(() => describeLosses(['ok', 'ok', 'ok'], [{ key: '', value: 'ok' }])).toThrow('cannot be checked');
+  });
+
+  test.each([[Promise.resolve([])], [[{ id: 'a' }]], [[7]]])('names what it needs instead of %o', (found) => {
+    expect(() => describeLosses(['a'], found as never)).toThrow('a list of ids as strings');
+  });
+
   test('nothing acknowledged proves nothing, also with "not"', () => {
     expect(() => describeLosses([], records)).toThrow('data loss cannot be checked');
   });
+});
+
+test.each(['5s', Number.NaN, undefined])('%s is no limit for an outage', (limit) => {
+  expect(() => describeAvailability(steady, limit as never)).toThrow('must be a number of milliseconds');
 });
