@@ -34,7 +34,9 @@ export function describeIssue(issue: z.core.$ZodRawIssue): string | undefined {
     case 'unrecognized_keys':
       return `has an unknown field ${issue.keys.map((key) => `"${key}"`).join(', ')}`;
     case 'invalid_value':
-      return `must be one of ${issue.values.join(', ')}, not ${shorten(issue.input)}`;
+      return typeof issue.input !== 'string' && issue.values.includes(String(issue.input))
+        ? `must be a string: put ${issue.input} in quotes`
+        : `must be one of ${issue.values.join(', ')}, not ${shorten(issue.input)}`;
     default:
       return undefined;
   }
