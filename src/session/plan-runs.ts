@@ -14,7 +14,6 @@ import { changePauses } from '../runner/experiment/fault-duration.ts';
 import { explainUnfit } from '../runner/experiment/fits.ts';
 import { loadExperiment } from '../runner/experiment/load.ts';
 import { suitePurposes } from '../runner/experiment/suites.ts';
-import { listVersions } from '../runner/method.ts';
 import { listDeclarations } from '../runner/participants/index.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import type { Execution } from './execute.ts';
@@ -228,12 +227,13 @@ async function chooseCluster(
   experiments: readonly Experiment[],
   { say, signal, project }: Context,
 ): Promise<ChosenCluster> {
-  const hasBothModes =
-    !includesNight(request.suite, project) &&
-    experiments.some((each) => needsZooKeeper(each) || isUpgrade(each));
+  // The night tests the team's cluster, whatever one of its experiments needs.
+  const deciding = includesNight(request.suite, project) ? [] : experiments;
+  const hasBothModes = deciding.some(needsZooKeeper);
   const cluster = await chooseTestCluster(request, setup, hasBothModes ? defaultModes : ['kraft'], {
     say,
     signal,
+    experiments: deciding,
     reportsDifferences: setup.assessment !== undefined,
   });
   if (hasBothModes && setup.cluster.modes === undefined && !cluster.modes.includes('zk'))
@@ -249,6 +249,3 @@ function needsZooKeeper(experiment: Experiment): boolean {
   if (modes.includes('zk-to-kraft') && !modes.includes('kraft')) return true;
   return modes.includes('zk') && !listDeclarations(experiment).some(({ ignoresMode }) => ignoresMode);
 }
-
-/** An upgrade cannot begin with the newest version. */
-const isUpgrade = ({ method }: Experiment): boolean => listVersions(method).length > 0;

@@ -6,6 +6,8 @@ import { findRealNodes } from '../kafka/setup/real-nodes.ts';
 import { chooseKafkaVersion, type Mode } from '../model/cluster/mode.ts';
 import { formatSettings } from '../model/cluster/settings.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
+import type { Experiment } from '../runner/experiment/experiment.ts';
+import { listVersions } from '../runner/method.ts';
 import { askEngineForLimits, readKafkaSettings, type Surroundings } from './ask-engine.ts';
 import { readClusterFlags } from './options/cluster.ts';
 import type { ClusterFlags } from './options/shared-options.ts';
@@ -18,22 +20,29 @@ interface SetupSurroundings extends Surroundings {
   reportsDifferences?: boolean;
 }
 
-/**
- * @param defaultModes for a team whose files and options do not tell its mode
- * @param surroundings.otherModes further modes that the default version must have
- */
+interface VersionNeeds {
+  /** Further modes that the default version must have. */
+  otherModes?: readonly Mode[];
+  /** They can decide the version, unless the team has named one. */
+  experiments?: readonly Experiment[];
+}
+
+/** @param defaultModes for a team whose files and options do not tell its mode */
 export async function chooseTestCluster(
   flags: ClusterFlags & Pick<Surroundings, 'dryRun'>,
   { files, cluster: ofTeam }: Pick<TeamSetup, 'files' | 'cluster'>,
   defaultModes: readonly Mode[],
-  { otherModes = [], ...surroundings }: SetupSurroundings & { otherModes?: readonly Mode[] },
+  { otherModes = [], experiments = [], ...surroundings }: SetupSurroundings & VersionNeeds,
 ): Promise<WantedCluster> {
   const cluster = readClusterFlags(
-    { ...flags, kafka: ofTeam.kafkaVersion },
+    { ...flags, kafka: ofTeam.kafkaVersion ?? experiments.find(({ kafka }) => kafka)?.kafka },
     chooseModes(ofTeam, defaultModes),
   );
-  if (cluster.isVersionOpen && otherModes.length > 0)
-    cluster.kafkaVersion = chooseKafkaVersion([...cluster.modes, ...otherModes], cluster.image);
+  // An upgrade cannot begin with the newest version, so it begins with the last one that has ZooKeeper.
+  const isUpgrade = experiments.some(({ method }) => listVersions(method).length > 0);
+  const needed: readonly Mode[] = isUpgrade ? ['zk'] : otherModes;
+  if (cluster.isVersionOpen && needed.length > 0)
+    cluster.kafkaVersion = chooseKafkaVersion([...cluster.modes, ...needed], cluster.image);
   const complete = await addSetup(cluster, files, { ...surroundings, dryRun: flags.dryRun });
   return { ...complete, missingOnEngine: await askEngineForLimits() };
 }

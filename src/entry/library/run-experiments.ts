@@ -108,7 +108,13 @@ export async function runExperiments(
   // Migrations, and experiments of one mode, run in their own mode. The newest Kafka may not have it.
   const otherModes = flags.mode ? [] : chosen.flatMap(({ modes }) => (modes.includes(mode) ? [] : modes));
   const chooseCluster = (setup: TeamSetup) =>
-    chooseTestCluster(flags, setup, [mode], { say, signal, otherModes, reportsDifferences: true });
+    chooseTestCluster(flags, setup, [mode], {
+      say,
+      signal,
+      otherModes,
+      experiments: chosen,
+      reportsDifferences: true,
+    });
   const request: RunRequest = { ...flags, experiment: [], repeat, retry, seed, out, clusters: 'fresh' };
   const plan = await planRuns(request, { project, say, signal }, { experiments: chosen, chooseCluster });
   const execution: Execution = {

@@ -26,6 +26,8 @@ export const experimentSchema = z.strictObject({
     .array(z.enum(modes))
     .nonempty()
     .default([...standingModes]),
+  /** The Kafka version that it begins with, and the only one on which it runs. Default: any version. */
+  kafka: z.string().optional(),
   /** Built-in suites, or suites of your own. Default: `extended`, or `upgrades` with `migration()`. */
   suites: z.array(kebabCase).default(['extended']),
   /** A suite begins with the highest priority, so that likely findings come first. Default: 0. */

@@ -9,7 +9,12 @@ import { findFault } from '../../faults/index.ts';
 import { explainUnmet, isAbility } from '../../model/cluster/abilities/index.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
 import { explainUnsupported, type Mode, type Sizes } from '../../model/cluster/mode.ts';
-import { mergeSettings, parseSettings, type Settings } from '../../model/cluster/settings.ts';
+import {
+  mergeSettings,
+  parseSettings,
+  rejectUnreadSettings,
+  type Settings,
+} from '../../model/cluster/settings.ts';
 import { explainUnbootable, type WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
@@ -119,6 +124,7 @@ export function plan(
     for (const run of runs) {
       const { mode, settings } = run;
       refuseUnmeasuredExpectations(run, cluster);
+      if (!isFitted) rejectUnreadSettings(mode, mergeSettings(experiment.settings, requested));
       if (!cluster.running) rejectUnsupportedCluster(mode, cluster.kafkaVersion, requested);
       refuseMissingGroupProtocol(experiment.workload, settings, mode, cluster);
       for (const { checkSettings } of listDeclarations(experiment)) checkSettings?.(settings);
@@ -164,11 +170,12 @@ function findObstacle(
   }: Pick<Planned, 'experiment' | 'mode' | 'sizes' | 'settings' | 'topics'>,
   { kafkaVersion, running, missingOnEngine }: WantedCluster,
 ): { reason: string; refusal: string } | undefined {
-  const { name, workload } = experiment;
+  const { name, workload, kafka = kafkaVersion } = experiment;
   const refusal = findRefusal(experiment, 'any');
   if (refusal !== undefined) return { reason: refusal, refusal: `${name} cannot run: ${refusal}` };
   const needs = listClusterNeeds(experiment);
   const missing =
+    (kafka === kafkaVersion ? undefined : `it begins with Kafka ${kafka}, not ${kafkaVersion}`) ??
     explainMissingTransactions(workload, kafkaVersion) ??
     listFaults(experiment.method)
       .map(({ fault }) => findFault(fault).validateVersion?.(kafkaVersion, mode))

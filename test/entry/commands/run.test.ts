@@ -1,11 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Request } from '../../../src/entry/commands/definitions/index.ts';
 import { run } from '../../../src/entry/commands/run.ts';
 import { alerts } from '../../../src/features/alerts/command.ts';
 import type { Alert } from '../../../src/features/alerts/measure.ts';
+import { rollingUpgrade } from '../../../src/jobs/upgrade/rehearsal/upgrade-experiment.ts';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
 import { defaultKafkaVersion, newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import type { TypedCommand } from '../../../src/session/options/command.ts';
@@ -146,9 +147,37 @@ test.each<[string[], Flags, string]>([
   expect(new Set(printed.stdout.match(/(?<=Kafka\s+)\d\S+/g))).toEqual(new Set([version]));
 });
 
-test('an upgrade in KRaft mode does not begin with the newest version', async () => {
-  await run({ experiment: ['rolling-upgrade'], dryRun: true }, terminalOf());
-  expect(printed.stdout.match(/links,\s+Kafka\s+(\d\S+)/)?.[1]).toBe(defaultKafkaVersion);
+describe('an experiment of your own', () => {
+  const dryRun = (fields: object, flags = {}) => {
+    const file = join(out, 'own.ts');
+    const expectations = [{ name: 'nothing lost', measure: 'safety.lost', equals: 0 }];
+    const experiment = { name: 'own', shows: 'It waits.', method: [], expectations, ...fields };
+    writeFileSync(file, `export default ${JSON.stringify(experiment)};`);
+    return run({ experiment: [file], mode: ['kraft'], dryRun: true, ...flags }, terminalOf());
+  };
+  const readVersion = () => printed.stdout.match(/links,\s+Kafka\s+(\d\S+)/)?.[1];
+  const upgrade = rollingUpgrade({ from: '4.1.2', to: '4.3.1', mode: 'kraft' });
+
+  test('upgrades from the version that it names', async () => {
+    await dryRun(upgrade);
+    expect(readVersion()).toBe('4.1.2');
+  });
+
+  test('is refused on another version than it names', async () => {
+    await expect(dryRun(upgrade, { kafka: '4.4.0' })).rejects.toThrow(
+      'it begins with Kafka 4.1.2, not 4.4.0',
+    );
+  });
+
+  test('does not begin an upgrade with the newest version', async () => {
+    await dryRun({ method: [{ do: 'roll', role: 'broker', kafka: '4.3.1' }] });
+    expect(readVersion()).toBe(defaultKafkaVersion);
+  });
+
+  test('is refused if it gives a setting to a role that ignores it', async () => {
+    const settings = { broker: { 'broker.session.timeout.ms': '3000' } };
+    await expect(dryRun({ settings })).rejects.toThrow('only controllers use this setting');
+  });
 });
 
 test('--fault-for is stored with each run, and the result lists the expectations that were not checked', async () => {

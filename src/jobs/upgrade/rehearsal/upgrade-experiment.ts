@@ -48,6 +48,7 @@ export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
     name: `upgrade-${inName(from)}-to-${inName(to)}`,
     shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then upgrades the ${mode === 'zk' ? 'protocol version' : 'feature levels'}.`,
     modes: [mode],
+    kafka: from,
     suites: [],
     ...(mode === 'zk' && { settings: keepProtocol(from) }),
     workload: rehearsalWorkload,
