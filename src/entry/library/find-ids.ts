@@ -41,19 +41,22 @@ function searchIdField(records: readonly KeyAndValue[], ids: readonly string[]):
   return (id) => idField?.has(id) ?? false;
 }
 
-/** The key, and each field of a JSON value. Any other value is one field. */
-function listFields({ key, value }: KeyAndValue): [name: string, text: string][] {
-  const fields: [string, string][] = [['key', key]];
+type Field = [name: string, text: string];
+
+/** The key, and each field of a JSON value or each column of any other value. */
+function listFields({ key, value }: KeyAndValue): Field[] {
   try {
-    JSON.parse(value, (name, content) => {
-      // The elements of an array are one field.
-      if (typeof content !== 'object') fields.push([`value.${name.replace(/^\d+$/, '')}`, String(content)]);
-      return content;
-    });
+    return [['key', key], ...flatten(JSON.parse(value), 'value')];
   } catch {
-    fields.push(['value.', value]);
+    return [['key', key], ...value.split(/[,;|\t]/).map((text, i): Field => [`column ${i}`, text])];
   }
-  return fields;
+}
+
+/** The elements of an array are one field. */
+function flatten(content: unknown, name: string): Field[] {
+  if (Array.isArray(content)) return content.flatMap((each) => flatten(each, name));
+  if (typeof content !== 'object' || content === null) return [[name, String(content)]];
+  return Object.entries(content).flatMap(([key, each]) => flatten(each, `${name}.${key}`));
 }
 
 /** Ids are compared as whole words, because order 7 is not order 17. */

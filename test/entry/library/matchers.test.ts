@@ -92,9 +92,10 @@ describe('losses', () => {
     expect(verdict.message()).toBe('1 of 2 acknowledged items were lost, for example 7');
   });
 
-  test('does not take a quantity or a customer for a lost numeric id', () => {
-    const order = (id: number) => ({ key: '2', value: JSON.stringify({ id, items: [{ quantity: 2 }] }) });
+  test('does not take an item, a price or a customer for a lost numeric id', () => {
+    const order = (id: number) => ({ key: '2', value: JSON.stringify({ id, items: [{ id: 2 }] }) });
     expect(describeLosses(['1', '2', '3'], [1, 2, 3].map(order)).pass).toBe(true);
+    expect(describeLosses(['1', '2'], [{ key: '', value: '1,2.50' }]).pass).toBe(false);
     expect(describeLosses(['1', '2', '3'], [1, 3].map(order)).message()).toMatch(/^1 of 3 .* 2$/);
   });
 
