@@ -23,7 +23,7 @@ interface SetupSurroundings extends Surroundings {
 interface VersionNeeds {
   /** Further modes that the default version must have. */
   otherModes?: readonly Mode[];
-  /** They can decide the version, unless the team has named one. */
+  /** They decide the version if all of them name the same one, and the team names none. */
   experiments?: readonly Experiment[];
 }
 
@@ -34,8 +34,9 @@ export async function chooseTestCluster(
   defaultModes: readonly Mode[],
   { otherModes = [], experiments = [], ...surroundings }: SetupSurroundings & VersionNeeds,
 ): Promise<WantedCluster> {
+  const [own, ...others] = new Set(experiments.map(({ kafka }) => kafka));
   const cluster = readClusterFlags(
-    { ...flags, kafka: ofTeam.kafkaVersion ?? experiments.find(({ kafka }) => kafka)?.kafka },
+    { ...flags, kafka: ofTeam.kafkaVersion ?? (others.length === 0 ? own : undefined) },
     chooseModes(ofTeam, defaultModes),
   );
   // An upgrade cannot begin with the newest version, so it begins with the last one that has ZooKeeper.

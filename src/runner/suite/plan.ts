@@ -175,7 +175,9 @@ function findObstacle(
   if (refusal !== undefined) return { reason: refusal, refusal: `${name} cannot run: ${refusal}` };
   const needs = listClusterNeeds(experiment);
   const missing =
-    (kafka === kafkaVersion ? undefined : `it begins with Kafka ${kafka}, not ${kafkaVersion}`) ??
+    (kafka === kafkaVersion
+      ? undefined
+      : `it begins with Kafka ${kafka}, not ${kafkaVersion} (see --kafka)`) ??
     explainMissingTransactions(workload, kafkaVersion) ??
     listFaults(experiment.method)
       .map(({ fault }) => findFault(fault).validateVersion?.(kafkaVersion, mode))
