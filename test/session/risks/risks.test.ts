@@ -269,6 +269,7 @@ describe('a mirror', () => {
     [['b->a.enabled=true', identity], ['✗ mirror-loop']],
     [['b->c.enabled=true', 'c->a.enabled=true', identity], ['✗ mirror-loop']],
     [['b->a.enabled=true', 'b->a.topics=replies', identity], []],
+    [['a->b.topics=replies', 'b->a.enabled=true', 'b->a.topics=orders', identity], []],
     [['a->b.producer.override.max.request.size=1048576'], ['✗ mirror-record-size']],
   ])('%j', async (lines, risks) => {
     const sound = [

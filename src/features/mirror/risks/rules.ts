@@ -39,6 +39,9 @@ export const listOutgoingFlows = ({ flows = [] }: RealSetup): MirrorFile[] =>
 
 const nameFlow = ({ source, target }: MirrorFile): string => `${source}->${target}`;
 
+const keepsNames = (flow: MirrorFile): boolean =>
+  readFlowSetting(flow, 'replication.policy.class')?.endsWith('.IdentityReplicationPolicy') ?? false;
+
 const spellFilter = (flow: MirrorFile, key: 'topics' | 'groups'): string =>
   flow.file === 'strimzi' ? `${key}Pattern` : `${nameFlow(flow)}.${key}`;
 
@@ -49,7 +52,12 @@ export const topicsNotMirrored: Rule = {
     const filters = flows.flatMap((flow) => readMirrorFilter(flow, 'topic') ?? []);
     const [first] = filters;
     if (first === undefined || filters.length < flows.length) return [];
-    const tests = [...flows.map(matchCopiedTopics), ...filters.map(({ isExcluded }) => isExcluded)];
+    // Such copies keep their names, and copying them back would be a loop.
+    const incoming = setup.flows!.filter((flow) => flow.target === flows[0]!.source && keepsNames(flow));
+    const tests = [
+      ...[...flows, ...incoming].map(matchCopiedTopics),
+      ...filters.map(({ isExcluded }) => isExcluded),
+    ];
     const missed = getNames(listOwnTopics(setup)).filter((name) => !tests.some((matches) => matches(name)));
     const hint = /[\w-]\*/.test(first.written)
       ? '; it takes regular expressions, so write .* instead of *'
@@ -70,11 +78,7 @@ export const mirrorLoop: Rule = {
     const { flows = [] } = setup;
     const home = flows[0]?.source;
     // The default policy puts the source into the name of a copy, and so notices when a topic returns.
-    const blind = flows
-      .filter((flow) =>
-        readFlowSetting(flow, 'replication.policy.class')?.endsWith('.IdentityReplicationPolicy'),
-      )
-      .map((flow) => ({ ...flow, copies: matchCopiedTopics(flow) }));
+    const blind = flows.filter(keepsNames).map((flow) => ({ ...flow, copies: matchCopiedTopics(flow) }));
     if (blind.length < 2) return [];
     const returnsHome = (name: string): boolean => {
       const taken = blind.filter(({ copies }) => copies(name));
