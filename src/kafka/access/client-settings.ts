@@ -32,7 +32,7 @@ const isConnectWorker = (names: readonly string[]): boolean =>
 
 /** Connect replaces the defaults of the Java producer with these, in all versions. */
 function listConnectDefaults({ names, get }: PropertiesFile): Record<string, string> {
-  if (!isConnectWorker(names)) return {};
+  if (!isConnectWorker(names) && !names.includes('connector.class')) return {};
   const isExactlyOnce = get('exactly.once.source.support')?.trim().toLowerCase() === 'enabled';
   return {
     'producer.acks': 'all',
@@ -73,13 +73,10 @@ export function listKeys(file: PropertiesFile, role: 'producer' | 'consumer', na
   const prefixed = (isStreams && isOfStreamsItself(name) ? (prefixes.streams ?? '') : prefixes[role]) + name;
   if (file.format === 'plain') return [prefixed];
   if (file.format === 'quarkus') return prefixed.match(/"[^"]*"|[^.]+/g)!;
-  return [
-    'spring',
-    'kafka',
-    isStreams ? 'streams' : role,
-    ...(prefixed === 'acks' ? [] : ['properties']),
-    prefixed,
-  ];
+  // Spring has a key for acks, but a line below `properties` would override it.
+  const hasOwnKey =
+    prefixed === 'acks' && !file.sources.some(({ text }) => /properties\b.*acks\b/s.test(text));
+  return ['spring', 'kafka', isStreams ? 'streams' : role, ...(hasOwnKey ? [] : ['properties']), prefixed];
 }
 
 const isOfStreamsItself = (name: string): boolean => name === 'commit.interval.ms';

@@ -140,6 +140,8 @@ const clientFormats = 'a client.properties file, or the application.yml of a Spr
 
 /** @throws UsageError if the file is damaged, or does not configure a client */
 function refuseOtherContent(names: readonly string[], format: Format, text: string): void {
+  if (format === 'spring' && names.length === 0 && text.includes('connector.class'))
+    throw new UsageError('this is a connector of Kafka Connect; pass its settings as a properties file');
   if (format === 'spring' && names.length === 0)
     throw new UsageError(`the file has no Kafka client settings under spring.kafka; pass ${clientFormats}`);
   if (format !== 'plain') return;

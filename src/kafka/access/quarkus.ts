@@ -1,6 +1,8 @@
 /** Translates `kafka.*`, `kafka-streams.*` and `mp.messaging.*` into the settings that Quarkus gives to Kafka's clients. */
 import { basename } from 'node:path';
 import type { Say } from '../../base/say.ts';
+import { isYaml } from '../../base/text/parse-yaml.ts';
+import { shortenList } from '../../base/text/words.ts';
 import { clientForms, findForm } from '../../model/cluster/setting-forms.ts';
 import type { ClientValues, SettingValues } from './client-properties.ts';
 import { parseSpringFile, relaxName, type SpringDocument } from './spring/config-files.ts';
@@ -25,6 +27,7 @@ export function readQuarkusFile(
   profiles = process.env.QUARKUS_PROFILE || 'prod',
 ): ClientValues {
   const documents = parseSpringFile(text, path);
+  if (isYaml(text, path)) removeDottedKeys(documents, say);
   const properties = applyProfiles(documents, profiles);
   const [outgoing, ...otherOutgoing] = listChannels(properties, 'outgoing');
   const [incoming, ...otherIncoming] = listChannels(properties, 'incoming');
@@ -77,6 +80,21 @@ export function readQuarkusFile(
       reason: 'kafka-chaos reads only one file of a Quarkus application',
     })),
   };
+}
+
+/** In YAML, Quarkus puts such a key in quotes, so that no client recognizes it. */
+function removeDottedKeys(documents: readonly SpringDocument[], say: Say): void {
+  const keys = new Set<string>();
+  for (const document of documents)
+    for (const [name, { key = '' }] of document) {
+      if (!key.includes('.') || !/kafka|messaging/.test(name) || !findForm(clientForms, key)) continue;
+      document.delete(name);
+      keys.add(key);
+    }
+  if (keys.size > 0)
+    say(
+      `Quarkus ignores ${shortenList([...keys].join(', '))}, because a YAML key must not have dots; nest each word below the one before it`,
+    );
 }
 
 /** A name such as `%prod.kafka.acks` wins over the plain name if its profile is active. */

@@ -94,6 +94,7 @@ test.each([
   ['offset.storage.topic=offsets', 'producer.acks'],
   ['connector.class=FileStreamSource', 'producer.override.acks'],
   ['spring.kafka.producer.retries=1', 'spring.kafka.producer.acks'],
+  ['spring.kafka.producer.properties.acks=1', 'spring.kafka.producer.properties.acks'],
   ['mp.messaging.outgoing.a.acks=1', 'mp.messaging.outgoing.a.acks'],
   ['%prod.mp.messaging.outgoing.a.acks=1', '%prod.mp.messaging.outgoing.a.acks'],
   ['%prod.mp.messaging.outgoing.a.topic=a', 'mp.messaging.outgoing.a.acks'],
@@ -101,4 +102,15 @@ test.each([
 ])('beside %s, a new line takes effect as %s', (line, key) => {
   read(line);
   expect(listKeys(readClientFile(join(folder, 'client.properties')), 'producer', 'acks').join('.')).toBe(key);
+});
+
+test('Quarkus ignores a YAML key with dots', () => {
+  const path = join(folder, 'application.yml');
+  const channel = '{ session.timeout.ms: 9000, request: { timeout: { ms: 5000 } } }';
+  writeFileSync(path, `mp:\n  messaging: { incoming: { orders: ${channel} } }`);
+  const said: string[] = [];
+  expect(readClientFile(path, (line) => said.push(line)).settings).toEqual({
+    'consumer.request.timeout.ms': '5000',
+  });
+  expect(said.join()).toContain('Quarkus ignores session.timeout.ms');
 });

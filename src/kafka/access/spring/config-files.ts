@@ -5,6 +5,8 @@ export interface SpringProperty {
   /** The parts of the name as they are written: `a.b[c.d]` has the parts a, b and c.d. */
   parts: string[];
   value: string;
+  /** The innermost key, as it is written. */
+  key?: string;
 }
 
 /** The properties of a document, by their relaxed names. */
@@ -32,7 +34,9 @@ export function parseSpringFile(text: string, path: string): SpringDocument[] {
   );
 }
 
-function flatten(data: unknown, parts: string[]): SpringProperty[] {
-  if (!isMap(data) && !Array.isArray(data)) return [{ parts, value: String(data) }];
-  return Object.entries(data).flatMap(([key, value]) => flatten(value, [...parts, ...splitName(key)]));
+function flatten(data: unknown, parts: string[], key = ''): SpringProperty[] {
+  if (!isMap(data) && !Array.isArray(data)) return [{ parts, value: String(data), key }];
+  return Object.entries(data).flatMap(([name, value]) =>
+    flatten(value, [...parts, ...splitName(name)], name),
+  );
 }
