@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test, vi } from 'vitest';
 import { javaProgram } from '../../../src/drivers/java/java-program.ts';
 import type { ChaosCluster } from '../../../src/entry/library/cluster.ts';
+import { explainCause } from '../../../src/features/service/causes/explain-cause.ts';
+import { findWaits } from '../../../src/features/service/failure.ts';
 import { describeGuarantee } from '../../../src/features/service/matchers.ts';
 import { type ServiceResult, startCluster } from '../../../src/index.ts';
 import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
@@ -46,6 +48,17 @@ async function buildCommand({
   ].join(' ');
 }
 
+/** A matcher explains only a broken guarantee. The other causes have the words that a run prints. */
+function explain(result: ServiceResult): string {
+  const { pass, message } = describeGuarantee(result);
+  if (!pass) return message();
+  const { libraries } = findWaits(result);
+  return result.causes
+    .map((cause) => explainCause(cause, result.expect, libraries))
+    .map(({ evidence, advice }) => `Why: ${evidence}\nWhat to do: ${advice}`)
+    .join('\n');
+}
+
 let attempts = 0;
 
 async function runAttempt(attempt: Attempt): Promise<ServiceResult & { printed: string }> {
@@ -67,7 +80,7 @@ async function runAttempt(attempt: Attempt): Promise<ServiceResult & { printed: 
       await vi.waitFor(() => service.untilFlowing(), 120_000);
     }
     const result = await service.result(attempt.guarantee);
-    const printed = describeGuarantee(result).message();
+    const printed = explain(result);
     console.log(`${printed}\nLongest stall: ${result.silenceMs} ms`);
     return { ...result, printed };
   } finally {
