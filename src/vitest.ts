@@ -77,7 +77,8 @@ declare module 'vitest' {
     toProcessAtLeastOnce(): Promise<void>;
     /**
      * Passes if every string that the watch acknowledged before the read is in `found`: as an element, as a
-     * record's key, or as a whole word in its value. Numbers must all be in the same field. Throws if nothing was acknowledged.
+     * record's key, or as a whole word in its value. Numbers must all be in the same field.
+     * Throws if nothing was acknowledged.
      * @param found such as `await cluster.records('orders')`, or the ids from a database
      */
     toLoseNothing(found: Iterable<string | Pick<TopicRecord, 'key' | 'value'>>): void;

@@ -67,7 +67,7 @@ export function findClientTraits({ names, prefixes }: PropertiesFile, isOfSpring
   };
 }
 
-/** @returns the keys of a line that sets `name` for one client. YAML nests them, and other files join them. */
+/** @returns the keys of a line that sets `name` for one client, which YAML nests and other files join */
 export function listKeys(file: PropertiesFile, role: 'producer' | 'consumer', name: string): string[] {
   const { isStreams, prefixes } = findClientTraits(file, file.format === 'spring');
   const prefixed = (isStreams && isOfStreamsItself(name) ? (prefixes.streams ?? '') : prefixes[role]) + name;

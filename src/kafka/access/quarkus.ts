@@ -1,4 +1,4 @@
-/** Translates `kafka.*`, `kafka-streams.*` and `mp.messaging.*` into the settings that Quarkus gives to Kafka's clients. */
+/** Translates the file of a Quarkus application into the settings that Kafka's clients get. */
 import { basename } from 'node:path';
 import type { Say } from '../../base/say.ts';
 import { isYaml } from '../../base/text/parse-yaml.ts';
@@ -110,7 +110,7 @@ function applyProfiles(documents: readonly SpringDocument[], profiles: string): 
   return new Map([...all, ...ofProfiles].map((each) => [relaxName(each.parts.join('.')), each]));
 }
 
-/** A new line needs the profile if a line of that profile tunes the same client, because that one would win. */
+/** If a profile tunes a client, a new line needs that profile too, or the old line would win. */
 function findProfilePrefix(documents: readonly SpringDocument[], profiles: string, section: string): string {
   const isTuned = (profile: string): boolean =>
     documents.some((document) =>

@@ -50,7 +50,7 @@ test.each([{}, { topics: [{ name: 'a', partitions: 1, replicationFactor: 2, conf
   'two brokers are enough: %j',
   (files) => {
     const { experiment } = read({ from: '3.9.2', to: '4.4.0', brokers: 2 }, files);
-    expect(plan([experiment], readClusterFlags({ brokers: 2 }, ['kraft']))).toHaveLength(1);
+    expect(plan([experiment], readClusterFlags({ brokers: 2, kafka: '3.9.2' }, ['kraft']))).toHaveLength(1);
   },
 );
 

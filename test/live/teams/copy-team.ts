@@ -46,7 +46,7 @@ export async function linkLibrdkafka(folder: string): Promise<void> {
 
 async function installLibrdkafka(cwd: string): Promise<void> {
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ allowScripts: { [librdkafkaPackage]: true } }));
-  // If no binary can be downloaded, the build would also try to download OpenSSL. This uses that of the system.
+  // If no binary can be downloaded, the build must use the system's OpenSSL instead of downloading it.
   const env = { ...process.env, CKJS_LINKING: 'dynamic' };
   // Under `npm run --silent`, this npm would not say why it failed.
   await runCommand('npm', ['install', '--no-audit', '--loglevel=error', librdkafkaPackage], { cwd, env });
