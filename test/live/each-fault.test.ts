@@ -86,7 +86,18 @@ const groups: Group[] = [
   {
     name: 'storage',
     injections: [{ fault: 'reformat' }],
-    expectations: [{ name: 'no acknowledged record is left', measure: 'safety.kept', equals: 0 }],
+    expectations: [
+      { name: 'acknowledged records are lost', measure: 'safety.lost', atLeast: 1 },
+      { name: 'no acknowledged record is left', measure: 'safety.kept', equals: 0 },
+    ],
+  },
+  {
+    name: 'a-past',
+    workload: { past: {} },
+    injections: [
+      { fault: 'administer', with: { operation: 'add-partition' } },
+      { fault: 'open-transaction' },
+    ],
   },
 ];
 
