@@ -1,6 +1,7 @@
 import { docsPath } from '../../base/installation.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import {
+  consumerErrors,
   type ErrorSource,
   recordedNames,
   recordedPatterns,
@@ -67,9 +68,11 @@ export function normalizeMeasure(measure: string): string {
 export function explainUnknownError(measure: string, source?: ErrorSource): string | undefined {
   const parsed = parseErrorMeasure(measure);
   if (parsed === undefined || (isOfClient(parsed) && source === undefined)) return undefined;
-  const { counts, error } = parsed;
+  const { counts, prefix, error } = parsed;
   const names = recordedNames[source ?? 'node'];
   const name = findErrorName(error);
+  if (prefix === '' && consumerErrors.includes(name ?? error))
+    return `${counts} counts only the errors of writes, and only consumers get ${error}; limit the outage of a group instead, such as groups.NAME.longestMs`;
   if (names.includes(name ?? error) || recordedPatterns[source ?? 'node']?.test(error)) return undefined;
   if (!isSent({ error: { name: toKafkaStyle(error) } }))
     return `${error} marks writes that were not sent, and these do not count as errors; use produce.notSent`;

@@ -58,6 +58,7 @@ test.each([
   ['errors.FETCH_CLIENT_TIMEOUT', 'there is no error'],
   ['errors.HELD_BACK', 'use produce.notSent'],
   ['errors.QUEUE_FULL', 'an error of another client library'],
+  ['errors.RebalanceInProgressException', 'counts only the errors of writes'],
   ['errors.constructor', 'there is no error'],
 ])('refuses %s', (measure, message) => {
   expect(explainUnknownMeasure(measure)).toContain(message);

@@ -60,6 +60,13 @@ export const failoverErrors: readonly string[] = splitNames(`
   CONNECTION_FAILED NOT_CONNECTED ECONNREFUSED ECONNRESET EPIPE Error
 `);
 
+/** A broker returns them only to consumers. */
+export const consumerErrors: readonly string[] = splitNames(`
+  OFFSET_OUT_OF_RANGE REBALANCE_IN_PROGRESS ILLEGAL_GENERATION UNKNOWN_MEMBER_ID MEMBER_ID_REQUIRED
+  FENCED_INSTANCE_ID FENCED_MEMBER_EPOCH STALE_MEMBER_EPOCH INCONSISTENT_GROUP_PROTOCOL INVALID_SESSION_TIMEOUT
+  GROUP_AUTHORIZATION_FAILED GROUP_MAX_SIZE_REACHED UNSTABLE_OFFSET_COMMIT OFFSET_METADATA_TOO_LARGE
+`);
+
 /** Names that cannot be listed: the codes of errors that a library does not know, and those of Node.js. */
 export const recordedPatterns: Readonly<Partial<Record<ErrorSource, RegExp>>> = {
   node: /^(ERROR_\d+|ERR_(SSL|OSSL|TLS|SOCKET|STREAM|BUFFER|INVALID_ARG|INTERNAL)_\w+|ERR_OUT_OF_RANGE)$/,
