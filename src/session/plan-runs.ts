@@ -143,12 +143,13 @@ async function listRuns(
   const hasFixedModes =
     (request.mode ?? (suite && request.brokerConfig)) !== undefined || includesNight(suite, project);
   const fit = isAttached ? selectFit(changed, running, { suite, say }) : changed;
+  const { builtIn } = listMembers(suite, project);
   const options: PlanOptions = {
     useOwnModes: !hasFixedModes,
     repeat,
     set: listNamingSettings(cluster, project),
     skipUnfit: (suite ?? only ?? names) !== undefined,
-    suitesThatKeepSetup: listMembers(suite, project).builtIn.filter((name) => name in suitePurposes),
+    suitesThatKeepSetup: builtIn.filter((name) => name in suitePurposes),
     onSkip: (experiment, reason) => skipped.push({ experiment, reason }),
     say,
   };
@@ -157,6 +158,14 @@ async function listRuns(
     ? await planForEngine(fit, cluster, options, { say, signal, dryRun })
     : plan(fit, cluster, options);
   const whole = assignRisks(planned.filter(only ?? (() => true)), setup.assessment);
+  // A built-in suite has experiments for each mode. Only those that the user has chosen would be missed.
+  const chosen = fit.filter(({ suites }) => !suites.some((name) => builtIn.includes(name)));
+  const handled = [...planned.map((run) => run.experiment.name), ...skipped.map((each) => each.experiment)];
+  skipped.push(
+    ...listSkipped(chosen, ({ name, modes }) =>
+      handled.includes(name) ? undefined : `it runs only in ${modes.join(', ')} mode`,
+    ),
+  );
   reportSkipped(skipped, say, request.verbose);
   if (whole.length === 0) {
     throw new UsageError(

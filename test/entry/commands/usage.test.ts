@@ -320,6 +320,15 @@ test('extended skips its service experiment for an application that is no servic
   );
 });
 
+test('a suite names an experiment of the user that needs another mode, but not its own', async () => {
+  const args = ['run', 'migration', '--suite', 'core', '--mode', 'kraft', '--dry-run'];
+  const { status, stderr } = await execute(args);
+  expect(status).toBe(0);
+  expect(stderr.match(/skipped .* runs only in .* mode/g)).toEqual([
+    'skipped migration, because it runs only in zk-to-kraft mode',
+  ]);
+});
+
 describe.each([
   'run kill-leader --mode kraft --kafka 3.9.2',
   'sweep kill-leader --kafka 3.9.2 --set controller:broker.session.timeout.ms=4000,9000',
