@@ -131,7 +131,13 @@ export function readClientFile(path: string, say?: Say): ClientFile {
       .sort((a, b) => Number(a.includes('main.consumer.')) - Number(b.includes('main.consumer.')))
       .map((name) => [toClientName(name), readValue(file, name)]),
   );
-  const settings = { ...listConnectDefaults(file), ...written };
+  const defaults = listConnectDefaults(file);
+  const settings = { ...defaults, ...written };
+  const idempotence = 'producer.enable.idempotence';
+  if (defaults[idempotence] === 'false' && !(idempotence in written)) {
+    const key = listKeys(file, 'producer', 'enable.idempotence').join('.');
+    say?.(`${path}: using ${key}=false, the default of Kafka Connect`);
+  }
   for (const name of ['acks', 'enable.idempotence'])
     if (`producer.${name}` in settings) delete settings[name];
   const applicationOnly = names.filter((name) => ofApplication.test(name.replace(clientPrefix, '')));

@@ -79,6 +79,17 @@ test('a Connect worker has the producer defaults of Connect, and not those of th
   });
 });
 
+test.each([
+  ['offset.storage.topic=offsets', 'using producer.enable.idempotence=false'],
+  ['connector.class=FileStreamSource', 'using producer.override.enable.idempotence=false'],
+  ['connector.class=FileStreamSource\nproducer.override.enable.idempotence=true', undefined],
+])('for %s, names the line that keeps idempotence off', (text, expected) => {
+  read(text);
+  const said: string[] = [];
+  readClientFile(join(folder, 'client.properties'), (line) => said.push(line));
+  expect(/using \S+=false/.exec(said.join())?.[0]).toBe(expected);
+});
+
 test('Quarkus gives the settings of Kafka Streams to the clients, unless it has a channel', () => {
   const streams = [
     'quarkus.kafka-streams.application-id=a',
