@@ -14,7 +14,10 @@ const inTimeMs = 5 * 60_000;
 
 export type RunWithAlerts = Run & { alerts: NonNullable<Run['alerts']> };
 
-type PredictedState = 'pending' | 'uncertain';
+/** In these states, it is not known whether a lasting failure would fire the alert. */
+export const doubtfulStates = ['uncertain', 'late'] as const;
+
+type PredictedStates = readonly ('pending' | (typeof doubtfulStates)[number])[];
 
 export interface AlertGate {
   outcome: Outcome;
@@ -27,16 +30,16 @@ export interface AlertGate {
 export function decideAlertGate(results: readonly Result[]): AlertGate {
   const noticeable = listRuns(results).filter(isNoticeable);
   const unevaluated = noticeable.filter(({ alerts }) => alerts === null);
-  const unnoticed = listSilentRuns(results).filter((run) => !isInTime(run, 'pending'));
-  const uncertain = unnoticed.filter((run) => isInTime(run, 'uncertain'));
+  const unnoticed = listSilentRuns(results).filter((run) => !isInTime(run, ['pending']));
+  const uncertain = unnoticed.filter((run) => isInTime(run, doubtfulStates));
   if (unnoticed.length > uncertain.length) return { outcome: 'failed', unevaluated, uncertain };
   const isProved = noticeable.length > 0 && unevaluated.length + uncertain.length === 0;
   return { outcome: isProved ? 'passed' : 'inconclusive', unevaluated, uncertain };
 }
 
 /** A predicted alert is enough only if no record was lost: records do not come back by themselves. */
-const isInTime = (run: RunWithAlerts, state: PredictedState): boolean =>
-  (getFirstAlertMs(run, state) ?? Infinity) <= inTimeMs && !run.safety.lost;
+const isInTime = (run: RunWithAlerts, states: PredictedStates): boolean =>
+  (getFirstAlertMs(run, states) ?? Infinity) <= inTimeMs && !run.safety.lost;
 
 const listRuns = (results: readonly Result[]): Run[] =>
   getFinalResults(results).flatMap(({ run }) => run ?? []);
@@ -60,8 +63,8 @@ export const hasFired = ({ alerts }: RunWithAlerts): boolean =>
 /** After which time an alert would have fired if the failure had lasted; undefined if none would. */
 export function getFirstAlertMs(
   { alerts }: RunWithAlerts,
-  wanted: PredictedState = 'pending',
+  wanted: PredictedStates = ['pending'],
 ): number | undefined {
-  const pending = alerts.rules.filter(({ state }) => state === wanted);
+  const pending = alerts.rules.filter(({ state }) => wanted.some((each) => each === state));
   return min(pending, ({ afterMs }) => afterMs ?? Infinity);
 }

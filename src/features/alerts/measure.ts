@@ -5,17 +5,17 @@ import { combineFolds, type Fold, listEvents, mapResult } from '../../model/hist
 import { count, ms, msOrNull } from '../../model/history/measures/schema.ts';
 import { ceilMs, floorMs } from '../../model/history/measures/time.ts';
 
-const state = z.enum(['fired', 'pending', 'uncertain', 'false alarm', 'silent', 'no data']);
+const state = z.enum(['fired', 'pending', 'uncertain', 'late', 'false alarm', 'silent', 'no data']);
 
 const alert = z.object({
   name: z.string(),
   severity: z.string().optional(),
   forMs: ms('How long the condition must be true before the alert fires'),
   state: state.describe(
-    'How the alert reacted. fired: it fired because of a fault; pending: it would have fired if the fault had lasted longer; uncertain: its condition was true, but describes a change and can end before the alert fires, even if the fault lasts; false alarm: its condition was true without a fault; silent: it did not react; no data: it cannot fire, or it fires only because a Prometheus time series does not exist',
+    'How the alert reacted. fired: it fired because of a fault; pending: it would have fired if the fault had lasted longer; uncertain: its condition was true, but describes a change and can end before the alert fires, even if the fault lasts; late: its condition became true just after a healing began, so the healing may have caused it; false alarm: its condition was true without a fault; silent: it did not react; no data: it cannot fire, or it fires only because a Prometheus time series does not exist',
   ),
   afterMs: msOrNull(
-    'Time from the first fault until the alert fired (for a pending or uncertain alert: until it would have fired if its condition had stayed true); null if never',
+    'Time from the first fault until the alert fired (for a pending, uncertain or late alert: until it would have fired if its condition had stayed true); null if never',
   ),
   active: z
     .array(z.object({ fromMs: ms('Start'), toMs: ms('End'), firingMs: msOrNull('When it fired') }))
@@ -104,10 +104,10 @@ function judge(
   const endNs = startedNs >= healingNs ? healingNs + latencyNs : Infinity;
   const caused = judged.filter(({ fromNs }) => fromNs >= stepNs && fromNs < endNs);
   const firingNs = Math.min(...caused.map(({ firingNs }) => firingNs ?? Infinity));
-  /** The condition was still true when a healing began. */
-  const pending = caused.find(({ fromNs, toNs }) =>
-    healings.some((ns) => fromNs < ns + latencyNs && ns <= toNs),
-  );
+  const findAtHealing = (toleranceNs: number) =>
+    caused.find(({ fromNs, toNs }) => healings.some((ns) => fromNs <= ns + toleranceNs && ns <= toNs));
+  const pending = findAtHealing(0);
+  const late = findAtHealing(latencyNs);
   const sinceFault = (ns: number) => ceilMs(Math.max(0, ns - faultNs));
   const [state, afterMs] = ((): [Alert['state'], number | null] => {
     // With a long `for`, an alert that is always true does not fire in a run.
@@ -119,6 +119,7 @@ function judge(
     if (firingNs < Infinity) return ['fired', sinceFault(firingNs)];
     if (pending !== undefined)
       return [forMs < windowMs ? 'pending' : 'uncertain', sinceFault(pending.fromNs) + forMs];
+    if (late !== undefined) return ['late', sinceFault(late.fromNs) + forMs];
     return [problems.length > 0 ? 'no data' : 'silent', null];
   })();
   return {

@@ -17,6 +17,7 @@ import type { Result } from '../../judge/formats/suite-json.ts';
 import { formatOutages } from '../../reports/tables.ts';
 import {
   type AlertGate,
+  doubtfulStates,
   getFirstAlertMs,
   hasFired,
   isNoticeable,
@@ -116,7 +117,7 @@ function describeSilence(run: RunWithAlerts): string {
   const loss = lost ? ` and ${pluralize(lost, 'record')} lost` : '';
   const first =
     firstMs === undefined
-      ? `no alert${getFirstAlertMs(run, 'uncertain') === undefined ? '' : ' is certain to fire'}`
+      ? `no alert${getFirstAlertMs(run, doubtfulStates) === undefined ? '' : ' is certain to fire'}`
       : `the first alert would have fired after ${formatLongDuration(firstMs)}`;
   return `${formatLongDuration(run.produce.longestMs!)}${loss}; ${first}`;
 }
@@ -187,6 +188,7 @@ const alertStates = {
   pending: 'would fire if the fault lasted longer',
   'false alarm': 'false alarm',
   uncertain: 'may never fire',
+  late: 'reacted only during the healing',
   'no data': 'no data',
   silent: 'did not fire',
 };

@@ -61,6 +61,7 @@ function describeAlerts(alerts: Alerts, { faults }: Pick<RunContext, 'faults'>):
       'may never fire, because "for" outlasts the range of the query',
       select('uncertain').map(({ name }) => name),
     ],
+    ['reacted only during the healing', select('late').map(({ name }) => name)],
     ['false alarm', select('false alarm').map(({ name }) => name)],
   ] as const;
   const texts = parts

@@ -41,7 +41,7 @@ test.each([
     { ...active(12, 41), windowMs: 30_000 },
     { state: 'uncertain', afterMs: 32_000 },
   ],
-  ['would fire, and was noticed late', active(44, 50), { state: 'pending', afterMs: 64_000 }],
+  ['was noticed only during the healing', active(44, 50), { state: 'late', afterMs: 64_000 }],
   ['becomes true when a broker restarts', active(47, 50), { state: 'silent', afterMs: null }],
   ['fires when a broker restarts', active(47, 50, 47), { state: 'silent', afterMs: null }],
   ['notices a clean shutdown before it ends', active(9.5, 50, 9.5), { state: 'fired', afterMs: 0 }],

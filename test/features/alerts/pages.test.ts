@@ -82,6 +82,12 @@ test('an alert that may never fire does not pass the gate', () => {
   expect(formatAlerts([result('long', 30_000, [shrinks])])).toMatch(/may never fire\n.*Shrinks/s);
 });
 
+test('an alert that reacted only during the healing neither passes nor fails the gate', () => {
+  const results = [result('long', 30_000, [alert('NoController', 'late', 45_000)])];
+  expect(decideAlertGate(results).outcome).toBe('inconclusive');
+  expect(formatAlerts(results)).toContain('no alert is certain to fire');
+});
+
 test('the terminal lists false alarms, and alerts without data', () => {
   const text = formatAlerts(results);
   expect(text).toMatch(/long kraft 3\.9\.2 {4}Down \(61\.0 s\)\n {2}silent kraft 3\.9\.2 {2}–\n/);
