@@ -69,6 +69,7 @@ groups:
           description: Look for long garbage collections, slow disks and a slow network of the controllers.
           experiments: controller-changes-often
 
+      # KRaft has this metric only since Kafka 3.9.
       - alert: KafkaUncleanLeaderElection
         expr: sum by (cluster) (increase(kafka_controller_controllerstats_uncleanleaderelections_total[5m])) > 0
         labels: { severity: critical }
@@ -105,9 +106,14 @@ groups:
           description: Look for errors in the logs of the consumers. If there are none, start more consumers.
           experiments: consumer-cut-off
 
-      # 0 means that the broker has just started.
+      # 0 means that the broker has just started. Before Kafka 4.2, a node with both roles has only the second metric, which
+      # includes the idle threads of its controller and therefore misses an overload.
       - alert: KafkaRequestHandlersBusy
-        expr: 0 < kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka"} < 0.1
+        expr: >-
+          0 < (
+            kafka_server_kafkarequesthandlerpool_brokerrequesthandleravgidle_percent{job="kafka"}
+            or kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent{job="kafka"}
+          ) < 0.1
         for: 5m
         labels: { severity: warning }
         annotations:
