@@ -6,13 +6,11 @@ import { decideAlertGate } from './gate.ts';
 import { explainInconclusiveGate } from './pages.ts';
 
 /** `alerts`: runs a suite, and lets Prometheus evaluate the user's rules. */
-export const alerts: CommandOf<typeof alertsCommand> = async (
-  { file, suite = 'smoke', gate, ...flags },
-  terminal,
-) => {
-  const { status, results } = await runSelected({ ...flags, experiment: [], suite, alerts: file }, terminal, {
-    use: alertsCommand.setup,
-  });
+export const alerts: CommandOf<typeof alertsCommand> = async ({ file, suite, gate, ...flags }, terminal) => {
+  // In KRaft, the failovers of the default suite are too short for the gate.
+  const experiment = gate && suite === undefined ? ['not-enough-replicas'] : [];
+  const request = { ...flags, experiment, suite: suite ?? 'smoke', alerts: file };
+  const { status, results } = await runSelected(request, terminal, { use: alertsCommand.setup });
   if (!gate || flags.dryRun) return status;
   const decided = decideAlertGate(results);
   if (decided.outcome === 'failed') return exitStatus.failed;

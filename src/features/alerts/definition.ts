@@ -27,8 +27,10 @@ export const alertsCommand = {
     dryRun: 'print the plan without starting anything',
   },
   options: {
-    suite: option('<name>', `the suite to run: ${suites.join(', ')} (default: smoke)`, (name, flag) =>
-      oneOf(suites)(name, flag),
+    suite: option(
+      '<name>',
+      `the suite to run: ${suites.join(', ')} (default: smoke, and with --gate also the experiment not-enough-replicas)`,
+      (name, flag) => oneOf(suites)(name, flag),
     ),
     ...bothModes,
     ...testCluster,
