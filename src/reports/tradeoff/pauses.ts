@@ -20,6 +20,7 @@ import {
   type SweepPoint,
 } from '../../judge/analysis/tradeoff/points.ts';
 import {
+  getLongestOutageMs,
   hasPauses,
   type RecommendedByPause,
   type Tradeoff,
@@ -79,6 +80,12 @@ export function describeChoiceByPause(
   const { point, candidates, standard } = recommended;
   const { longestPauseMs } = limits;
   const excluded = points.filter(isComplete).filter((each) => !candidates.includes(each));
+  // The table shows medians, which can be within the limit.
+  const nameExcluded = (each: CompletePoint): string => {
+    const longestMs = getLongestOutageMs(each, longestPauseMs);
+    const isTooLong = longestMs > (limits.maxOutageMs ?? Infinity) && Number.isFinite(longestMs);
+    return isTooLong ? `${each.name} (an outage of ${formatDuration(longestMs)})` : each.name;
+  };
   const reasons =
     longestPauseMs === undefined
       ? describeRanges(recommended)
@@ -90,7 +97,7 @@ export function describeChoiceByPause(
         ];
   return [
     ...reasons,
-    ...(excluded.length === 0 ? [] : [`Your limits exclude ${excluded.map(({ name }) => name).join(', ')}.`]),
+    ...(excluded.length === 0 ? [] : [`Your limits exclude ${excluded.map(nameExcluded).join(', ')}.`]),
     ...(standard === undefined || standard === point ? [] : [describePrice(point, standard)]),
     ...adviseHeartbeat(point),
     'An election moves the leadership of all partitions that the broker leads, and later moves it back. Clients get errors and retry, and writes with acks=1 can be lost. Elections take longer with more partitions; measure that with "sweep --partitions".',

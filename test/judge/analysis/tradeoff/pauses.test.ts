@@ -106,7 +106,9 @@ describe('the timeout for a team', () => {
   });
 
   test('names the values that its limits leave out', () => {
-    expect(describeFor({ maxOutageMs: 6_000 })).toContain('Your limits exclude 9000, 18000.');
+    expect(describeFor({ maxOutageMs: 6_000 })).toMatch(
+      /Your limits exclude 9000 \(an outage of [\d.]+ s\), 18000 \(/,
+    );
   });
 
   test('says that longer pauses were not measured', () => {
