@@ -33,13 +33,15 @@ export function planSweep(
   { axes = [], points, repeat, seed, say }: SweepOptions,
 ): Planned[] {
   const { set: names } = maskData({ axes, set: points });
+  // Most messages are the same for all points.
+  const messages = new Set<string>();
   const all = points.flatMap((set, i) =>
-    // All points skip the same clients.
-    plan(experiments, cluster, { repeat, set, say: i === 0 ? say : undefined }).map((run) => ({
+    plan(experiments, cluster, { repeat, set, say: (line) => messages.add(line) }).map((run) => ({
       ...run,
       set: names[i]!,
     })),
   );
+  for (const message of messages) say?.(message);
   return createRandom(seed)
     .shuffle(all)
     .sort((a, b) => a.n - b.n)

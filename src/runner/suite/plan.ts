@@ -32,6 +32,7 @@ import {
 } from '../participants/index.ts';
 import { applySetup, listOverrides } from './apply-setup.ts';
 import { explainMissingTransactions, refuseMissingGroupProtocol } from './client-protocols.ts';
+import { listUngrantedSessions } from './session-limits.ts';
 import { leaveOutUnfitClients } from './unfit-clients.ts';
 
 /** An experiment with the team's clients and objectives. */
@@ -136,7 +137,8 @@ export function plan(
     ).flat();
   });
   if (planned.length === 0 && refusals.length > 0) throw new UsageError(refusals[0]!);
-  for (const warning of listDoubtfulNames(planned, cluster)) say(warning);
+  const ungranted = new Set(cluster.running ? [] : planned.flatMap(listUngrantedSessions));
+  for (const warning of [...listDoubtfulNames(planned, cluster), ...ungranted]) say(warning);
   return leaveOutUnfitClients(planned, cluster.kafkaVersion, say).map((each, index) => ({ index, ...each }));
 }
 

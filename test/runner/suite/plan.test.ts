@@ -131,6 +131,20 @@ describe('a plan', () => {
     },
   );
 
+  test.each([
+    [
+      ['broker:zookeeper.session.timeout.ms=60000'],
+      /^[^\n]* is 40000; .* zookeeper:maxSessionTimeout=60000$/,
+    ],
+    [['broker:zookeeper.session.timeout.ms=60000', 'zookeeper:tickTime=3000'], /^$/],
+    [['consumer:session.timeout.ms=3000'], /^brokers refuse .* broker:group.min.session.timeout.ms=3000$/],
+    [['consumer:session.timeout.ms=3000', 'broker:group.min.session.timeout.ms=1000'], /^$/],
+  ])('with %j, says once whether the cluster grants the session', (set, expected) => {
+    const said: string[] = [];
+    plan([experiment('a')], wantCluster(['zk'], {}, {}), { set, repeat: 2, say: (line) => said.push(line) });
+    expect(said.join('\n')).toMatch(expected);
+  });
+
   test('leaves out none of the experiments of the project for their own security', async () => {
     const all = (await loadAllExperiments()).filter(
       ({ name, suites }) => !suites.includes('kubernetes') && !/^(store|dependency)-/.test(name),
