@@ -285,13 +285,15 @@ describe("with both roles in a node, Kafka 4, and the machine's own disks", () =
 
   // This test is the last, because the damage stays.
   it('a broker that was stopped in order trusts its log, and serves with a damaged batch in it', async () => {
-    const node = findNode(scene.cluster.topology, 'node-3');
+    // The last batch of a leader may not be replicated, and is then truncated together with the damage.
+    const leader = await scene.leader();
+    const node = scene.cluster.topology.nodes.find(({ name }) => name !== leader.name)!;
     const damage = { file: 'partition', after: 'clean-stop' } as const;
     const healed = await hit(scene, corrupt, node, damage, async (_, log) => {
       await eventually('it serves', () => isServing(scene.cluster, node));
       expect(await log()).toMatch(/Skipping recovery of \d+ logs .* since clean shutdown file was found/);
     });
-    expect(healed).toMatchObject({ 'node-3 restored': false, 'node-3 damage left': true });
+    expect(healed).toMatchObject({ [`${node.name} restored`]: false, [`${node.name} damage left`]: true });
   });
 });
 
