@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
 import { fitBrokerConfig } from '../../kafka/setup/broker-config.ts';
 import { parseBrokerFile } from '../../kafka/setup/broker-file.ts';
+import { securitySettings } from '../../kafka/setup/broker-security.ts';
 import type { BrokerConfigFile } from '../../kafka/setup/read-setup.ts';
 import { compareVersions, kafkaReleases } from '../../model/cluster/mode.ts';
 import {
@@ -9,6 +10,7 @@ import {
   mergeSettings,
   type Settings,
   selectControllerSettings,
+  takesEffectOnControllers,
 } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -63,15 +65,20 @@ export function listConfigurations(
   const [good, bad] = files.map((file, index) => {
     const option = index === 0 ? '--good' : '--bad';
     const written = readEnd(option, file).settings;
-    const { kept } = nameFileInErrors(option, file, () => fitBrokerConfig(written, known, { sizes }));
-    return { written, kept };
+    const fitted = nameFileInErrors(option, file, () => fitBrokerConfig(written, known, { sizes }));
+    // The protocol and the login come from several settings, which work only together.
+    const { kept, security = 'PLAINTEXT' } = fitted;
+    return { written, kept: { ...(settings.cluster?.security === undefined && { security }), ...kept } };
   }) as [BrokerFile, BrokerFile];
   const broker = { ...good.kept, ...bad.kept };
   const unused = new Set(findUnusedDefaults(topic, { broker }).map(({ name }) => name));
   const different = (side: keyof BrokerFile) =>
     Object.keys({ ...good[side], ...bad[side] }).filter((key) => good[side][key] !== bad[side][key]);
   const keys = different('kept').filter((key) => !unused.has(key));
-  const untested = different('written').filter((key) => !keys.includes(key));
+  const isInStep = (key: string): boolean =>
+    keys.includes(key) ||
+    (keys.includes('security') && (securitySettings.test(key) || /listener|^security\./.test(key)));
+  const untested = different('written').filter((key) => !isInStep(key));
   if (keys.length === 0) {
     const reason =
       untested.length === 0
@@ -81,22 +88,27 @@ export function listConfigurations(
   }
   const points = Array.from({ length: keys.length + 1 }, (_, count) => {
     const changed = new Set(keys.slice(0, count));
-    const broker = Object.fromEntries(
+    const { security = 'PLAINTEXT', ...broker } = Object.fromEntries(
       [...new Set([...Object.keys(good.kept), ...keys])].flatMap((key) => {
         const value = (changed.has(key) ? bad : good).kept[key];
         return value === undefined || unused.has(key) ? [] : [[key, value]];
       }),
     );
     const last = keys[count - 1];
+    const where = mode === 'kraft' && takesEffectOnControllers(last ?? '') ? ' on the controllers' : '';
     return {
       name:
         last === undefined
           ? basename(files[0])
-          : `${last}=${bad.kept[last] ?? '(default)'} instead of ${good.kept[last] ?? '(default)'}`,
+          : `${last}=${bad.kept[last] ?? '(default)'} instead of ${good.kept[last] ?? '(default)'}${where}`,
       folder: last === undefined ? goodFolder : `${count}-${last}`,
       kafkaVersion,
       settings: mergeSettings(
-        { broker, ...(mode === 'kraft' && { controller: selectControllerSettings(broker) }) },
+        {
+          broker,
+          ...(security !== 'PLAINTEXT' && { cluster: { security } }),
+          ...(mode === 'kraft' && { controller: selectControllerSettings(broker) }),
+        },
         settings,
       ),
     };

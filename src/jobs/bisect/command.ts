@@ -80,11 +80,15 @@ export const bisect: CommandOf<typeof bisectCommand> = async (
     cluster,
   };
   const extent = `${pluralize(points.length - 1, 'step')} between ${good} and ${bad}`;
+  const remark =
+    untested.length === 0
+      ? ''
+      : `\nThese settings are not tested, because the test cluster does not use them: ${untested.join(', ')}.`;
   if (flags.dryRun) {
-    const steps = points.slice(1).map(({ name }) => `  ${name}\n`);
+    const steps = points.slice(1).map(({ name }) => `\n  ${name}`);
     const last = await describeSession(wanted, say, signal);
     process.stdout.write(
-      `${extent}:\n${steps.join('')}\nAll runs follow the same plan. This is the plan for ${bad}:\n\n${last}`,
+      `${extent}:${steps.join('')}${remark}\n\nAll runs follow the same plan. This is the plan for ${bad}:\n\n${last}`,
     );
     return exitStatus.passed;
   }
@@ -102,10 +106,6 @@ export const bisect: CommandOf<typeof bisectCommand> = async (
   const answer = found.isWorse
     ? describeFound(found, points, { experiment: experiment.name, measure, before, after })
     : `${bad} is not worse than ${good} in ${experiment.name}: ${measure} is ${before} with ${good}, and ${after} with ${bad}.`;
-  const remark =
-    untested.length === 0
-      ? ''
-      : `\nThese settings were not tested, because the test cluster does not use them: ${untested.join(', ')}.`;
   process.stdout.write(`\n${answer}${remark}\n\n`);
   return found.isWorse ? exitStatus.passed : exitStatus.inconclusive;
 };

@@ -38,7 +38,7 @@ describe('between two configurations', () => {
     expect(untested).toEqual(['broker.id']);
     expect(points.map(({ name }) => name)).toEqual([
       'good.properties',
-      'broker.session.timeout.ms=60000 instead of 9000',
+      'broker.session.timeout.ms=60000 instead of 9000 on the controllers',
       'num.network.threads=5 instead of 3',
     ]);
     const [first, second, third] = points.map(({ settings }) => settings);
@@ -48,6 +48,19 @@ describe('between two configurations', () => {
       controller: { 'broker.session.timeout.ms': '60000' },
     });
     expect(third).toMatchObject({ broker: { 'num.network.threads': '5', 'num.io.threads': '8' } });
+  });
+
+  test('a switch to TLS is one step, and stays on for the later ones', () => {
+    const { points, untested } = listBetween(
+      'listeners=PLAINTEXT://:9092\nnum.io.threads=8',
+      'listeners=SSL://:9093\nsecurity.inter.broker.protocol=SSL\nnum.io.threads=4',
+    );
+    expect(untested).toEqual([]);
+    expect(points.map(({ name, settings }) => [name, settings.cluster?.security])).toEqual([
+      ['good.properties', undefined],
+      ['security=SSL instead of PLAINTEXT', 'SSL'],
+      ['num.io.threads=4 instead of 8', 'SSL'],
+    ]);
   });
 
   test('a setting that only one of them has gets its default', () => {
