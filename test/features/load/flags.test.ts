@@ -70,3 +70,13 @@ test('the load must not lose records, unless the experiment loses some on purpos
   expect(await listMeasures('kill-leader')).toEqual(['load.stillBehind', 'load.lost']);
   expect(await listMeasures('unclean-election-loses')).toEqual(['load.stillBehind']);
 });
+
+test('with another load, an experiment that shows an overload expects the cluster to catch up', async () => {
+  const overloaded = await loadExperiment('broker-dies-at-80-percent');
+  const listOfLoad = (flags: { load?: string }) =>
+    listExpectations(readLoadFlags(flags)(overloaded)).filter(
+      ({ measure }) => measure === 'load.stillBehind',
+    );
+  expect(listOfLoad({})).toMatchObject([{ atLeast: 1 }]);
+  expect(listOfLoad({ load: '1MB/s' })).toMatchObject([{ equals: 0 }]);
+});

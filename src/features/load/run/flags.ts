@@ -17,6 +17,16 @@ const optionNames = {
 /** A rate or a percentile needs more time than the probe does. */
 const leastMeasuredMs = 10_000;
 
+/** The suite `load` demonstrates what its own loads do. Another load has to be carried, like in any run. */
+const expectNoHarm = (experiment: Experiment): Experiment => ({
+  ...experiment,
+  shows: `${experiment.shows} This run has another load, so it expects the cluster to catch up.`,
+  healAtMostMs: Math.max(experiment.healAtMostMs, 120_000),
+  expectations: experiment.expectations.filter(
+    ({ measure, atLeast, equals }) => !measure.startsWith('load.') || !(atLeast ?? equals),
+  ),
+});
+
 /**
  * @returns a function that adds the load to an experiment, or changes its load. It throws a UsageError for a
  *   wrong option.
@@ -56,8 +66,9 @@ export function readLoadFlags(flags: Flags): (experiment: Experiment) => Experim
       const field = path[0] as keyof typeof texts;
       throw new UsageError(`${optionNames[field]} ${texts[field] || "''"} is not valid: it ${message}`);
     }
+    const isShapeChanged = given.some(([field]) => field !== 'image');
     return {
-      ...experiment,
+      ...(isShapeChanged && experiment.suites.includes('load') ? expectNoHarm(experiment) : experiment),
       steadyMs: Math.max(experiment.steadyMs, leastMeasuredMs),
       recoveryMs: Math.max(experiment.recoveryMs, leastMeasuredMs),
       workload: { ...experiment.workload, load: parsed.data },

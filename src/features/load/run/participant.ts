@@ -21,6 +21,8 @@ export const load: ParticipantKind = {
     load && {
       describe: () => describeLoad(load),
       expectations: expectOfLoad(expectations),
+      // A catch-up over a limited network takes most of a run.
+      extraMs: load.capacity === undefined ? 0 : 85_000,
       leaves: 'anything',
       needs: [
         ...(load.capacity === undefined ? [] : ['capacity' as const]),
