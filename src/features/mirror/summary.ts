@@ -65,7 +65,9 @@ function describeGroup(mirror: Mirror, group: GroupName): string[] {
 function describeWorst({ worst, newGroup, failover }: Mirror): string {
   const { lost, lostMs, reread, rereadMs, skipped } = worst;
   const period = (ms: number) => (ms < 100 ? '' : ` (${formatDuration(ms)})`);
-  const exception = newGroup.hasOffsets || failover !== null ? '' : ', not counting the new group';
+  // Without offsets, what it skips depends on how long the switch takes, which only a real failover shows.
+  const isCounted = newGroup.hasOffsets ? newGroup.withoutOffsetsMs === 0 : failover !== null;
+  const exception = isCounted ? '' : ', not counting the new group while it had no offsets';
   return `up to ${pluralize(lost, 'record')} lost${period(lostMs)}, ${formatCount(reread)} read again${period(rereadMs)}, and ${formatCount(skipped)} skipped${exception}`;
 }
 
