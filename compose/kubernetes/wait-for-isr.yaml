@@ -25,6 +25,7 @@ spec:
                 - -ec
                 - |
                   port=9092 data=/var/lib/kafka/data/log # CHANGE; for a login, add --command-config below
+                  # The login needs Describe on all topics. Kafka hides the others, and the probe would not wait for them.
                   : <"/dev/tcp/localhost/$port"
                   id=$(grep -E '^(node|broker)\.id=' "$data/meta.properties")
                   # The options of the broker's JVM would open its JMX port again, and take its heap size.

@@ -201,7 +201,7 @@ export function validateNodeTarget(
   if (length === 0 && typeof target === 'object' && 'zone' in target) {
     const zones = listZones(topology).join(', ');
     return zones === ''
-      ? `the target is ${describeNodeTarget(target)}, but the cluster has no zones; use --zones 3`
+      ? `the target is ${describeNodeTarget(target)}, but the cluster has no zones; use --zones 3, or broker.rack on an attached cluster`
       : `there is no zone "${target.zone}"; the zones are ${zones}`;
   }
   const refusal = `${describeNodeTarget(target)} cannot be a target`;
