@@ -20,6 +20,7 @@ import {
   median,
   method,
   methodWithoutProbe,
+  probeTimeout,
   type Read,
   range,
   readAll,
@@ -190,6 +191,7 @@ export const brokerTraces: Traces = {
     const [kraft, zk] = (['kraft', 'zk'] as const).map((mode) =>
       select('unavailable', 'zone-cut-off', { mode }),
     ) as [Run[], Run[]];
+    const patient = inModes('zone-cut-off').flat();
     const writesIn =
       (zone: string): Read =>
       ({ zones }) =>
@@ -203,8 +205,9 @@ export const brokerTraces: Traces = {
         figure`${method(...all)}`,
         figure`records, ${total(all.flat(), lost)} were lost`,
         figure`could not write for ${range([...kraft, ...zk], writesIn('a'))}`,
-        figure`wrote again after ${median(kraft, writesIn('b'))} in KRaft, and after ${median(zk, writesIn('b'))} with ZooKeeper`,
-        figure`${method(kraft, zk)}`,
+        figure`timeout of ${probeTimeout(patient)}, clients in the other zones wrote again after ${range(patient, writesIn('b'))}`,
+        figure`With ${probeTimeout([...kraft, ...zk])}, it took ${median(kraft, writesIn('b'))} in KRaft, and ${median(zk, writesIn('b'))} with ZooKeeper`,
+        figure`${methodWithoutProbe(kraft, zk)}`,
       ],
       parameters: [
         'one of three zones dies',

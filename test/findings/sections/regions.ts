@@ -40,7 +40,9 @@ export const regionTraces: Traces = {
   "MirrorMaker's defaults"() {
     const samples = rows.map(([name]) => ['defaults', 'advice'].map((each) => selectRegions(each, name)));
     const planned = selectRegions('planned-move', 'planned-move');
-    const passed = planned.filter(({ outcome }) => outcome === 'passed').length;
+    const [before, after] = samples[0]!.map((runs) =>
+      range(runs, ({ mirror }) => mirror!.newGroup.withoutOffsetsMs),
+    );
     return {
       figures: [
         ...rows.map(
@@ -49,7 +51,8 @@ export const regionTraces: Traces = {
         ),
         figure`${methodWithoutProbe(...samples.flat())}`,
         figure`MirrorMaker ${common(samples.flat(2), ({ mirror }) => mirror!.version)} copied`,
-        figure`${passed} of ${planned.length} runs in a row passed. Writes stopped for ${range(planned, ({ mirror }) => mirror!.failover!.writesMs)}.`,
+        figure`had offsets after ${after!} instead of ${before!}`,
+        figure`read ${range(planned, ofGroup('lagging', 'reread'), formatCount)} records again. Writes stopped for ${range(planned, ({ mirror }) => mirror!.failover!.writesMs)}.`,
         figure`${methodWithoutProbe(planned)}`,
       ],
       parameters: ['100 records per second', 'The advice was 5 s'],
