@@ -12,7 +12,7 @@ export const newFolder = text('<dir>', 'new folder for the results (default: res
 
 const kafka = option(
   '<version>',
-  `Kafka version (default: ${newestKafkaVersion}, or ${defaultKafkaVersion} with ZooKeeper; an upgrade experiment names its own)`,
+  `Kafka version; an upgrade experiment has its own (default: ${newestKafkaVersion}, or ${defaultKafkaVersion} with ZooKeeper)`,
   versions,
 );
 /** For commands that run in several modes, usually with ZooKeeper and KRaft. */
