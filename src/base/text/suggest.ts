@@ -7,8 +7,11 @@ const maxSuggestions = 3;
  * "did you mean kill-leader, kill-controller or stop-leader?", the closest first; empty if no name is
  * similar.
  */
-export function suggestNames(name: string, known: readonly string[]): string {
-  const maxDistance = Math.max(2, Math.ceil(name.length / 2));
+export function suggestNames(
+  name: string,
+  known: readonly string[],
+  maxDistance = Math.max(2, Math.ceil(name.length / 2)),
+): string {
   const closest = known
     .map((each) => ({ each, distance: each.includes(name) ? 1 : editDistance(name, each) }))
     .filter(({ distance }) => distance <= maxDistance)

@@ -67,3 +67,10 @@ test('alerts of one name are distinguished by their labels, and a recording rule
     'there is no metric absent_metric',
   ]);
 });
+
+test('a metric that only shares its beginning and its end is not suggested', () => {
+  const missing = 'kafka_server_sessionexpirelistener_zookeeperexpires_total';
+  expect(explainMissing(missing, ['kafka_server_delayedproducemetrics_expires_total'])).toBe(
+    `there is no metric ${missing}`,
+  );
+});

@@ -118,6 +118,7 @@ function joinSamples(states: readonly Series[]) {
 export function explainMissing(selector: string, names: readonly string[]): string {
   const name = getMetricName(selector);
   if (name === undefined || names.includes(name)) return `no series matches ${selector}`;
-  const hint = suggestNames(name, names);
+  // Unrelated metrics share long prefixes. A misspelt one differs by little more than a suffix.
+  const hint = suggestNames(name, names, 'persec_count'.length);
   return `there is no metric ${name}${hint === '' ? '' : `; ${hint}`}`;
 }
