@@ -62,7 +62,14 @@ const agentPort = 9404;
 /** A scrape takes about 0.1 s of processor time on each node. */
 const scrapeEveryS = 5;
 const evaluateEveryS = 1;
-const startRetries = { retries: 60, minTimeout: 100, factor: 1.2, maxTimeout: 500 };
+/** On two slow cores, the first scrapes time out, and all nodes answer in time only after several rounds. */
+const startRetries = {
+  retries: Infinity,
+  maxRetryTime: 120_000,
+  minTimeout: 100,
+  factor: 1.2,
+  maxTimeout: 500,
+};
 
 /**
  * Makes every node serve its metrics, and the cluster able to start a Prometheus.
