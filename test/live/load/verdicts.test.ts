@@ -29,6 +29,7 @@ test('the summary says if two brokers cannot carry the load', async () => {
   expect(stdout).toContain('the brokers could not carry the load');
 });
 
+/** At 5 MB/s, two slow cores have a median latency of 200 ms, which hides the planted delay. */
 const upgrade = (...options: string[]) =>
   execute([
     'upgrade',
@@ -39,7 +40,7 @@ const upgrade = (...options: string[]) =>
     '--mode',
     'kraft-combined',
     '--load',
-    '5MB/s',
+    '2MB/s',
     '--out',
     resultsFolder(),
     ...options,
@@ -54,5 +55,5 @@ test('a setting that delays replication is found', async () => {
   const settings = ['replica.fetch.min.bytes=1000000', 'replica.fetch.wait.max.ms=200'];
   const { status, stdout } = await upgrade(...settings.flatMap((each) => ['--set-after', `broker:${each}`]));
   expect(status, stdout).toBe(1);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('slower at 5 MB/s: median latency');
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('slower at 2 MB/s: median latency');
 });
