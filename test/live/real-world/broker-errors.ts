@@ -10,6 +10,8 @@ const betweenBrokers = [
   /ERROR \[ControllerApis .*apiKey=(CONTROLLER_REGISTRATION|BROKER_REGISTRATION|BROKER_HEARTBEAT|ALTER_PARTITION),/,
   // A new controller of Kafka 2.4 tries to elect preferred leaders that are not in sync yet.
   /Failed to elect leader .* under strategy PreferredReplicaPartitionLeaderElectionStrategy/,
+  // If the killed broker was the controller, its successor first announces the partitions of the dead leader.
+  /Received LeaderAndIsrRequest .* cannot become follower since the new leader -1 is unavailable/,
 ];
 
 /**
