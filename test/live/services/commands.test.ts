@@ -10,8 +10,8 @@ import { copyExample, copyShop, expectExit } from './shop.ts';
 const readService = (out: string): MeasuredService =>
   JSON.parse(readFileSync(globSync(`${out}/**/run.json`)[0]!, 'utf8')).service;
 
-/** About 23 runs. */
-const nightMs = 30 * 60_000;
+/** About 25 runs, of which many restart a JVM. On two slow cores, each takes 80 s on average. */
+const nightMs = 45 * 60_000;
 
 test('Debezium publishes every row of an outbox in a night that also attacks Connect', {
   timeout: nightMs,
