@@ -97,6 +97,23 @@ function history(entries: readonly Entry[], reported: object = facts): string {
 
 describe('evaluate', () => {
   test.each([
+    [0, 'inconclusive'],
+    [0.5, 'failed'],
+  ])('with the idle share %d of the CPUs, a recovery that never came is %s', async (idle, outcome) => {
+    const unrecovered = { waitedMs: 120_000, silentNodes: ['broker-1'], damagedLinks: [], lagging: [] };
+    const entries = inTime(
+      [phase(0, 'steady'), write(0, 'probe-0/0', 0), phase(1_000, 'fault'), injected(1_010)],
+      event(126_000, { kind: 'processors', fromNs: 6e9, toNs: 126e9, idle, stolen: 0 }),
+      event(126_000, { kind: 'unrecovered', ...unrecovered }),
+      [phase(127_000, 'final-read'), read(127_001, 'probe-0/0', 0), phase(128_000, 'end')],
+    );
+    const expectations = [{ name: 'Kafka recovers', measure: 'recovery.afterStartMs', atMost: 90_000 }];
+    const run = await evaluate(history(entries, { ...facts, expectations, breaks: [] }));
+    expect(run.expectations).toMatchObject([{ measured: null, outcome }]);
+    expect(run.outcome, run.decision!.reasons.join()).toBe(outcome);
+  });
+
+  test.each([
     ['committed', 1_000],
     ['uncommitted', 250],
   ] as const)(

@@ -100,11 +100,12 @@ function describeNoise(windows: readonly Window[]): string {
  * @param errors of the run, which can explain why an expected error is missing
  */
 export function describeExpectation(
-  { name, measure, bound, measured }: JudgedExpectation,
+  { name, measure, bound, measured, outcome }: JudgedExpectation,
   { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
 ): string {
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}`;
-  if (measured === null) return `${name}: not measured, ${expected}`;
+  if (measured === null)
+    return `${name}: ${outcome === 'failed' ? 'did not happen' : 'not measured'}, ${expected}`;
   const { part, field: error } = splitMeasure(measure);
   if (part !== 'errors') return `${name}: measured ${formatMeasure(measure, measured)}, ${expected}`;
   // A busy broker can close its connections before it answers with the error.

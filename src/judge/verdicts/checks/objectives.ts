@@ -81,6 +81,7 @@ export const withinLimits: Check = {
 export const isDisturbed = (run: MeasuredRun): boolean =>
   run.harness.noiseBeforeFault.length > 0 ||
   explainMachineLimit(run).length > 0 ||
+  run.wholeCluster?.unrecovered?.causedBy === 'machine' ||
   run.harness.notes.some(({ disturbs }) => disturbs);
 
 function judge(expectation: Expectation, run: MeasuredRun, reason: string): Omit<Judgement, 'finding'> {
