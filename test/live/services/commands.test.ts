@@ -10,7 +10,7 @@ import { copyExample, copyShop, expectExit } from './shop.ts';
 const readService = (out: string): MeasuredService =>
   JSON.parse(readFileSync(globSync(`${out}/**/run.json`)[0]!, 'utf8')).service;
 
-/** About 25 runs, of which many restart a JVM. On two slow cores, each takes 80 s on average. */
+/** About 25 runs, of which many restart a JVM. */
 const nightMs = 45 * 60_000;
 
 test('Debezium publishes every row of an outbox in a night that also attacks Connect', {

@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { describeEnding } from '../../../base/launch.ts';
 import { lastLines } from '../../../base/run-command.ts';
 import { maskText } from '../../../base/secrets/mask-text.ts';
@@ -105,7 +106,8 @@ export function openCommandSender(
   const { service, line } = parseCommand(text);
   return {
     name: commandInlet,
-    maxInFlight: 16,
+    // Commands that pile up on a slow machine would take the processors from the brokers.
+    maxInFlight: Math.max(2, availableParallelism()),
     place: () => ({ source: commandSource, partition: 0 }),
     async send({ value }, number) {
       using expected = format.returned?.expect(number);
