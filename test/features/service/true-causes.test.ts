@@ -81,6 +81,10 @@ describe('a service that sends no request during its stall', () => {
     ['a request had just failed', [request(10, 10.2, 'Fetch', 'closed')]],
     ['it has left its group', [request(10, 10.2, 'LeaveGroup', 'ok')]],
     ['it was killed', [signal(10, 'SIGKILL')]],
+    [
+      'a broker has long been refusing connections, which leaves no trace of an attempt',
+      [[2, { kind: 'wire-connections', broker: 'b9', open: 0, opened: 0, failed: 0, isRefusing: true }]],
+    ],
   ])('is not frozen if %s', (_, events) => {
     expect(stall(...events).map(({ kind }) => kind)).not.toContain('frozen');
   });

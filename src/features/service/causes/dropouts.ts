@@ -102,8 +102,9 @@ function findFreeze(evidence: WireEvidence): Finding | undefined {
     wire.requests.some(
       (each) => (each.outcome !== 'ok' || each.api === 'LeaveGroup') && overlap(each, onset),
     ) ||
-    listRefusals(wire).some(({ fromNs }) => fromNs > onset.fromNs && fromNs < onset.toNs) ||
-    [...listFailedDials(wire), ...evidence.storeOutages].some((each) => overlap(each, onset));
+    [...listRefusals(wire), ...listFailedDials(wire), ...evidence.storeOutages].some((each) =>
+      overlap(each, onset),
+    );
   return last !== undefined || hasOtherReason ? undefined : { waitedMs };
 }
 
