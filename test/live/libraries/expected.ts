@@ -178,9 +178,11 @@ export const expected: Record<ServiceLibrary, Answers> = {
       source: 'writer.go: produce; reader.go: read, initialize; dialer.go: LookupPartition',
     },
     'coordinator-crashes': {
-      colour: 'red',
+      colour: 'borderline',
       causes: ['long-session', 'slow-rebalance'],
-      why: 'After a failed join, it forgets its member id, and waits 30 s for its own old session.',
+      why:
+        'If it tries to join before the new coordinator is ready, it forgets its member id, and waits 30 s ' +
+        'for its own old session.',
       settings: ['SessionTimeout', 'JoinGroupBackoff'],
       source: 'consumergroup.go: ConsumerGroup.run',
     },
