@@ -261,10 +261,10 @@ test("what only the watch could not reach is not the team's outage", () => {
   expect(judge({ ...run, ...withTopic(3, 2, 30_000) }, blind(6_000))).toMatch(/^no-go: limit:topics/);
 });
 
-test('a warning of the operator is shown, and is no change', () => {
-  const warning: Finding = { statement: 'operator', state: 'noted', text: 'it warns' };
-  expect(answer([warning])).toContain('Note: it warns');
-  expect(judge({}, { happenings: [], findings: [warning] })).toBe('no change');
+test.each(['operator', 'latency'] as const)('a note on the %s is shown, and is no change', (statement) => {
+  const note: Finding = { statement, state: 'noted', text: 'it differs' };
+  expect(answer([note])).toContain('Note: it differs');
+  expect(judge({}, { happenings: [], findings: [note] })).toBe('no change');
 });
 
 test.each([

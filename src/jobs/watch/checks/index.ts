@@ -46,6 +46,9 @@ function conclude(decision: Decision, run: CheckedRun): Decision {
 /** A busy machine causes shorter pauses by itself. */
 const noticeablePauseMs = 2_000;
 
+/** Consumers come and go by themselves, the latency follows the load, and a warning changes nothing. */
+const notedWithoutChange: readonly StatementName[] = ['groups-resume', 'latency', 'operator'];
+
 /** A script that has done nothing, or has only asked an operator to begin, proves nothing. */
 function hasEffect({ produce, serviceHealth, controllers }: MeasuredRun, change: MeasuredChange): boolean {
   const { happenings, changed, incidental, findings, movedLeaders } = change;
@@ -53,10 +56,7 @@ function hasEffect({ produce, serviceHealth, controllers }: MeasuredRun, change:
     happenings.some(({ what }) => what !== 'mark') ||
     changed.length > incidental.length ||
     movedLeaders > 0 ||
-    // Consumers come and go by themselves, and a warning changes nothing.
-    findings.some(
-      ({ statement, state }) => state === 'noted' && !['groups-resume', 'operator'].includes(statement),
-    ) ||
+    findings.some(({ statement, state }) => state === 'noted' && !notedWithoutChange.includes(statement)) ||
     Math.max(produce.longestMs ?? 0, serviceHealth?.longestMs ?? 0) > noticeablePauseMs ||
     Boolean(controllers.changes)
   );

@@ -3,11 +3,20 @@ import { computeMedianInterval } from '../../../judge/numbers/median.ts';
 import type { Operation } from '../../../model/history/entry.ts';
 import { nameBrokers } from '../names.ts';
 import type { EvidenceContext } from './context.ts';
-import { notChecked } from './finding.ts';
+import { type Finding, notChecked } from './finding.ts';
+
+/** A median that has grown by this factor and by this time gives a finding in this state. */
+interface Rise {
+  state: Finding['state'];
+  factor: number;
+  ms: number;
+}
 
 /** Brokers that have just started are somewhat slower, until they have compiled their code. */
-const tooSlow = { factor: 3, ms: 100 };
-const noticeable = { factor: 2, ms: 25 };
+const noticeable: Rise = { state: 'noted', factor: 2, ms: 25 };
+/** The latency of a cluster that was slow before varies this much by itself, and so proves nothing. */
+const suspicious: Rise = { state: 'unknown', factor: 1, ms: 100 };
+const proven: Rise = { state: 'broken', factor: 3, ms: 100 };
 const recentWrites = 20;
 /** A broker without a write in this time leads no probed partition. */
 const leadingWithinNs = 5e9;
@@ -37,7 +46,7 @@ export function trackLatency({ clock, report, isWaived }: EvidenceContext): Late
         return isLeading ? [[broker, computeMedianInterval(times).median] as const] : [];
       }),
     );
-  const findSlower = ({ factor, ms }: typeof tooSlow) =>
+  const findSlower = ({ factor, ms }: Rise) =>
     [...getMedians()]
       .map(([broker, afterMs]) => ({
         broker,
@@ -46,7 +55,7 @@ export function trackLatency({ clock, report, isWaived }: EvidenceContext): Late
       }))
       .filter(({ beforeMs, afterMs }) => afterMs > Math.max(factor * beforeMs, beforeMs + ms))
       .sort((a, b) => b.afterMs - a.afterMs);
-  const isTooSlow = () => before.size > 0 && !isWaived('latency') && findSlower(tooSlow).length > 0;
+  const isTooSlow = () => before.size > 0 && !isWaived('latency') && findSlower(suspicious).length > 0;
 
   return {
     add(write) {
@@ -62,13 +71,15 @@ export function trackLatency({ clock, report, isWaived }: EvidenceContext): Late
       const measured = getMedians().size;
       if (before.size === 0 || measured === 0)
         return report(notChecked(statement, 'latency', 'no write succeeded at the end'));
-      const slower = findSlower(noticeable);
-      if (slower.length === 0) return report({ statement, state: 'proved', text: '' });
+      const rise = [proven, suspicious, noticeable].find((each) => findSlower(each).length > 0);
+      if (rise === undefined) return report({ statement, state: 'proved', text: '' });
+      const slower = findSlower(rise);
       const where =
         slower.length === measured ? '' : ` to ${nameBrokers(slower.map(({ broker }) => broker))}`;
       const [after, was] = [slower[0]!.afterMs, slower[0]!.beforeMs].map(formatDuration);
-      const text = `writes${where} are slower after the change: the median latency rose from ${was} to ${after}`;
-      report({ statement, state: isTooSlow() ? 'broken' : 'noted', text });
+      const doubt = rise === suspicious ? ', but they were already too slow to tell this from chance' : '';
+      const text = `writes${where} are slower after the change${doubt}: the median latency rose from ${was} to ${after}`;
+      report({ statement, state: isWaived('latency') ? 'noted' : rise.state, text });
     },
   };
 }

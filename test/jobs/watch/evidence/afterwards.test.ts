@@ -5,8 +5,8 @@ import { rememberContents } from '../../../../src/jobs/watch/evidence/traffic.ts
 import type { Operation } from '../../../../src/model/history/entry.ts';
 import { createContext, partition, snapshot } from './context.ts';
 
-/** @param afterMs the latency of each broker after the change; it was 8 ms before */
-function compareLatency(afterMs: number[], allowed: string[] = []) {
+/** @param afterMs the latency of each broker after the change */
+function compareLatency(afterMs: number[], allowed: string[] = [], beforeMs = [8, 8, 8]) {
   const { context, said } = createContext(allowed);
   const latency = trackLatency(context);
   const write = (times: number[]) => {
@@ -14,7 +14,7 @@ function compareLatency(afterMs: number[], allowed: string[] = []) {
       for (const [index, ms] of times.entries())
         latency.add({ broker: index + 1, invokedNs: -ms * 1e6, completedNs: 0 } as Operation);
   };
-  write([8, 8, 8]);
+  write(beforeMs);
   latency.rememberBaseline();
   write(afterMs);
   latency.conclude();
@@ -32,6 +32,15 @@ test('writes that stay much slower fail, also on a single broker', () => {
 test('writes that are a little slower do not', () => {
   expect(compareLatency([20, 20, 20])).toEqual([]);
   expect(compareLatency([60, 60, 60])[0]).toMatch(/^noted/);
+});
+
+test('a large rise on a cluster that was already slow is in doubt', () => {
+  const before = [188, 131, 114];
+  expect(compareLatency([203, 219, 256], [], before)).toEqual([
+    'unknown: writes to broker-3 are slower after the change, but they were already too slow to tell this from chance: the median latency rose from 114 ms to 256 ms',
+  ]);
+  expect(compareLatency([203, 219, 256], ['latency'], before)[0]).toMatch(/^noted/);
+  expect(compareLatency([203, 219, 200], [], before)).toEqual([]);
 });
 
 test('names leaders that have gathered on one broker', () => {
