@@ -73,10 +73,12 @@ test('the load must not lose records, unless the experiment loses some on purpos
 
 test('with another load, an experiment that shows an overload expects the cluster to catch up', async () => {
   const overloaded = await loadExperiment('broker-dies-at-80-percent');
-  const listOfLoad = (flags: { load?: string }) =>
+  const listOfLoad = (flags: { load?: string; brokers?: number }) =>
     listExpectations(readLoadFlags(flags)(overloaded)).filter(
       ({ measure }) => measure === 'load.stillBehind',
     );
   expect(listOfLoad({})).toMatchObject([{ atLeast: 1 }]);
+  expect(listOfLoad({ brokers: 3 })).toMatchObject([{ atLeast: 1 }]);
   expect(listOfLoad({ load: '1MB/s' })).toMatchObject([{ equals: 0 }]);
+  expect(listOfLoad({ brokers: 6 })).toMatchObject([{ equals: 0 }]);
 });

@@ -1,4 +1,5 @@
 import { UsageError } from '../../../base/errors.ts';
+import { defaultSizes } from '../../../model/cluster/mode.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
 import type { Flags } from '../../../session/installed.ts';
 import { parseNumber } from '../../../session/options/values.ts';
@@ -20,7 +21,7 @@ const leastMeasuredMs = 10_000;
 /** The suite `load` demonstrates what its own loads do. Another load has to be carried, like in any run. */
 const expectNoHarm = (experiment: Experiment): Experiment => ({
   ...experiment,
-  shows: `${experiment.shows} This run has another load, so it expects the cluster to catch up.`,
+  shows: `${experiment.shows} This run puts another load on each broker, so it expects the cluster to catch up.`,
   healAtMostMs: Math.max(experiment.healAtMostMs, 120_000),
   expectations: experiment.expectations.filter(
     ({ measure, atLeast, equals }) => !measure.startsWith('load.') || !(atLeast ?? equals),
@@ -56,7 +57,11 @@ export function readLoadFlags(flags: Flags): (experiment: Experiment) => Experim
     throw new UsageError(
       '--load-image is for Kafka on Kubernetes; run "attach" with --namespace, and add --cluster',
     );
-  return (experiment) => {
+  return (written) => {
+    const { brokers = defaultSizes.brokers } = written.sizes;
+    const isShapeChanged =
+      given.some(([field]) => field !== 'image') || (flags.brokers ?? brokers) !== brokers;
+    const experiment = isShapeChanged && written.suites.includes('load') ? expectNoHarm(written) : written;
     if (given.length === 0) return experiment;
     if (rate === undefined && experiment.workload.load === undefined)
       throw new UsageError(`${optionNames[given[0]![0]]} needs a load; add its rate, such as --load 5MB/s`);
@@ -66,9 +71,8 @@ export function readLoadFlags(flags: Flags): (experiment: Experiment) => Experim
       const field = path[0] as keyof typeof texts;
       throw new UsageError(`${optionNames[field]} ${texts[field] || "''"} is not valid: it ${message}`);
     }
-    const isShapeChanged = given.some(([field]) => field !== 'image');
     return {
-      ...(isShapeChanged && experiment.suites.includes('load') ? expectNoHarm(experiment) : experiment),
+      ...experiment,
       steadyMs: Math.max(experiment.steadyMs, leastMeasuredMs),
       recoveryMs: Math.max(experiment.recoveryMs, leastMeasuredMs),
       workload: { ...experiment.workload, load: parsed.data },
