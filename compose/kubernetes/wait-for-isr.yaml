@@ -24,14 +24,19 @@ spec:
                 - bash
                 - -ec
                 - |
-                  port=9092 data=/var/lib/kafka/data/log # CHANGE; for a login, add --command-config below
-                  # The login needs Describe on all topics. Kafka hides the others, and the probe would not wait for them.
+                  port=9092 data=/var/lib/kafka/data/log # CHANGE
                   : <"/dev/tcp/localhost/$port"
                   id=$(grep -E '^(node|broker)\.id=' "$data/meta.properties")
                   # The options of the broker's JVM would open its JMX port again, and take its heap size.
                   unset JMX_PORT KAFKA_JMX_OPTS KAFKA_OPTS KAFKA_HEAP_OPTS JAVA_TOOL_OPTIONS
                   PATH=$PATH:/opt/kafka/bin
-                  behind=$(kafka-topics.sh --bootstrap-server "localhost:$port" --describe --under-replicated-partitions)
+                  # For a login, add --command-config. It needs Describe and DescribeConfigs on all topics.
+                  topics() { kafka-topics.sh --bootstrap-server "localhost:$port" "$@"; }
+                  behind=$(topics --describe --under-replicated-partitions)
                   # Only this broker's replicas count, and only those with a leader. Otherwise brokers could wait for each other.
                   me="([0-9]+,)*${id#*=}\b"
-                  ! grep -E "Leader: [0-9]+\s+Replicas: $me" <<<"$behind" | grep -Ev "Isr: $me"
+                  if grep -E "Leader: [0-9]+\s+Replicas: $me" <<<"$behind" | grep -Ev "Isr: $me"; then exit 1; fi
+                  # Kafka hides the topics that the login may not describe, so they never seem to be behind. A login for all topics sees this one.
+                  if [ -n "$(find "$data" -maxdepth 1 -name '__consumer_offsets-*')" ] && ! grep -qx __consumer_offsets <(topics --list); then
+                    echo 'The login needs Describe and DescribeConfigs on all topics.'; exit 1
+                  fi

@@ -1,7 +1,7 @@
 /** The files of compose/kubernetes. test/live/kubernetes/inside-*.test.ts runs them in pods. */
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,10 +29,15 @@ test.each([
   ['brokers 10 and 21 are behind', list('0', '0,10,21', '0'), true],
   ['the partition waits for another broker to become its leader', list('none', '0,1,2', '2'), true],
   ['the tool fails', 'false', false],
-])('the probe of broker 1: %s', async (_, tool, isStarted) => {
+  ['the login sees only some topics', 'true', false, 'orders'],
+  ['the login cannot see any topic', 'true', false, ''],
+])('the probe of broker 1: %s', async (_, describe, isStarted, visible = '__consumer_offsets orders') => {
   using data = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-probe-'));
   writeFileSync(join(data.path, 'meta.properties'), 'directory.id=x\nnode.id=1\n');
-  writeFileSync(join(data.path, 'kafka-topics.sh'), `#!/bin/sh\n${tool}`, { mode: 0o755 });
+  for (const name of ['orders-1', '__consumer_offsets-7', 'deleted-long-ago-0'])
+    mkdirSync(join(data.path, name));
+  const tool = `#!/bin/sh\nif [ "$3" = --list ]; then printf '%s\\n' ${visible}; else ${describe}; fi`;
+  writeFileSync(join(data.path, 'kafka-topics.sh'), tool, { mode: 0o755 });
   await using broker = createServer((socket) => socket.destroy()).listen(0);
   await once(broker, 'listening');
   const patch = read('wait-for-isr.yaml').replace(
