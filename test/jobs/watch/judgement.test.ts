@@ -261,10 +261,18 @@ test("what only the watch could not reach is not the team's outage", () => {
   expect(judge({ ...run, ...withTopic(3, 2, 30_000) }, blind(6_000))).toMatch(/^no-go: limit:topics/);
 });
 
-test.each(['operator', 'latency'] as const)('a note on the %s is shown, and is no change', (statement) => {
-  const note: Finding = { statement, state: 'noted', text: 'it differs' };
-  expect(answer([note])).toContain('Note: it differs');
-  expect(judge({}, { happenings: [], findings: [note] })).toBe('no change');
+test.each(['operator', 'latency', 'topic-records'] as const)(
+  'a note on %s is shown, and is no change',
+  (statement) => {
+    const note: Finding = { statement, state: 'noted', text: 'it differs' };
+    expect(answer([note])).toContain('Note: it differs');
+    expect(judge({}, { happenings: [], findings: [note] })).toBe('no change');
+  },
+);
+
+test('an ACL that was missing for a moment is a change', () => {
+  const note: Finding = { statement: 'permissions-kept', state: 'noted', text: 'it was missing' };
+  expect(judge({}, { happenings: [], findings: [note] })).toBe('go');
 });
 
 test.each([

@@ -46,8 +46,8 @@ function conclude(decision: Decision, run: CheckedRun): Decision {
 /** A busy machine causes shorter pauses by itself. */
 const noticeablePauseMs = 2_000;
 
-/** Consumers come and go by themselves, the latency follows the load, and a warning changes nothing. */
-const notedWithoutChange: readonly StatementName[] = ['groups-resume', 'latency', 'operator'];
+/** Other notes need no change: consumers come and go, records expire, and the latency follows the load. */
+const notesOfChange: readonly StatementName[] = ['permissions-kept', 'unread-records'];
 
 /** A script that has done nothing, or has only asked an operator to begin, proves nothing. */
 function hasEffect({ produce, serviceHealth, controllers }: MeasuredRun, change: MeasuredChange): boolean {
@@ -56,7 +56,7 @@ function hasEffect({ produce, serviceHealth, controllers }: MeasuredRun, change:
     happenings.some(({ what }) => what !== 'mark') ||
     changed.length > incidental.length ||
     movedLeaders > 0 ||
-    findings.some(({ statement, state }) => state === 'noted' && !notedWithoutChange.includes(statement)) ||
+    findings.some(({ statement, state }) => state === 'noted' && notesOfChange.includes(statement)) ||
     Math.max(produce.longestMs ?? 0, serviceHealth?.longestMs ?? 0) > noticeablePauseMs ||
     Boolean(controllers.changes)
   );

@@ -99,6 +99,7 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
     if (event.kind === 'withdrawn-acls') withdrawals.add(event.acls, event.pauseMs);
     if (event.kind === 'extra-write') latency.add(event);
     if (event.kind === 'change-began') latency.rememberBaseline();
+    if (event.kind === 'change-ended') latency.forgetWrites();
     if (event.kind === 'new-client') newClient = event;
     if (event.kind === 'awaited' && event.what === 'all') conclude(event.isHealthy, event.groupPauseMs);
   }

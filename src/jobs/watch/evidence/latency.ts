@@ -28,6 +28,8 @@ export interface Latency {
   add(write: TimedWrite): void;
   /** Takes the latest writes as those before the change. */
   rememberBaseline(): void;
+  /** With many brokers, the latest writes reach far back, and would hide what the last step has done. */
+  forgetWrites(): void;
   isTooSlow(): boolean;
   conclude(): void;
 }
@@ -65,6 +67,7 @@ export function trackLatency({ clock, report, isWaived }: EvidenceContext): Late
     rememberBaseline() {
       before = getMedians();
     },
+    forgetWrites: () => recent.clear(),
     isTooSlow,
     conclude() {
       const statement = 'latency';

@@ -117,15 +117,14 @@ export async function collectEvidence(
       });
       // In a large cluster, a short change can fall between two polls.
       if (isHealthy) await Promise.all([settings.sample(), permissions.sample()]);
+      await offsets.conclude(waitMs, say);
+      // This comes last, so that a short spike during another wait does not decide.
       if (latency.isTooSlow() && isHealthy) say('waiting until writes are as fast as before');
-      await Promise.all([
-        offsets.conclude(waitMs, say),
-        waitUntil(async () => !latency.isTooSlow(), {
-          atMostMs: Math.min(waitMs, fastAgainWithinMs),
-          pollMs: 500,
-          signal,
-        }),
-      ]);
+      await waitUntil(async () => !latency.isTooSlow(), {
+        atMostMs: Math.min(waitMs, fastAgainWithinMs),
+        pollMs: 500,
+        signal,
+      });
       partitions.conclude();
       emit({ kind: 'awaited', what: 'all', isHealthy, groupPauseMs: offsets.getGroupPauseMs() });
       await resources.disposeAsync();

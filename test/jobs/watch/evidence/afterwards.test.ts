@@ -6,17 +6,18 @@ import type { Operation } from '../../../../src/model/history/entry.ts';
 import { createContext, partition, snapshot } from './context.ts';
 
 /** @param afterMs the latency of each broker after the change */
-function compareLatency(afterMs: number[], allowed: string[] = [], beforeMs = [8, 8, 8]) {
+function compareLatency(afterMs: number[], allowed: string[] = [], beforeMs = [8, 8, 8], writesAfter = 20) {
   const { context, said } = createContext(allowed);
   const latency = trackLatency(context);
-  const write = (times: number[]) => {
-    for (let i = 0; i < 20; i++)
+  const write = (times: number[], count = 20) => {
+    for (let i = 0; i < count; i++)
       for (const [index, ms] of times.entries())
         latency.add({ broker: index + 1, invokedNs: -ms * 1e6, completedNs: 0 } as Operation);
   };
   write(beforeMs);
   latency.rememberBaseline();
-  write(afterMs);
+  latency.forgetWrites();
+  write(afterMs, writesAfter);
   latency.conclude();
   return said();
 }
@@ -27,6 +28,10 @@ test('writes that stay much slower fail, also on a single broker', () => {
   ]);
   expect(compareLatency([8, 259, 8])[0]).toMatch(/^broken: writes to broker-2 are slower/);
   expect(compareLatency([259, 259, 259], ['latency'])[0]).toMatch(/^noted/);
+});
+
+test('a broker of a large cluster is judged by its few writes after the change', () => {
+  expect(compareLatency([259], [], [8], 5)[0]).toMatch(/^broken/);
 });
 
 test('writes that are a little slower do not', () => {
