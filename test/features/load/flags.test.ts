@@ -73,12 +73,17 @@ test('the load must not lose records, unless the experiment loses some on purpos
 
 test('with another load, an experiment that shows an overload expects the cluster to catch up', async () => {
   const overloaded = await loadExperiment('broker-dies-at-80-percent');
-  const listOfLoad = (flags: { load?: string; brokers?: number }) =>
+  const listOfLoad = (flags: { load?: string; recordSize?: string; brokers?: number }) =>
     listExpectations(readLoadFlags(flags)(overloaded)).filter(
       ({ measure }) => measure === 'load.stillBehind',
     );
   expect(listOfLoad({})).toMatchObject([{ atLeast: 1 }]);
-  expect(listOfLoad({ brokers: 3 })).toMatchObject([{ atLeast: 1 }]);
+  expect(listOfLoad({ brokers: 3, recordSize: '1kB' })).toMatchObject([{ atLeast: 1 }]);
   expect(listOfLoad({ load: '1MB/s' })).toMatchObject([{ equals: 0 }]);
   expect(listOfLoad({ brokers: 6 })).toMatchObject([{ equals: 0 }]);
+});
+
+test('with more data, the time limit of a demonstration no longer applies', async () => {
+  const { expectations } = readLoadFlags({ data: '150MB' })(await loadExperiment('empty-broker-unthrottled'));
+  expect(expectations.map(({ measure }) => measure)).not.toContain('load.catchUpMs');
 });

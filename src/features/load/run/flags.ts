@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../../base/errors.ts';
 import { defaultSizes } from '../../../model/cluster/mode.ts';
 import type { Experiment } from '../../../runner/experiment/experiment.ts';
@@ -24,7 +25,7 @@ const expectNoHarm = (experiment: Experiment): Experiment => ({
   shows: `${experiment.shows} This run puts another load on each broker, so it expects the cluster to catch up.`,
   healAtMostMs: Math.max(experiment.healAtMostMs, 120_000),
   expectations: experiment.expectations.filter(
-    ({ measure, atLeast, equals }) => !measure.startsWith('load.') || !(atLeast ?? equals),
+    ({ measure, equals }) => !measure.startsWith('load.') || equals === 0,
   ),
 });
 
@@ -57,11 +58,7 @@ export function readLoadFlags(flags: Flags): (experiment: Experiment) => Experim
     throw new UsageError(
       '--load-image is for Kafka on Kubernetes; run "attach" with --namespace, and add --cluster',
     );
-  return (written) => {
-    const { brokers = defaultSizes.brokers } = written.sizes;
-    const isShapeChanged =
-      given.some(([field]) => field !== 'image') || (flags.brokers ?? brokers) !== brokers;
-    const experiment = isShapeChanged && written.suites.includes('load') ? expectNoHarm(written) : written;
+  const addLoad = (experiment: Experiment): Experiment => {
     if (given.length === 0) return experiment;
     if (rate === undefined && experiment.workload.load === undefined)
       throw new UsageError(`${optionNames[given[0]![0]]} needs a load; add its rate, such as --load 5MB/s`);
@@ -77,5 +74,14 @@ export function readLoadFlags(flags: Flags): (experiment: Experiment) => Experim
       recoveryMs: Math.max(experiment.recoveryMs, leastMeasuredMs),
       workload: { ...experiment.workload, load: parsed.data },
     };
+  };
+  return (written) => {
+    const experiment = addLoad(written);
+    if (!written.suites.includes('load')) return experiment;
+    const { brokers = defaultSizes.brokers } = written.sizes;
+    const isAsWritten =
+      (flags.brokers ?? brokers) === brokers &&
+      isDeepStrictEqual(experiment.workload.load, written.workload.load);
+    return isAsWritten ? experiment : expectNoHarm(experiment);
   };
 }
