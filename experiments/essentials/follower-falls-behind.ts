@@ -1,4 +1,4 @@
-import { defineEssential, untilClientsResume } from 'kafka-chaos';
+import { defineEssential } from 'kafka-chaos';
 
 export default defineEssential({
   name: 'follower-falls-behind',
@@ -11,7 +11,9 @@ export default defineEssential({
       fault: 'partition',
       target: { from: { followerOf: 0 }, to: 'others', service: 'replication' },
     },
-    untilClientsResume,
+    // The cut also keeps the follower from reaching transaction coordinators and from sending commit markers,
+    // which a slow follower can do. So a transactional client can be unable to resume before the healing.
+    { do: 'await-writable', atMostMs: 90_000 },
     { do: 'heal' },
   ],
   expectations: [{ name: 'the follower leaves the ISR', measure: 'replication.isrShrinks', atLeast: 1 }],
