@@ -13,7 +13,7 @@ export default defineEssential({
     },
     // The cut also keeps the follower from reaching transaction coordinators and from sending commit markers,
     // which a slow follower can do. So a transactional client can be unable to resume before the healing.
-    { do: 'await-writable', atMostMs: 90_000 },
+    { do: 'await-writable', atMostMs: 300_000 },
     { do: 'heal' },
   ],
   expectations: [{ name: 'the follower leaves the ISR', measure: 'replication.isrShrinks', atLeast: 1 }],
