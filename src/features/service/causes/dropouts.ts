@@ -18,6 +18,8 @@ const exitWithinNs = 1_000 * nsPerMs;
 export const dropoutCauses = {
   crashed: {
     explains: 'wait',
+    // No retry reaches a broker at its old address, so the delivery timeout ends the service sooner or later.
+    yieldsTo: ['old-address'],
     find: findCrashes,
     word: ({ exits = 0, api }) => ({
       action: 'Handle the error that ends the service',
