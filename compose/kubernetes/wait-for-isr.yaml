@@ -36,7 +36,8 @@ spec:
                   # Only this broker's replicas count, and only those with a leader. Otherwise brokers could wait for each other.
                   me="([0-9]+,)*${id#*=}\b"
                   if grep -E "Leader: [0-9]+\s+Replicas: $me" <<<"$behind" | grep -Ev "Isr: $me"; then exit 1; fi
-                  # Kafka hides the topics that the login may not describe, so they never seem to be behind. A login for all topics sees this one.
+                  # Kafka hides the topics that the login may not describe, so they never seem to be behind.
+                  # A login that cannot see __consumer_offsets has no permission for all topics.
                   if [ -n "$(find "$data" -maxdepth 1 -name '__consumer_offsets-*')" ] && ! grep -qx __consumer_offsets <(topics --list); then
                     echo 'The login needs Describe and DescribeConfigs on all topics.'; exit 1
                   fi

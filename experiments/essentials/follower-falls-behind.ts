@@ -11,8 +11,8 @@ export default defineEssential({
       fault: 'partition',
       target: { from: { followerOf: 0 }, to: 'others', service: 'replication' },
     },
-    // The cut also keeps the follower from reaching transaction coordinators and from sending commit markers,
-    // which a slow follower can do. So a transactional client can be unable to resume before the healing.
+    // Unlike a slow follower, this broker cannot verify transactions or send commit markers either. That can
+    // block a transactional client until the healing, so the experiment waits only for the probe.
     { do: 'await-writable', atMostMs: 300_000 },
     { do: 'heal' },
   ],

@@ -46,7 +46,7 @@ function conclude(decision: Decision, run: CheckedRun): Decision {
 /** A busy machine causes shorter pauses by itself. */
 const noticeablePauseMs = 2_000;
 
-/** Other notes need no change: consumers come and go, records expire, and the latency follows the load. */
+/** Only these notes show a change. Consumers leave, records expire and the latency varies without one. */
 const notesOfChange: readonly StatementName[] = ['permissions-kept', 'unread-records'];
 
 /** A script that has done nothing, or has only asked an operator to begin, proves nothing. */
