@@ -24,6 +24,15 @@ describe('a stall', () => {
     ]);
   });
 
+  test('names the error with which a running broker ended each slow request', () => {
+    const error = 'COORDINATOR_LOAD_IN_PROGRESS';
+    const waits = [20, 30, 40].map((at) => request(at, at + 10, 'TxnOffsetCommit', error, 'b2'));
+    expect(explain(stalled(10, 51), ...waits).causes).toEqual([
+      { kind: 'slow-error', broker: 'b2', api: 'TxnOffsetCommit', error, waitedMs: 30_000, attempts: 3 },
+    ]);
+    expect(explain(stalled(10, 51), waits[2], ...fetchesOfOthers).kinds).toEqual([]);
+  });
+
   test('is not blamed on a broker that is back, and holds a JoinGroup for the old members', () => {
     const events = [client({ sessionMs: 20_000 }), request(55.5, 75, 'JoinGroup', 'ok')];
     expect(measure([stalled(10, 76)], [...failure(55), ...events]).kinds).toEqual(['slow-rebalance']);

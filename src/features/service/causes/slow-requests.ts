@@ -29,6 +29,16 @@ export const slowRequestCauses = {
       advice: `A consumer that joins as a new member has to wait until its own earlier session has expired. ${askForValues}`,
     }),
   },
+  'slow-error': {
+    explains: 'wait',
+    yieldsTo: ['slow-handler', 'needs-broker', 'repeated-error'],
+    find: findSlowErrors,
+    word: ({ broker, api, error, waitedMs = 0, attempts = 1 }) => ({
+      action: `Find out why ${broker} answered with ${error}`,
+      evidence: `the service waited ${formatDuration(waitedMs)} for ${pluralize(attempts, `${api} request`)}, which ${broker} answered with ${error}`,
+      advice: 'The broker was running, but could not serve the request. Its log may show what it waited for.',
+    }),
+  },
   backoff: {
     explains: 'wait',
     yieldsTo: ['slow-handler', 'needs-broker', 'stale-broker'],
@@ -48,6 +58,20 @@ function findSilentBroker(evidence: CauseEvidence): Finding | undefined {
   const { broker, api, outcome } = longest;
   const waitedMs = ceilMs(getLengthNs(longest));
   return { broker, api, waitedMs, hasGivenUp: outcome === 'gave-up', attempts: silent.length };
+}
+
+/** Requests of one kind took most of the stall, and each ended with the same error. */
+function findSlowErrors(evidence: CauseEvidence): Finding | undefined {
+  const stall = traceStall(evidence);
+  const longest = greatest(stall?.failed ?? [], getLengthNs);
+  if (stall === undefined || longest === undefined) return undefined;
+  const { broker, api, outcome } = longest;
+  const alike = stall.failed.filter(
+    (each) => each.broker === broker && each.api === api && each.outcome === outcome,
+  );
+  const waitedNs = sum(alike, getLengthNs);
+  if (waitedNs < getLengthNs(stall) / 2) return undefined;
+  return { broker, api, error: outcome, waitedMs: ceilMs(waitedNs), attempts: alike.length };
 }
 
 /** The coordinator held back a rebalance, although no instance had ended. */

@@ -20,6 +20,8 @@ export interface TracedStall extends Span {
   silent: Requests[];
   /** The slow requests that the coordinator held back during a rebalance, the latest first. */
   held: Requests[];
+  /** The slow requests that a running broker answered with an error, the latest first. */
+  failed: Requests[];
   /** The time before these requests, unless they fill most of the stall. */
   unexplained: Span | undefined;
 }
@@ -29,12 +31,10 @@ export const traceStall = searchRequests((evidence): TracedStall | undefined => 
   const stall = findOwnStall(evidence);
   if (stall === undefined) return undefined;
   const waits = traceWaits(stall, evidence);
-  const { held = [], silent = [] } = Object.groupBy(waits, (each) =>
-    isHeldByCoordinator(each, evidence) ? 'held' : 'silent',
-  );
+  const { held = [], silent = [], failed = [] } = Object.groupBy(waits, (each) => classify(each, evidence));
   const before = { fromNs: stall.fromNs, toNs: waits.at(-1)?.fromNs ?? stall.toNs };
   const isExplained = getLengthNs(before) < getLengthNs(stall) / 2;
-  return { ...stall, silent, held, unexplained: isExplained ? undefined : before };
+  return { ...stall, silent, held, failed, unexplained: isExplained ? undefined : before };
 });
 
 /** The time in which the service was running and asked Kafka for nothing, if that is most of the stall. */
@@ -99,13 +99,18 @@ const isHeldByCoordinator = (request: Requests, { absences }: WireEvidence): boo
       broker === request.broker && overlap({ fromNs, toNs: healingNs }, request),
   );
 
+function classify(wait: Requests, evidence: WireEvidence): 'held' | 'silent' | 'failed' {
+  if (isHeldByCoordinator(wait, evidence)) return 'held';
+  return isUnanswered(wait) || isToAbsentBroker(wait, evidence) ? 'silent' : 'failed';
+}
+
 /** Goes back from the end of the stall, each time to the slow request that had just ended. */
 function traceWaits(stall: Span, evidence: WireEvidence): Requests[] {
   const fetchWaitMs = Math.max(0, ...evidence.wire.clients.map(({ fetchWaitMs = 0 }) => fetchWaitMs));
   const slow = evidence.wire.requests.filter((each) => {
     const isLongPoll = each.api === 'Fetch' && getLengthNs(each) < fetchWaitMs * nsPerMs + sliceNs;
     if (isLongPoll || getLengthNs(each) < slowRequestNs) return false;
-    return isUnanswered(each) || isToAbsentBroker(each, evidence) || groupApis.includes(each.api);
+    return each.outcome !== 'ok' || isToAbsentBroker(each, evidence) || groupApis.includes(each.api);
   });
   const waits: Requests[] = [];
   for (let untilNs = stall.toNs; untilNs > stall.fromNs + slowRequestNs;) {
