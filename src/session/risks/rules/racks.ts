@@ -73,12 +73,12 @@ function describeImpacts(impacts: readonly Impact[]): Omit<Weakness, 'remedy'> {
   const topics = [...new Set(worst.map(({ topic }) => topic))];
   const total = sum(topics, ({ partitionCount }) => partitionCount);
   const ofOthers = formatSome(
-    others.map((same) => `${pluralize(same.length, 'partition')} in rack ${same[0]!.lost}`),
+    others.map((same) => `${pluralize(same.length, 'partition')} if rack ${same[0]!.lost} is lost`),
   );
   const concerned = listConcerned(impacts);
   return {
     failure: 'rack',
-    problem: `${mentionReassignment(concerned.partitions)}if rack ${worst[0]!.lost} is lost, writes fail for ${worst.length === total ? 'every partition' : `${formatCount(worst.length)} of ${pluralize(total, 'partition')}`} of ${formatSome(getNames(topics))}, because too many replicas are in that rack${ofOthers && `. The same applies to ${ofOthers}`}`,
+    problem: `${mentionReassignment(concerned.partitions)}if rack ${worst[0]!.lost} is lost, writes fail for ${worst.length === total ? 'every partition' : `${formatCount(worst.length)} of ${pluralize(total, 'partition')}`} of ${formatSome(getNames(topics))}, because too many replicas are in that rack${ofOthers && `. Writes also fail for ${ofOthers}`}`,
     ...concerned,
   };
 }
