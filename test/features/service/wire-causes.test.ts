@@ -30,7 +30,7 @@ describe('a stall', () => {
     expect(explain(stalled(10, 51), ...waits).causes).toEqual([
       { kind: 'slow-error', broker: 'b2', api: 'TxnOffsetCommit', error, waitedMs: 30_000, attempts: 3 },
     ]);
-    expect(explain(stalled(10, 51), waits[2], ...fetchesOfOthers).kinds).toEqual([]);
+    expect(explain(stalled(10, 51), waits[2]!, ...fetchesOfOthers).kinds).toEqual([]);
   });
 
   test('is not blamed on a broker that is back, and holds a JoinGroup for the old members', () => {

@@ -4,7 +4,7 @@ import { advanceBaseline } from '../../../src/judge/analysis/gate/baseline.ts';
 import { emptyBaseline } from '../../../src/judge/analysis/gate/read-baseline.ts';
 import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
-import { accept, diagnoseRuns, judge, withTopics } from '../diagnosis/diagnose-runs.ts';
+import { accept, diagnoseRuns, dropRecords, judge, withTopics } from '../diagnosis/diagnose-runs.ts';
 import { literalResult, literalResults, literalRun } from '../literal-results.ts';
 
 const night = (run: Run) =>
@@ -39,6 +39,12 @@ test.each([
 test('an outage that only the healing ends fails without any limit', () => {
   const run = judge(95_000, { phases: [{ name: 'healing', atMs: 100_000 }] }, { maxOutageMs: undefined });
   expect(rowOf(run).causes).toEqual(['standstill/kafka/writes']);
+});
+
+test('records that a producer gave up in such an outage get no advice on retries', () => {
+  const { clients } = dropRecords(36);
+  const run = judge(95_000, { clients, phases: [{ name: 'healing', atMs: 100_000 }] }, { clients: ['java'] });
+  expect(diagnoseRuns(run).causes.map(({ kind }) => kind)).toEqual(['standstill', 'standstill']);
 });
 
 test('an accepted outage has a limit too, and is shown only when it occurs', () => {

@@ -21,6 +21,7 @@ import {
   ofOutage,
 } from '../misses.ts';
 import { estimateMiss, findTimeoutName } from '../remedy.ts';
+import { droppedRecords } from './test-records.ts';
 
 const askForReplicas = (topics: readonly string[]): string =>
   `Give ${shortenList(topics.join(', '), 3)} more replicas than min.insync.replicas`;
@@ -43,14 +44,22 @@ export function unifyFragileTopics<T extends Explained>(all: readonly T[]): T[] 
   return all.map((each) => (each.kind === 'fragile-topics' ? { ...each, ...ofNight } : each));
 }
 
+/** No timeout outlasts such an outage, so it also explains the records that producers gave up. */
 export const standstill = ofExpectation<{ unavailable: Unavailable[]; shortage: Shortage | undefined }>({
-  find({ run, expectation, value }) {
-    if (expectation.measure !== 'outages.untilHealed' || value === 0) return undefined;
+  find(miss) {
+    const { run, expectation } = miss;
+    const own = run.expectations.find(({ measure }) => measure === 'outages.untilHealed');
+    if (own?.outcome !== 'failed' || !own.measured) return undefined;
     const [unavailable, shortage] = [listUnavailableUntilHealed(run), findShortage(run)];
+    const isGivenUp = droppedRecords.find(miss) && unavailable.some(({ kind }) => kind === 'writes');
+    if (expectation.measure !== own.measure && !isGivenUp) return undefined;
     const names = unavailable.map(({ kind, topic = kind }) => topic).sort();
     return { evidence: { unavailable, shortage }, key: [shortage?.of, ...names] };
   },
-  word: () => ({}),
+  word: (_, { measure }) =>
+    measure === 'outages.untilHealed'
+      ? {}
+      : { evidence: ['Kafka accepted no writes until the fault was healed, so no timeout is long enough'] },
 });
 
 /** The service waited for a topic that cannot spare a broker. No timeout ends such an outage. */

@@ -20,6 +20,7 @@ const finalErrors = [
 
 /** The producer gave up before the outage was over. An idempotent one then resets its sequence numbers. */
 export const droppedRecords = ofExpectation<{ records: number }>({
+  yieldsTo: ['standstill'],
   find({ expectation, client = '', run }) {
     const records = run.clients[client]?.safety.dropped;
     if (!records || !/^clients\..+\.(dropped|duplicates|reordered)$/.test(expectation.measure ?? ''))
