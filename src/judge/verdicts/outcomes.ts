@@ -76,9 +76,19 @@ export function sortWorstFirst(results: readonly Result[]): Result[] {
   );
 }
 
-/** Whether the test machine had no processor time left. Time that its hypervisor took was not free either. */
-export const isOverloaded = ({ harness }: { harness: Pick<Run['harness'], 'processors'> }) =>
-  (harness.processors.busy ?? 0) + (harness.processors.stolen ?? 0) >= 0.97;
+type WithProcessors = { harness: Pick<Run['harness'], 'processors'> };
+
+/**
+ * The share of processor time that was used or stolen. A calm start must not hide a minute in which brokers
+ * starved, so that minute counts if it was busier than the whole run.
+ */
+export function getProcessorUse({ harness }: WithProcessors): number {
+  const { busy, stolen, busiestMinute = 0 } = harness.processors;
+  return Math.max((busy ?? 0) + (stolen ?? 0), busiestMinute);
+}
+
+/** Whether the test machine had no processor time left. */
+export const isOverloaded = (run: WithProcessors): boolean => getProcessorUse(run) >= 0.97;
 
 /**
  * The warm-up doubles the interval of the probe while writes are slow. A cold cluster often needs that once.

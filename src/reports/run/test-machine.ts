@@ -1,6 +1,6 @@
 import { formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
-import { isOverloaded, isProbeSlowed } from '../../judge/verdicts/outcomes.ts';
+import { getProcessorUse, isOverloaded, isProbeSlowed } from '../../judge/verdicts/outcomes.ts';
 
 /** How the test machine may have affected the numbers of a run. */
 export const describeTestMachine = (run: Run): string[] => [
@@ -11,8 +11,8 @@ export const describeTestMachine = (run: Run): string[] => [
 
 function describeOverload(run: Run): string[] {
   if (!isOverloaded(run)) return [];
-  const { busy, stolen } = run.harness.processors;
-  const percent = Math.round((busy! + (stolen ?? 0)) * 100);
+  const { stolen } = run.harness.processors;
+  const percent = Math.round(getProcessorUse(run) * 100);
   const included = (stolen ?? 0) < noticeableShare ? '' : ' including steal time';
   return [`the CPUs were ${percent} % busy${included}, so outages may be longer than usual`];
 }

@@ -17,6 +17,7 @@ import { serializeRun } from '../../../src/judge/formats/run-json.ts';
 import { serializeSuite } from '../../../src/judge/formats/suite-json.ts';
 import { writeResults } from '../../../src/judge/storage/write-results.ts';
 import { evaluate } from '../../../src/judge/verdicts/evaluate.ts';
+import { isOverloaded } from '../../../src/judge/verdicts/outcomes.ts';
 import type { Entry } from '../../../src/model/history/entry.ts';
 import { openJournal } from '../../../src/model/history/journal.ts';
 import { terminalOf } from '../../entry/commands/quiet-terminal.ts';
@@ -112,6 +113,28 @@ describe('evaluate', () => {
     expect(run.expectations).toMatchObject([{ measured: null, outcome }]);
     expect(run.outcome, run.decision!.reasons.join()).toBe(outcome);
   });
+
+  test.each([
+    [70, 'after', true, 100],
+    [20, 'after', false, 100],
+    [70, 'before', false, 0],
+  ])(
+    'if the CPUs are saturated for %d s %s the fault, "overloaded" is %s',
+    async (forS, _, expected, fromS) => {
+      const samples = Array.from({ length: 20 }, (_, index) => {
+        const atS = index * 10;
+        const idle = atS >= fromS && atS < fromS + forS ? 0.01 : 0.5;
+        const span = { fromNs: atS * 1e9, toNs: (atS + 10) * 1e9 };
+        return event((atS + 10) * 1_000, { kind: 'processors', ...span, idle, stolen: 0 });
+      });
+      const entries = inTime(
+        [phase(0, 'steady'), write(0, 'probe-0/0', 0), phase(80_000, 'fault'), injected(80_010)],
+        samples,
+        [phase(201_000, 'final-read'), read(201_001, 'probe-0/0', 0), phase(202_000, 'end')],
+      );
+      expect(isOverloaded(await evaluate(history(entries, facts)))).toBe(expected);
+    },
+  );
 
   test.each([
     ['committed', 1_000],

@@ -5,12 +5,12 @@
  * - A *stall*: this program could not run, so it saw late, or not at all, what happened.
  * - A *busy* machine: no processor was free, so brokers had to wait for one.
  */
-import { sum } from 'd3-array';
+import { max, sum } from 'd3-array';
 import { z } from 'zod';
-import type { Entry } from '../entry.ts';
+import type { Entry, EventOf } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { ms } from './schema.ts';
-import { ceilMs, floorMs, merge, nsPerMs, type Span } from './time.ts';
+import { ceilMs, floorMs, getLengthNs, merge, nsPerMs, type Span } from './time.ts';
 
 export const stallList = z
   .array(z.object({ fromMs: ms('Start'), toMs: ms('End') }))
@@ -106,23 +106,48 @@ export const processorLoad = z
   .object({
     busy: z.number().nullable().describe('Average share of CPU time used by all programs'),
     stolen: z.number().nullable().describe('Share of CPU time stolen by the host of the virtual machine'),
+    busiestMinute: z
+      .number()
+      .optional()
+      .describe('The highest share that was used or stolen in one minute after the first fault'),
   })
   .describe('CPU load of the test machine, as shares of CPU time from 0 to 1; null if unknown');
 
+type Sample = EventOf<'processors'>;
+
+const minuteNs = 60_000 * nsPerMs;
+
 export function measureProcessorLoad(): Fold<z.output<typeof processorLoad>> {
-  let [totalNs, idleNs, stolenNs] = [0, 0, 0];
+  const samples: Sample[] = [];
+  let firstFaultNs = Infinity;
   return {
     add(entry) {
-      if (entry.type !== 'event' || entry.kind !== 'processors') return;
-      const ns = entry.toNs - entry.fromNs;
-      totalNs += ns;
-      idleNs += entry.idle * ns;
-      stolenNs += entry.stolen * ns;
+      if (entry.type !== 'event') return;
+      if (entry.kind === 'processors') samples.push(entry);
+      if (entry.kind === 'phase' && entry.name === 'fault')
+        firstFaultNs = Math.min(firstFaultNs, entry.timeNs);
     },
     result() {
-      if (totalNs === 0) return { busy: null, stolen: null };
-      const share = (ns: number) => Math.round((ns / totalNs) * 1_000) / 1_000;
-      return { busy: share(totalNs - idleNs - stolenNs), stolen: share(stolenNs) };
+      if (sum(samples, getLengthNs) === 0) return { busy: null, stolen: null };
+      const minutes = listMinutes(samples.filter(({ fromNs }) => fromNs >= firstFaultNs));
+      const busiestMinute = max(minutes, (minute) => average(minute, ({ idle }) => 1 - idle));
+      return {
+        busy: average(samples, ({ idle, stolen }) => 1 - idle - stolen),
+        stolen: average(samples, ({ stolen }) => stolen),
+        ...(busiestMinute !== undefined && { busiestMinute }),
+      };
     },
   };
+}
+
+/** For each sample, the shortest sequence that begins with it and lasts a minute. */
+function* listMinutes(samples: readonly Sample[]): Generator<Sample[]> {
+  let first = 0;
+  for (const [last, { toNs }] of samples.entries())
+    while (first <= last && toNs - samples[first]!.fromNs >= minuteNs) yield samples.slice(first++, last + 1);
+}
+
+function average(samples: readonly Sample[], getShare: (sample: Sample) => number): number {
+  const share = sum(samples, (each) => getShare(each) * getLengthNs(each)) / sum(samples, getLengthNs);
+  return Math.round(share * 1_000) / 1_000;
 }
