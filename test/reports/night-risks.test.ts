@@ -43,6 +43,13 @@ test('the terminal only names several risks that fail no check, and the report h
   expect(notes.join()).toMatch(/remedy for low-min-isr.*remedy for ephemeral-storage/);
 });
 
+test('--last-failed is suggested only if a run failed', () => {
+  const risks = [risk('weak-quorum', 'rack')];
+  const write = (run: Run) => JSON.stringify(answerNight(nightWith(run, { risks }))!.notes);
+  expect(write(judge(0))).not.toContain('--last-failed');
+  expect(write(judge(60_000))).toContain('--last-failed');
+});
+
 test('a timeout whose change a cause withholds is not repeated as a risk', () => {
   const { replication } = literalRun();
   const slowFollower = {

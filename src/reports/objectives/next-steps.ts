@@ -33,8 +33,10 @@ export function listNextSteps(
   const misses = causes.filter(({ harm }) => harm !== 'unjudged');
   const steps = misses.length === 0 ? [] : listChangeSteps(misses, night);
   if (isInterrupted) return [...steps, explainHowToContinue(night)];
-  if (misses.length > 0) return [...steps, suggestRepetition('After your changes', night)];
-  return causes.length > 0 ? [suggestRepetition('To repeat what could not be judged', night)] : [];
+  // A computed risk can be the only cause. Then no run is left to repeat.
+  if (causes.every(({ occurrences, includes }) => occurrences.length + includes.length === 0)) return steps;
+  const when = misses.length > 0 ? 'After your changes' : 'To repeat what could not be judged';
+  return [...steps, suggestRepetition(when, night)];
 }
 
 function listChangeSteps(
