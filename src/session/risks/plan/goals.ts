@@ -194,8 +194,10 @@ function describeShortage(minIsr: number, { usable, brokerCount, racks }: Capaci
   const byRack = [...Map.groupBy(usable.values(), ({ rack }) => rack)];
   const [largest, { length }] = byRack.sort(([, a], [, b]) => b.length - a.length)[0]!;
   const outside = brokerCount - length;
+  // With a single copy, an acknowledged record could be lost.
+  const lower = outside > 1 ? `set min.insync.replicas=${outside} if that many copies are enough, ` : '';
   return {
     reason: `min.insync.replicas=${minIsr} needs ${pluralize(minIsr, 'broker')} outside of each rack, and you have ${outside} outside of rack ${largest}`,
-    action: 'add brokers in another rack, or accept the risk rack-placement',
+    action: `add brokers in another rack, ${lower}or accept the risk rack-placement`,
   };
 }

@@ -6,7 +6,7 @@ import type { Rule } from '../rule.ts';
 
 export const nameVoter = ({ mode }: RealNodes): string => (mode === 'zk' ? 'ZooKeeper server' : 'controller');
 
-const consequence = 'the quorum has no majority, and no partition gets a new leader';
+const consequence = 'the quorum has no majority, so no partition gets a new leader or a smaller ISR';
 
 export const weakQuorum: Rule = {
   isAboutBrokers: true,

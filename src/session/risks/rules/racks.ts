@@ -78,7 +78,7 @@ function describeImpacts(impacts: readonly Impact[]): Omit<Weakness, 'remedy'> {
   const concerned = listConcerned(impacts);
   return {
     failure: 'rack',
-    problem: `${mentionReassignment(concerned.partitions)}if rack ${worst[0]!.lost} is lost, writes fail for ${worst.length === total ? 'every partition' : `${formatCount(worst.length)} of ${pluralize(total, 'partition')}`} of ${formatSome(getNames(topics))}, because too many replicas are in that rack${ofOthers && `. Writes also fail for ${ofOthers}`}`,
+    problem: `${mentionReassignment(concerned.partitions)}if rack ${worst[0]!.lost} is lost, writes fail for ${worst.length === total ? 'every partition' : `${formatCount(worst.length)} of ${pluralize(total, 'partition')}`} of ${formatSome(getNames(topics))}, because fewer than min.insync.replicas replicas are in other racks${ofOthers && `. Writes also fail for ${ofOthers}`}`,
     ...concerned,
   };
 }
