@@ -157,8 +157,9 @@ test.each(['a=1 b=1 $V # c', 'a=2 b=2 $V # c', 'a=2 b=1 # c', 'a=2 b=1 $V'])(
 
 test('says that the brokers come first if the patch has only the clients', () => {
   const { patched } = applyPatch('clientConfig', { 'client.properties': 'acks=all\n' }, both);
+  const cause = { harm: 'outage', occurrences: [{ index: 0 }], includes: [] };
   const advise = (changes: SettingChange[]): string =>
-    listNextSteps([{ harm: 'outage', changes } as DiagnosedCause], { patched }, false).join();
+    listNextSteps([{ ...cause, changes } as unknown as DiagnosedCause], { patched }, false).join();
   expect(advise([...both, lag])).toContain('Change the brokers before');
   expect(advise(both)).not.toContain('Change the brokers before');
 });
