@@ -14,7 +14,7 @@ function describeOverload(run: Run): string[] {
   const { stolen } = run.harness.processors;
   const percent = Math.round(getProcessorUse(run) * 100);
   const included = (stolen ?? 0) < noticeableShare ? '' : ' including steal time';
-  return [`the CPUs were ${percent} % busy${included}, so outages may be longer than usual`];
+  return [`the CPUs were up to ${percent} % busy${included}, so outages may be longer than usual`];
 }
 
 function describeSlowProbe(run: Run): string[] {

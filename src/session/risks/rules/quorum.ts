@@ -6,7 +6,8 @@ import type { Rule } from '../rule.ts';
 
 export const nameVoter = ({ mode }: RealNodes): string => (mode === 'zk' ? 'ZooKeeper server' : 'controller');
 
-const consequence = 'the quorum has no majority, so no partition gets a new leader or a smaller ISR';
+const consequence =
+  'the quorum has no majority, so no partition gets a new leader, and lost brokers stay in the ISR';
 
 export const weakQuorum: Rule = {
   isAboutBrokers: true,
