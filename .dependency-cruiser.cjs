@@ -5,7 +5,7 @@ const engine = ['base', 'model', 'kafka', 'drivers', 'faults', 'judge', 'reports
 const layers = [...engine, 'features', 'jobs', 'entry'];
 
 /** The same for the folders of src/judge. */
-const judgeLayers = ['formats', 'numbers', 'verdicts', 'storage', 'analysis', 'diagnosis'];
+const judgeLayers = ['formats', 'numbers', 'timeouts', 'verdicts', 'storage', 'analysis', 'diagnosis'];
 
 /** The features and jobs that another one needs. All others can be deleted by themselves. */
 const needs = {

@@ -2,9 +2,9 @@
 
 import { UsageError } from '../base/errors.ts';
 import { programName } from '../base/program-name.ts';
-import { slowFollower } from '../judge/analysis/timeouts/failures.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import { findFaultDurationMs } from '../judge/formats/fault-duration.ts';
+import { slowFollower } from '../judge/timeouts/failures.ts';
 import { isOtherService } from '../model/cluster/provider.ts';
 import { hasRole, parseClients } from '../model/cluster/team-client.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';

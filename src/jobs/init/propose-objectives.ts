@@ -1,7 +1,7 @@
 import { wrapText } from '../../base/text/words.ts';
-import type { CurrentOutage } from '../../judge/analysis/timeouts/current-outages.ts';
-import { brokerCrash, listEssentials } from '../../judge/analysis/timeouts/failures.ts';
-import { listWaitingParties } from '../../judge/analysis/timeouts/goals.ts';
+import type { CurrentOutage } from '../../judge/timeouts/current-outages.ts';
+import { brokerCrash, listEssentials } from '../../judge/timeouts/failures.ts';
+import { listWaitingParties } from '../../judge/timeouts/goals.ts';
 import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
 import { estimateOutages, type TimeoutSources } from '../../session/risks/outage-risks.ts';

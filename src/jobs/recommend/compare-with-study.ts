@@ -5,11 +5,11 @@
 import { join } from 'node:path';
 import { programName } from '../../base/program-name.ts';
 import { formatDuration, joinWithAnd } from '../../base/text/words.ts';
-import { type Advice, advise, listAdvisedSettings } from '../../judge/analysis/timeouts/advise.ts';
-import type { Team } from '../../judge/analysis/timeouts/team.ts';
 import { getToleratedPauseMs } from '../../judge/analysis/tradeoff/pauses.ts';
 import { analyzeTradeoff } from '../../judge/analysis/tradeoff/recommend.ts';
 import { readResults } from '../../judge/storage/read-results.ts';
+import { type Advice, advise, listAdvisedSettings } from '../../judge/timeouts/advise.ts';
+import type { Team } from '../../judge/timeouts/team.ts';
 import { findStudyOfSetting, nameSettingOfStudy, referenceFolder } from '../../session/stored-studies.ts';
 
 /** For the answer of a study. */

@@ -1,8 +1,8 @@
 import { distance as editDistance } from 'fastest-levenshtein';
 import { UsageError } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { findAdvisedLibrary, listSituations, type Team } from '../../judge/analysis/timeouts/team.ts';
-import { timeouts } from '../../judge/analysis/timeouts/timeouts.ts';
+import { findAdvisedLibrary, listSituations, type Team } from '../../judge/timeouts/team.ts';
+import { timeouts } from '../../judge/timeouts/timeouts.ts';
 import { findClientTraits } from '../../kafka/access/client-settings.ts';
 import {
   combineSettings,

@@ -2,12 +2,12 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
-import { type Advice, advise } from '../analysis/timeouts/advise.ts';
-import type { Team } from '../analysis/timeouts/team.ts';
 import { findServiceFacts } from '../extensions/installed.ts';
 import type { Objectives } from '../formats/objectives.ts';
 import type { Run } from '../formats/run-json.ts';
 import type { TeamTraits } from '../formats/team-traits.ts';
+import { type Advice, advise } from '../timeouts/advise.ts';
+import type { Team } from '../timeouts/team.ts';
 
 export interface RunAdvice {
   team: Team;

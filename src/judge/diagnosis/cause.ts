@@ -1,5 +1,5 @@
-import type { Remark } from '../analysis/timeouts/remarks.ts';
 import type { Party } from '../extensions/feature.ts';
+import type { Remark } from '../timeouts/remarks.ts';
 import type { EvidenceByKind } from './causes/index.ts';
 import type { SettingChange } from './changes.ts';
 

@@ -1,9 +1,9 @@
 /** Explains each miss, and lists each cause once, however many runs met it. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { listDistinctRemarks, type Remark } from '../analysis/timeouts/remarks.ts';
 import type { Risk } from '../formats/risks.ts';
 import type { Result } from '../formats/suite-json.ts';
+import { listDistinctRemarks, type Remark } from '../timeouts/remarks.ts';
 import { type DiagnosedCause, getSize, harms, type RunCauseKind } from './cause.ts';
 import { explainBrokenChecks } from './causes/broken-cluster.ts';
 import { hiddenWait, unifyFragileTopics } from './causes/cluster-weaknesses.ts';

@@ -1,5 +1,3 @@
-import type { Failure } from '../analysis/timeouts/failures.ts';
-import type { Remark } from '../analysis/timeouts/remarks.ts';
 import type { CauseRule } from '../extensions/cause.ts';
 import type { Party } from '../extensions/feature.ts';
 import { splitMeasure } from '../extensions/installed.ts';
@@ -8,6 +6,8 @@ import { repeatsClients } from '../numbers/guarantees.ts';
 import { getValue } from '../numbers/measures.ts';
 import { listMetrics } from '../numbers/metrics.ts';
 import { listUnavailableUntilHealed } from '../numbers/until-healed.ts';
+import type { Failure } from '../timeouts/failures.ts';
+import type { Remark } from '../timeouts/remarks.ts';
 import { findSibling, listJudgedOutages, listLimits } from '../verdicts/objectives/limits.ts';
 import { adviseRun, type RunAdvice } from './advise-run.ts';
 import type { SettingChange } from './changes.ts';

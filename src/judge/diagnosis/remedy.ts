@@ -2,14 +2,11 @@
 
 import { formatValue } from '../../model/cluster/libraries/index.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
-import {
-  type Advice,
-  isMissed,
-  type Kept,
-  mergeLibraries,
-  type Outage,
-} from '../analysis/timeouts/advise.ts';
-import type { Change } from '../analysis/timeouts/change.ts';
+import { findServiceFacts } from '../extensions/installed.ts';
+import { splitAttackName } from '../formats/attack-name.ts';
+import type { Run } from '../formats/run-json.ts';
+import { type Advice, isMissed, type Kept, mergeLibraries, type Outage } from '../timeouts/advise.ts';
+import type { Change } from '../timeouts/change.ts';
 import {
   brokerCrash,
   brokerHang,
@@ -19,7 +16,7 @@ import {
   isHang,
   listEssentials,
   slowFollower,
-} from '../analysis/timeouts/failures.ts';
+} from '../timeouts/failures.ts';
 import {
   findLongest,
   findObstacle,
@@ -32,15 +29,12 @@ import {
   noteUnknownPause,
   noteUnlimited,
   type Remark,
-} from '../analysis/timeouts/remarks.ts';
-import { addSafeguards } from '../analysis/timeouts/safeguards.ts';
-import { selectChanges, selectServiceChanges } from '../analysis/timeouts/select-changes.ts';
-import { hasClient } from '../analysis/timeouts/situation.ts';
-import { getTimeout } from '../analysis/timeouts/timeouts.ts';
-import { noteUnknownRetries, noteVersion } from '../analysis/timeouts/unchecked.ts';
-import { findServiceFacts } from '../extensions/installed.ts';
-import { splitAttackName } from '../formats/attack-name.ts';
-import type { Run } from '../formats/run-json.ts';
+} from '../timeouts/remarks.ts';
+import { addSafeguards } from '../timeouts/safeguards.ts';
+import { selectChanges, selectServiceChanges } from '../timeouts/select-changes.ts';
+import { hasClient } from '../timeouts/situation.ts';
+import { getTimeout } from '../timeouts/timeouts.ts';
+import { noteUnknownRetries, noteVersion } from '../timeouts/unchecked.ts';
 import { adviseRun } from './advise-run.ts';
 import type { SettingChange } from './changes.ts';
 import { getKafkaOutageMs, hasSilentLeader, hasWaitedForFollower, reactionMs } from './failover.ts';

@@ -1,9 +1,9 @@
 /** What advice cannot achieve, and what it costs. `recommend` and `run` use the same words. */
 
 import { formatDuration, joinWithAnd } from '../../base/text/words.ts';
-import { getFailure } from '../../judge/analysis/timeouts/failures.ts';
-import type { AdviceObstacle, Remark } from '../../judge/analysis/timeouts/remarks.ts';
-import type { Hazard } from '../../judge/analysis/timeouts/safeguards.ts';
+import { getFailure } from '../../judge/timeouts/failures.ts';
+import type { AdviceObstacle, Remark } from '../../judge/timeouts/remarks.ts';
+import type { Hazard } from '../../judge/timeouts/safeguards.ts';
 import { getLibrary } from '../../model/cluster/libraries/index.ts';
 
 export function describeRemark(remark: Remark): string {

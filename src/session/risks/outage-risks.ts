@@ -1,12 +1,12 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
-import { type CurrentOutage, listCurrentOutages } from '../../judge/analysis/timeouts/current-outages.ts';
-import { slowFollower } from '../../judge/analysis/timeouts/failures.ts';
-import { canChange, isService, type Setting } from '../../judge/analysis/timeouts/situation.ts';
-import { findAdvisedLibrary } from '../../judge/analysis/timeouts/team.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import type { Assessment, OutageRisk } from '../../judge/formats/risks.ts';
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
+import { type CurrentOutage, listCurrentOutages } from '../../judge/timeouts/current-outages.ts';
+import { slowFollower } from '../../judge/timeouts/failures.ts';
+import { canChange, isService, type Setting } from '../../judge/timeouts/situation.ts';
+import { findAdvisedLibrary } from '../../judge/timeouts/team.ts';
 import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/setup-files.ts';

@@ -1,9 +1,9 @@
 /** The remedy for a service in each library, when Kafka has recovered after 9 s. */
 import { describe, expect, test } from 'vitest';
-import { advise } from '../../../src/judge/analysis/timeouts/advise.ts';
 import { adviseRun } from '../../../src/judge/diagnosis/advise-run.ts';
 import { isOfCluster } from '../../../src/judge/diagnosis/changes.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
+import { advise } from '../../../src/judge/timeouts/advise.ts';
 import { serviceLibraries } from '../../../src/model/cluster/libraries/index.ts';
 import type { ServiceClient } from '../../../src/model/cluster/libraries/service-client.ts';
 import { listSettingLines } from '../../../src/reports/objectives/setting-lines.ts';

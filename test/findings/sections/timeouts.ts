@@ -1,9 +1,9 @@
 /** The numbers in the sections about advised timeouts, idle connections, quotas and log directories. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { failures } from '../../../src/judge/analysis/timeouts/failures.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { getValue } from '../../../src/judge/numbers/measures.ts';
+import { failures } from '../../../src/judge/timeouts/failures.ts';
 import { listJudgedOutages } from '../../../src/judge/verdicts/objectives/limits.ts';
 import {
   cells,

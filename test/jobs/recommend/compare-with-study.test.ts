@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listStoredStudies, nameSettingOfStudy } from '../../../src/session/stored-studies.ts';
 import { execute } from '../../entry/commands/execute.ts';
-import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
+import { soundTopicOptions } from '../../judge/timeouts/known-setup.ts';
 
 async function recommend(line: string): Promise<string> {
   const words = line.split(' ');

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { execute } from '../../entry/commands/execute.ts';
 import { readProofCommand } from '../../entry/commands/proof-command.ts';
-import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
+import { soundTopicOptions } from '../../judge/timeouts/known-setup.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-timeouts-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -12,7 +12,7 @@ import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import { formatSettings, parseSettings, type Settings } from '../../../src/model/cluster/settings.ts';
 import { execute } from '../../entry/commands/execute.ts';
 import { readProofCommand } from '../../entry/commands/proof-command.ts';
-import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
+import { soundTopicOptions } from '../../judge/timeouts/known-setup.ts';
 import { readAdvisedSettings, type Values } from './read-advice.ts';
 import { type Attempt, cases } from './service-cases.ts';
 

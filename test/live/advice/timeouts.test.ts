@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { execute } from '../../entry/commands/execute.ts';
 import { readProofCommand } from '../../entry/commands/proof-command.ts';
-import { soundTopicOptions } from '../../judge/analysis/timeouts/known-setup.ts';
+import { soundTopicOptions } from '../../judge/timeouts/known-setup.ts';
 
 /** The command has up to seven runs. */
 const timeout = 1_200_000;

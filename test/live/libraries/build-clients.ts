@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { captureCommand } from '../../../src/base/run-command.ts';
-import { type Advice, advise, listAdvisedSettings } from '../../../src/judge/analysis/timeouts/advise.ts';
-import { findNewGroupProtocol } from '../../../src/judge/analysis/timeouts/group-protocol.ts';
-import { hasTransactions } from '../../../src/judge/analysis/timeouts/situation.ts';
+import { type Advice, advise, listAdvisedSettings } from '../../../src/judge/timeouts/advise.ts';
+import { findNewGroupProtocol } from '../../../src/judge/timeouts/group-protocol.ts';
+import { hasTransactions } from '../../../src/judge/timeouts/situation.ts';
 import { formatValue, type ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
-import { generateSituations } from '../../judge/analysis/timeouts/situations.ts';
+import { generateSituations } from '../../judge/timeouts/situations.ts';
 
 export interface Release {
   library: ServiceLibrary;

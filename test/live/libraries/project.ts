@@ -6,7 +6,7 @@ import { stringify } from 'yaml';
 import { formatCommand } from '../../../src/base/format-command.ts';
 import { isOfCluster, type SettingChange } from '../../../src/judge/diagnosis/changes.ts';
 import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
-import { soundTopics } from '../../judge/analysis/timeouts/known-setup.ts';
+import { soundTopics } from '../../judge/timeouts/known-setup.ts';
 import { root } from '../../suites/suites.ts';
 import { writeComposeFile } from './compose.ts';
 import { installService } from './install.ts';

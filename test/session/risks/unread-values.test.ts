@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
-import { listAdvisedSettings } from '../../../src/judge/analysis/timeouts/advise.ts';
+import { listAdvisedSettings } from '../../../src/judge/timeouts/advise.ts';
 import { readClientFile } from '../../../src/kafka/access/client-settings.ts';
 import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
 import { fileLibraries } from '../../../src/model/cluster/libraries/index.ts';

@@ -1,8 +1,8 @@
 /** Advised timeouts as lines that the team can paste into its files. */
 
 import { indent, wrapText } from '../../../base/text/words.ts';
-import type { Change } from '../../../judge/analysis/timeouts/change.ts';
-import type { ClientRole } from '../../../judge/analysis/timeouts/situation.ts';
+import type { Change } from '../../../judge/timeouts/change.ts';
+import type { ClientRole } from '../../../judge/timeouts/situation.ts';
 import type { Prefixes } from '../../../kafka/access/client-properties.ts';
 import {
   formatValue,

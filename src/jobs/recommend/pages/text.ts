@@ -2,9 +2,9 @@
 
 import { renderTable } from '../../../base/document/terminal.ts';
 import { formatDuration, joinWithAnd, pluralize, wrapParagraph } from '../../../base/text/words.ts';
-import { type Advice, isMet, isMissed, mergeLibraries } from '../../../judge/analysis/timeouts/advise.ts';
-import type { Change } from '../../../judge/analysis/timeouts/change.ts';
-import { isEstimated } from '../../../judge/analysis/timeouts/current-outages.ts';
+import { type Advice, isMet, isMissed, mergeLibraries } from '../../../judge/timeouts/advise.ts';
+import type { Change } from '../../../judge/timeouts/change.ts';
+import { isEstimated } from '../../../judge/timeouts/current-outages.ts';
 import {
   findLongest,
   findObstacle,
@@ -16,9 +16,9 @@ import {
   noteUnknownPause,
   noteUnlimited,
   type Remark,
-} from '../../../judge/analysis/timeouts/remarks.ts';
-import { isService, isTestKafkajs, type Setting } from '../../../judge/analysis/timeouts/situation.ts';
-import { noteUnknownRetries, noteVersion } from '../../../judge/analysis/timeouts/unchecked.ts';
+} from '../../../judge/timeouts/remarks.ts';
+import { isService, isTestKafkajs, type Setting } from '../../../judge/timeouts/situation.ts';
+import { noteUnknownRetries, noteVersion } from '../../../judge/timeouts/unchecked.ts';
 import { formatValue } from '../../../model/cluster/libraries/index.ts';
 import { describeObstacle, describeRemark } from '../../../reports/timeouts/sentences.ts';
 import { formatChanges, type Syntax } from './lines.ts';

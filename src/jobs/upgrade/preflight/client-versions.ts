@@ -1,5 +1,5 @@
 import { ifReadable } from '../../../base/errors.ts';
-import { findAdvisedLibrary } from '../../../judge/analysis/timeouts/team.ts';
+import { findAdvisedLibrary } from '../../../judge/timeouts/team.ts';
 import { findTeamFile, readTeamFiles } from '../../../kafka/access/team-files.ts';
 import { getLibrary } from '../../../model/cluster/libraries/index.ts';
 import { compareVersions, reachesVersion } from '../../../model/cluster/mode.ts';

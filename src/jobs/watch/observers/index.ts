@@ -1,7 +1,7 @@
 /** Records what happens in a watched cluster. Nothing here judges: evidence/ does that, from the history. */
 
 import { waitUntil } from '../../../base/promises.ts';
-import { findLimit } from '../../../judge/verdicts/objectives/find-limit.ts';
+import { findLimit } from '../../../judge/formats/find-limit.ts';
 import { brokerConnections } from '../../../kafka/requests/broker-connections.ts';
 import { canFetchFromFollowers } from '../../../kafka/requests/log-requests.ts';
 import { explainUnsupported } from '../../../kafka/requests/needed-requests.ts';

@@ -1,11 +1,11 @@
 import { allParties } from '../../extensions/feature.ts';
+import { findLimit } from '../../formats/find-limit.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import type { Run } from '../../formats/run-json.ts';
 import type { Results } from '../../formats/suite-json.ts';
 import { listSetup } from '../../numbers/identity.ts';
 import type { Metric } from '../../numbers/metrics.ts';
 import { listUsedAcceptances } from '../../verdicts/objectives/acceptances.ts';
-import { findLimit } from '../../verdicts/objectives/find-limit.ts';
 import { findWholeOutage, listJudgedOutages } from '../../verdicts/objectives/limits.ts';
 import { isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
 import { countRuns } from '../run-counts.ts';

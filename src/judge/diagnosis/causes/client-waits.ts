@@ -2,8 +2,8 @@
 
 import { findLongestPart, getOwnMs } from '../../../model/history/measures/delays/own-time.ts';
 import type { Delay, DelayPart } from '../../../model/history/measures/delays/schema.ts';
-import { brokerHang } from '../../analysis/timeouts/failures.ts';
 import { splitMeasure } from '../../extensions/installed.ts';
+import { brokerHang } from '../../timeouts/failures.ts';
 import { describeDelayPart } from '../delay-words.ts';
 import { hasSilentLeader } from '../failover.ts';
 import { describeWait, itWas, ofOutage } from '../misses.ts';

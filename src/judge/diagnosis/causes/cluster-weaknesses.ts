@@ -1,7 +1,6 @@
 /** The cluster does not recover from a failure by itself. */
 
 import { shortenList } from '../../../base/text/words.ts';
-import { type FailureId, getFailure } from '../../analysis/timeouts/failures.ts';
 import { findServiceFacts } from '../../extensions/installed.ts';
 import { listFragileTopics } from '../../numbers/fragile-topics.ts';
 import {
@@ -10,6 +9,7 @@ import {
   type Shortage,
   type Unavailable,
 } from '../../numbers/until-healed.ts';
+import { type FailureId, getFailure } from '../../timeouts/failures.ts';
 import { reactionMs } from '../failover.ts';
 import {
   describeWait,

@@ -1,7 +1,7 @@
 /** Kafka itself was unavailable. Clients that were back soon after Kafka share its cause. */
 
 import { formatDuration } from '../../../base/text/words.ts';
-import { brokerCrash, slowFollower } from '../../analysis/timeouts/failures.ts';
+import { brokerCrash, slowFollower } from '../../timeouts/failures.ts';
 import { listJudgedOutages } from '../../verdicts/objectives/limits.ts';
 import { getKafkaOutageMs, hasWaitedForFollower, outlastsFailover, reactionMs } from '../failover.ts';
 import { describeWait, itWas, type Miss, ofOutage } from '../misses.ts';

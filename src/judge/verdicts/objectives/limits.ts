@@ -2,6 +2,7 @@ import type { Gap } from '../../../base/gap.ts';
 import { formatDuration } from '../../../base/text/words.ts';
 import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
 import { findJob, getCircumstances } from '../../extensions/job.ts';
+import { findLimit } from '../../formats/find-limit.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { getPollingErrorMs } from '../../numbers/fragile-topics.ts';
@@ -15,7 +16,6 @@ import {
   type Measure,
 } from '../../numbers/measures.ts';
 import { listMetrics, type Metric } from '../../numbers/metrics.ts';
-import { findLimit } from './find-limit.ts';
 
 /** Earlier versions of `upgrade` and `watch` stored only their limit. */
 export function findObjectives(run: MeasuredRun): Objectives | undefined {

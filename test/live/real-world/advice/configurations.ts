@@ -1,8 +1,8 @@
 /** The configurations that a team has after it has applied some changes. */
-import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
+import type { Change } from '../../../../src/judge/timeouts/change.ts';
 import { formatValue } from '../../../../src/model/cluster/libraries/index.ts';
 import { mergeSettings, type Settings } from '../../../../src/model/cluster/settings.ts';
-import type { GeneratedSituation } from '../../../judge/analysis/timeouts/situations.ts';
+import type { GeneratedSituation } from '../../../judge/timeouts/situations.ts';
 import type { Configuration } from './ask-kafka.ts';
 
 /** By the role that reads them. Kafka has no class for the settings of ZooKeeper, or of other libraries. */

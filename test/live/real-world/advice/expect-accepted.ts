@@ -1,12 +1,9 @@
 /** Checks advice on timeouts with the configuration classes of a Kafka release. */
 import { expect } from 'vitest';
-import { advise, mergeLibraries } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
-import {
-  selectChanges,
-  selectServiceChanges,
-} from '../../../../src/judge/analysis/timeouts/select-changes.ts';
-import { type GeneratedSituation, generateSituations } from '../../../judge/analysis/timeouts/situations.ts';
+import { advise, mergeLibraries } from '../../../../src/judge/timeouts/advise.ts';
+import type { Change } from '../../../../src/judge/timeouts/change.ts';
+import { selectChanges, selectServiceChanges } from '../../../../src/judge/timeouts/select-changes.ts';
+import { type GeneratedSituation, generateSituations } from '../../../judge/timeouts/situations.ts';
 import { type Answer, askKafka, type Configuration } from './ask-kafka.ts';
 import { applyChanges, type Configurations, isOfKafka } from './configurations.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the values that meet the team's limits, and that are as close to its current values as possible. */
 
-import { readsClientFile } from '../../../model/cluster/libraries/index.ts';
-import { librdkafkaHomonyms } from '../../../model/cluster/libraries/librdkafka.ts';
+import { readsClientFile } from '../../model/cluster/libraries/index.ts';
+import { librdkafkaHomonyms } from '../../model/cluster/libraries/librdkafka.ts';
 import { findFixedMaximumMs } from './cluster-rules.ts';
 import { roundUp, type Values } from './estimates.ts';
 import { slowFollower } from './failures.ts';

@@ -1,4 +1,4 @@
-import { mergeSettings } from '../../../model/cluster/settings.ts';
+import { mergeSettings } from '../../model/cluster/settings.ts';
 import type { Change } from './change.ts';
 import { refuseMissingProtocol } from './cluster-rules.ts';
 import { listConstraints } from './constraints.ts';

@@ -1,5 +1,5 @@
 /** What the advice leaves out because a library's version, or its producer, is old or unknown. */
-import { getLibrary } from '../../../model/cluster/libraries/index.ts';
+import { getLibrary } from '../../model/cluster/libraries/index.ts';
 import type { Advice } from './advise.ts';
 import { hasUnknownRetries } from './constraints.ts';
 import type { Remark } from './remarks.ts';

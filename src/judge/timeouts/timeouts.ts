@@ -4,8 +4,8 @@ import {
   defaultBrokerHeartbeatMs,
   getLeastSessionMs,
   getSurvivedPauseMs,
-} from '../../../model/cluster/failover.ts';
-import { getLibrary, serviceLibraries } from '../../../model/cluster/libraries/index.ts';
+} from '../../model/cluster/failover.ts';
+import { getLibrary, serviceLibraries } from '../../model/cluster/libraries/index.ts';
 import type { Effect, Need } from './change.ts';
 import {
   type Estimate,

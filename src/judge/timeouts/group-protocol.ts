@@ -1,5 +1,5 @@
 /** The protocol of the team's consumer groups, which decides where their timeouts are set. */
-import type { AdvisedLibrary } from '../../../model/cluster/libraries/index.ts';
+import type { AdvisedLibrary } from '../../model/cluster/libraries/index.ts';
 import type { Situation } from './situation.ts';
 
 /** Those of KIP-848 and KIP-1071. With them, the brokers decide the timeouts of consumers. */

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { readTeam } from '../../../../src/jobs/recommend/read-team.ts';
-import { advise, type Outage } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import { adviseRun } from '../../../../src/judge/diagnosis/advise-run.ts';
-import { getValue } from '../../../../src/judge/numbers/measures.ts';
-import { listJudgedOutages } from '../../../../src/judge/verdicts/objectives/limits.ts';
-import type { Mode } from '../../../../src/model/cluster/mode.ts';
-import { execute } from '../../../entry/commands/execute.ts';
-import { readProofCommand } from '../../../entry/commands/proof-command.ts';
-import { adviceFolders, longestOutageMs, readDefaultOutagesMs } from '../../../findings/sections/timeouts.ts';
-import { readFolder } from '../../../findings/stored-runs.ts';
+import { readTeam } from '../../../src/jobs/recommend/read-team.ts';
+import { adviseRun } from '../../../src/judge/diagnosis/advise-run.ts';
+import { getValue } from '../../../src/judge/numbers/measures.ts';
+import { advise, type Outage } from '../../../src/judge/timeouts/advise.ts';
+import { listJudgedOutages } from '../../../src/judge/verdicts/objectives/limits.ts';
+import type { Mode } from '../../../src/model/cluster/mode.ts';
+import { execute } from '../../entry/commands/execute.ts';
+import { readProofCommand } from '../../entry/commands/proof-command.ts';
+import { adviceFolders, longestOutageMs, readDefaultOutagesMs } from '../../findings/sections/timeouts.ts';
+import { readFolder } from '../../findings/stored-runs.ts';
 import { soundTopicOptions, soundTopics } from './known-setup.ts';
 
 const estimate = (flags: Parameters<typeof readTeam>[0]): Outage[] =>

@@ -1,13 +1,13 @@
 /** What advice about timeouts starts from, and how a setting is found in it. */
-import { UsageError } from '../../../base/errors.ts';
-import { type AdvisedLibrary, getLibrary, readsClientFile } from '../../../model/cluster/libraries/index.ts';
-import { type ClientRole, isFlag, type Recovery } from '../../../model/cluster/libraries/library.ts';
-import { librdkafkaHomonyms } from '../../../model/cluster/libraries/librdkafka.ts';
-import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
-import { compareVersions, type StandingMode } from '../../../model/cluster/mode.ts';
-import type { Settings } from '../../../model/cluster/settings.ts';
-import { hasRole } from '../../../model/cluster/team-client.ts';
-import type { TeamTraits } from '../../formats/team-traits.ts';
+import { UsageError } from '../../base/errors.ts';
+import { type AdvisedLibrary, getLibrary, readsClientFile } from '../../model/cluster/libraries/index.ts';
+import { type ClientRole, isFlag, type Recovery } from '../../model/cluster/libraries/library.ts';
+import { librdkafkaHomonyms } from '../../model/cluster/libraries/librdkafka.ts';
+import type { ServiceClient } from '../../model/cluster/libraries/service-client.ts';
+import { compareVersions, type StandingMode } from '../../model/cluster/mode.ts';
+import type { Settings } from '../../model/cluster/settings.ts';
+import { hasRole } from '../../model/cluster/team-client.ts';
+import type { TeamTraits } from '../formats/team-traits.ts';
 
 export type { ClientRole };
 

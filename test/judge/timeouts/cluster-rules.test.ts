@@ -1,10 +1,10 @@
 /** The advice suits the group protocol, the version and the limits of the cluster. */
 import { describe, expect, test } from 'vitest';
-import { advise, mergeLibraries } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
-import type { ServiceClient } from '../../../../src/model/cluster/libraries/service-client.ts';
-import { execute } from '../../../entry/commands/execute.ts';
-import { readProofCommand } from '../../../entry/commands/proof-command.ts';
+import { advise, mergeLibraries } from '../../../src/judge/timeouts/advise.ts';
+import type { Team } from '../../../src/judge/timeouts/team.ts';
+import type { ServiceClient } from '../../../src/model/cluster/libraries/service-client.ts';
+import { execute } from '../../entry/commands/execute.ts';
+import { readProofCommand } from '../../entry/commands/proof-command.ts';
 
 const team: Team = {
   mode: 'kraft',

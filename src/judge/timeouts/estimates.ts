@@ -2,7 +2,7 @@
  * Estimates the longest outage of each failure from the timeouts that clients wait for. A test compares the
  * estimates with the runs in results/reference/timeout-advice.
  */
-import { getDetectionMs, getSilenceMs, getSurvivedPauseMs } from '../../../model/cluster/failover.ts';
+import { getDetectionMs, getSilenceMs, getSurvivedPauseMs } from '../../model/cluster/failover.ts';
 import { type ClientRole, getRecovery, getTickMs, type Situation, setting } from './situation.ts';
 
 export type TimeoutId =

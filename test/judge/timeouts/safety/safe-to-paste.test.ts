@@ -3,20 +3,17 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { formatChanges, plainSyntax } from '../../../../../src/jobs/recommend/pages/lines.ts';
-import { readTeam } from '../../../../../src/jobs/recommend/read-team.ts';
-import { type Advice, advise } from '../../../../../src/judge/analysis/timeouts/advise.ts';
-import type { Change } from '../../../../../src/judge/analysis/timeouts/change.ts';
-import {
-  selectChanges,
-  selectServiceChanges,
-} from '../../../../../src/judge/analysis/timeouts/select-changes.ts';
-import type { SettingChange } from '../../../../../src/judge/diagnosis/changes.ts';
-import { patchName } from '../../../../../src/judge/formats/patch.ts';
-import { formatValue } from '../../../../../src/model/cluster/libraries/index.ts';
-import { writePatch } from '../../../../../src/session/patch/write-patch.ts';
-import { assessRisks } from '../../../../../src/session/risks/assess.ts';
-import { createFolder, readFolder } from '../../../../jobs/init/folder.ts';
+import { formatChanges, plainSyntax } from '../../../../src/jobs/recommend/pages/lines.ts';
+import { readTeam } from '../../../../src/jobs/recommend/read-team.ts';
+import type { SettingChange } from '../../../../src/judge/diagnosis/changes.ts';
+import { patchName } from '../../../../src/judge/formats/patch.ts';
+import { type Advice, advise } from '../../../../src/judge/timeouts/advise.ts';
+import type { Change } from '../../../../src/judge/timeouts/change.ts';
+import { selectChanges, selectServiceChanges } from '../../../../src/judge/timeouts/select-changes.ts';
+import { formatValue } from '../../../../src/model/cluster/libraries/index.ts';
+import { writePatch } from '../../../../src/session/patch/write-patch.ts';
+import { assessRisks } from '../../../../src/session/risks/assess.ts';
+import { createFolder, readFolder } from '../../../jobs/init/folder.ts';
 import {
   createProduction,
   formatProperties,

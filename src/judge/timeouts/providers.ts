@@ -1,5 +1,5 @@
 /** The lowest values that managed services document for the timeouts of their clients. */
-import type { Provider } from '../../../model/cluster/provider.ts';
+import type { Provider } from '../../model/cluster/provider.ts';
 import type { Setting, Situation } from './situation.ts';
 
 interface Minimum {

@@ -2,7 +2,7 @@
  * Which limit applies to an experiment and a party. Runs, upgrades, watches, reports and the advice all ask
  * here, so that the advice never promises what a run then refuses.
  */
-import type { Party } from '../../extensions/feature.ts';
+import type { Party } from '../extensions/feature.ts';
 
 /** The team's general limits, or an entry under `accept`. */
 interface Layer {

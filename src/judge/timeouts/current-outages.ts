@@ -1,5 +1,5 @@
 /** The outages that a team can have with the team's present timeouts, and the setting that decides each. */
-import { getSurvivedPauseMs } from '../../../model/cluster/failover.ts';
+import { getSurvivedPauseMs } from '../../model/cluster/failover.ts';
 import {
   estimateGrantedSessionMs,
   estimateTakeoverMs,

@@ -1,22 +1,14 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { plainSyntax } from '../../../../src/jobs/recommend/pages/lines.ts';
-import { formatAdvice } from '../../../../src/jobs/recommend/pages/text.ts';
-import { readTeam } from '../../../../src/jobs/recommend/read-team.ts';
-import {
-  type Advice,
-  advise,
-  isMissed,
-  listAdvisedSettings,
-} from '../../../../src/judge/analysis/timeouts/advise.ts';
-import type { Change } from '../../../../src/judge/analysis/timeouts/change.ts';
-import {
-  selectChanges,
-  selectServiceChanges,
-} from '../../../../src/judge/analysis/timeouts/select-changes.ts';
-import { mayHaveTransactions } from '../../../../src/judge/analysis/timeouts/situation.ts';
-import { readValues } from '../../../../src/judge/analysis/timeouts/timeouts.ts';
-import { formatValue } from '../../../../src/model/cluster/libraries/index.ts';
+import { plainSyntax } from '../../../src/jobs/recommend/pages/lines.ts';
+import { formatAdvice } from '../../../src/jobs/recommend/pages/text.ts';
+import { readTeam } from '../../../src/jobs/recommend/read-team.ts';
+import { type Advice, advise, isMissed, listAdvisedSettings } from '../../../src/judge/timeouts/advise.ts';
+import type { Change } from '../../../src/judge/timeouts/change.ts';
+import { selectChanges, selectServiceChanges } from '../../../src/judge/timeouts/select-changes.ts';
+import { mayHaveTransactions } from '../../../src/judge/timeouts/situation.ts';
+import { readValues } from '../../../src/judge/timeouts/timeouts.ts';
+import { formatValue } from '../../../src/model/cluster/libraries/index.ts';
 import { soundTopics } from './known-setup.ts';
 
 const timeouts = [

@@ -1,8 +1,8 @@
 /** The failures whose outages depend on timeouts, and the experiments that cause them. */
 
-import { isOtherService } from '../../../model/cluster/provider.ts';
-import { hasRole } from '../../../model/cluster/team-client.ts';
-import type { Party } from '../../extensions/feature.ts';
+import { isOtherService } from '../../model/cluster/provider.ts';
+import { hasRole } from '../../model/cluster/team-client.ts';
+import type { Party } from '../extensions/feature.ts';
 import {
   type Estimate,
   estimateAbortMs,

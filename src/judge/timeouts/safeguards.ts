@@ -3,8 +3,8 @@
  * If the team lacks it, a safeguard comes with the change. If that is impossible or harmful, a hazard keeps
  * the change out of the advice.
  */
-import { type AdvisedLibrary, getLibrary, readsClientFile } from '../../../model/cluster/libraries/index.ts';
-import type { IsrWeakness } from '../../formats/team-traits.ts';
+import { type AdvisedLibrary, getLibrary, readsClientFile } from '../../model/cluster/libraries/index.ts';
+import type { IsrWeakness } from '../formats/team-traits.ts';
 import type { Change, Need } from './change.ts';
 import { hasWeakAcks, isIdempotent, isTooNew, readInFlight, type Situation, setting } from './situation.ts';
 

@@ -1,16 +1,16 @@
 /** The advice for a library has only settings of its version, and weakens none of its defaults. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { formatCommand } from '../../../../src/base/format-command.ts';
-import { plainSyntax } from '../../../../src/jobs/recommend/pages/lines.ts';
-import { formatAdvice } from '../../../../src/jobs/recommend/pages/text.ts';
-import { type Advice, advise, listAdvisedSettings } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import { estimateFailoverMs } from '../../../../src/judge/analysis/timeouts/estimates.ts';
-import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
-import { type ServiceLibrary, spellInLibrary } from '../../../../src/model/cluster/libraries/index.ts';
-import type { ServiceClient } from '../../../../src/model/cluster/libraries/service-client.ts';
-import { expectAccepted } from '../../../live/libraries/build-clients.ts';
-import { packages } from '../../../live/libraries/install.ts';
+import { formatCommand } from '../../../src/base/format-command.ts';
+import { plainSyntax } from '../../../src/jobs/recommend/pages/lines.ts';
+import { formatAdvice } from '../../../src/jobs/recommend/pages/text.ts';
+import { type Advice, advise, listAdvisedSettings } from '../../../src/judge/timeouts/advise.ts';
+import { estimateFailoverMs } from '../../../src/judge/timeouts/estimates.ts';
+import type { Team } from '../../../src/judge/timeouts/team.ts';
+import { type ServiceLibrary, spellInLibrary } from '../../../src/model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../../src/model/cluster/libraries/service-client.ts';
+import { expectAccepted } from '../../live/libraries/build-clients.ts';
+import { packages } from '../../live/libraries/install.ts';
 
 /** @param seen what the requests of the service show; missing before its first run */
 function adviseService(library: ServiceLibrary, seen?: Partial<ServiceClient>, more?: Partial<Team>): Advice {

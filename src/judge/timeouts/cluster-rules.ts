@@ -2,8 +2,8 @@
  * How the settings of a cluster depend on its timeouts, and on its version. The advice is tested against
  * the configuration classes of Kafka in test/live/real-world/accepted-advice.test.ts.
  */
-import { UsageError } from '../../../base/errors.ts';
-import { compareVersions } from '../../../model/cluster/mode.ts';
+import { UsageError } from '../../base/errors.ts';
+import { compareVersions } from '../../model/cluster/mode.ts';
 import { estimateGrantedSessionMs, type TimeoutId, type Values } from './estimates.ts';
 import { findNewGroupProtocol } from './group-protocol.ts';
 import { type FindSetting, getTickMs, type Situation, setting } from './situation.ts';

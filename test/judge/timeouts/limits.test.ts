@@ -1,18 +1,18 @@
 /** The advice respects the minimums of a provider, and for whom an outage is accepted. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { advise, isMet } from '../../../../src/judge/analysis/timeouts/advise.ts';
-import { brokerHang } from '../../../../src/judge/analysis/timeouts/failures.ts';
-import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
-import { adviseRun } from '../../../../src/judge/diagnosis/advise-run.ts';
-import type { Objectives } from '../../../../src/judge/formats/objectives.ts';
-import type { Run } from '../../../../src/judge/formats/run-json.ts';
-import { readSetup } from '../../../../src/kafka/setup/read-setup.ts';
-import { mergeSettings } from '../../../../src/model/cluster/settings.ts';
-import { execute } from '../../../entry/commands/execute.ts';
-import { readFolder } from '../../../findings/stored-runs.ts';
-import { enterProject } from '../../../session/project/in-project.ts';
-import { diagnoseRuns } from '../../diagnosis/diagnose-runs.ts';
+import { adviseRun } from '../../../src/judge/diagnosis/advise-run.ts';
+import type { Objectives } from '../../../src/judge/formats/objectives.ts';
+import type { Run } from '../../../src/judge/formats/run-json.ts';
+import { advise, isMet } from '../../../src/judge/timeouts/advise.ts';
+import { brokerHang } from '../../../src/judge/timeouts/failures.ts';
+import type { Team } from '../../../src/judge/timeouts/team.ts';
+import { readSetup } from '../../../src/kafka/setup/read-setup.ts';
+import { mergeSettings } from '../../../src/model/cluster/settings.ts';
+import { execute } from '../../entry/commands/execute.ts';
+import { readFolder } from '../../findings/stored-runs.ts';
+import { enterProject } from '../../session/project/in-project.ts';
+import { diagnoseRuns } from '../diagnosis/diagnose-runs.ts';
 import { soundTopicOptions } from './known-setup.ts';
 
 const team: Team = {

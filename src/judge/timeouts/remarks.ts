@@ -1,6 +1,6 @@
 /** What advice on timeouts cannot achieve, and what it costs. `recommend` and the diagnosis share it. */
 
-import type { AdvisedLibrary } from '../../../model/cluster/libraries/index.ts';
+import type { AdvisedLibrary } from '../../model/cluster/libraries/index.ts';
 import type { Advice, Kept, Outage } from './advise.ts';
 import type { Change } from './change.ts';
 import type { Failure, FailureId } from './failures.ts';

@@ -1,7 +1,7 @@
 /** Replaces assumptions about a service with what its own requests show. */
 
-import { getLibrary } from '../../../model/cluster/libraries/index.ts';
-import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
+import { getLibrary } from '../../model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../model/cluster/libraries/service-client.ts';
 import { type ClientRole, type SeenValues, type Situation, setting } from './situation.ts';
 
 /** The longest request that a broker left unanswered. */

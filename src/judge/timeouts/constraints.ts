@@ -1,7 +1,7 @@
 /** Settings that have to follow the timeouts, or else a broker or a client refuses them, or writes fail. */
 
-import { getLibrary, readsClientFile } from '../../../model/cluster/libraries/index.ts';
-import type { CompanionKey } from '../../../model/cluster/libraries/library.ts';
+import { getLibrary, readsClientFile } from '../../model/cluster/libraries/index.ts';
+import type { CompanionKey } from '../../model/cluster/libraries/library.ts';
 import type { Effect } from './change.ts';
 import { constrainCluster } from './cluster-rules.ts';
 import { estimateSlowestWriteMs, type Values } from './estimates.ts';

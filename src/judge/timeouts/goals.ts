@@ -1,6 +1,6 @@
 /** The outages that the advice has to keep within a limit. */
-import type { Party } from '../../extensions/feature.ts';
-import { findLimit } from '../../verdicts/objectives/find-limit.ts';
+import type { Party } from '../extensions/feature.ts';
+import { findLimit } from '../formats/find-limit.ts';
 import type { Estimate, Values } from './estimates.ts';
 import { brokerCrash, brokerHang, type Failure, listEssentials, listLimitedFailures } from './failures.ts';
 import type { Situation } from './situation.ts';

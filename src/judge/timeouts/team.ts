@@ -6,9 +6,9 @@ import {
   findVersion,
   identifyLibraries,
   serviceLibraries,
-} from '../../../model/cluster/libraries/index.ts';
-import type { ServiceClient } from '../../../model/cluster/libraries/service-client.ts';
-import { clientRoles, hasRole } from '../../../model/cluster/team-client.ts';
+} from '../../model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../model/cluster/libraries/service-client.ts';
+import { clientRoles, hasRole } from '../../model/cluster/team-client.ts';
 import { addSeenValues, type SilentRequest } from './seen.ts';
 import type { Situation } from './situation.ts';
 

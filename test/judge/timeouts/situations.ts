@@ -1,19 +1,19 @@
 /** Seeded situations for the tests in which Kafka and the client libraries must accept the advice. */
 import * as fc from 'fast-check';
-import type { Team } from '../../../../src/judge/analysis/timeouts/team.ts';
+import type { Team } from '../../../src/judge/timeouts/team.ts';
 import {
   readsClientFile,
   type ServiceLibrary,
   serviceLibraries,
-} from '../../../../src/model/cluster/libraries/index.ts';
-import type { ServiceClient } from '../../../../src/model/cluster/libraries/service-client.ts';
+} from '../../../src/model/cluster/libraries/index.ts';
+import type { ServiceClient } from '../../../src/model/cluster/libraries/service-client.ts';
 import {
   compareVersions,
   explainUnsupported,
   kafkaReleases,
   standingModes,
-} from '../../../../src/model/cluster/mode.ts';
-import { mergeSettings, parseSettings } from '../../../../src/model/cluster/settings.ts';
+} from '../../../src/model/cluster/mode.ts';
+import { mergeSettings, parseSettings } from '../../../src/model/cluster/settings.ts';
 
 export type GroupProtocol = 'classic' | 'consumer' | 'streams';
 
