@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
 import { explainCause } from '../../../src/features/service/causes/explain-cause.ts';
 import { type CauseKind, declarations } from '../../../src/features/service/causes/index.ts';
-import { identifyLibraries } from '../../../src/model/cluster/libraries/index.ts';
+import {
+  identifyLibraries,
+  serviceLibraries,
+  spellInLibrary,
+} from '../../../src/model/cluster/libraries/index.ts';
 import type { ServiceClient } from '../../../src/model/cluster/libraries/service-client.ts';
 
 const java = { software: 'apache-kafka-java', version: '3.9.2' };
@@ -42,3 +46,15 @@ test.each<[string, ServiceClient[], string | undefined, string]>([
 ])('a Streams application with %s is named correctly', (_, clients, declared, name) => {
   expect(identifyLibraries(clients, declared)).toMatchObject([{ library: 'java', name }]);
 });
+
+test.each(serviceLibraries)(
+  'after a failed send, a service with %s returns to the failed record',
+  (library) => {
+    const advice = advise('dropped-send', [], library);
+    const [general, inLibrary] = advice.split(/ (?=If you use |In \w)/);
+    expect(general).toContain('rewind to the failed record');
+    expect(inLibrary).toMatch(/seek|SetOffsets|retry|repeat|propagate|ResetOffset/);
+    // The service may wait for each send already.
+    expect(advice).not.toContain(spellInLibrary(['await-send'], library)[0]);
+  },
+);

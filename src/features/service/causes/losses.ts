@@ -106,23 +106,29 @@ export const lossCauses = {
 
 function wordDroppedSend(cause: Finding): Wording {
   const { broker, error, source, committedOffset, outputOffset = 0, isReread } = cause;
-  const action = isReread
-    ? 'Do not skip a record after a failed send'
-    : 'Do not continue after a failed send';
   const failure = error ? `${broker} rejected a write with ${error}` : `writes to ${broker} failed`;
   if (committedOffset === undefined)
     return {
-      action,
+      action: 'Do not continue after a failed send',
       evidence: `${failure}, and the service kept running, but never wrote ${countInputs(cause)} that it had accepted at that time`,
       advice:
         'Check the result of every send. The service must keep an input, and retry its send, until Kafka has acknowledged the record. If a client waits for an answer, the service can refuse the input instead.',
       remedies: ['retry-send'],
     };
   return {
-    action,
+    action: isReread
+      ? 'Do not skip a record after a failed send'
+      : 'Retry a failed send, or rewind to its record',
     evidence: `${failure}, and the output for offset ${formatCount(outputOffset)} of ${source} was not written, but the service ${isReread ? 'fetched that record again and ' : ''}committed offset ${formatCount(committedOffset)}`,
-    advice: `${isReread ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. ' : ''}Check the result of every send: waiting for it, as a flush does, is not enough. A failed send must be retried, or must fail the handler so that its offset is not committed.`,
-    // No setting makes a library retry a write that the broker has rejected for good.
-    remedies: ['keep-failed-send', 'await-send', ...(error ? [] : (['retry-send'] as const))],
+    // Requests do not show whether the service has noticed the error, so the advice must hold either way.
+    advice: isReread
+      ? 'If the service skips duplicates, let it remember a record only after Kafka has acknowledged the output. If it gives a record up after some attempts, let it retry until the send succeeds.'
+      : 'If the result of a send is an error, the service must retry the send, or rewind to the failed record. Catching the error and skipping the commit is not enough: the consumer has moved on, so its next commit covers the failed record too.',
+    remedies: [
+      'keep-failed-send',
+      isReread ? 'keep-failed-record' : 'rewind-after-failed-send',
+      // No setting makes a library retry a write that the broker has rejected for good.
+      ...(error ? [] : (['retry-send'] as const)),
+    ],
   };
 }

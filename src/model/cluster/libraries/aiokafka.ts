@@ -30,6 +30,8 @@ export const aiokafka: Library = {
   formatValue: formatPythonValue,
   remedies: {
     'await-send': 'use await send_and_wait(), because await send() only queues the record',
+    'rewind-after-failed-send':
+      'call seek() with the offset of the input if await send_and_wait() raises an error',
     'commit-after-handling': 'call commit() after the work',
     'no-auto-commit': 'check that enable_auto_commit is False, because it commits in the background',
     'retry-send': 'check that enable_idempotence is True, or else a send fails after request_timeout_ms',

@@ -42,6 +42,8 @@ export const franzGo: Library = {
   spell: (name, value) => `kgo.${name}(${value})`,
   remedies: {
     'await-send': 'use ProduceSync(), and check FirstErr() before the next poll or commit',
+    'rewind-after-failed-send':
+      'repeat ProduceSync() until FirstErr() is nil, or rewind with SetOffsets() before the next poll',
     'commit-after-handling':
       'finish all records before the next poll, or use kgo.AutoCommitMarks() with MarkCommitRecords()',
     'retry-send':

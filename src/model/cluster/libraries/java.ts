@@ -41,6 +41,8 @@ export const java: Library = {
   ofUnknownVersion: { settings, isIdempotent: false },
   remedies: {
     'await-send': 'call get() on the result of each send() before the next poll() or commit',
+    'rewind-after-failed-send':
+      'call seek() with the offset of the input if get() on the result of its send() throws, and also rewind the other partitions of that poll() to their first unfinished record',
     'commit-after-handling':
       'finish all records of a poll() before the next poll() or commitSync(), because poll() can commit them too',
     'retry-send': 'check that delivery.timeout.ms and retries are not below their defaults',

@@ -47,6 +47,8 @@ export const kafkaGo: Library = {
   remedies: {
     'await-send':
       'use FetchMessage(), call CommitMessages() only after WriteMessages() has succeeded, and check that Writer.Async is false',
+    'rewind-after-failed-send':
+      'repeat WriteMessages() until it succeeds, before the next FetchMessage(), and check that Writer.Async is false',
     'commit-after-handling':
       'use FetchMessage(), and CommitMessages() after the work, because ReadMessage() commits first',
     'retry-send':

@@ -79,6 +79,8 @@ export const kafkaPython: Library = {
   remedies: {
     'await-send':
       'call get() on the result of each send(), because flush() does not raise the errors of sends',
+    'rewind-after-failed-send':
+      'call seek() with the offset of the input if get() on the result of its send() raises an error',
     'commit-after-handling': 'call commit() after the work',
     'no-auto-commit': 'check that enable_auto_commit is False',
     'retry-send':

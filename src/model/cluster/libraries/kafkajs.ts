@@ -53,6 +53,8 @@ export const kafkajs: Library = {
   remedies: {
     'use-transactions': 'give each input partition its own transactionalId',
     'await-send': 'await producer.send() in eachMessage, and let its errors propagate',
+    'rewind-after-failed-send':
+      'let the error of await producer.send() propagate from eachMessage, so that the consumer fetches the record again',
     'commit-after-handling': 'await all work before eachMessage returns, or before you call resolveOffset()',
     'retry-send':
       'raise retry.retries of the producer (the default is 5), and let your handler throw if send() fails',

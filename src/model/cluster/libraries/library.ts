@@ -4,6 +4,7 @@
 export const loopRemedies = [
   'use-transactions',
   'await-send',
+  'rewind-after-failed-send',
   'commit-after-handling',
   'no-auto-commit',
   'survive-failed-commit',

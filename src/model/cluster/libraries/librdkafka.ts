@@ -52,6 +52,8 @@ export const librdkafka: Library = {
     /rdkafka-(.+)/.exec(told)?.[1] ?? (/^librdkafka$|-(python|go|dotnet)$/.test(software) ? told : undefined),
   remedies: {
     'await-send': 'call flush(), and check each delivery report, before you store or commit the offset',
+    'rewind-after-failed-send':
+      'call seek() with the offset of the input if its delivery report has an error, and store no later offset',
     'commit-after-handling': 'store or commit each offset yourself after the work',
     'no-auto-commit': 'check that enable.auto.offset.store or enable.auto.commit is false',
     'retry-send': 'check that message.timeout.ms and retries are not below their defaults',

@@ -40,6 +40,8 @@ export const platformatic: Library = {
   spell: (name, value) => `${name}: ${value}`,
   remedies: {
     'await-send': 'await producer.send() before message.commit(), and check that autocommit is false',
+    'rewind-after-failed-send':
+      'repeat await producer.send() until it succeeds, before you take the next message from the stream',
     'commit-after-handling':
       'call message.commit() after the work, and check that autocommit is false, because it commits records when they are fetched',
     'retry-send':

@@ -50,6 +50,8 @@ export const sarama: Library = {
   formatValue: formatGoValue,
   remedies: {
     'await-send': 'call MarkMessage() only after SyncProducer.SendMessage() has succeeded',
+    'rewind-after-failed-send':
+      'repeat SyncProducer.SendMessage() until it succeeds, or return from ConsumeClaim() without marking this or any later message',
     'commit-after-handling': 'call MarkMessage() only after the work has succeeded',
     'retry-send':
       'check that Producer.Retry.Max times Producer.Retry.Backoff outlasts a failover, as with 300 and 100 ms (the default is 3 retries)',

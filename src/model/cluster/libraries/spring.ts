@@ -11,6 +11,8 @@ export const spring: Library = {
   remedies: {
     'use-transactions': 'set spring.kafka.producer.transaction-id-prefix',
     'await-send': 'call .join() on the result of KafkaTemplate.send()',
+    'rewind-after-failed-send':
+      'let the exception of KafkaTemplate.send().join() propagate from the listener, so that the error handler seeks back to the record',
     'commit-after-handling': 'finish the work before the listener returns or calls acknowledge()',
     'retry-send': retryForEver,
     'keep-failed-record': retryForEver,
