@@ -56,7 +56,9 @@ test('each planted error is found, and a correct service raises no alarm', async
   await cluster.heal();
 
   const results = await Promise.all(
-    [correct, commitsFirst, outside, readsAborted, parallel, counts].map((each) => each.result()),
+    [correct, commitsFirst, outside, readsAborted, parallel, counts].map((each) =>
+      each.result('exactly-once'),
+    ),
   );
   expect(results.map(({ answer }) => answer)).toEqual([
     expect.stringMatching(/^exactly once in this run: [\d,]+ inputs, in order for each key$/),
@@ -79,7 +81,7 @@ test('a duplicate that comes seconds after the last output is found, and so are 
   writeFileSync(change, '');
   await Promise.all(services.map((each) => each.untilFlowing()));
 
-  const results = await Promise.all(services.map((each) => each.result()));
+  const results = await Promise.all(services.map((each) => each.result('exactly-once')));
   expect(results.map(({ answer }) => answer)).toEqual([
     expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs appeared in the output twice$/),
     expect.stringMatching(/^wrong output: \d+ of [\d,]+ inputs appeared with an empty value$/),
@@ -117,7 +119,7 @@ test('the warm-up names the function that describes an application, and that fun
       /^service with output in fans-out-out: .* had several outputs; .* set --results \d-per-input/,
     ),
   ]);
-  const results = await Promise.all(described.map((each) => each.result()));
+  const results = await Promise.all(described.map((each) => each.result('exactly-once')));
   expect(results.map(({ answer }) => answer)).toEqual([
     // A function that picks one of several outputs cannot see the loss of the others.
     expect.stringMatching(/^wrote at least one output for each of \d+ inputs$/),

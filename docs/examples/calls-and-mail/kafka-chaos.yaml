@@ -5,6 +5,7 @@ compose: compose.yaml
 service: worker
 input: orders
 record: '{"id":"{id}","email":"{id}@example.com","cents":1990}'
+expect: exactly-once # an idempotency key makes a repeated call harmless
 patience: 40s
 input-rate: 5
 dependency: payments

@@ -8,7 +8,6 @@ record: '{"id":"{id}","email":"{id}@example.com","cents":1990}'
 patience: 40s
 input-rate: 5
 store: mail
-expect: at-least-once
 output-command: >-
   localhost: curl -fsS 'http://mail:8025/api/v1/messages?limit=1000000'
   | jq -cn 'input | .messages[] | [.To, .Subject]'

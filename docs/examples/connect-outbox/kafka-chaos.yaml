@@ -8,4 +8,3 @@ after-start:
 input-command:
   db: psql -U postgres -c "insert into outbox values ('{uuid}', 'order', '{key}', json_build_object('id', {id}))"
 output: outbox.event.order
-expect: at-least-once

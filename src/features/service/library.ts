@@ -18,6 +18,7 @@ import { checkService } from './measure/index.ts';
 import type { MeasuredService } from './measure/schema.ts';
 import { serviceFields, validateEnds, validateRecordOptions } from './run/experiment/service.ts';
 import { validateCommands } from './run/experiment/service-commands.ts';
+import { inferGuarantee } from './run/infer-guarantee.ts';
 import { listSinks } from './run/outputs.ts';
 import type { RecordFunctions } from './run/records.ts';
 import { startService } from './run/service.ts';
@@ -78,6 +79,7 @@ export interface ServiceTest extends AsyncDisposable {
   untilFlowing(): Promise<void>;
   /**
    * Stops writing input, waits until the service has caught up, and checks the output against the guarantee.
+   * The default is `exactly-once` if the requests of the service show transactions, and else `at-least-once`.
    */
   result(expect?: Guarantee): Promise<ServiceResult>;
 }
@@ -145,6 +147,12 @@ async function startServiceTest(
     for (const entry of entries) checker.add(entry.kind === 'pipeline-began' ? { ...entry, expect } : entry);
     return checker.result()!;
   };
+  const findAimedGuarantee = (): Guarantee => {
+    const hasTransactions = entries.some(
+      (each) => each.kind === 'wire-client' && each.transactionMs !== undefined,
+    );
+    return inferGuarantee([{ hasTransactions }], options.outputCommand !== undefined).guarantee;
+  };
   let finishing: Promise<void> | undefined;
   const own: InjectedFault[] = [];
   return {
@@ -159,9 +167,10 @@ async function startServiceTest(
       if (await service.untilFlowing(options.patienceMs)) return;
       throw new Error(`no new input arrived in ${sinks} within ${formatDuration(options.patienceMs)}`);
     },
-    async result(expect = 'exactly-once') {
+    async result(wanted) {
       finishing ??= service.finish(async (late) => void late.map(emit));
       await finishing;
+      const expect = wanted ?? findAimedGuarantee();
       // A late duplicate cannot change any other verdict.
       const needsWait = expect === 'exactly-once' && measure(expect).violations === 0;
       if (needsWait && !(await service.reportLateDuplicates()))

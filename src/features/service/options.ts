@@ -97,7 +97,7 @@ export const ownServiceRecords = {
   ),
   expect: option(
     '<guarantee>',
-    'the delivery guarantee to check: exactly-once (default; duplicates fail the run) or at-least-once (duplicates are allowed)',
+    'the delivery guarantee to check: exactly-once (duplicates fail the run) or at-least-once (duplicates are allowed); default: exactly-once if the requests of the service show transactions',
     oneOf(guarantees),
   ),
   anyOrder: yes('do not fail if records with the same key arrive in the output topic in a different order'),

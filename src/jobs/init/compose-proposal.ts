@@ -59,7 +59,6 @@ export async function proposeLines(project: FoundProject): Promise<ComposePropos
     ...proposeRegistration(flow, connectors),
     ...proposeInput(flow),
     ...proposeResults(flow),
-    { key: 'expect', value: 'at-least-once', guess: 'duplicates are acceptable' },
   ]);
   const services = (chain.length > 0 ? chain : clients).map((each) => each.name);
   const refusal = await explainRefusal(project, services.length > 0 ? services : [undefined]);

@@ -78,12 +78,11 @@ const formatClients = (text: string | undefined): string =>
     ? ['client:', ...parseClients(text).map(formatFlow)].join('\n  - ')
     : formatEntry('client', { value: text });
 
-const exampleService = `# Your service, the topics that it reads and writes, and its delivery guarantee.
+const exampleService = `# Your service, and the topics that it reads and writes.
 # service-command: python invoices.py
 # service-client: librdkafka
 # input: orders
-# output: invoices
-# expect: at-least-once`;
+# output: invoices`;
 
 function formatProjectFile(cluster: TestCluster, found: FoundSetup, service = exampleService): string {
   const { paths, client } = found;

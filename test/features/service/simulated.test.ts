@@ -286,3 +286,32 @@ test('serial ids that the API returns are counted, whether the answer or the out
     firstAffected: affected.map((id) => ({ id })),
   });
 });
+
+const repeat = changeTo((input, world) => {
+  copy(input, world);
+  copy(input, world);
+});
+const plainProducer = { clientId: 'billing', acks: -1 };
+const transactionalProducer = { ...plainProducer, transactionMs: 10_000 };
+
+test.each([
+  ['transactions', undefined, [transactionalProducer], 'exactly-once'],
+  ['no transactions', undefined, [plainProducer], 'at-least-once'],
+  ['invisible requests', undefined, undefined, 'at-least-once'],
+  ['transactions', 'at-least-once', [transactionalProducer], 'at-least-once'],
+  ['no transactions', 'exactly-once', [plainProducer], 'exactly-once'],
+] as const)(
+  'a service with %s and expect=%s is held to its guarantee',
+  async (_, wanted, clients, guarantee) => {
+    const start = clients && { clients: [...clients] };
+    const { world, checker, said, ...started } = await simulate(repeat, { expect: wanted }, start);
+    await using service = started.service;
+    world.isChanged = true;
+    await vi.advanceTimersByTimeAsync(5_000);
+    await passTime(service.finish());
+    const { expect: judged, duplicated, violations } = checker.result()!;
+    expect(duplicated).toBeGreaterThan(0);
+    expect([judged, violations]).toEqual([guarantee, guarantee === 'exactly-once' ? duplicated : 0]);
+    expect(said).toHaveLength(wanted ? 0 : 1);
+  },
+);

@@ -10,6 +10,7 @@ import { openTopic } from '../../../src/features/service/run/topics.ts';
 import { followTopic } from '../../../src/kafka/requests/follow-topic.ts';
 import { openKeyedProducer } from '../../../src/kafka/requests/keyed-producer.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
+import type { WireClient } from '../../../src/model/cluster/wire.ts';
 
 export interface World {
   /** Whether the fault has happened. */
@@ -20,6 +21,8 @@ export interface World {
   refusal?: string;
   /** What the fault writes to the input topic. */
   oddity?: OddRecordKind;
+  /** What the proxy sees of the service's clients. Without them, the cluster has no proxy. */
+  clients?: WireClient[];
   write(output: Partial<ServiceRecord>, afterMs?: number, topic?: string): void;
 }
 export type Application = (input: ServiceRecord & RawRecord, world: World) => void;
@@ -35,13 +38,15 @@ export async function passTime<T>(work: Promise<T>): Promise<T> {
 }
 
 /** The history of one run, and what it has said. */
-export function createRun() {
+export function createRun(clients?: readonly WireClient[]) {
+  const events = clients?.map((client) => ({ kind: 'wire-client', ...client }));
+  const wire = events && { take: async () => ({ nowNs: 0, events: events.splice(0) }) };
   const checker = checkService();
   const said: string[] = [];
   const interruption = new AbortController();
   const beganMs = performance.now();
   const scene = {
-    cluster: {},
+    cluster: { wire },
     admin: { topicState: async () => ({ partitions: [{}] }) },
     clock: { now: () => (performance.now() - beganMs) * 1e6 },
     record: checker.add,
@@ -109,7 +114,7 @@ export async function simulate(
 
   const defaults = { input: ['in'], output: 'out', instances: 1, record: '{"id":"{id}"}', rate: 20 };
   const rules = { expect: 'exactly-once', anyOrder: true, abortedInput: false, patienceMs: 120_000 } as const;
-  const run = createRun();
+  const run = createRun(world.clients);
   const service = await passTime(startService(run.scene, { ...defaults, ...rules, ...options }));
   return { ...run, service, world };
 }

@@ -10,7 +10,6 @@ service-command: java @jvm.options -cp 'target/classes:target/dependency/*' logi
 input: parcel-scans
 output: tracking-events
 record: '{"parcel":"{id}","depot":"Leeds"}'
-expect: at-least-once
 # The service has no retry queue, so this only has to outlast the session of a crashed consumer.
 patience: 50s
 

@@ -12,7 +12,6 @@ service-command: .venv/bin/python invoices.py
 input: orders
 output: invoices
 record: '{"id":"{id}","cents":1990}'
-expect: at-least-once
 # The service has no retry queue, so there is no need to wait long for late records.
 patience: 45s
 

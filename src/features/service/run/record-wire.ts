@@ -18,7 +18,9 @@ interface SeenOnWire {
 }
 
 /** The topics and consumer groups that a service has used. */
-export type Traffic = Record<'reads' | 'writes' | 'groups', Set<string>>;
+export interface Traffic extends Record<'reads' | 'writes' | 'groups', Set<string>> {
+  hasTransactions?: boolean;
+}
 
 export interface WireRecorder extends AsyncDisposable {
   seen: SeenOnWire;
@@ -106,6 +108,7 @@ function addTraffic(event: WireEventBody, service: string, all: Map<string, Traf
   const own = all.getOrInsert(service, { reads: new Set(), writes: new Set(), groups: new Set() });
   if (event.kind === 'wire-fetch') own.reads.add(getTopic(event.source));
   if (event.kind === 'wire-client' && event.group !== undefined) own.groups.add(event.group);
+  if (event.kind === 'wire-client' && event.transactionMs !== undefined) own.hasTransactions = true;
   if (event.kind === 'wire-requests' && event.outcome === 'ok')
     for (const topic of event.topics ?? []) own.writes.add(topic);
 }

@@ -28,9 +28,11 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   rate: number;
   /** Whether a slow service gets a lower rate. */
   fitsRate?: boolean | undefined;
-  expect: Guarantee;
+  /** Missing if the requests of the service decide. */
+  expect?: Guarantee | undefined;
   anyOrder: boolean;
-  abortedInput: boolean;
+  /** Default: if exactly once is expected. */
+  abortedInput?: boolean | undefined;
   /** Why an instance may have the results on its own disk. */
   mayHoldResults?: string | undefined;
   /** Why an instance may be unable to start with an empty disk. */

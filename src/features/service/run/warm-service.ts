@@ -7,6 +7,7 @@ import { findEndpoint } from '../endpoint.ts';
 import { type FittedRate, fitRate } from './capacity.ts';
 import { type FollowedChain, followChain, openSharedTopics } from './follow-chain.ts';
 import { findJoinedReader } from './group.ts';
+import { describeInference, type InferredGuarantee, inferGuarantee } from './infer-guarantee.ts';
 import type { LaunchedService, ServiceParts } from './launch-service.ts';
 import { findRelay } from './relay.ts';
 import type { ServiceControl } from './service-control.ts';
@@ -27,7 +28,7 @@ export async function warmUpService(
   context: ServiceContext,
 ): Promise<WarmService> {
   const { started, inputs, outputs, format, wire, options, hasApiOrCommandInput, signal } = launched;
-  const { input, expect, anyOrder } = options;
+  const { input, anyOrder } = options;
   const { rate, ...fitted } = await chooseRate(launched, context);
   const parts = { ...launched, rate };
 
@@ -36,8 +37,17 @@ export async function warmUpService(
   const startMs = Math.max(0, (wire.seen.firstAtMs ?? performance.now()) - launched.startedAtMs);
   const finishTrace = await traceInputs(parts);
   await started?.startOthers();
+  const tested = options.project?.service ?? '';
+  const inferFor = (services: readonly string[]): InferredGuarantee =>
+    inferGuarantee(
+      services.map((name) => wire.traffic.get(name)),
+      options.outputCommand !== undefined,
+    );
+  // The other services of a chain are known only later, and can only weaken the guarantee.
+  const mayBeExactlyOnce = (options.expect ?? inferFor([tested]).guarantee) === 'exactly-once';
   // Other consumers of the topic would process the aborted records, or wait for the open transaction.
-  const mayAbort = options.abortedInput && !hasApiOrCommandInput && !isExisting(context.cluster);
+  const mayAbort =
+    (options.abortedInput ?? mayBeExactlyOnce) && !hasApiOrCommandInput && !isExisting(context.cluster);
   const abortedInputs = mayAbort ? countMostPartitions(parts.inputTopics) : 0;
   await unlessAborted(inputs.writeAborted(abortedInputs, signal), signal);
   if (options.instances > 1 || abortedInputs > 0) await requireFlowing(parts);
@@ -45,7 +55,7 @@ export async function warmUpService(
   inputs.write('judged', rate);
   // Both wait for judged inputs. Otherwise a fault could hit a batch that has only inputs of the warm-up.
   const fanOut = await (format.check === undefined ? learnShape(parts) : requireFlowing(parts));
-  if (fanOut && expect === 'exactly-once') throw new UsageError(fanOut);
+  if (fanOut && mayBeExactlyOnce) throw new UsageError(fanOut);
   if (fanOut) context.say(fanOut);
   const { results } = format;
   const hasOtherOutputs = Boolean(fanOut) || outputs.countIgnored() > launched.pending.next() / 2;
@@ -53,6 +63,9 @@ export async function warmUpService(
   const trace = await finishTrace(Boolean(fanOut) || !showsEachInput);
 
   const { relay, followed } = trace;
+  const inferred = inferFor(followed?.chain.hops.map(({ service }) => service) ?? [tested]);
+  const { expect = inferred.guarantee } = options;
+  if (options.expect === undefined) context.say(describeInference(inferred));
   const deadLetters = [options.deadLetters ?? []].flat();
   return {
     ...{ ...parts, ...trace, abortedInputs, startMs },

@@ -185,7 +185,7 @@ export const serviceSchema = z
     record: z.string().default(defaultTemplate),
     /** Whether the warm-up lowers `rate` if the service is too slow for it. */
     fitsRate: z.boolean().optional(),
-    /** Default: exactly once if the results can show that, or what a built-in service promises. */
+    /** Default: exactly once if the requests of the service show transactions, or what a built-in service promises. */
     expect: z.enum(guarantees).optional(),
   })
   .superRefine((fields, context) => {
@@ -227,11 +227,12 @@ export function requestProject(service: Service): ProjectRequest | undefined {
   };
 }
 
-export function getGuarantee(service: Service): Guarantee {
+/** @returns undefined if the requests of the service decide */
+export function getGuarantee(service: Service): Guarantee | undefined {
   const { expect, known, results } = service;
   if (getResults(service) === 'none') return 'at-least-once';
   if (known !== undefined) return expect ?? findBuiltInService(known).promises;
-  return expect ?? (hidesDuplicates(results) ? 'at-least-once' : 'exactly-once');
+  return expect ?? (hidesDuplicates(results) ? 'at-least-once' : undefined);
 }
 
 /** Completes "the service …". */
@@ -239,7 +240,8 @@ function describeDuty(service: Service): string {
   const results = getResults(service);
   if (results === 'none') return 'keeps consuming';
   if (results === 'last-per-key') return `keeps ${describeResults(results)}`;
-  return `processes each input ${getGuarantee(service).replaceAll('-', ' ')}`;
+  const guarantee = getGuarantee(service)?.replaceAll('-', ' ');
+  return guarantee ? `processes each input ${guarantee}` : 'keeps its delivery guarantee';
 }
 
 /** Every run with a service has it. */
@@ -262,8 +264,7 @@ export async function loadServiceRecord(service: Service): Promise<ServiceOption
 
 /** Does what takes time or can fail before a cluster boots: a built-in service may have to be built. */
 export async function prepareService(service: Service, say: Say): Promise<ServiceOptions> {
-  const { known, abortedInput, input = service.inputCommand && commandInlet } = service;
-  const expect = getGuarantee(service);
+  const { known, input = service.inputCommand && commandInlet } = service;
   const record = await loadServiceRecord(service);
   return {
     ...service,
@@ -273,8 +274,7 @@ export async function prepareService(service: Service, say: Say): Promise<Servic
     mayNeedDisk: explainLocalData(service),
     results: getResults(service),
     record,
-    expect,
-    abortedInput: abortedInput ?? expect === 'exactly-once',
+    expect: getGuarantee(service),
   };
 }
 
@@ -283,7 +283,7 @@ export function describeServiceLoad(service: Service): string {
   const { known, command, instances, rate, input = 'its input topic', outputCommand, deadLetters } = service;
   const program = known === undefined ? command : `the built-in service ${known}`;
   const start = program === undefined ? '' : `run ${program}${instances > 1 ? ` ${instances} times` : ''}, `;
-  const guarantee = getGuarantee(service).replaceAll('-', ' ');
+  const guarantee = getGuarantee(service)?.replaceAll('-', ' ') ?? 'at least once';
   const results = getResults(service);
   const first = service.inputCommand
     ? undefined
