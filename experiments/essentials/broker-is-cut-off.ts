@@ -3,7 +3,7 @@ import { defineEssential, untilClientsResume } from 'kafka-chaos';
 export default defineEssential({
   name: 'broker-is-cut-off',
   shows:
-    'Cuts off a broker that is also the group coordinator, until all clients have recovered. As behind a proxy, clients can connect, but get no response.',
+    'Cuts off a broker that is also the group coordinator, until all clients have recovered. As if its machine were off, no packet gets a response, and your service cannot even connect.',
   suites: ['essentials', 'timeout-advice'],
   method: [
     {

@@ -45,6 +45,7 @@ func TestRulesHitOnlyWhatTheyMatchAndCountIt(t *testing.T) {
 	for rule, expected := range map[string]string{
 		"input lose=100 to-port=9092":                  "unreachable",
 		"output lose=100 from-port=9092":               "unreachable",
+		"input lose=100 syn to-port=9092":              "unreachable",
 		"input lose=100 to-port=9093":                  "bytes",
 		"input lose=0":                                 "bytes",
 		"input reject from=127.0.0.1 to=127.0.0.2":     "refused",

@@ -25,7 +25,7 @@ const (
 	sourcePort, destinationPort       = 0, 2
 	tcpFlags                          = 13
 	// Flags of TCP.
-	reset, push, acknowledge = 4, 8, 16
+	synchronize, reset, push, acknowledge = 2, 4, 8, 16
 )
 
 var (
@@ -70,6 +70,8 @@ func parseRule(words []string) ([]rule, error) {
 			match, err = parseAddress(name, value)
 		case "from-port", "to-port":
 			match, err = parsePort(name, value)
+		case "syn":
+			match = append(matchMeta(expr.MetaKeyL4PROTO, expr.CmpOpEq, unix.IPPROTO_TCP), matchFlag(synchronize, expr.CmpOpNeq)...)
 		case "lose":
 			action, err = parseChance(value, &expr.Counter{}, drop)
 		case "reset":

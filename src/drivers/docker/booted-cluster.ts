@@ -1,6 +1,7 @@
 import { connect } from 'node:net';
 import type Docker from 'dockerode';
 import type { AddedAbilities } from '../../base/extension-types.ts';
+import { allSettledOrThrow } from '../../base/promises.ts';
 import { getBudget } from '../../kafka/requests/budget/broker-budget.ts';
 import { controlQuotas } from '../../kafka/requests/quotas.ts';
 import type { Abilities, MissingAbilities } from '../../model/cluster/abilities/index.ts';
@@ -123,7 +124,12 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
           .unref();
       return loss.countLost();
     };
-    return { ...loss, countLost };
+    const syns = proxies.serviceLinks.dropSyns(percent === 100 ? links : [], holdRules);
+    return {
+      on: async () => void (await allSettledOrThrow([loss.on(), syns.on()])),
+      off: async () => void (await allSettledOrThrow([loss.off(), syns.off()])),
+      countLost,
+    };
   };
   const added: Partial<AddedAbilities> = Object.assign(
     {},
@@ -169,7 +175,12 @@ export function createCluster(docker: Docker, parts: BootedParts): Cluster {
     idleConnections: controlIdleConnections(proxies),
     capacity: controlCapacity(topology, proxies),
     packets: { lose: losePackets },
-    network: controlNetwork(hostOf),
+    network: controlNetwork(hostOf, (node) =>
+      proxies.serviceLinks.dropSyns(
+        topology.links.filter(({ destination }) => destination === node.name),
+        holdRules,
+      ),
+    ),
     dns: { getResolver },
     logs: {
       follow: (node, signal, sinceSeconds) => followLog(containerOf(node), signal, sinceSeconds),

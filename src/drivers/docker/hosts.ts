@@ -10,6 +10,7 @@ import type Docker from 'dockerode';
 import { EnvironmentError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Network } from '../../model/cluster/abilities/network.ts';
+import type { Switches } from '../../model/cluster/abilities/switches.ts';
 import type { Node, Topology } from '../../model/cluster/topology.ts';
 import { dataDirectory } from './configuration.ts';
 import { containerName, startContainer } from './container.ts';
@@ -43,7 +44,9 @@ export async function startHost(
   return { node, container, network, address: subnet.node, toxiproxyAddress: subnet.toxiproxy, disk };
 }
 
-export function controlNetwork(hostOf: (node: Node) => Host): Network {
+/** @param dropSyns keeps the proxy from accepting the connections of a service to the node */
+export function controlNetwork(hostOf: (node: Node) => Host, dropSyns: (node: Node) => Switches): Network {
+  const dropping = new Map<string, Switches>();
   const isConnected = async (node: Node) => {
     const { NetworkSettings } = await hostOf(node).container.inspect();
     return Object.keys(NetworkSettings.Networks).length > 0;
@@ -53,8 +56,10 @@ export function controlNetwork(hostOf: (node: Node) => Host): Network {
     async disconnect(node) {
       const { container, network } = hostOf(node);
       await network.disconnect({ Container: container.id, Force: true });
+      await dropping.getOrInsertComputed(node.name, () => dropSyns(node)).on();
     },
     async connect(node) {
+      await dropping.get(node.name)?.off();
       if (await isConnected(node)) return;
       const { container, network, address } = hostOf(node);
       const EndpointConfig = { IPAMConfig: { IPv4Address: address } };

@@ -1,27 +1,36 @@
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { pipeline } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import pRetry from 'p-retry';
 import type { Abilities } from '../../model/cluster/abilities/index.ts';
-import { composeProject, type Link } from '../../model/cluster/topology.ts';
+import type { Switches } from '../../model/cluster/abilities/switches.ts';
+import { composeProject, isProject, type Link } from '../../model/cluster/topology.ts';
+import { type LocalPort, openLocalPort } from './local-port.ts';
+import type { HeldRules, HoldRules } from './packets.ts';
 
 export interface ServiceLinks {
   /** Opens or closes the ports of a link, as its proxy and its broker demand. Ignores other links. */
   update(name: string): Promise<void>;
   /** @returns a port of this process that leads to `port`, and that refuses whenever the link does */
   addLocalPort(name: string, port: number, signal: AbortSignal): Promise<number>;
+  /** Names the container through which a Compose project reaches the brokers now. */
+  setGateway(container: string): void;
+  /** Leaves the SYNs of a service unanswered, as a machine does that is off. Ignores other links. */
+  dropSyns(links: readonly Link[], holdRules: HoldRules): Switches;
   followBrokers(processes: Pick<Abilities['processes'], 'watch'>, signal: AbortSignal): void;
 }
 
 const pollMs = 100;
 
-/** Makes the links of a service refuse connections while they are cut, or while their broker is dead. */
+/**
+ * Makes the links of a service refuse connections while they are cut or their broker is dead, and answer no
+ * SYN while they lose all packets.
+ */
 export function controlServiceLinks(
   links: readonly Link[],
   callTap: (body: object) => Promise<unknown>,
 ): ServiceLinks {
-  const localPorts = new Map<string, RefusingPort>();
+  const localPorts = new Map<string, LocalPort>();
+  /** The links whose SYNs are dropped, for each fault. */
+  const silenced = new Set<readonly Link[]>();
+  let gateway: string | undefined;
   /** The brokers that have not listened since their process ended. */
   const dead = new Set<string>();
   const updates = new Map<Link, Promise<void>>();
@@ -29,7 +38,8 @@ export function controlServiceLinks(
     const wasDead = dead.has(broker);
     const link = { name, broker, listen: `:${port}`, hasGateway: source === composeProject, wasDead };
     const { isRefusing } = (await callTap({ link })) as { isRefusing: boolean };
-    await localPorts.get(name)?.setRefusing(isRefusing);
+    const isSilent = silenced.values().some((some) => some.some((each) => each.name === name));
+    await localPorts.get(name)?.setState(isSilent ? 'silent' : isRefusing ? 'refusing' : 'open');
     if (wasDead && !isRefusing) dead.delete(broker);
   };
   const updateInTurn = (link: Link): Promise<void> => {
@@ -50,8 +60,30 @@ export function controlServiceLinks(
       await Promise.all(links.filter((link) => link.name === name).map(updateInTurn));
     },
     async addLocalPort(name, port, signal) {
-      localPorts.set(name, await openRefusingPort(port, signal));
+      localPorts.set(name, await openLocalPort(port, signal));
       return localPorts.get(name)!.port;
+    },
+    setGateway(container) {
+      gateway = container;
+    },
+    dropSyns(wanted, holdRules) {
+      const own = links.filter((link) => wanted.some(({ name }) => name === link.name));
+      const rules = own.flatMap(({ source, port }) =>
+        isProject(source) ? `input lose=100 syn to-port=${port}` : [],
+      );
+      let held: HeldRules | undefined;
+      return {
+        async on() {
+          silenced.add(own);
+          if (gateway !== undefined && rules.length > 0) held = await holdRules(gateway, rules);
+          await Promise.all(own.map(updateInTurn));
+        },
+        async off() {
+          silenced.delete(own);
+          await Promise.all([held?.release(), ...own.map(updateInTurn)]);
+          held = undefined;
+        },
+      };
     },
     followBrokers(processes, signal) {
       const following = processes.watch(({ node, running }) => {
@@ -61,41 +93,4 @@ export function controlServiceLinks(
       following.catch(() => {});
     },
   };
-}
-
-/**
- * A port that Docker publishes accepts every connection, even if nothing listens behind it. Client libraries
- * handle that differently from a refusal, so a service on this machine gets ports that can really be closed.
- */
-
-const host = '127.0.0.1';
-/** Another connection of this machine can have taken the port for a moment. */
-const listenRetries = { retries: 50, minTimeout: 200, factor: 1 };
-
-export interface RefusingPort {
-  port: number;
-  /** Open connections are not affected. Calls must not overlap. */
-  setRefusing(isRefusing: boolean): Promise<void>;
-}
-
-/** Forwards connections to another port of 127.0.0.1, until `signal` aborts. */
-async function openRefusingPort(target: number, signal: AbortSignal): Promise<RefusingPort> {
-  const server = createServer({ noDelay: true }, (client) => forward(client, target)).unref();
-  const listen = (port: number): Promise<unknown> => once(server.listen({ host, port }), 'listening');
-  await listen(0);
-  signal.addEventListener('abort', () => server.close());
-  const { port } = server.address() as AddressInfo;
-  return {
-    port,
-    async setRefusing(isRefusing) {
-      if (isRefusing) server.close();
-      else if (!server.listening) await pRetry(() => listen(port), { ...listenRetries, signal });
-    },
-  };
-}
-
-function forward(client: Socket, port: number): void {
-  const proxy = connect({ host, port, noDelay: true });
-  pipeline(client, proxy, () => {});
-  pipeline(proxy, client, () => {});
 }

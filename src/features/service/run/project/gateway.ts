@@ -12,7 +12,7 @@ export interface GatewayTarget {
   id: string;
   topology: Topology;
   toxiproxyImage: string;
-  proxies: Pick<Proxies, 'clientsAddress' | 'relay'>;
+  proxies: Pick<Proxies, 'clientsAddress' | 'relay' | 'serviceLinks'>;
 }
 
 interface Gateway extends AsyncDisposable {
@@ -48,6 +48,7 @@ export async function startGateway(
     Cmd: ['gateway', project, service, ...Array.from(routes, (route) => route.join('='))],
     HostConfig: readableLog,
   });
+  proxies.serviceLinks.setGateway(container.id);
   return {
     async join(network) {
       const EndpointConfig = { Aliases: [gatewayHost, ...kafka.hostNames] };
