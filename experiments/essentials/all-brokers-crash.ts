@@ -1,11 +1,10 @@
-import { defineEssential } from 'kafka-chaos';
+import { defineEssential, untilClientsResume } from 'kafka-chaos';
 
 export default defineEssential({
   name: 'all-brokers-crash',
   shows:
-    'Kills all brokers, and starts them again after 35 s. For a Compose project, they return with other IP addresses. Your service has to resume by itself, and its API has to answer or refuse each request.',
+    'Kills all brokers at once, as a power loss does, and starts them again after 35 s. Their page cache survives. For a Compose project, they return with other IP addresses. Your clients and your service have to resume by themselves, and your API has to answer or refuse each request.',
   priority: 15,
-  workload: { service: { known: 'java-loop' } },
   method: [
     { do: 'inject', fault: 'kill', target: { allOf: 'broker' } },
     // The JVM caches an address for 30 s, so a correct client knows the new one when Kafka is back.
@@ -13,7 +12,7 @@ export default defineEssential({
     // The brokers need about 10 s more to start.
     { do: 'wait', durationMs: 35_000 },
     { do: 'heal' },
-    { do: 'await-output', atMostMs: 15_000 },
+    untilClientsResume,
   ],
   forcesOutage: true,
   stopsKafka: true,

@@ -143,7 +143,9 @@ function formatResult(result: Result, format: ResultsFormat): string {
 
 /** A team asked whether its objectives hold. If they do, nothing needs an explanation. */
 const hasMetObjectives = (run: Run): boolean =>
-  run.outcome === 'passed' && run.objectives?.maxOutageMs !== undefined && isExperiment(run);
+  run.outcome === 'passed' &&
+  Boolean(run.objectives?.maxOutageMs ?? run.objectives?.isLimitedByTimeouts) &&
+  isExperiment(run);
 const explainingKafka = ['recovery', 'prediction'];
 
 /** One run: its header, its summary, its clients side by side, and with `verbose` all details. */

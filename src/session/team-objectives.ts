@@ -3,6 +3,7 @@ import { splitAttackName } from '../judge/formats/attack-name.ts';
 import type { Objectives } from '../judge/formats/objectives.ts';
 import type { TeamTraits } from '../judge/formats/team-traits.ts';
 import { isDuration } from '../judge/numbers/measures.ts';
+import { recoversByItself } from '../runner/experiment/essential.ts';
 import { healthOutage } from '../runner/experiment/expectation.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { selectLimits } from '../runner/experiment/tolerance.ts';
@@ -14,6 +15,8 @@ import type { Acceptance, Project } from './project/project.ts';
 export interface TeamObjectives {
   project: Project | undefined;
   clients: string[];
+  /** The team has named no client, so the Java client stands for its clients. */
+  isClientAssumed?: boolean;
   /** Whether the runs test a team's own setup, and not Kafka's defaults. */
   isOfTeam: boolean;
   traits: TeamTraits | undefined;
@@ -24,10 +27,10 @@ export interface TeamObjectives {
 export function addObjectives(
   experiment: Experiment,
   use: CommandUse,
-  options: { maxOutage?: number | undefined; faultIn?: string[] | undefined },
-  { project, clients, isOfTeam, traits, notChecked }: TeamObjectives,
+  options: { maxOutage?: number | undefined; faultIn?: string[] | undefined; cluster?: string | undefined },
+  { project, clients, isClientAssumed, isOfTeam, traits, notChecked }: TeamObjectives,
 ): EquippedExperiment {
-  const { expectations, forcesOutage } = experiment;
+  const { name, expectations, outlastsTimeouts, workload } = experiment;
   const plannedMs = isRollingRestart(experiment) ? project?.maxPlannedOutageMs : undefined;
   const maxOutageMs = plannedMs ?? options.maxOutage;
   const isPlanned = use.objectives === 'change' ? options.faultIn === undefined : plannedMs !== undefined;
@@ -38,11 +41,22 @@ export function addObjectives(
   if (!isOfTeam && listDeclarations(experiment).some(({ hasHealthCheck }) => hasHealthCheck))
     return { ...experiment, expectations: [...expectations, { ...healthOutage, atMost: maxOutageMs }] };
   const limits = selectLimits(project?.limits ?? {}, experiment);
+  // Such an outage is normal for Kafka, so it counts only against a limit for the team's own cluster.
+  const isEndlessOutageJudged = outlastsTimeouts && maxOutageMs !== undefined && !traits?.hasDefaultCluster;
+  const forcesOutage = experiment.forcesOutage || (outlastsTimeouts && !isEndlessOutageJudged);
+  // It would exceed any limit if the fault lasted longer.
+  const mustRecover = isEndlessOutageJudged && !Object.hasOwn(project?.accept ?? {}, name);
+  // The timeouts of an existing cluster are unknown.
+  const isLimitedByTimeouts =
+    use.objectives === 'failures' && maxOutageMs === undefined && workload.isLight && !options.cluster;
   const objectives = { maxOutageMs, limits, clients, forcesOutage, accepted };
   return {
     ...experiment,
+    ...(mustRecover && { expectations: [recoversByItself, ...expectations] }),
     objectives: {
       ...objectives,
+      ...(isClientAssumed && { isClientAssumed }),
+      ...(isLimitedByTimeouts && { isLimitedByTimeouts }),
       ...(traits && { traits }),
       ...(isPlanned && { isPlanned }),
       ...(notChecked.length > 0 && { notChecked }),

@@ -24,6 +24,9 @@ import { listUnusedParts } from './unused-parts.ts';
 /** Longer than any leader election, shorter than the retries of most clients. */
 export const defaultPlannedOutageMs = 10_000;
 
+/** With its defaults, it stands for the clients of a team that has named none. */
+const assumedClient = 'java';
+
 /** The options of a command, with the values of the project file. */
 export type SetupOptions = Flags &
   ClusterOptions &
@@ -55,9 +58,6 @@ export async function resolveSetup(
   { project, say }: { project?: Project | undefined; say: Say },
 ): Promise<TeamSetup> {
   const files = readSetup(options, say);
-  const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, {
-    isWatched: use.system === 'existing',
-  });
   const { suite, brokerConfig, topics } = options;
   const [clientConfig] = listClientPaths(options);
   const change = use.objectives === 'change' ? use.name : undefined;
@@ -72,6 +72,21 @@ export async function resolveSetup(
     includesNight(suite) ||
     suite === 'timeout-advice' ||
     (project ?? brokerConfig ?? topics ?? clientConfig) !== undefined;
+  const isWatched = use.system === 'existing';
+  const { addWorkload, clients, notChecked } = await readWorkloadFlags(options, say, { isWatched });
+  const service = findService(options);
+  const lacksClients =
+    clients.length === 0 &&
+    service === undefined &&
+    use.system === 'test-cluster' &&
+    options.cluster === undefined &&
+    (change !== undefined ||
+      (use.objectives === 'failures' && (isOfTeam || options.maxOutage !== undefined)));
+  const assumed = lacksClients ? await readWorkloadFlags({ ...options, client: assumedClient }) : undefined;
+  // The probe is nobody's client. Only the experiments about Kafka itself keep it alone.
+  const getsAssumedClient = ({ workload }: Experiment): boolean =>
+    assumed !== undefined &&
+    (change !== undefined || (workload.isLight === true && workload.service === undefined));
   const team: TeamObjectives = {
     project,
     clients,
@@ -80,20 +95,23 @@ export async function resolveSetup(
     notChecked: [...listUnusedParts(use, options, { project, files }), ...notChecked],
   };
 
-  const prepare = (experiment: Experiment): Experiment =>
-    addWorkload(
-      isOfTeam ? fitToTeam(experiment, { isComparison: use.objectives === 'comparison' }) : experiment,
-    );
+  const prepare = (written: Experiment): Experiment => {
+    const experiment = isOfTeam
+      ? fitToTeam(written, { isComparison: use.objectives === 'comparison' })
+      : written;
+    return (getsAssumedClient(experiment) ? assumed!.addWorkload : addWorkload)(experiment);
+  };
   const complete = (experiment: Experiment): EquippedExperiment => {
-    const equipped = addObjectives(experiment, use, options, team);
+    const judged = getsAssumedClient(experiment) && { clients: assumed!.clients, isClientAssumed: true };
+    const equipped = addObjectives(experiment, use, options, { ...team, ...judged });
     return assessment === undefined ? equipped : fitDemonstration(equipped, assessment.setup);
   };
   return {
     files,
     cluster: readTeamCluster(options, files),
-    service: findService(options),
+    service,
     assessment,
-    clients,
+    clients: assumed?.clients ?? clients,
     equip: (experiment) => complete(prepare(experiment)),
     equipForEachService: (experiment, only) => listVariants(prepare(experiment), only).map(complete),
   };

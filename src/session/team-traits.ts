@@ -4,6 +4,7 @@ import { findOrigin } from '../kafka/setup/origin.ts';
 import type { SetupFiles } from '../kafka/setup/read-setup.ts';
 import { mayHaveFixedBrokerSession } from '../kafka/setup/strimzi/ignored-settings.ts';
 import { splitByRole } from '../model/cluster/client-timeouts.ts';
+import { isOtherService } from '../model/cluster/provider.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
 import { type ClientOptions, hasRole, isDescribed, parseClients } from '../model/cluster/team-client.ts';
 import type { Project } from './project/project.ts';
@@ -13,6 +14,7 @@ import { formatSome } from './risks/rule.ts';
 import type { ZoneOptions } from './risks/zones.ts';
 
 export interface TraitOptions extends ZoneOptions, ClientOptions {
+  cluster?: string | undefined;
   adviceFor?: 'all' | 'clients' | undefined;
   serviceClient?: string | undefined;
   longestPause?: number | undefined;
@@ -87,6 +89,9 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
       hasClientFile &&
       options.clientConfig === undefined && { serviceSettings: splitByRole({}, overrides) }),
     ...(unread.length > 0 && producer?.acks === undefined && { unreadProducers: formatSome(unread) }),
+    ...(hasService &&
+      options.cluster === undefined &&
+      (files.brokerConfig === undefined || isOtherService(provider)) && { hasDefaultCluster: true }),
     hasZones: options.zones !== undefined,
     zoneWeakness: findZoneWeakness(files, broker, options, project),
     ...assessIsr(files, broker, options, clientFiles),

@@ -10,7 +10,6 @@ import { isDescribed, parseClients } from '../../model/cluster/team-client.ts';
 import { proposeCompose } from './compose-proposal.ts';
 import type { Draft } from './draft.ts';
 import type { FoundSetup } from './original.ts';
-import { proposeObjectives } from './propose-objectives.ts';
 import { findInRepository } from './repository.ts';
 import { type Choice, chooseTestCluster, type TestCluster } from './test-cluster.ts';
 
@@ -87,7 +86,6 @@ const exampleService = `# Your service, and the topics that it reads and writes.
 function formatProjectFile(cluster: TestCluster, found: FoundSetup, service = exampleService): string {
   const { paths, client } = found;
   const racks = found.setup?.racks;
-  const { maxOutage, accept } = proposeObjectives(found, cluster);
   const setting =
     cluster.mode.value === 'zk' ? 'zookeeper:tickTime=2000' : 'controller:broker.session.timeout.ms=9000';
   const entries = Object.entries(cluster).map(([key, choice]) => formatEntry(key, choice));
@@ -104,19 +102,21 @@ ${formatEntry('topics', { value: paths.topics })}${racks ? `\nracks: ${formatFlo
 # set: [${setting}]
 
 # Your producer and consumer settings. Without "client", their names decide which library is tested.
+# Without both, the Java client with its defaults stands for your clients.
 ${formatEntry('client-config', { value: paths.clientConfig })}
 ${formatClients(client)}
 
 ${service}
 
-# The longest outage that you accept, and your limits for other metrics.
-${maxOutage}
+# The longest outage that your users accept. Without it, an outage may last as long as your timeouts explain.
+# max-outage: 30s
 # The limit for rolling restarts, "upgrade" and "watch". A clean shutdown moves the leaders at once.
-max-planned-outage: 5s
+# max-planned-outage: 5s
+# Your limits for other metrics.
 # limits: { recovery.afterStartMs: 30s }
 
 # Known weaknesses that you accept, each with its reason.
-${accept}
+# accept: { broker-hangs: { max-outage: 70s, of: [clients, service], why: we keep a timeout of 60 s } }
 
 # Your own suites, such as for "kafka-chaos run --suite merge".
 # suites: { merge: [broker-crashes, broker-hangs] }

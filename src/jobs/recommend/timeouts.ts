@@ -49,7 +49,6 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
   const gaps = [...team.clients, 'service']
     .flatMap((owner) => noteMissingAdvice(team, owner) ?? [])
     .map(describeRemark);
-  const assumesClient = flags.client === undefined && !team.hasClientFile && !team.hasService;
   const remediesIn = terminal.project && `"${programName} run --dry-run"`;
   const paragraphs = [
     hasRisks &&
@@ -62,7 +61,7 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
     ...names
       .flatMap((name) => (maxOutage && compareWithStudy(name, team, advice, maxOutage)) || [])
       .map((text) => wrapParagraph(text)),
-    ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas, assumesClient }),
+    ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas }),
     ...(maxOutage === undefined ? [] : formatProofs(advice, maxOutage, terminal)),
     wrapParagraph(
       listAssumptions(flags, advice.find(({ situation }) => situation.seen)?.situation ?? team).join(' '),

@@ -82,11 +82,14 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     ...copyTraits(addMetadataVersion(addSecurity(requested, files), files), files, request),
     versionOption,
   };
-  const hasOwnService = setup.service?.isOwn === true && setup.service.hasRecords;
-  const hasOwnClients = project !== undefined && (clients.length > 0 || hasOwnService);
-  const isLight = hasOwnClients && !isBusy(flags) && flags.maxGroupWait === undefined;
-  const changeWorkload = (original: Experiment) =>
-    prepareComparison(equip(isLight ? useLightWorkload(original) : original));
+  // kafkajs reads only if it is judged: as a client of the team, or by --max-group-wait.
+  const fitWorkload = (original: Experiment): Experiment => {
+    if (flags.maxGroupWait !== undefined) return original;
+    if (!isBusy(flags)) return useLightWorkload(original);
+    return { ...original, workload: { ...original.workload, consumer: clients.includes('kafkajs') } };
+  };
+  const changeWorkload = (original: Experiment): Experiment =>
+    prepareComparison(equip(fitWorkload(original)));
   const planned = plan([changeWorkload(experiment)], cluster, { say });
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed), planned, cluster };
   const differences = listDifferences(setup.files, cluster, request.to);

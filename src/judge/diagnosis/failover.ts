@@ -1,15 +1,11 @@
 /** What the probe saw of Kafka's failover. Several causes and the remedy rest on it. */
+
 import { sum } from 'd3-array';
 import type { Run } from '../formats/run-json.ts';
-
-/** Clients need up to this long to notice that Kafka is back. */
-export const reactionMs = 3_000;
+import { getKafkaOutageMs, reactionMs } from '../numbers/kafka-outage.ts';
 
 /** The default `request.timeout.ms` of the Java client. */
 export const defaultRequestTimeoutMs = 30_000;
-
-export const getKafkaOutageMs = ({ produce, consume }: Run): number =>
-  Math.max(produce.longestMs ?? 0, consume?.longestMs ?? 0);
 
 export const outlastsFailover = (run: Run): boolean =>
   run.predicted !== null && getKafkaOutageMs(run) > run.predicted.atMostMs + reactionMs;

@@ -5,6 +5,7 @@ import { hasEffect } from '../../model/history/fault-effects.ts';
 import { findServiceFacts } from '../extensions/installed.ts';
 import { splitAttackName } from '../formats/attack-name.ts';
 import type { Run } from '../formats/run-json.ts';
+import { getKafkaOutageMs, reactionMs } from '../numbers/kafka-outage.ts';
 import { type Advice, isMissed, type Kept, mergeLibraries, type Outage } from '../timeouts/advise.ts';
 import type { Change } from '../timeouts/change.ts';
 import {
@@ -37,11 +38,16 @@ import { getTimeout } from '../timeouts/timeouts.ts';
 import { noteUnknownRetries, noteVersion } from '../timeouts/unchecked.ts';
 import { adviseRun } from './advise-run.ts';
 import type { SettingChange } from './changes.ts';
-import { getKafkaOutageMs, hasSilentLeader, hasWaitedForFollower, reactionMs } from './failover.ts';
+import { hasSilentLeader, hasWaitedForFollower } from './failover.ts';
 import type { OutageMiss } from './misses.ts';
 
 /** @returns undefined if the model of timeouts does not cover the outage */
 export function findRemedy(miss: OutageMiss): { changes: SettingChange[]; remarks: Remark[] } | undefined {
+  const explained = miss.run.explainedOutages?.[miss.expectation.measure!];
+  if (explained?.setting !== undefined && explained.atMostMs === miss.limitMs) {
+    const isOfService = miss.party === 'service';
+    return { changes: [], remarks: [{ kind: 'other-cause', explainedMs: miss.limitMs, isOfService }] };
+  }
   const suffered = listSufferedFailures(miss);
   if (miss.advice === undefined || suffered.length === 0) return undefined;
   const { team, advice: all } = miss.advice;

@@ -26,6 +26,10 @@ export const objectives = z
   .object({
     ...limits,
     clients: z.array(z.string()).describe('The client libraries to which the limits apply'),
+    isClientAssumed: z
+      .boolean()
+      .optional()
+      .describe('The user has named no client and no service, so the Java client stands for them'),
     forcesOutage: z
       .boolean()
       .describe('The experiment decides how long its outage lasts, so no outage has a limit'),
@@ -35,6 +39,12 @@ export const objectives = z
       .optional()
       .describe(
         'maxOutageMs is a separate limit for planned changes, which other limits do not raise for Kafka',
+      ),
+    isLimitedByTimeouts: z
+      .boolean()
+      .optional()
+      .describe(
+        "The user has set no maxOutageMs, so an outage may last as long as the user's timeouts explain",
       ),
     isComparison: z
       .boolean()
@@ -59,6 +69,24 @@ export const objectives = z
   })
   .describe("The user's own limits; missing if there are none");
 export type Objectives = z.output<typeof objectives>;
+
+export const aboutAssumedClient =
+  'The Java client with its defaults stood for your clients. To test your own, add --client or --client-config.';
+
+export const explainedOutages = z
+  .record(
+    z.string(),
+    z.object({
+      atMostMs: z.number().describe('The longest outage that the timeouts explain, with a margin, in ms'),
+      setting: z
+        .string()
+        .optional()
+        .describe('The timeout that decides most of it, as name=value; missing if it is unknown'),
+      isDefault: z.boolean().optional().describe('The timeout has its default value'),
+    }),
+  )
+  .describe("What the timeouts explain, by measure; missing if only the user's limits apply");
+export type ExplainedOutages = z.output<typeof explainedOutages>;
 
 export const setup = z
   .object({

@@ -27,7 +27,7 @@ import { processorLoad, stallList } from '../../model/history/measures/stalls.ts
 import { wholeCluster } from '../../model/history/measures/whole-cluster/index.ts';
 import { availability, window } from '../../model/history/measures/windows.ts';
 import { type FactSchemas, listFactSchemas, listFeatureSchemas } from '../extensions/installed.ts';
-import { objectives, setup } from './objectives.ts';
+import { explainedOutages, objectives, setup } from './objectives.ts';
 
 const acks = z.enum(['all', '1', '0']);
 const interval = (description: string) => z.number().positive().describe(`${description}, in ms`);
@@ -301,6 +301,7 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
       ),
       setup: setup.optional(),
       objectives: objectives.optional(),
+      explainedOutages: explainedOutages.optional(),
       serviceSoftware: z
         .array(z.string())
         .optional()

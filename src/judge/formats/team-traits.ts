@@ -67,6 +67,7 @@ export const teamTraits = z
       .string()
       .optional()
       .describe('The unread client settings that can change acks, as a phrase; missing if acks is known'),
+    hasDefaultCluster: flag("The project describes only a service, and the brokers have Kafka's defaults"),
     hasZones: flag('The cluster has to survive the loss of a zone'),
     zoneWeakness: z
       .enum(['quorum', 'replicas'])

@@ -61,7 +61,7 @@ export function isEstimated(failure: Failure, situation: Situation): boolean {
   return situation.owners.length > 0 || !(isHang(failure) || failure.isOfConsumer);
 }
 
-function describeOutage(goal: Goal, situation: Situation): CurrentOutage {
+export function describeOutage(goal: Goal, situation: Situation): CurrentOutage {
   const { failure, limitMs, estimate } = goal;
   const values = readValues(situation);
   const timeout = findDecisiveTimeout(goal, values, situation);

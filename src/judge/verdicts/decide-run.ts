@@ -9,6 +9,7 @@ import {
   type State,
 } from '../extensions/check.ts';
 import { findJob, listFeatureChecks } from '../extensions/job.ts';
+import { aboutAssumedClient } from '../formats/objectives.ts';
 import type { Decision, Run } from '../formats/run-json.ts';
 import { experimentChecks } from './checks/experiment.ts';
 import { commonChecks } from './checks/index.ts';
@@ -34,6 +35,7 @@ export function makeDecision(run: CheckedRun): Decision {
   );
   // The summary of an experiment has a row for its acceptances.
   if (job !== undefined) decision.notes.push(...describeAcceptances(run));
+  if (job !== undefined && run.objectives?.isClientAssumed) decision.notes.push(aboutAssumedClient);
   decision.notChecked.unshift(...listUncheckedObjectives(run));
   return { job: job?.name ?? 'run', ...(job?.conclude?.(decision, run) ?? decision) };
 }

@@ -15,6 +15,8 @@ import { isDisturbed } from './checks/objectives.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
 import { addObjectives } from './objectives/expectations.ts';
+import { explainOutages } from './objectives/implied-limits.ts';
+import { listJudgedOutages } from './objectives/limits.ts';
 
 /** @throws UsageError with the position of the error if the history is damaged */
 export async function evaluate(historyPath: string): Promise<Run> {
@@ -39,7 +41,7 @@ export async function evaluate(historyPath: string): Promise<Run> {
     },
     listAllChecks(),
   );
-  const run: MeasuredRun = {
+  const unexplained: MeasuredRun = {
     schema: runSchemaVersion,
     experiment: header.experiment,
     startedAt: header.startedAt,
@@ -47,6 +49,8 @@ export async function evaluate(historyPath: string): Promise<Run> {
     ...measured,
     harness: { ...measured.harness, ...harness },
   };
+  const explainedOutages = explainOutages(unexplained, listJudgedOutages(unexplained));
+  const run = { ...unexplained, ...(explainedOutages && { explainedOutages }) };
   // The limits of a watch are in its checks, and not in the experiment that carries it.
   const judged = judgeExpectations(
     getCircumstances(run).isUsersCluster ? [] : addObjectives(expectations, run),

@@ -8,12 +8,14 @@ import { countLost, type Diagnosis, diagnose } from '../../judge/diagnosis/diagn
 import { findForcedOutage } from '../../judge/diagnosis/party-outage.ts';
 import { allParties } from '../../judge/extensions/feature.ts';
 import { findServiceFacts, hasLeftCluster, listResultsExtensions } from '../../judge/extensions/installed.ts';
+import { aboutAssumedClient } from '../../judge/formats/objectives.ts';
 import type { OutageRisk } from '../../judge/formats/risks.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { listMetrics } from '../../judge/numbers/metrics.ts';
 import { isOnlyForTopics, listUsedAcceptances } from '../../judge/verdicts/objectives/acceptances.ts';
+import { findExcusingDefault } from '../../judge/verdicts/objectives/implied-limits.ts';
 import {
   type AnyOutcome,
   getFinalResults,
@@ -31,6 +33,7 @@ import { describeCauses, describeHarm, type WordedCause } from './causes.ts';
 import { describeMissingTopics, describeUnchecked, listUnchecked } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
 import { type AnswerRow, forcedSign, listRows } from './rows.ts';
+import { describeUnlimitedOutages } from './unlimited-outages.ts';
 
 export interface ObjectivesAnswer {
   /** The sign before the headline. */
@@ -117,7 +120,7 @@ function listOutageRisks({ changes, causes }: Diagnosis, { assessment }: Results
 const explainRows = (rows: readonly AnswerRow[]): string[] =>
   [
     rows.some(({ outages }) => outages.some((text) => text.endsWith(forcedSign))) &&
-      `${forcedSign} The experiment forces this outage, so your limit does not apply.`,
+      `${forcedSign} The experiment forces this outage, so no limit applies.`,
     rows.some(({ recovery }) => recovery !== '–') && aboutRecovery,
   ].filter((line) => line !== false);
 
@@ -148,10 +151,16 @@ function createHeadline(
   const hasLongerOutage = allParties.some(
     (party) => (findForcedOutage(runs, party)?.ms ?? 0) > (maxOutageMs ?? Infinity),
   );
+  const exceptions = [
+    ...(hasLongerOutage ? ['an experiment'] : []),
+    ...(runs.some(findExcusingDefault) ? ['a default of Kafka'] : []),
+  ];
   const objectives = [
     maxOutageMs === undefined
-      ? 'no limit for outages'
-      : `no outage over ${formatDuration(maxOutageMs)}${hasLongerOutage ? ' unless an experiment forced it' : ''}`,
+      ? all.some(({ isLimitedByTimeouts }) => isLimitedByTimeouts)
+        ? 'no outage that your timeouts do not explain'
+        : 'no limit for outages'
+      : `no outage over ${formatDuration(maxOutageMs)}${exceptions.length > 0 ? ` unless ${exceptions.join(' or ')} forced it` : ''}`,
     ...(plannedMs === undefined || plannedMs === maxOutageMs
       ? []
       : [`none over ${formatDuration(plannedMs)} in a rolling restart`]),
@@ -254,6 +263,8 @@ function listNotes(
     ...describeOutageRisks(listOutageRisks(diagnosis, suite)).map(
       ({ title, lines }) => `Risk of ${title}: ${lines.join(' ')}`,
     ),
+    ...(runs.some(({ objectives }) => objectives?.isClientAssumed) ? [aboutAssumedClient] : []),
+    ...describeUnlimitedOutages(runs),
     ...added.notes,
     // The computed risks name the accepted topics already.
     ...(assessment?.risks.some(({ accepted }) => accepted) ? [] : describeAcceptedTopics(runs)),

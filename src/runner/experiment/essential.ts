@@ -13,7 +13,7 @@ export const untilClientsResume: StepInput = { do: 'await-clients', atMostMs: 90
 
 const warmUpAtMostMs = 45_000;
 
-const recovers = {
+export const recoversByItself = {
   name: 'Kafka recovers while the fault lasts',
   measure: 'outages.untilHealed',
   equals: 0,
@@ -40,7 +40,7 @@ export function defineEssential(essential: EssentialInput): ExperimentInput {
     // Objectives are in seconds, so a slow probe is enough. It leaves the CPUs to the team's own software.
     workload: { ...lightWorkload, ...workload },
     warmUpAtMostMs,
-    expectations: [...(stopsKafka ? [] : [recovers]), ...expectations, ...intact],
+    expectations: [...(stopsKafka ? [] : [recoversByItself]), ...expectations, ...intact],
   };
 }
 
@@ -50,8 +50,8 @@ export function defineEssential(essential: EssentialInput): ExperimentInput {
  */
 export function fitToTeam(experiment: Experiment, { isComparison }: { isComparison: boolean }): Experiment {
   const { suites, workload, expectations } = experiment;
-  // In a night, the experiments of `core` share their cluster and service with the other essentials.
-  const isOfNight = !isComparison && suites.includes('essentials') && suites.includes('core');
+  // In a night, the experiments of other suites share their cluster and service with the other essentials.
+  const isOfNight = !isComparison && suites.includes('essentials') && !workload.isLight;
   return {
     ...experiment,
     ...(isOfNight && { workload: { ...workload, ...lightWorkload }, warmUpAtMostMs }),

@@ -87,6 +87,11 @@ export const experimentSchema = z.strictObject({
   /** Its steps decide how long the outage lasts, so `--max-outage` does not apply. */
   forcesOutage: z.boolean().default(false),
   /**
+   * No timeout ends its outage, which lasts as long as the fault. With `--max-outage`, the run fails until the
+   * project file accepts the experiment.
+   */
+  outlastsTimeouts: z.boolean().default(false),
+  /**
    * What it breaks on purpose, so that the checks of the whole cluster do not fail the run: `processes`,
    * `replicas`, `disks`, `membership` or `records` (docs/reference/checks.md).
    */

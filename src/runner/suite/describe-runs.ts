@@ -90,6 +90,9 @@ export function describeObjectives(objectives: Objectives | undefined, topics?: 
   ];
   return [
     ...(topics === undefined ? [] : ['your topics can be written to while a broker is down']),
+    ...(objectives?.isLimitedByTimeouts && !objectives.forcesOutage
+      ? ['no outage is longer than your timeouts explain']
+      : []),
     ...(objectives === undefined ? [] : describeLimits(objectives)),
     ...(objectives?.accepted ?? []).flatMap((each) => {
       const ofTopics = each.topics.map((name) => `${name} may be unavailable`);

@@ -73,7 +73,11 @@ export function findOutageRisks(
   };
   const excessive = modes
     .flatMap((mode) => estimateOutages(sources, mode, maxOutageMs))
-    .filter(({ atMostMs, limitMs }) => atMostMs > limitMs);
+    .filter(({ atMostMs, limitMs }) => atMostMs > limitMs)
+    // The defaults of a test cluster do not fail a service.
+    .filter(
+      ({ setting }) => !traits.hasDefaultCluster || setting.library || setting.current !== setting.byDefault,
+    );
   const bySetting = Map.groupBy(excessive, ({ setting: { name, current } }) => `${name}=${current}`);
   return Array.from(bySetting, ([setting, outages]) => {
     const longest = outages.toSorted((a, b) => b.atMostMs - a.atMostMs)[0]!;

@@ -8,6 +8,8 @@ import type { Topic } from '../../../src/judge/numbers/fragile-topics.ts';
 import { decideRun } from '../../../src/judge/verdicts/decide-run.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
 import { addObjectives } from '../../../src/judge/verdicts/objectives/expectations.ts';
+import { explainOutages } from '../../../src/judge/verdicts/objectives/implied-limits.ts';
+import { listJudgedOutages } from '../../../src/judge/verdicts/objectives/limits.ts';
 import { literalResult, literalResults, literalRun } from '../literal-results.ts';
 
 const own = [
@@ -25,7 +27,8 @@ export function judge(
   objectives: Partial<Objectives> = {},
 ): Run {
   const ofTeam = { setup: { settings: {}, topics: [] }, objectives: { ...usual, ...objectives } };
-  const run = literalRun({ ...ofTeam, ...changes }, outageMs);
+  const measured = literalRun({ ...ofTeam, ...changes }, outageMs);
+  const run = { ...measured, explainedOutages: explainOutages(measured, listJudgedOutages(measured)) };
   return decideRun({ ...run, expectations: judgeExpectations(addObjectives(own, run), run) });
 }
 

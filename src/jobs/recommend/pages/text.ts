@@ -1,10 +1,10 @@
 /** The paragraphs of `recommend` for a set of timeouts. */
 
 import { renderTable } from '../../../base/document/terminal.ts';
-import { formatDuration, joinWithAnd, pluralize, wrapParagraph } from '../../../base/text/words.ts';
+import { formatDuration, pluralize, wrapParagraph } from '../../../base/text/words.ts';
+import { aboutStalledDisk } from '../../../judge/diagnosis/causes/stalled-disk.ts';
 import { type Advice, isMet, isMissed, mergeLibraries } from '../../../judge/timeouts/advise.ts';
 import type { Change } from '../../../judge/timeouts/change.ts';
-import { isEstimated } from '../../../judge/timeouts/current-outages.ts';
 import {
   findLongest,
   findObstacle,
@@ -20,12 +20,11 @@ import {
 import { isService, isTestKafkajs, type Setting } from '../../../judge/timeouts/situation.ts';
 import { noteUnknownRetries, noteVersion } from '../../../judge/timeouts/unchecked.ts';
 import { formatValue } from '../../../model/cluster/libraries/index.ts';
+import { capitalize } from '../../../reports/risks.ts';
 import { describeObstacle, describeRemark } from '../../../reports/timeouts/sentences.ts';
 import { formatChanges, type Syntax } from './lines.ts';
 
 export interface Presentation {
-  /** The team has named no client and no service, so its night has no consumer. */
-  assumesClient?: boolean;
   /** Missing if the user has not chosen an objective yet. */
   maxOutageMs: number | undefined;
   syntax: Syntax;
@@ -60,9 +59,7 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
     ...estimated.map((advice) => formatOutages(advice, all.length > 1, presentation)),
     ...wrapEach([
       ...(lacksReplicas ? [needsReplicas] : explainLongestMiss(all)),
-      ...(maxOutageMs === undefined
-        ? []
-        : [...explainBacklog(estimated), ...explainUntested(estimated, presentation)]),
+      ...(maxOutageMs === undefined ? [] : [...explainBacklog(estimated), explainStalledDisk(all)]),
     ]),
     describe([
       ...noteKept(ofProvider),
@@ -87,7 +84,8 @@ function createHeadline(
   const outages = all.flatMap((each) => each.outages);
   const isAnyAccepted = outages.some((each) => each.advisedMs > maxOutageMs && !isMissed(each));
   const within = `within ${limit}${isAnyAccepted ? ', or within what you accept' : ''}`;
-  if (all.every(isMet) && !lacksReplicas) return [`${action} to keep outages ${within}.`];
+  if (all.every(isMet) && !lacksReplicas)
+    return [`${action} to keep outages ${within}, unless a disk stalls.`];
   const shortened = outages.filter(
     ({ currentMs, advisedMs, limitMs }) => currentMs > Math.max(advisedMs, limitMs),
   );
@@ -126,19 +124,11 @@ const explainBacklog = (all: readonly Advice[]): string[] =>
     ? ['Not checked: how long your service needs to work off its backlog. Add this time to the estimates.']
     : [];
 
-/** `init` and the dry run estimate fewer failures, so they can accept what this advice does not. */
-function explainUntested(all: readonly Advice[], { assumesClient }: Presentation): string[] {
-  const titles = all.flatMap(({ outages, situation }) =>
-    outages
-      .filter(({ currentMs, limitMs }) => currentMs > limitMs)
-      .filter(({ failure }) => !isEstimated(failure, situation) || (assumesClient && failure.isOfConsumer))
-      .map(({ failure }) => failure.title),
-  );
-  if (titles.length === 0) return [];
-  const cases = joinWithAnd([...new Set(titles)].map((title) => `"${title}"`));
-  return [
-    `The nightly run does not test ${cases} with this setup, so it can pass although this outage is too long.`,
-  ];
+/** The estimates cover only failures that Kafka notices. */
+function explainStalledDisk(all: readonly Advice[]): string {
+  const { provider } = all[0]!.situation;
+  const remedy = provider ? `Ask ${provider} how soon it replaces such a broker.` : aboutStalledDisk.remedy;
+  return `${capitalize(aboutStalledDisk.reason)}. ${remedy}`;
 }
 
 const needsReplicas =

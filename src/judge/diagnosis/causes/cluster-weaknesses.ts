@@ -3,6 +3,7 @@
 import { shortenList } from '../../../base/text/words.ts';
 import { findServiceFacts } from '../../extensions/installed.ts';
 import { listFragileTopics } from '../../numbers/fragile-topics.ts';
+import { reactionMs } from '../../numbers/kafka-outage.ts';
 import {
   findShortage,
   listUnavailableUntilHealed,
@@ -10,7 +11,6 @@ import {
   type Unavailable,
 } from '../../numbers/until-healed.ts';
 import { type FailureId, getFailure } from '../../timeouts/failures.ts';
-import { reactionMs } from '../failover.ts';
 import {
   describeWait,
   type Explained,

@@ -15,10 +15,12 @@ import { brokenCluster } from './broken-cluster.ts';
 import { clientDelay, silentBroker } from './client-waits.ts';
 import { blockingTopic, fragileTopics, hiddenWait, standstill } from './cluster-weaknesses.ts';
 import { brokerSession, slowRequests, waitForFollower } from './kafka-outage.ts';
+import { stalledDisk } from './stalled-disk.ts';
 import { droppedRecords, lostRecords } from './test-records.ts';
 import { unexplainedOutage, unjudged, unmetExpectation } from './unexplained.ts';
 
 const rules = {
+  'stalled-disk': stalledDisk,
   'blocking-topic': blockingTopic,
   'slow-requests': slowRequests,
   'client-delay': clientDelay,

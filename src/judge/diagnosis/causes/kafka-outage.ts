@@ -1,9 +1,10 @@
 /** Kafka itself was unavailable. Clients that were back soon after Kafka share its cause. */
 
 import { formatDuration } from '../../../base/text/words.ts';
+import { getKafkaOutageMs, reactionMs } from '../../numbers/kafka-outage.ts';
 import { brokerCrash, slowFollower } from '../../timeouts/failures.ts';
 import { listJudgedOutages } from '../../verdicts/objectives/limits.ts';
-import { getKafkaOutageMs, hasWaitedForFollower, outlastsFailover, reactionMs } from '../failover.ts';
+import { hasWaitedForFollower, outlastsFailover } from '../failover.ts';
 import { describeWait, itWas, type Miss, ofOutage } from '../misses.ts';
 import { findTimeoutName } from '../remedy.ts';
 

@@ -9,6 +9,7 @@ import { listFragileTopics } from '../../numbers/fragile-topics.ts';
 import { getTraits, getValue, type Measure } from '../../numbers/measures.ts';
 import { listMetrics, type Metric } from '../../numbers/metrics.ts';
 import type { Expectation } from '../expectations.ts';
+import { nameLimit } from './implied-limits.ts';
 import { findObjectives, listJudgedOutages, listLimits } from './limits.ts';
 
 /** @param ofExperiment the expectations that the experiment itself declares */
@@ -17,7 +18,10 @@ export function addObjectives(ofExperiment: readonly Expectation[], run: Measure
   const limits = expectLimits(run);
   return [
     ...defaults.filter((each) => !isReplacedByLimit(each, limits)),
-    ...limits.map(labelAsObjective),
+    ...limits.map((limit) => ({
+      ...limit,
+      name: `${limit.name} (${nameLimit(run, limit.measure, limit.atMost)})`,
+    })),
     ...expectNoRisk(run),
   ];
 }
@@ -25,11 +29,6 @@ export function addObjectives(ofExperiment: readonly Expectation[], run: Measure
 /** A team that allows 5 lost records must not fail because the experiment demands 0. */
 const isReplacedByLimit = ({ measure, equals }: Expectation, limits: readonly Expectation[]): boolean =>
   equals === 0 && limits.some((limit) => limit.measure === measure);
-
-const labelAsObjective = (limit: Expectation): Expectation => ({
-  ...limit,
-  name: `${limit.name} (your limit)`,
-});
 
 /** Fails a run whose failure would trigger a computed risk, even if the test cluster survives it. */
 function expectNoRisk({ objectives }: MeasuredRun): Expectation[] {

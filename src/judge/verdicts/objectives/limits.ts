@@ -16,6 +16,7 @@ import {
   type Measure,
 } from '../../numbers/measures.ts';
 import { listMetrics, type Metric } from '../../numbers/metrics.ts';
+import { addImpliedLimits } from './implied-limits.ts';
 
 /** Earlier versions of `upgrade` and `watch` stored only their limit. */
 export function findObjectives(run: MeasuredRun): Objectives | undefined {
@@ -60,6 +61,7 @@ export function listLimits(run: MeasuredRun, objectives = findObjectives(run)): 
     const limit = findLimit({ ...objectives, accepted }, run.experiment, parties.get(measure), measure);
     if (limit !== undefined) limits.set(measure, limit);
   }
+  addImpliedLimits(run, listJudgedOutages(run, objectives), limits);
   raiseWholeOutages(run, limits);
   if (objectives.forcesOutage)
     for (const { measure, party } of [...listMetrics(run), ...listJudgedOutages(run, objectives)])
@@ -95,13 +97,17 @@ function raiseTotals(run: MeasuredRun, limits: ReadonlyMap<Measure, number>): Ma
   return totals;
 }
 
+/** The default timeouts of every known library explain less than this. */
+const longestUsualOutageMs = 175_000;
+
 /** The highest limit of any duration. */
 export function getLongestAllowedMs(objectives: Objectives): number {
   const limitsMs = [objectives, ...objectives.accepted].flatMap(({ maxOutageMs = 0, limits }) => [
     maxOutageMs,
     ...Object.entries(limits).flatMap(([measure, limit]) => (isDuration(measure) ? limit : [])),
   ]);
-  return Math.max(...limitsMs);
+  const isOpen = objectives.isLimitedByTimeouts && !objectives.forcesOutage;
+  return Math.max(...limitsMs, isOpen ? longestUsualOutageMs : 0);
 }
 
 /** What the objectives ask for, and the run could not check. */

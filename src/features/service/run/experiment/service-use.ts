@@ -44,12 +44,13 @@ const holdsOutput = (use: CheckedUse): boolean => hitsWrites(use) && use.with.do
 /** Leaves out the optional faults and the expectations that do not apply to this kind of service. */
 export function fitToService(experiment: Experiment): Experiment {
   const { service } = experiment.workload;
-  if (service === undefined) return experiment;
-  const hasApi = findEndpoint(service.input) !== undefined;
+  const hasApi = findEndpoint(service?.input) !== undefined;
+  const isMissed = (step: Step): boolean =>
+    Boolean(service ? explainMissedFaults([step], service) : validateServiceUse([step], service));
   return {
     ...experiment,
-    method: aimAtResults(experiment.method, service).filter(
-      (step) => !(isOptional(step) && explainMissedFaults([step], service)),
+    method: (service ? aimAtResults(experiment.method, service) : experiment.method).filter(
+      (step) => !(isOptional(step) && isMissed(step)),
     ),
     expectations: experiment.expectations.filter(
       ({ measure }) => hasApi || measure !== 'service.requests.timedOut',
