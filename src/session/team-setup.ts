@@ -25,7 +25,7 @@ import { listUnusedParts } from './unused-parts.ts';
 export const defaultPlannedOutageMs = 10_000;
 
 /** With its defaults, it stands for the clients of a team that has named none. */
-const assumedClient = 'java';
+export const assumedClient = 'java';
 
 /** The options of a command, with the values of the project file. */
 export type SetupOptions = Flags &

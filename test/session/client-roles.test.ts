@@ -104,7 +104,7 @@ test('init writes the clients and the racks, and the project then knows the file
       { library: 'librdkafka', role: 'consumer', version: '2.3.0', config: 'consumer.conf' },
     ],
   });
-  const { text: plan } = await read('run broker-crashes --dry-run');
+  const { text: plan } = await read('run broker-crashes --dry-run --max-outage 30s');
   expect(plan).toMatch(
     /with java, which sends [^,]* acks=all run a test client with librdkafka, which reads/,
   );

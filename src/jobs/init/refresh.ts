@@ -24,6 +24,7 @@ import { assessRisks } from '../../session/risks/assess.ts';
 import { findOutageRisks } from '../../session/risks/outage-risks.ts';
 import { writeRiskFiles } from '../../session/risks/risk-files.ts';
 import { chooseModes, readTeamCluster } from '../../session/team-cluster.ts';
+import { assumedClient } from '../../session/team-setup.ts';
 import { readTeamTraits } from '../../session/team-traits.ts';
 import { listChanges, type Reading } from './changes.ts';
 import { copiedPaths, copiesFolder, copyCluster } from './copy-cluster.ts';
@@ -39,10 +40,12 @@ export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
   const files = known ?? readSetup(options, () => {});
   const { maxOutage: maxOutageMs } = options;
   const modes = chooseModes(readTeamCluster(options, files));
+  const traits = readTeamTraits(options, files, project);
+  const clients = readTeamClients(options).applications.map(({ client }) => client);
   const outageRisks = findOutageRisks({ ...options, brokerConfig: files.brokerConfig }, modes, {
     maxOutageMs,
-    clients: readTeamClients(options).applications.map(({ client }) => client),
-    traits: readTeamTraits(options, files, project),
+    clients: clients.length > 0 || traits.hasService ? clients : [assumedClient],
+    traits,
   });
   return { files, assessment: { ...assessRisks(files, options, project), outageRisks } };
 }

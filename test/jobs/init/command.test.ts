@@ -45,8 +45,6 @@ test("the project file refers to the team's files", async () => {
     'broker-config': 'server.properties',
     topics: '#topics',
     'client-config': 'client.properties',
-    'max-outage': '30s',
-    'max-planned-outage': '5s',
   });
   expect(printed).toMatch(/3\.6\.2 is a guess.*ZooKeeper itself were not read.* run $/);
 });
@@ -85,8 +83,6 @@ test('from a cluster, it copies the client settings without the login', async ()
     'broker-config': 'kafka-chaos/server.properties',
     'client-config': 'kafka-chaos/client.properties',
     client: 'librdkafka',
-    'max-outage': '20s',
-    'max-planned-outage': '5s',
   });
   expect(files['kafka-chaos/client.properties']).toBe('request.timeout.ms=5000\n');
   expect(files['.gitlab/kafka-chaos.yml']).toContain('kafka-chaos run');

@@ -213,14 +213,6 @@ test('does not ask for a limit for planned changes in a rehearsal with a fault',
   expect((await intercept('upgrade --fault-in brokers=kill:broker-1')).said).not.toContain('stricter');
 });
 
-test('the project of init judges planned changes more strictly than a killed broker needs', async () => {
-  enterProject({ 'server.properties': 'process.roles=broker\nnum.io.threads=4\n' });
-  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  await runProgram(['init', '--broker-config', 'server.properties'], terminalOf());
-  await runProgram('upgrade --from 3.9.2 --to 4.4.0 --dry-run'.split(' '), terminalOf());
-  expect(write.mock.lastCall![0]).toContain('no outage is longer than 5.0 s');
-});
-
 test('upgrade names the accepted weaknesses of other runs, so that a misspelt name shows', async () => {
   const { said } = await intercept('upgrade', 'accept: { upgrades: { max-outage: 1m, why: slow } }');
   expect(said).toContain('except for accept.upgrades');

@@ -44,8 +44,9 @@ test('the dry run names the setting, its source, the estimate of recommend and b
   expect(text).toContain(
     'zookeeper.session.timeout.ms=30000 (in server.properties): If a broker crashes, the outage lasts between 20.0 s and 35.0 s, and your limit is 25.0 s.',
   );
-  expect(text).toMatch(/Your timeouts allow .* raise max-outage to 47s, .* recommend/);
-  expect(text).not.toMatch(/No risk|cannot be met|request\.timeout/);
+  expect(text).toMatch(/Your timeouts allow .* raise max-outage to 80s, .* recommend/);
+  expect(text).not.toMatch(/No risk|cannot be met/);
+  expect(text).toContain('request.timeout.ms=30000 (the default of the Java client)');
   expect(await read('recommend')).toMatch(/a broker crashes 35\.0 s/);
 });
 
@@ -54,7 +55,7 @@ test.each([
   // ZooKeeper grants at most 20 ticks.
   [
     `${zookeeper}zookeeper.session.timeout.ms=90000`,
-    'max-outage: 30s',
+    'max-outage: 30s\nclient: java:producer',
     /Your timeouts allow .* between 26.7 s and 45.0 s/,
   ],
   [kraft, 'max-outage: 13s', /allow .* broker.session.timeout.ms=9000 \(Kafka's default\)/],
@@ -65,11 +66,15 @@ test.each([
     /cannot be met .*=20000 \(from "set"\)/,
   ],
   [kraft, 'max-outage: 15s\nclient: java', /request.timeout.ms=30000 \(the default of the Java client\)/],
-  [kraft, 'max-outage: 5s\nadvice-for: clients', /You cannot change these timeouts, so raise/],
+  [
+    kraft,
+    'max-outage: 5s\nadvice-for: clients\nservice-command: sleep 9\ninput: a',
+    /You cannot change these timeouts, so raise/,
+  ],
   [
     slowZooKeeper,
     'max-outage: 10s\naccept: { all: { max-outage: 30s, why: known } }',
-    /your limit is 30.0 s.* under "accept" to 47s/,
+    /your limit is 30.0 s.* under "accept" to 80s/,
   ],
   [
     slowZooKeeper,
@@ -146,19 +151,15 @@ test('several timeouts have one remedy, which removes the whole notice', async (
   expect(await read('run broker-crashes --dry-run')).not.toMatch(notice);
 });
 
-test('recommend says why it asks for more than init, and does not lengthen a session that ZooKeeper limits', async () => {
+test('recommend does not lengthen a session that ZooKeeper limits', async () => {
   enterFolder({ 'server.properties': `${zookeeper}zookeeper.session.timeout.ms=60000` });
   await read('init --broker-config server.properties');
-  expect(parse(readFileSync('kafka-chaos.yaml', 'utf8'))['max-outage']).toBe('45s');
   expect(await read('recommend --max-outage 300s')).not.toContain('maxSessionTimeout');
-  const { stdout } = await execute(['recommend']);
-  expect(stdout).toMatch(/The nightly run does not test "a consumer crashes"/);
 });
 
 test.each([
-  'max-outage: 47s',
-  'max-outage: 25s\naccept: { all: { max-outage: 47s, why: known } }',
-  'max-outage: 35s\naccept: { follower-falls-behind: { max-outage: 47s, why: known } }',
+  'max-outage: 80s',
+  'max-outage: 25s\naccept: { all: { max-outage: 80s, why: known } }',
   'max-planned-outage: 5s',
 ])('%j gets no notice', async (project) => {
   expect(await dryRun(slowZooKeeper, project)).not.toMatch(notice);
@@ -170,32 +171,18 @@ test('the notice needs no files, and a rolling restart gets none', async () => {
   expect(await read('run brokers-restart --dry-run')).not.toMatch(notice);
 });
 
-test.each([
-  [slowZooKeeper, undefined, '35s', undefined],
-  [zookeeper, undefined, '25s', undefined],
-  [kraft, undefined, '15s', undefined],
-  [`${kraft}broker.rack=a`, undefined, '20s', undefined],
-  [`${kraft}broker.session.timeout.ms=3000`, undefined, '10s', undefined],
-  [kraft, 'acks=all', '15s', '45s'],
-  [kraft, 'session.timeout.ms=10000\nrequest.timeout.ms=60000', '25s', '75s'],
-])(
-  'for %j and %j, init proposes %s, and accepts no longer outage itself',
-  async (broker, client, limit, ofHang) => {
-    enterFolder({ 'server.properties': broker, 'client.properties': client ?? '' });
-    const ofClients = client === undefined ? '' : ' --client-config client.properties';
-    const printed = await read(`init --broker-config server.properties${ofClients}`);
-    expect(printed).toContain('If a follower is slow');
-    expect(printed.includes('If a broker hangs')).toBe(ofHang !== undefined);
-    const text = readFileSync('kafka-chaos.yaml', 'utf8');
-    expect(parse(text)).not.toHaveProperty('accept');
-    const uncommented = text.replaceAll(/^# (?=accept:$| {2}\S)/gm, '');
-    writeFileSync('kafka-chaos.yaml', uncommented);
-    const { 'max-outage': proposed, accept } = parse(uncommented);
-    expect([proposed, accept['broker-hangs']?.['max-outage']]).toEqual([limit, ofHang]);
-    expect(text).toMatch(/# With \S*session\.timeout\.ms=\d+, an outage can last/);
-    expect(await read('run --dry-run')).not.toMatch(notice);
-  },
-);
+test('init sets no limit, so the first night gets no notice', async () => {
+  enterFolder({ 'server.properties': slowZooKeeper });
+  expect(await read('init --broker-config server.properties')).not.toMatch(notice);
+  expect(Object.keys(parse(readFileSync('kafka-chaos.yaml', 'utf8'))).join()).not.toMatch(/outage|accept/);
+  expect(await read('run --dry-run')).toContain('no outage is longer than your timeouts explain');
+});
+
+test("the defaults of a test cluster get no notice in a service's project", async () => {
+  enterFolder({ 'kafka-chaos.yaml': service });
+  expect(await read('run follower-falls-behind --dry-run')).not.toMatch(notice);
+  expect(await dryRun(kraft, service)).toContain("replica.lag.time.max.ms=30000 (Kafka's default)");
+});
 
 function createNight(outageMs: number): Results {
   const settings = { 'zookeeper.session.timeout.ms': '30000' };
