@@ -2,11 +2,14 @@
  * Disconnects a node from its network, like a pulled cable: all packets are lost, and no connection is
  * closed. The process continues to run.
  */
+
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { ClusterWith } from '../model/cluster/cluster.ts';
 import { proveServing } from '../model/cluster/process-life.ts';
 import type { Node } from '../model/cluster/topology.ts';
+import { isService } from '../model/cluster/topology.ts';
+import { droppedSyns } from '../model/history/fault-effects.ts';
 import { nodeFault } from './damage.ts';
 
 export const disconnect = nodeFault({
@@ -25,7 +28,10 @@ export const disconnect = nodeFault({
       apply: () => network.disconnect(node),
       async proveEffect() {
         const isUnreachable = !(await answersOverLinks(cluster, node)) && !(await network.isConnected(node));
-        return isUnreachable ? { networks: 0, 'answers from it': 'none' } : undefined;
+        const hasService = cluster.topology.links.some(({ source }) => isService(source));
+        return isUnreachable
+          ? { networks: 0, 'answers from it': 'none', ...(hasService && droppedSyns) }
+          : undefined;
       },
       undo: () => network.connect(node),
       async proveHealed() {

@@ -1,6 +1,7 @@
 /**
  * Damages links: refuses their connections, or changes what passes. Pings over the links prove the effect.
  */
+
 import { z } from 'zod';
 import { EnvironmentError } from '../base/errors.ts';
 import type { Need } from '../model/cluster/abilities/index.ts';
@@ -8,8 +9,9 @@ import type { Direction, Toxic } from '../model/cluster/abilities/network.ts';
 import type { Switches } from '../model/cluster/abilities/switches.ts';
 import { type Cluster, withAbilities } from '../model/cluster/cluster.ts';
 import { type PingOptions, type PingResult, pingRequest } from '../model/cluster/ping.ts';
-import { findNode, type Link } from '../model/cluster/topology.ts';
+import { findNode, isService, type Link } from '../model/cluster/topology.ts';
 import type { Evidence } from '../model/history/entry.ts';
+import { droppedSyns } from '../model/history/fault-effects.ts';
 import { applyDamage } from './damage.ts';
 import { type ActiveFault, defineFault, type Fault, type FaultContext } from './fault.ts';
 
@@ -121,7 +123,9 @@ export async function damageLinks(
         if (fact === undefined) return undefined;
         evidence[link.name] = fact;
       }
-      return evidence;
+      const dropsSyns =
+        how.does === 'lose packets' && how.percent === 100 && links.some(({ source }) => isService(source));
+      return { ...evidence, ...(dropsSyns && droppedSyns) };
     },
     undo: switches.off,
     async proveHealed() {

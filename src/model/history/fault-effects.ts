@@ -70,3 +70,9 @@ const targetsOutsideKafka = ['service', 'store', 'input', 'dependencies', 'consu
 /** False for a fault that hit only consumers, the user's service, or something else that it uses. */
 export const touchesKafka = (evidence: Evidence): boolean =>
   !('instance' in evidence) && !targetsOutsideKafka.includes(`${evidence.of}`);
+
+/** Part of the evidence of a fault during which the service's attempts to connect got no answer. */
+export const droppedSyns = { 'SYNs of the service': 'dropped' } as const;
+
+export const hasDroppedSyns = (evidence: Evidence): boolean =>
+  Object.keys(droppedSyns).every((key) => key in evidence);

@@ -8,6 +8,7 @@ import { defaultRequestTimeoutMs, hasSilentLeader } from '../../judge/diagnosis/
 import { getCircumstances } from '../../judge/extensions/job.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { computeSpread } from '../../judge/numbers/repeats.ts';
+import { listJudgedOutages } from '../../judge/verdicts/objectives/limits.ts';
 import { formatTime, getLongestOutage } from '../../model/history/measures/outages.ts';
 import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
 
@@ -44,7 +45,10 @@ export function describeClientOutages(runs: readonly Run[]): string[] {
 }
 
 export function summarizeProbeTimeout(run: Run): Row[] {
-  if (!hasSilentLeader(run)) return labelRows('Probe timeout', describeOtherTimeout(run));
+  // A verdict on the team's own clients or service does not rest on the probe.
+  const isTeamJudged =
+    listJudgedOutages(run).some(({ party }) => party !== 'kafka') && run.objectives !== undefined;
+  if (isTeamJudged || !hasSilentLeader(run)) return labelRows('Probe timeout', describeOtherTimeout(run));
   return [
     ['Client timeout', warnOfSilentLeader([run])],
     ...labelRows('Client libraries', describeClientOutages([run])),

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { explainDamage, findDamage } from '../../../src/features/service/failure.ts';
+import { droppedSyns } from '../../../src/model/history/fault-effects.ts';
 import { atOnce, commit, measure, type Outputs, signal, stalled, type Timed } from './timed-history.ts';
 import {
   client,
@@ -77,6 +78,24 @@ describe('a stall', () => {
     expect(explain(stalled(10, 57), offline(10, [0], 'unrelated'), ...dials(20, 50)).causes).toMatchObject([
       { kind: 'needs-broker', broker: 'b1', attempts: 270 },
     ]);
+  });
+
+  describe('while a broker answers no SYN', () => {
+    const machineIsOff: Timed[] = [
+      [10, { kind: 'fault-injected', fault: 'partition', nodes: ['b1'], links: [], evidence: droppedSyns }],
+      [80, { kind: 'fault-healed', fault: 'partition', nodes: ['b1'], links: [], evidence: {} }],
+    ];
+
+    test('is blamed on connecting if no request explains it', () => {
+      expect(
+        measure([stalled(10, 81)], [...machineIsOff, request(10, 13, 'Produce', 'gave-up')]).causes,
+      ).toMatchObject([{ kind: 'connect-wait', broker: 'b1' }]);
+    });
+
+    test('is blamed on the request timeout if only a shorter attempt to connect follows it', () => {
+      const events = [...machineIsOff, request(10, 40, 'Produce', 'gave-up')];
+      expect(measure([stalled(10, 51)], events).kinds).toEqual(['silent-broker']);
+    });
   });
 
   test('is not blamed on a timeout if the service asks only the silent broker for its coordinator', () => {

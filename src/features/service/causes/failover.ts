@@ -4,7 +4,14 @@ import { ceilMs, getLengthNs, nsPerMs, overlap, type Span } from '../../../model
 import { countRequests, getTopic, isUnanswered, listRefusals } from '../measure/wire-history.ts';
 import type { CauseDeclarations, Finding } from './cause.ts';
 import { searchRequests, type WireEvidence } from './evidence.ts';
-import { findUncovered, reactionNs, slowRequestNs, type TracedStall, traceStall } from './trace-stall.ts';
+import {
+  findUncovered,
+  findUnreachableBroker,
+  reactionNs,
+  slowRequestNs,
+  type TracedStall,
+  traceStall,
+} from './trace-stall.ts';
 
 /** After a shorter wait, it can be chance that the service recovered together with the broker. */
 const longAbsenceNs = 20_000 * nsPerMs;
@@ -14,8 +21,24 @@ const lookupApis = ['Metadata', 'FindCoordinator'];
 
 /** The service did not follow Kafka's failover to the new leader or coordinator. */
 export const failoverCauses = {
+  'connect-wait': {
+    explains: 'timeout',
+    yieldsTo: ['consumer-stopped', 'repeated-error', 'slow-handler'],
+    find: searchRequests((evidence) => {
+      const stall = traceStall(evidence)?.unexplained;
+      if (stall === undefined || evidence.isStuck || evidence.interruptions.length > 0) return undefined;
+      const broker = findUnreachableBroker(stall, evidence);
+      return broker === undefined ? undefined : { broker, waitedMs: ceilMs(getLengthNs(stall)) };
+    }),
+    word: ({ broker, waitedMs = 0 }, library) => ({
+      action: 'Set a timeout for connecting to a broker',
+      evidence: `the service waited ${formatDuration(waitedMs)}, probably for a connection to ${broker}: that broker answered no SYN, and no request explains the wait`,
+      advice: `Without such a timeout, Linux tries to connect for about two minutes. If the service has a short one already, it keeps returning to the same broker; then try a newer version of ${library}.`,
+    }),
+  },
   'needs-broker': {
     explains: 'endless-wait',
+    yieldsTo: ['connect-wait'],
     find: searchRequests((evidence) => {
       const stall = traceStall(evidence);
       if (stall === undefined || evidence.isStuck) return undefined;
@@ -38,7 +61,7 @@ export const failoverCauses = {
   },
   'stale-broker': {
     explains: 'wait',
-    yieldsTo: ['consumer-stopped', 'old-address', 'repeated-error', 'needs-broker'],
+    yieldsTo: ['consumer-stopped', 'old-address', 'repeated-error', 'needs-broker', 'connect-wait'],
     find: searchRequests(findStaleBroker),
     word: ({ broker, source, attempts = 0, waitedMs = 0 }, library) => ({
       action: 'Look for the new leader or coordinator after an error',

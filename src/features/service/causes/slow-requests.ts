@@ -41,7 +41,7 @@ export const slowRequestCauses = {
   },
   backoff: {
     explains: 'wait',
-    yieldsTo: ['slow-handler', 'needs-broker', 'stale-broker'],
+    yieldsTo: ['slow-handler', 'needs-broker', 'stale-broker', 'connect-wait'],
     find: searchRequests(findBackoff),
     word: ({ waitedMs = 0 }) => ({
       action: 'Retry sooner after an error',

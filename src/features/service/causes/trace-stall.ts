@@ -87,6 +87,11 @@ function omitLateRestart(stall: Span, { interruptions, isStuck }: WireEvidence):
   return getLengthNs(before) > Math.max(reactionNs, getLengthNs(stall) / 2) ? before : stall;
 }
 
+/** A broker that answered no SYN for most of this time. No request shows a wait for such a broker. */
+export const findUnreachableBroker = (span: Span, { absences }: WireEvidence): string | undefined =>
+  absences.find((each) => each.dropsSyns && getLengthNs(findUncovered(span, [each])) < getLengthNs(span) / 2)
+    ?.broker;
+
 const isToAbsentBroker = (request: Requests, { absences }: WireEvidence): boolean =>
   absences.some((each) => each.broker === request.broker && overlap(each, request));
 
@@ -116,7 +121,9 @@ function traceWaits(stall: Span, evidence: WireEvidence): Requests[] {
   for (let untilNs = stall.toNs; untilNs > stall.fromNs + slowRequestNs;) {
     const ended = slow.filter(({ fromNs, toNs, outcome }) => {
       const endNs = outcome === 'open' && evidence.isStuck ? stall.toNs : toNs;
-      return fromNs < untilNs && endNs > untilNs - reactionNs && endNs < untilNs + sliceNs;
+      // An attempt to connect can follow a timeout, and takes less time with every known library.
+      const gapNs = findUnreachableBroker({ fromNs: endNs, toNs: untilNs }, evidence) ? endNs - fromNs : 0;
+      return fromNs < untilNs && endNs > untilNs - Math.max(reactionNs, gapNs) && endNs < untilNs + sliceNs;
     });
     // A rebalance can wait for another member's write. Otherwise, it outweighs whatever else hangs.
     const wait =

@@ -1,6 +1,6 @@
 import { isClients } from '../../../model/cluster/topology.ts';
 import type { Entry } from '../../../model/history/entry.ts';
-import { touchesKafka } from '../../../model/history/fault-effects.ts';
+import { hasDroppedSyns, touchesKafka } from '../../../model/history/fault-effects.ts';
 import { collectFaults } from '../../../model/history/measures/faults.ts';
 import type { Fold } from '../../../model/history/measures/fold.ts';
 import { nsPerMs, type Span } from '../../../model/history/measures/time.ts';
@@ -9,7 +9,7 @@ export interface KafkaHistory {
   /** The probe failed, a `topic` was unavailable, or a fault damaged only the links of clients. */
   outages: (Span & { topic?: string; isOfRequests?: boolean })[];
   /** From the fault until it was healed. The broker can be back at any time after `healingNs`. */
-  absences: (Span & { broker: string; healingNs: number })[];
+  absences: (Span & { broker: string; healingNs: number; dropsSyns?: boolean })[];
   /** When the service tried an IP address that the brokers no longer had. */
   oldAddressDialsNs: number[];
   /** Brokers or networks were damaged or changed, so Kafka may have lost outputs, commits or heartbeats. */
@@ -69,7 +69,13 @@ export function trackKafkaHistory(): Fold<KafkaHistory> {
         if (isOfClients) found.outages.push({ fromNs, toNs, isOfRequests: 'request' in evidence });
         else
           for (const broker of [...nodes, ...cutOff])
-            found.absences.push({ fromNs, toNs, healingNs, broker });
+            found.absences.push({
+              fromNs,
+              toNs,
+              healingNs,
+              broker,
+              ...(hasDroppedSyns(evidence) && { dropsSyns: true }),
+            });
       }
       return found;
     },
