@@ -127,6 +127,15 @@ test('one conclusive run turns the gate red, night after night', async () => {
   }
 });
 
+test.each([36_000, 100_000])(
+  'a stall of %i ms over the limit is red at once, whatever its cause',
+  async (ms) => {
+    await night([shopRun('service-crashes', stall(20_000))], { isGated: true });
+    const breach = shopRun('service-crashes', { ...stall(ms), causes: [] });
+    expect((await night([breach], { isGated: true })).status).toBe(1);
+  },
+);
+
 test.each([
   [loss, false],
   [loss, true],

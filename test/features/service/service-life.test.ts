@@ -9,7 +9,7 @@ import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { listImprovements } from '../../../src/reports/compare/worsened.ts';
 import { answerNight } from '../../../src/reports/objectives/answer.ts';
 import { changeRuns, readReference } from '../../reports/team-nights.ts';
-import { loss, onOneService, shopNight, shopRun, stall, toNight } from './shop-runs.ts';
+import { judgeShopRun, loss, onOneService, shopNight, shopRun, stall, toNight } from './shop-runs.ts';
 
 const listProved = (night: Results): number[] =>
   addProvedChecks(night).flatMap(({ index, provedChecks }) => (provedChecks ? index : []));
@@ -29,11 +29,18 @@ test.each<[string, Run]>([
   ['is close to the limit', shopRun('service-crashes', stall(36_000))],
   ['has no known cause', shopRun('service-crashes', { causes: [] })],
   ['varies by chance', { ...crash, variesByChance: true }],
-  ['saturated the CPUs', { ...crash, harness: { ...crash.harness, processors: { busy: 1, stolen: 0 } } }],
-  ['a stall prolonged', { ...crash, harness: { ...crash.harness, stalls: [{ fromMs: 0, toMs: 12_000 }] } }],
+])('an outage over the limit that %s is conclusive', (_, run) => {
+  expect(listProved(toNight(run))).toEqual([0]);
+});
+
+test.each<[string, Run]>([
+  [
+    'a stall of the machine explains',
+    { ...crash, harness: { ...crash.harness, stalls: [{ fromMs: 0, toMs: 40_000 }] } },
+  ],
+  ['has no limit', { ...crash, objectives: { ...crash.objectives!, maxOutageMs: undefined } }],
 ])('an outage that %s is not conclusive', (_, run) => {
-  expect(run.outcome).toBe('failed');
-  expect(listProved(toNight(run))).toEqual([]);
+  expect(listProved(toNight(judgeShopRun(run)))).toEqual([]);
 });
 
 const used = { earlierFailures: ['service-is-deployed'] };
