@@ -14,6 +14,7 @@ import {
   readResultList,
   readRunFile,
 } from '../../judge/storage/read-results.ts';
+import { unlessDamaged } from '../../judge/storage/stored-file.ts';
 import { writeAddedFiles } from '../../judge/storage/write-results.ts';
 import { evaluate } from '../../judge/verdicts/evaluate.ts';
 import { isExperiment, isFinalAttempt } from '../../judge/verdicts/outcomes.ts';
@@ -27,29 +28,36 @@ import type { Command } from './definitions/index.ts';
 
 /**
  * @returns the exit status: that of the worst outcome; 1 if a run.json has different numbers, 2 if a history
- * is missing
+ * is missing or a file is damaged
  */
 export const check: Command<'check'> = async ({ dir: folder }) => {
-  const { histories, withoutHistory, retried } = findHistories(folder);
+  const outcomes: Run['outcome'][] = [];
+  const reportDamage = ({ message }: UsageError): void => {
+    process.stdout.write(`${message}\n\n`);
+    outcomes.push('inconclusive');
+  };
+  const { histories, withoutHistory, retried } = findHistories(folder, reportDamage);
   if (histories.length === 0)
     throw new UsageError(
       `there is no history.ndjson in ${folder} or its subfolders; specify the folder of a run`,
     );
-  const outcomes: Run['outcome'][] = [];
   for (const path of histories) {
-    const recomputed = await evaluateHistory(path, histories.length === 1);
-    if (recomputed === undefined) {
-      outcomes.push('inconclusive');
-      continue;
-    }
-    const stored = existsSync(join(dirname(path), 'run.json')) ? readRunFile(dirname(path)) : undefined;
+    const recomputed = await evaluateHistory(path).catch((error) => {
+      // Of several histories, the others are still checked.
+      if (histories.length === 1 || !(error instanceof UsageError)) throw error;
+      reportDamage(error);
+    });
+    if (!recomputed) continue;
+    const stored = existsSync(join(dirname(path), 'run.json'))
+      ? unlessDamaged(() => readRunFile(dirname(path)), reportDamage)
+      : undefined;
     const run = keepEarlierVerdict(recomputed, stored);
     const differences = stored && compareWithStored(stored, run);
     if (!retried.includes(dirname(path))) outcomes.push(run.outcome);
     outcomes.push(differences === undefined || differences.length === 0 ? 'passed' : 'failed');
     const beside =
       differences === undefined
-        ? ['the folder has no run.json to compare the recomputed results with']
+        ? ['the folder has no readable run.json to compare the recomputed results with']
         : differences.length > 0
           ? differences
           : ['run.json has the same numbers as the recomputed results'];
@@ -79,16 +87,7 @@ function explainFailure(run: Run, folder: string): string[] {
   return [formatCauses(describeCauses(findCauses(results), { results })), ''];
 }
 
-/** Of several histories, a damaged one is reported and the others are still checked. */
-async function evaluateHistory(path: string, isOnly: boolean): Promise<Run | undefined> {
-  try {
-    return migrateRun(dirname(path), await evaluate(path));
-  } catch (error) {
-    if (isOnly || !(error instanceof UsageError)) throw error;
-    process.stdout.write(`${error.message}\n\n`);
-    return undefined;
-  }
-}
+const evaluateHistory = async (path: string): Promise<Run> => migrateRun(dirname(path), await evaluate(path));
 
 const historyFiles = ['history.ndjson', 'history.ndjson.gz'];
 
@@ -96,11 +95,14 @@ const historyFiles = ['history.ndjson', 'history.ndjson.gz'];
  * The histories in a folder and below, the folders of the runs that should have one, and those of the
  * attempts that do not count.
  */
-function findHistories(folder: string): Record<'histories' | 'withoutHistory' | 'retried', string[]> {
+function findHistories(
+  folder: string,
+  reportDamage: (error: UsageError) => void,
+): Record<'histories' | 'withoutHistory' | 'retried', string[]> {
   if (statSync(folder, { throwIfNoEntry: false })?.isFile())
     return { histories: [folder], withoutHistory: [], retried: [] };
   const listed = findSuites(folder).flatMap((suite) => {
-    const { results } = readResultList(suite);
+    const results = unlessDamaged(() => readResultList(suite).results, reportDamage) ?? [];
     return results
       .filter(({ outcome }) => outcome !== 'not run')
       .map((result) => ({ path: join(suite, result.folder), isFinal: isFinalAttempt(result, results) }));

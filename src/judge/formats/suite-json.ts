@@ -112,6 +112,8 @@ const suite = z.object({
   excluded: z.array(listedRun.extend({ why: z.string() })).optional(),
   /** Only in a baseline: an error for each earlier run or night that could not be read. */
   damaged: z.array(z.string()).optional(),
+  /** Only in a baseline: the folders whose suite.json could not be read. Later nights leave them out. */
+  unreadFolders: z.array(z.string()).optional(),
 });
 
 export const suiteSchema = z.object({

@@ -34,31 +34,33 @@ export const findNights = (folder: string): string[] =>
 /**
  * A single night that was not made with `run --since` is returned as it is.
  * @param except the folder of the results that are being judged, which may be among the nights
- * @throws UsageError if the folder has no earlier results, or if none of them can be read
+ * @throws UsageError if the folder has no earlier results
  */
 export function readBaseline(folder: string, except?: string): Results {
   const isJudged = (path: string): boolean => except !== undefined && resolve(path) === resolve(except);
-  const { suites, damaged } = listSuites(findNights(folder));
+  const { suites, unread } = listSuites(findNights(folder));
   const judged = suites.find((each) => isJudged(each.folder));
   const nights = groupIntoNights(suites.filter(({ startedAt }) => !judged || startedAt < judged.startedAt));
   if (isJudged(folder) || (judged && nights.length === 0))
     throw new UsageError(`${folder} has no earlier results than ${except}; specify another folder`);
-  const isPlain =
-    !judged && nights.length <= 1 && damaged.length === 0 && !suites.some((each) => each.isGated);
-  if (!isPlain) return replayNights(nights, damaged);
+  const isPlain = !judged && nights.length <= 1 && unread.size === 0 && !suites.some((each) => each.isGated);
+  if (!isPlain) return replayNights(nights, unread);
   const night = readResults(folder, 'not run');
   return { ...night, damaged: listDamage(night) };
 }
 
 /** The same for the suites in these folders. */
 export function buildBaseline(folders: readonly string[]): Results {
-  const { suites, damaged } = listSuites(folders);
-  return replayNights(groupIntoNights(suites), damaged);
+  const { suites, unread } = listSuites(folders);
+  return replayNights(groupIntoNights(suites), unread);
 }
 
+/** The error of each folder whose suite.json cannot be read. */
+type Unread = ReadonlyMap<string, string>;
+
 /** A damaged night must not block all later ones, so only its error is kept. */
-function listSuites(folders: readonly string[]): { suites: StoredSuite[]; damaged: string[] } {
-  const damaged: string[] = [];
+function listSuites(folders: readonly string[]): { suites: StoredSuite[]; unread: Unread } {
+  const unread = new Map<string, string>();
   const read = (folder: string): StoredSuite => {
     if (findSuiteFile(folder) === undefined) throw new UsageError(`${folder} has no suite.json`);
     return { ...readResultList(folder), folder };
@@ -67,22 +69,43 @@ function listSuites(folders: readonly string[]): { suites: StoredSuite[]; damage
     (folder) =>
       unlessDamaged(
         () => read(folder),
-        ({ message }) => damaged.push(message),
+        ({ message }) => unread.set(folder, message),
       ) ?? [],
   );
-  if (damaged.length > 0 && suites.length === 0)
-    throw new UsageError(
-      `none of the earlier results can be read; restore them, or delete them to start a new baseline: ${damaged[0]}`,
-    );
-  return { suites, damaged };
+  return { suites, unread };
 }
 
-/** Begins with the newest stored baseline, which stands for all nights before it. */
-function replayNights(nights: readonly StoredSuite[][], unlisted: readonly string[]): Results {
-  const damaged = [...unlisted];
-  const first = nights.findLastIndex(([suite]) => suite!.isGated);
-  let baseline = first < 0 ? emptyBaseline : readStoredBaseline(nights[first]!.map(({ folder }) => folder));
-  for (const suites of selectUsedNights(nights.slice(Math.max(0, first)))) {
+/**
+ * The newest stored baseline that can be read stands for all nights before it.
+ * @returns that baseline with the errors of newer ones, and the nights that it lacks
+ */
+function findStart(
+  nights: readonly StoredSuite[][],
+  unread: Unread,
+): { start: Results; damaged: string[]; later: readonly StoredSuite[][] } {
+  const damaged: string[] = [];
+  for (const night of nights.filter(([suite]) => suite!.isGated).toReversed()) {
+    const start = unlessDamaged(
+      () => readStoredBaseline(night.map(({ folder }) => folder)),
+      ({ message }) => damaged.push(message),
+    );
+    if (start !== undefined) return { start, damaged, later: nights.slice(nights.indexOf(night)) };
+  }
+  // A job may keep only its last night, whose baseline outlasts its suite.json.
+  const salvaged = [...unread.keys()]
+    .flatMap((folder) => unlessDamaged(() => readStoredBaseline([folder])) ?? [])
+    .toSorted((a, b) => a.startedAt.localeCompare(b.startedAt));
+  const start = salvaged.at(-1);
+  const later = nights.filter(([suite]) => suite!.startedAt > (start?.startedAt ?? ''));
+  return { start: start ?? emptyBaseline, damaged, later };
+}
+
+/** Each damaged file is reported to one night only. */
+function replayNights(nights: readonly StoredSuite[][], unread: Unread): Results {
+  const { start, damaged, later } = findStart(nights, unread);
+  for (const [folder, error] of unread) if (!start.unreadFolders?.includes(folder)) damaged.push(error);
+  let baseline = start;
+  for (const suites of selectUsedNights(later)) {
     const night = unlessDamaged(
       () => readNight(suites),
       ({ message }) => damaged.push(message),
@@ -92,7 +115,7 @@ function replayNights(nights: readonly StoredSuite[][], unlisted: readonly strin
     const results = night.results.filter(({ isDamaged }) => !isDamaged);
     baseline = advanceBaseline(baseline, { ...night, results });
   }
-  return { ...baseline, damaged };
+  return { ...baseline, damaged, unreadFolders: [...unread.keys()] };
 }
 
 /** A baseline has the first and the last nights of each experiment, so those between them are not read. */

@@ -1,5 +1,5 @@
 /** A team's nightly job, night after night. Only the runs themselves are made up. */
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -302,14 +302,29 @@ test('a damaged run leaves the next night undecided, and is named', async () => 
 test.each([
   ['damaged', (path: string) => writeFileSync(path, '')],
   ['missing', rmSync],
-])('a night whose suite.json is %s is not passed over', async (_, damage) => {
+])('a night whose suite.json is %s leaves only the next night undecided', async (_, damage) => {
   await night([9]);
   const { out } = await night([9]);
   damage(join(out, 'suite.json'));
   const next = await night([9]);
   expect(next).toMatchObject({ status: 2, text: expect.stringContaining(out) });
-  rmSync(out, { recursive: true });
+  for (const _ of ['second', 'third']) expect(await night([9])).toMatchObject(green());
+});
+
+test.each([
+  ['baseline.json.gz', 'all nights'],
+  ['baseline.json.gz', 'the last night'],
+  ['suite.json', 'the last night'],
+])('a truncated %s blocks no night and hides no regression, if the job keeps %s', async (name, kept) => {
+  const first = await night([9]);
+  const { out } = await night([9]);
+  if (kept === 'the last night') rmSync(first.out, { recursive: true });
+  truncateSync(join(out, name), 40);
+  const next = await night([9]);
+  expect(next).toMatchObject({ status: 2, text: expect.stringContaining(join(out, name)) });
+  expect(next.cell!.cell.base).toHaveLength(kept === 'all nights' ? 2 : 1);
   expect(await night([9])).toMatchObject(green());
+  expect(await night([30])).toMatchObject(red());
 });
 
 test('a folder without results is a first night only if it is empty, or gets the new results', () => {
