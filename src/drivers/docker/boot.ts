@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import type Docker from 'dockerode';
-import { causes } from '../../base/errors.ts';
+import { causes, EnvironmentError } from '../../base/errors.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import { aclsOfApplications, createAcls } from '../../kafka/requests/acls.ts';
 import { openAdmin } from '../../kafka/requests/admin.ts';
@@ -10,6 +10,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts';
 import { rejectUnsupportedCluster } from '../../model/cluster/cluster-settings.ts';
 import { isInitialNode } from '../../model/cluster/migration.ts';
 import { NodeStoppedError, waitUntilServing } from '../../model/cluster/node-start.ts';
+import { explainMemoryKill } from '../../model/cluster/process-life.ts';
 import { getSecurity } from '../../model/cluster/security.ts';
 import { hasKafkaSettings, rejectUnknownSettings } from '../../model/cluster/settings.ts';
 import { hasTieredStorage } from '../../model/cluster/tiered-storage.ts';
@@ -32,6 +33,7 @@ import { randomUuid } from '../../model/cluster/uuid.ts';
 import { type BootTimes, startBootClock } from './boot-clock.ts';
 import type { BootOptions } from './boot-options.ts';
 import { createCluster } from './booted-cluster.ts';
+import { readState } from './container-control.ts';
 import { removeCluster } from './engine/leftovers.ts';
 import { countProcessors, findMissingAbilities } from './engine/traits.ts';
 import { createFormatter } from './formatting.ts';
@@ -180,6 +182,12 @@ async function boot(
         silent.delete(node);
         if (silent.size === 0) quorumLogs.resolve();
       },
+    }).catch(async (error) => {
+      const ofMemory = await explainMemoryKill(
+        node.name,
+        processes.containerOf(node).inspect().then(readState),
+      );
+      throw ofMemory === undefined ? error : new EnvironmentError(ofMemory);
     });
   };
 

@@ -54,7 +54,7 @@ export function controlProcesses(
   };
 }
 
-function readState({ State: state }: Docker.ContainerInspectInfo): ProcessState {
+export function readState({ State: state }: Docker.ContainerInspectInfo): ProcessState {
   return {
     running: state.Running,
     paused: state.Paused,

@@ -7,6 +7,21 @@ import type { Node } from './topology.ts';
 
 export const sigkillExitCode = 128 + 9;
 
+/** @returns undefined unless the driver knows that the kernel has killed the process for lack of memory */
+export async function explainMemoryKill(
+  name: string,
+  state: Promise<Pick<ProcessState, 'oomKilled'>>,
+): Promise<string | undefined> {
+  // The container may be gone already.
+  const oomKilled = await state.then(
+    (each) => each.oomKilled,
+    () => false,
+  );
+  return oomKilled
+    ? `${name} was killed for lack of memory; give the machine of the container engine more memory (Colima: "colima start --memory 8"), or raise the memory limit of the container`
+    : undefined;
+}
+
 /** A lost packet, or a load balancer that has not learned of a new pod yet, fails single pings. */
 const answersWithinMs = 10_000;
 

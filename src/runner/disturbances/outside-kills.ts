@@ -1,9 +1,11 @@
 /**
- * Notices nodes that somebody else has ended, such as by `docker kill` in another shell: the run would blame
- * Kafka for their outages.
+ * Notices nodes that somebody else has ended, such as `docker kill` in another shell, or the kernel for lack of
+ * memory: the run would blame Kafka for their outages.
  */
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
+import { explainMemoryKill } from '../../model/cluster/process-life.ts';
+import { findNode } from '../../model/cluster/topology.ts';
 import type { Entry } from '../../model/history/entry.ts';
 
 /** By the exit code of a process that a signal has ended. */
@@ -51,13 +53,17 @@ export function observeKills(
           report(isRequested ? { ...change, isRequested } : change);
         }, signal),
     };
+  const abort = async (name: string, ending: string): Promise<void> => {
+    const ofMemory =
+      processes && (await explainMemoryKill(name, processes.state(findNode(given.topology, name))));
+    foreign.abort(new EnvironmentError(ofMemory ?? `${name} was ${ending} by something other than this run`));
+  };
   return {
     cluster,
     notice(entry) {
       if (areExpected || entry.type !== 'event' || entry.kind !== 'process' || entry.isRequested) return;
       const ending = endings.get(entry.exitCode ?? 0);
-      if (ending !== undefined)
-        foreign.abort(new EnvironmentError(`${entry.node} was ${ending} by something other than this run`));
+      if (ending !== undefined) void abort(entry.node, ending);
     },
     noticed: foreign.signal,
   };

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import type { ProcessChange } from '../../../src/model/cluster/abilities/processes.ts';
 import type { Cluster } from '../../../src/model/cluster/cluster.ts';
@@ -7,21 +8,30 @@ const node = (name: string) => ({ name, id: 1, roles: ['broker'] }) as const;
 const exit = (name: string, exitCode: number | null) =>
   ({ node: name, running: exitCode === null, exitCode }) as const;
 
-function watch() {
+function watch({ oomKilled = false } = {}) {
   let report: (change: ProcessChange) => void = () => {};
   const processes = {
     signal: vi.fn(async () => {}),
-    state: vi.fn(),
+    state: async () => ({ oomKilled }),
     watch: async (to: typeof report) => (report = to),
   };
   const memory = { consume: vi.fn(async () => {}) };
   const replacement = { exchange: vi.fn(async () => {}) };
-  const kills = observeKills({ processes, memory, replacement } as unknown as Cluster);
+  const kills = observeKills({
+    topology: { nodes: [1, 2, 3].map((id) => node(`broker-${id}`)) },
+    processes,
+    memory,
+    replacement,
+  } as unknown as Cluster);
   void kills.cluster.processes!.watch(
     (change) => kills.notice({ type: 'event', timeNs: 0, kind: 'process', ...change }),
     kills.noticed,
   );
-  return { ...kills, notice: report, signal: processes.signal };
+  return {
+    ...kills,
+    notice: (change: ProcessChange) => setImmediate(report(change)),
+    signal: processes.signal,
+  };
 }
 
 test('a node that the run has ended is no surprise', async () => {
@@ -30,7 +40,7 @@ test('a node that the run has ended is no surprise', async () => {
   expect(signal).toHaveBeenCalledWith(node('broker-1'), 'SIGKILL');
   await cluster.memory!.consume(node('broker-2'), 1_000);
   await cluster.replacement!.exchange(node('broker-3'), {});
-  for (const name of ['broker-1', 'broker-2', 'broker-3']) notice(exit(name, 137));
+  for (const name of ['broker-1', 'broker-2', 'broker-3']) await notice(exit(name, 137));
   expect(noticed.aborted).toBe(false);
 });
 
@@ -41,20 +51,26 @@ test.each([
   const { cluster, notice, noticed } = watch();
   await cluster.processes!.signal(node('broker-1'), 'SIGKILL');
   await cluster.processes!.state(node('broker-2'));
-  notice(exit('broker-2', exitCode));
+  await notice(exit('broker-2', exitCode));
   expect(noticed.reason.message).toBe(message);
+});
+
+test('the kernel ended a node for lack of memory', async () => {
+  const { notice, noticed } = watch({ oomKilled: true });
+  await notice(exit('broker-2', 137));
+  expect(noticed.reason.message).toMatch(/^broker-2 was killed for lack of memory/);
 });
 
 test('one request explains only one exit', async () => {
   const { cluster, notice, noticed } = watch();
   await cluster.processes!.signal(node('broker-1'), 'SIGKILL');
-  for (const exitCode of [137, null, 137]) notice(exit('broker-1', exitCode));
+  for (const exitCode of [137, null, 137]) await notice(exit('broker-1', exitCode));
   expect(noticed.aborted).toBe(true);
 });
 
-test('a crash is for the checks to judge', () => {
+test('a crash is for the checks to judge', async () => {
   const { notice, noticed } = watch();
-  notice(exit('broker-1', 1));
-  notice(exit('broker-1', null));
+  await notice(exit('broker-1', 1));
+  await notice(exit('broker-1', null));
   expect(noticed.aborted).toBe(false);
 });
