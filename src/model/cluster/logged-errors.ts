@@ -1,6 +1,7 @@
 /** Finds the errors in the log of a Kafka or ZooKeeper node, each with the root cause of its stack trace. */
 
 import { shortenText } from '../../base/text/words.ts';
+import { type LogRecord, longestText, parseLogRecord, resemblesRecord, splitLogger } from './log-record.ts';
 
 export interface LoggedError {
   /** Empty if the JVM printed the error itself. */
@@ -14,15 +15,15 @@ export interface LoggedError {
   deadThread?: string;
 }
 
-/** A request in a message can have a megabyte. */
-const longestText = 400;
+/**
+ * Why a log cannot show that all threads of its node are alive: it had no message, its layout is unknown, or
+ * it had no message of the log cleaner.
+ */
+export const logGaps = ['no-message', 'unknown-layout', 'no-cleaner'] as const;
+export type LogGap = (typeof logGaps)[number];
+
 /** The time that every driver puts first. */
 const timePrefix = /^\[\d{4}-\d\d-\d\dT[^\]]*\] /;
-/** An attached node has its own date and time before the level. */
-const levelPrefix = /^(?:[[\d]\S* ){0,3}(TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +/;
-/** Kafka's layout ends with the logger, and that of Strimzi with the thread, or it begins with both. */
-const loggerSuffix = / \(([\w$]+\.[\w.$]+)\)(?: \[[^\]]*\])?$/;
-const loggerPrefix = /^\[[^\]]*\] ([\w.$]+):\d+ - /;
 const frameOfKafka = /^\tat (?:kafka|org\.apache\.(?:kafka|zookeeper))\./;
 const exceptionLine = /^(?:Caused by: )?((?:[a-z]\w*\.)+[A-Z][\w$]*(?::.*)?)$/;
 const uncaught = /^(Exception in thread "([^"]*)") (.*)/;
@@ -31,10 +32,32 @@ const ofJvm =
 
 const fatal =
   /fatal (?:fault|exception|error)|^Exception in thread "main"|Shut(?:ting )?down (?:broker )?because|Halting|exiting abnormally|unrecoverable error/i;
-/** The last words of a ShutdownableThread and of a KafkaThread. */
-const threadDeath = /^\[(.+)\]:? Error due to$|^Uncaught exception in thread '(.+)'/;
+/** The last words of a ShutdownableThread, a coordinator's thread, a KafkaEventQueue, and a KafkaThread. */
+const threadDeath =
+  /\[([^[\]]+)\]:? (?:Error due to|Exiting with exception\.|event handler thread exiting with exception)(?: *[([].*)?$|Uncaught exception in thread '([^']+)'/;
 const shutdown =
   /Terminating process due to signal|\[(?:Kafka|Broker|Controller)Server id=\d+\] shutting down/;
+const start =
+  /Registered signal handlers|Transition from SHUTDOWN to STARTING|Server (?:id|nodeId)=\d+\] (?:Kafka Server )?started/;
+const ofCleaner = /LogCleaner|kafka-log-cleaner-thread/;
+
+export interface LineCounts {
+  records: number;
+  ofCleaner: number;
+  /** Lines that look like messages in an unknown layout. */
+  unknown: number;
+}
+
+/** @returns undefined if the log would show the death of any thread */
+export function findLogGap(
+  { records, ofCleaner, unknown }: LineCounts,
+  isBroker: boolean,
+): LogGap | undefined {
+  // A start script or an agent can have another layout than Kafka.
+  if (unknown > records) return 'unknown-layout';
+  if (records === 0) return 'no-message';
+  return isBroker && ofCleaner === 0 ? 'no-cleaner' : undefined;
+}
 
 export interface ErrorReader {
   addLine(line: string): void;
@@ -45,19 +68,22 @@ export interface ErrorReader {
 }
 
 /**
- * Reads the log of one process.
+ * Reads the log of a node, which can include several starts.
  * @param report also gets the first line of the error, which has its time
+ * @param counts is updated with each line
  */
-export function createErrorReader(report: (error: LoggedError, firstLine: string) => void): ErrorReader {
+export function createErrorReader(
+  report: (error: LoggedError, firstLine: string) => void,
+  counts: LineCounts = { records: 0, ofCleaner: 0, unknown: 0 },
+): ErrorReader {
   let open: { error: LoggedError; firstLine: string; otherThread?: string } | undefined;
   let isShuttingDown = false;
   const flush = (): void => {
     if (open !== undefined) report(open.error, open.firstLine);
     open = undefined;
   };
-  const begin = (firstLine: string, text: string, { isFatal = false } = {}): void => {
+  const begin = (firstLine: string, error: LoggedError, { isFatal = false } = {}): void => {
     flush();
-    const error: LoggedError = splitLogger(text);
     const thread = threadDeath.exec(error.message)?.slice(1).find(Boolean);
     if (isFatal || fatal.test(error.message)) error.isFatal = true;
     else if (thread !== undefined && !isShuttingDown) error.deadThread = thread;
@@ -70,6 +96,18 @@ export function createErrorReader(report: (error: LoggedError, firstLine: string
     // The logger follows the last line of a message.
     else if (open.error.cause === undefined) open.error.logger ||= splitLogger(text).logger;
   };
+  const addRecord = (line: string, { level, logger, message, trace = [] }: LogRecord): void => {
+    counts.records++;
+    if (ofCleaner.test(logger) || ofCleaner.test(message)) counts.ofCleaner++;
+    // A KafkaEventQueue logs the death of its thread as a warning.
+    if (level === 'ERROR' || level === 'FATAL' || (level === 'WARN' && threadDeath.test(message))) {
+      begin(line, { logger, message }, { isFatal: level === 'FATAL' });
+      trace.forEach(addDetail);
+      return;
+    }
+    isShuttingDown = isShuttingDown ? !start.test(message) : shutdown.test(message);
+    flush();
+  };
   return {
     flush,
     addLine(line) {
@@ -80,28 +118,17 @@ export function createErrorReader(report: (error: LoggedError, firstLine: string
           open.error.deadThread = open.otherThread;
         return;
       }
-      const [prefix, level] = levelPrefix.exec(content) ?? [];
-      if (prefix !== undefined) {
-        const text = content.slice(prefix.length);
-        if (level === 'ERROR' || level === 'FATAL') return begin(line, text, { isFatal: level === 'FATAL' });
-        isShuttingDown ||= shutdown.test(text);
-        return flush();
-      }
+      const record = parseLogRecord(content);
+      if (record !== undefined) return addRecord(line, record);
+      if (resemblesRecord(content)) counts.unknown++;
       const [, ofThread, thread, exception] = uncaught.exec(content) ?? [];
       const lastWords = ofJvm.exec(content)?.[1];
-      if (ofThread !== undefined) begin(line, ofThread);
+      if (ofThread !== undefined) begin(line, splitLogger(ofThread));
       if (thread !== undefined && !open!.error.isFatal && !isShuttingDown) open!.otherThread = thread;
-      if (lastWords !== undefined) begin(line, lastWords, { isFatal: true });
+      if (lastWords !== undefined) begin(line, splitLogger(lastWords), { isFatal: true });
       else addDetail(exception ?? content);
     },
   };
-}
-
-function splitLogger(text: string): Pick<LoggedError, 'logger' | 'message'> {
-  const [prefix = '', before] = loggerPrefix.exec(text.slice(0, longestText)) ?? [];
-  const [suffix = '', after] = loggerSuffix.exec(text.slice(-longestText)) ?? [];
-  const message = text.slice(prefix.length, text.length - suffix.length).trim();
-  return { logger: before ?? after ?? '', message: shortenText(message, longestText) };
 }
 
 /** Errors are of one kind if they have the same logger and exception, or else begin with the same words. */

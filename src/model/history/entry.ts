@@ -3,7 +3,7 @@
 import type { AddedEvents } from '../../base/extension-types.ts';
 import type { Gap } from '../../base/gap.ts';
 import type { BudgetUsage } from '../cluster/budget.ts';
-import type { LoggedError } from '../cluster/logged-errors.ts';
+import type { LogGap, LoggedError } from '../cluster/logged-errors.ts';
 import type { MigrationPhase } from '../cluster/migration.ts';
 import type { MisplacedReplica, Partition } from '../cluster/partitions.ts';
 import type { ClusterStateEvent } from './cluster-state.ts';
@@ -229,6 +229,8 @@ export type EventBody =
   | { kind: 'node-log'; node: string; what: NodeLogSign; line: string; broker?: number }
   /** A node logged `count` errors of one kind. This is the last of them. */
   | ({ kind: 'node-error'; node: string; count: number } & LoggedError)
+  /** The log of a node could not show that all of its threads were alive. */
+  | { kind: 'log-gap'; node: string; gap: LogGap }
   /**
    * A client sent requests for a partition to a broker, which answered them, without a noticeable pause. Only
    * in runs that record the brokers' request log.

@@ -1,6 +1,7 @@
 /** Checks that a line of a history is a complete entry, so that measures need no checks of their own. */
 
 import type { AddedEvents } from '../../base/extension-types.ts';
+import { logGaps } from '../cluster/logged-errors.ts';
 import {
   actionNames,
   brokerEvents,
@@ -54,6 +55,7 @@ const eventFields: EventFields<Exclude<EventBody, AddedEvents[keyof AddedEvents]
     fromNs: 'time',
   },
   'node-error': { node: 'string', count: 'number', logger: 'string', message: 'string' },
+  'log-gap': { node: 'string', gap: logGaps },
   'fault-injected': { fault: 'string', nodes: 'array', links: 'array', evidence: 'object' },
   'fault-healed': { fault: 'string', evidence: 'object' },
   action: { what: actionNames, tookMs: 'number', detail: 'string' },

@@ -49,7 +49,11 @@ async function expectCorrectRoll(user: User, watch: () => ReturnType<User['run']
   expect(result.lagsMs).toHaveLength(3);
   expect.soft(Math.max(...result.lagsMs)).toBeGreaterThan(2_000);
   expect.soft(truth).toMatchObject({ isStopped: false, lost: 0, deleted: 0 });
-  expect.soft(decision).toMatchObject({ verdict: 'go', reasons: [], notChecked: [] });
+  expect.soft(decision).toMatchObject({ verdict: 'go', reasons: [] });
+  // A pod's log may have no message of the log cleaner during the roll.
+  expect
+    .soft(decision!.notChecked.filter(({ subject }) => !subject.startsWith('the log cleaner')))
+    .toEqual([]);
   expect.soft(result.text).toContain("Strimzi's operator has finished");
   expect.soft(result.text).toMatch(/new clients can (log in|connect)/);
   expect.soft(Math.abs(probeMs - truth.gapMs)).toBeLessThanOrEqual(2_000);

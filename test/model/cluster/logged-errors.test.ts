@@ -64,6 +64,18 @@ test.for([
   [`${time} 2026-01-31 12:00:00 ERROR [fetcher-2] Fetcher:76 - [fetcher-2]: Error due to`, 'fetcher-2'],
   ['Exception in thread "sender" java.lang.Error: 1\n\tat kafka.server.Sender.run(Sender.scala:1)', 'sender'],
   ['Exception in thread "agent" java.lang.Error: 1\n\tat com.vendor.Agent.run(Agent.java:1)', undefined],
+  [`${time} [ERROR] 2026-01-31 12:00:00.000 [reaper-1] Reaper - [reaper-1]: Error due to`, 'reaper-1'],
+  [`${time} [2026-01-31 12:00:00,000] [ERROR] [reaper-2]: Error due to (Reaper)`, 'reaper-2'],
+  [`${time} {"level":"ERROR","logger_name":"kafka.Reaper","message":"[reaper-3]: Error due to"}`, 'reaper-3'],
+  [`${time} {"log.level":"error","message":"Uncaught exception in thread 'reaper-4':"}`, 'reaper-4'],
+  [
+    `${time} WARN [MetadataLoader id=1] event handler thread exiting with exception (org.apache.kafka.queue.KafkaEventQueue)`,
+    'MetadataLoader id=1',
+  ],
+  [
+    `${time} ERROR [group-coordinator-event-processor-0]: Exiting with exception. (org.apache.kafka.A$Thread)`,
+    'group-coordinator-event-processor-0',
+  ],
   [`${time} ERROR Uncaught exception in scheduled task 'flush' (kafka.utils.KafkaScheduler)`, undefined],
 ])('%s', ([line, thread]) => {
   expect(read(...line!.split('\n')).map(({ deadThread }) => deadThread)).toEqual([thread]);
@@ -75,6 +87,31 @@ test('a thread that ends during the shutdown is not dead', () => {
     `${time} ERROR [reaper]: Error due to (kafka.server.Reaper)`,
   );
   expect(error).toEqual({ logger: 'kafka.server.Reaper', message: '[reaper]: Error due to' });
+});
+
+test.for([
+  ['Registered signal handlers for TERM, INT, HUP', 'reaper'],
+  ['[BrokerServer id=1] Transition from SHUTDOWN to STARTING', 'reaper'],
+  ['[KafkaServer id=1] started', 'reaper'],
+  ['[KafkaServer id=1] Starting controlled shutdown', undefined],
+])('only a new start ends a shutdown: %s', ([message, thread]) => {
+  const [error] = read(
+    `${time} INFO [KafkaServer id=1] shutting down (kafka.server.KafkaServer)`,
+    `${time} INFO ${message} (kafka.A)`,
+    `${time} ERROR [reaper]: Error due to (kafka.server.Reaper)`,
+  );
+  expect(error!.deadThread).toBe(thread);
+});
+
+test.for([
+  { stack_trace: crash.slice(1).join('\n') },
+  { exception: { stacktrace: crash.slice(1).join('\n') } },
+  { thrown: { name: 'a.Wrapper', cause: { name: 'java.lang.RuntimeException', message: 'no topic ID' } } },
+])('an error in JSON has the root of its stack trace: %j', (trace) => {
+  const { logger, message } = parsedCrash;
+  expect(read(JSON.stringify({ level: 'ERROR', loggerName: logger, message, ...trace }))).toEqual([
+    parsedCrash,
+  ]);
 });
 
 test.for([

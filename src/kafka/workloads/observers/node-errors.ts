@@ -2,7 +2,12 @@
  * Records the errors that a node logs. A node can log thousands a second, so repetitions are only counted.
  */
 
-import { createErrorReader, identifyError, type LoggedError } from '../../../model/cluster/logged-errors.ts';
+import {
+  createErrorReader,
+  identifyError,
+  type LineCounts,
+  type LoggedError,
+} from '../../../model/cluster/logged-errors.ts';
 import type { Emit } from '../../../model/history/clock.ts';
 
 /** A node writes a stack trace at once, so an error is complete after this time without a line. */
@@ -26,11 +31,13 @@ interface Batch {
 /**
  * Observes one process. Dispose the result when its log ends.
  * @param findTimeNs the time of a line; undefined if its error is not one of this run
+ * @param counts is updated with each line
  */
 export function observeErrors(
   node: string,
   emit: Emit,
   findTimeNs: (line: string) => number | undefined,
+  counts?: LineCounts,
 ): ErrorObserver {
   const kinds = new Set<string>();
   const batches = new Map<string, Batch>();
@@ -50,7 +57,7 @@ export function observeErrors(
     }
     const [key, latest] = kinds.has(kind) ? [kind, error] : ['', ofFurtherKinds];
     batches.set(key, { latest, timeNs, count: (batches.get(key)?.count ?? 0) + 1 });
-  });
+  }, counts);
   let hasNewLines = false;
   const timers = [
     setInterval(emitBatches, batchMs),

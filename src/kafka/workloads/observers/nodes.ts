@@ -2,6 +2,7 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { maskText } from '../../../base/secrets/mask-text.ts';
 import { type Cluster, isExisting } from '../../../model/cluster/cluster.ts';
+import { findLogGap, type LineCounts } from '../../../model/cluster/logged-errors.ts';
 import type { Node } from '../../../model/cluster/topology.ts';
 import type { RunClock } from '../../../model/history/clock.ts';
 import type { Event, NodeLogSign } from '../../../model/history/entry.ts';
@@ -55,7 +56,8 @@ const clockToleranceMs = 500;
 
 /**
  * Follows the logs of all nodes until `signal` aborts. Writes a file for each node to `folder`, and emits
- * events for errors and for lines about recovery, with the time of the line.
+ * events for errors and for lines about recovery, with the time of the line. At the end, it emits what the logs
+ * of an existing cluster could not show.
  * @param onLine gets every line, including those from before the run
  */
 export async function observeNodeLogs(
@@ -65,7 +67,6 @@ export async function observeNodeLogs(
   { clock, emit, signal }: Observation,
 ): Promise<void> {
   const { logs, before } = cluster;
-  if (logs === undefined) return;
   const isRunning = async (node: Node) =>
     cluster.isMember(node) &&
     ((await cluster.processes?.state(node).catch(() => undefined))?.running ?? true);
@@ -83,7 +84,8 @@ export async function observeNodeLogs(
     const timeNs = readLogTimeNs(line, clock) ?? (previousNs < 0 ? previousNs : clock.now());
     return timeNs >= 0 || (before === undefined && !isExisting(cluster)) ? Math.max(0, timeNs) : undefined;
   };
-  const observeLog = async (node: Node) => {
+  const observeLog = async (node: Node, counts: LineCounts) => {
+    if (logs === undefined) return;
     let isOfRun = before === undefined;
     let lastTimedLine = '';
     const file = createWriteStream(join(folder, `${node.name}.log`));
@@ -106,8 +108,11 @@ export async function observeNodeLogs(
         // Some nodes join later.
         if (await isRunning(node)) {
           try {
-            using errors = observeErrors(node.name, emit, (line) =>
-              findErrorTimeNs(line, readLogTimeNs(lastTimedLine, clock) ?? 0),
+            using errors = observeErrors(
+              node.name,
+              emit,
+              (line) => findErrorTimeNs(line, readLogTimeNs(lastTimedLine, clock) ?? 0),
+              counts,
             );
             for await (const line of logs.follow(node, signal, sinceSeconds)) {
               errors.addLine(line);
@@ -125,7 +130,14 @@ export async function observeNodeLogs(
       file.end();
     }
   };
-  await Promise.all(cluster.topology.nodes.map(observeLog));
+  const observeNode = async (node: Node): Promise<void> => {
+    const counts = { records: 0, ofCleaner: 0, unknown: 0 };
+    await observeLog(node, counts);
+    // Booted nodes have the logging configuration of kafka-chaos, which shows everything.
+    const gap = isExisting(cluster) ? findLogGap(counts, node.roles.includes('broker')) : undefined;
+    if (gap !== undefined) emit({ kind: 'log-gap', node: node.name, gap });
+  };
+  await Promise.all(cluster.topology.nodes.map(observeNode));
 }
 
 /** @returns undefined for lines without a known pattern, and for lines from before the run */

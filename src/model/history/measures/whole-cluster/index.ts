@@ -12,6 +12,7 @@ import { collectDisks, disks } from './disks.ts';
 import { findMembershipChanges, membership } from './membership.ts';
 import { groupNodeErrors, nodeErrors } from './node-errors.ts';
 import { measurePast, past } from './past.ts';
+import { listUnreadLogs, unreadLogs } from './unread-logs.ts';
 import { findUnrecovered, unrecovered } from './unrecovered.ts';
 
 export const wholeCluster = z.object({
@@ -21,6 +22,7 @@ export const wholeCluster = z.object({
   membership,
   controllerWaits,
   nodeErrors,
+  unreadLogs,
   past,
 });
 export type WholeCluster = z.output<typeof wholeCluster>;
@@ -33,5 +35,6 @@ export const measureWholeCluster = (nodes: readonly NamedNode[]): Fold<WholeClus
     membership: findMembershipChanges(nodes),
     controllerWaits: findControllerWaits(),
     nodeErrors: groupNodeErrors(),
+    unreadLogs: listUnreadLogs(),
     past: measurePast(nodes),
   });
