@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../base/errors.ts';
-import { removeControls } from '../base/text/markup.ts';
+import { removeControls } from '../base/text/controls.ts';
 import { readLines } from '../base/text/read-lines.ts';
 import { writeWholeFile } from '../base/write-files.ts';
 import { type ComparedFolders, compareFolders } from '../judge/analysis/compare/compare.ts';

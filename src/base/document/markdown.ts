@@ -1,4 +1,5 @@
-import { escapeMarkdown, removeControls } from '../text/markup.ts';
+import { removeControls } from '../text/controls.ts';
+import { escapeMarkdown } from '../text/markup.ts';
 import {
   type Block,
   type Content,

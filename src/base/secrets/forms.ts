@@ -41,6 +41,19 @@ const versionOrHash = raw`sha\d+:|(?:v\d+|latest|next|main|master|[\da-f]{6,40})
 const databaseHost = raw`(?!${versionOrHash})(?:[A-Za-z][\w.-]|[$(\[]|//|\d+(?:\.\d+){3})`;
 const kerberosPrincipal = raw`\b(?:kafka|zookeeper|krbtgt|host|HTTP)/[\w.-]{1,200}@[A-Z\d-]{1,63}\.[A-Z]`;
 
+/** A UUID, a long run of letters and digits, or Base64 with its hyphens. Names have short words. */
+const randomText = [
+  raw`[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}`,
+  raw`(?=[a-zA-Z]{0,40}\d)(?=\d{0,40}[a-zA-Z])[a-zA-Z\d]{16}`,
+  raw`(?=[\w-]{0,19}[a-z])(?=[\w-]{0,19}[A-Z])(?=[\w-]{0,19}\d)[\w-]{20}`,
+].join('|');
+const tokenCharacter = raw`[\w:@%+~=-]`;
+/** A port, a path, a file, another option, a variable, or JSON. */
+const noPassword = raw`(?:[\d.:]+:)?\d{1,5}(?:/\w{3})?(?![^\s'";])|"?\$|["']?(?:\.{0,2}/|~/|[-{\[])|[\w./-]{1,200}\.(?:properties|ya?ml|json|conf|pid|txt)\b`;
+/** For these programs, `-p` is something else, and a plain word can follow it. */
+const withOtherOptionP =
+  'mkdir|cp|scp|rsync|tar|compose|logs|minikube|systemctl|journalctl|mvnw?|gradlew?|cargo|npx|tsc|pytest';
+
 /** Each pattern ends with the group `secret`. With a group `name`, it is the value of that setting. */
 const formsInAnyCase = [
   '-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----(?<secret>[^-]+)',
@@ -64,7 +77,7 @@ const formsInAnyCase = [
   // URLs with a password, with a token in place of the user, and those of webhooks.
   raw`://[^\s/:@]{0,200}:(?!\d+[/,?])(?<secret>[^\s/"]{1,4096})(?=@)`,
   raw`https?://(?<secret>[^\s/:@]{1,4096})(?=@)`,
-  raw`(?:hooks\.slack\.com/services|/api/webhooks)/(?<secret>[\w/-]+)`,
+  raw`(?:hooks\.slack\.com/services|/(?:web)?hooks?(?<=https?://[^\s'"]{1,500}))/(?<secret>[\w/-]+)`,
   // A field within a line, as Go prints a struct: `{User:me Password:X}`.
   raw`${field}:(?<=\{[^\n}]{0,500})(?!${addressPart}|\s)(?<secret>[^\n{}\]"\\]{1,200}?)(?=,? \w+:|[}\]])`,
   raw`${field}:(?:(?!${addressPart})| +(?!${proseWord}))${fieldValue}`,
@@ -73,7 +86,7 @@ const formsInAnyCase = [
   raw`${changedSetting}.{1,1000}?, was (?!${plainValue})(?<secret>[^;\n]+)`,
 ];
 
-/** A short option is a password only in some programs: `ssh -p` is a port, and `mysql -P` is one, too. */
+/** The case of a short option matters: `mysql -p` is a password, and `mysql -P` a port. */
 const formsInExactCase = [
   raw`\bsshpass(?: -\w)? +-p *${word}`,
   raw`\b(?:(?:docker|podman|registry|oc|az|cf) login|mongo(?:sh)?|cqlsh|cypher-shell)${sameCommand}-p *${word}`,
@@ -91,6 +104,10 @@ const formsInExactCase = [
   raw`${loginStart}:(?!//)(?<secret>[^\s'"]{1,200})(?=@(?:(?:tcp[46]?|unix)?\\?\(|/))`,
   raw`${loginStart}:(?<secret>[^\s'"/]{1,200})(?=@[\w.:-]{1,200}/)`,
   raw`(?:(?!${kerberosPrincipal})${loginStart}|\bjdbc:oracle:\w{1,8}:${user})/(?<secret>\\?"[^\s"]{1,200}"|[^\s'"/]{1,200})(?=@${databaseHost})`,
+  // Any other program, such as a team's own script.
+  raw`\s-p[ =](?<=\S\s-p.)(?!${noPassword})(?<!(?<![\w.])(?:${withOtherOptionP})\s(?:[^\n;|&]{0,500}\s)?-p.)${word}`,
+  // Any service can have a token in the path or the query of its URL.
+  raw`[/=](?=${tokenCharacter}{0,40}?(?:${randomText}))(?<=https?://[^\s'"]{2,500})(?<secret>${tokenCharacter}+)`,
   raw`\bBearer (?<secret>[\w.~+/=-]{12,})`,
   raw`(?<![\w-])(?<secret>eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*)`,
 ];

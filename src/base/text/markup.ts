@@ -1,5 +1,6 @@
 /** Text of brokers, experiments and people, made safe for HTML, XML and Markdown. */
 import { escapeUTF8 } from 'entities/escape';
+import { removeControls } from './controls.ts';
 
 /**
  * For HTML and XML, attributes included. Characters that XML cannot hold become the replacement character.
@@ -15,10 +16,6 @@ export function escapeXml(text: string): string {
 export function formatHtml(text: string): string {
   return escapeXml(keepUnitsTogether(text)).replaceAll(/(?<=[a-z][.,_])(?=[a-z])/gi, '<wbr>');
 }
-
-/** Removes the colours and other commands for a terminal. Tabs and line breaks stay. */
-export const removeControls = (text: string): string =>
-  text.replaceAll(/(?!\s)\p{Cc}(?:\[[\d;?]*[A-Za-z])?/gu, '');
 
 /** For a line or a table cell of Markdown: one line without markup. */
 export function escapeMarkdown(text: string): string {

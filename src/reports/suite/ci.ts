@@ -7,6 +7,7 @@
 import { sum } from 'd3-array';
 import { labelRows, toPlainText } from '../../base/document/blocks.ts';
 import { formatRows } from '../../base/document/terminal.ts';
+import { removeControls } from '../../base/text/controls.ts';
 import { escapeXml } from '../../base/text/markup.ts';
 import {
   type ComparedFolders,
@@ -192,5 +193,6 @@ function annotate(kind: 'error' | 'warning', results: readonly Result[]): string
  * The runner's own escapes: a line break would end the annotation, and text of a broker could begin another
  * one.
  */
-const escapeData = (text: string) => text.replace(/%/g, '%25').replace(/\r/g, '%0D').replace(/\n/g, '%0A');
+const escapeData = (text: string) =>
+  removeControls(text).replace(/%/g, '%25').replace(/\r/g, '%0D').replace(/\n/g, '%0A');
 const escapeProperty = (text: string) => escapeData(text).replace(/:/g, '%3A').replace(/,/g, '%2C');

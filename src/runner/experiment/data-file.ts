@@ -4,9 +4,12 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
+import { removeControls } from '../../base/text/controls.ts';
 import { importFile } from './import-file.ts';
 
 export const milliseconds = z.int().positive().describe('in ms');
+/** A text that terminals show. */
+export const prose = z.string().min(1).overwrite(removeControls);
 export const kebabCase = z
   .string()
   .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'must be in kebab-case, such as kill-leader');

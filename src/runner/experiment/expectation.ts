@@ -5,6 +5,7 @@ import { z } from 'zod';
 import type { Measure } from '../../judge/numbers/measures.ts';
 import type { Expectation } from '../../judge/verdicts/expectations.ts';
 import { compareVersions, type Mode, modes } from '../../model/cluster/mode.ts';
+import { prose } from './data-file.ts';
 
 /** `predicted` is the longest outage that the configuration of the brokers allows. */
 const bound = z.union([z.number(), z.literal('predicted')], {
@@ -16,7 +17,7 @@ const release = z.string().regex(/^\d+\.\d+$/, 'must be a Kafka release such as 
 export const expectationSchema = z.strictObject(
   {
     /** The text that results show, such as "writes recover soon". */
-    name: z.string().min(1),
+    name: prose,
     /** The name of a metric, such as `produce.longestMs` (docs/reference/metrics.md). */
     measure: z.string() as z.ZodType<Measure, Measure>,
     /** The upper limit, in the unit of the metric. `'predicted'` needs the field `prediction`. */

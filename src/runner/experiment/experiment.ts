@@ -9,7 +9,7 @@ import { modes, spareRoles, standingModes } from '../../model/cluster/mode.ts';
 import { zonesSchema } from '../../model/cluster/zones.ts';
 import { breakables } from '../../model/history/breakable.ts';
 import { listVersions, type StepInput, stepSchema } from '../method.ts';
-import { kebabCase, milliseconds } from './data-file.ts';
+import { kebabCase, milliseconds, prose } from './data-file.ts';
 import { expectationSchema, isGeneral, withBound } from './expectation.ts';
 import { topicSchema } from './topic.ts';
 import { listLibraries, workloadSchema } from './workload.ts';
@@ -20,7 +20,7 @@ export const experimentSchema = z.strictObject({
   /** In kebab-case, such as `kill-leader`. */
   name: kebabCase,
   /** One sentence: what the experiment does, and what it shows. */
-  shows: z.string().min(1),
+  shows: prose,
   /** The modes in which the experiment can run. */
   modes: z
     .array(z.enum(modes))

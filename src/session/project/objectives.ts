@@ -1,7 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { parseBytes, parseRate } from '../../base/text/bytes.ts';
-import { removeControls } from '../../base/text/markup.ts';
 import { lineError } from '../../base/text/parse-yaml.ts';
 import { allParties } from '../../judge/extensions/feature.ts';
 import { normalizeMeasure } from '../../judge/numbers/error-measures.ts';
@@ -54,7 +53,7 @@ export function readAcceptance(field: Field): Acceptance {
   );
   if (why === undefined) throw refuse(field, 'is accepted without a reason; add the key "why"');
   const acceptance: Acceptance = {
-    why: maskText(removeControls(readProse(why))).replaceAll(/\s+/g, ' '),
+    why: maskText(readProse(why)).replaceAll(/\s+/g, ' '),
     maxOutageMs: maxOutage && readValue(maxOutage, duration),
     limits: limits === undefined ? {} : readLimits(limits),
     topics: topics === undefined ? [] : readNames(topics),

@@ -7,6 +7,9 @@ import { maskCommand, maskText } from '../../../src/base/secrets/mask-text.ts';
 test.each([
   './roll.sh --password § --port 80',
   './roll.sh --db-pass=§',
+  './roll.sh -p § --port 80',
+  'mkdir -p out && roll -u me -p=§',
+  'ssh -p 22 kafka1 ./roll.sh -p §',
   'keytool -storepass § -list',
   'PGPASSWORD=§ SSHPASS=§ MYSQL_PWD=§ STRIPE_KEY=§ ./roll.sh',
   'ansible-playbook -e ansible_become_pass=§ roll.yml',
@@ -51,6 +54,13 @@ test.each([
   ['required password="a\\"b" user_shop="c";', 'required password=*** user_shop=***;'],
   ['sasl:\n  password: Zx9,q_7\n  user: me', 'sasl:\n  password: ***\n  user: me'],
   ['-e "{db_password: Zx9-q_7, user: me}"', '-e "{db_password: ***, user: me}"'],
+  ['https://chat.invalid/hooks/opensesame done', 'https://chat.invalid/hooks/*** done'],
+  ['https://a.invalid/ping/0b7e4c1a-52d3-4f6e-9a88-3c1d2e4f5a6b/fail', 'https://a.invalid/ping/***/fail'],
+  ['https://a.invalid/bot1234:Qm7-xT2_vLp9Rw4-Zk8sN/send?chat=7', 'https://a.invalid/***/send?chat=7'],
+  [
+    'http://a.invalid:8080/v1/4f9a0c7e1b3d5a68?code=Qm7xT2vLp9Rw4Zk8==',
+    'http://a.invalid:8080/v1/***?code=***',
+  ],
   ['me:p@s/s:1@tcp(db)/shop', 'me:***@tcp(db)/shop'],
   ['sqlplus me/"p@s/s"@db', 'sqlplus me/***@db'],
   ['{"tokenV2" : "a", "pin_code":123456}', '{"tokenV2" : ***, "pin_code":***}'],
@@ -68,6 +78,9 @@ test.each([
 test.each([
   'ssh -p 22 me@kafka1 mkdir -p /data',
   'docker compose -p shop run -u 1000:1000 -p 80:80 app python -u app.py',
+  './roll.sh -p 9092 -p 127.0.0.1:80:80 -p ./a -p client.properties -p "$PROFILE" -p -v',
+  'mkdir -p out; cp -p a b; kubectl patch pod a -p {}; docker-compose -f a.yaml -p shop up',
+  'https://issues.invalid/browse/KAFKA-16583 http://a.invalid/pods/my-cluster-kafka-0/log /data/4f9a0c7e1b3d5a68',
   'ansible-playbook --ask-become-pass roll.yml --bypass cache',
   'app --password-file /run/a --token "$TOKEN" --secret $(cat a) --password --verbose',
   'PWD=/home/me ssl.client.auth=required delegation.token.max.lifetime.ms=5',
@@ -159,6 +172,9 @@ test.each([
   'token:',
   ' a_key_a: ',
   '<token>',
+  ' -p a',
+  'http://a/',
+  '/aB1',
 ])('is quick with a long line of %j', (unit) => {
   const before = process.threadCpuUsage();
   maskText(`'--token=${unit.repeat(200_000 / unit.length)}`);

@@ -130,6 +130,19 @@ test('a run stores and prints no secret, and its cluster and application get the
   expect(vi.mocked(startHealthCheck).mock.calls[0]![1]).toMatchObject({ command, health });
 });
 
+test('escape codes in the texts of an experiment reach neither the terminal nor an annotation', async () => {
+  simulateCluster();
+  vi.stubEnv('GITHUB_ACTIONS', 'true');
+  const text = 'calm\x1b[2J\x1b]0;title\x07\x9b1A words';
+  const expectations = [{ name: text, measure: 'produce.longestMs', atLeast: 3_600_000 } as const];
+  const file = writeExperimentFile({ shows: text, expectations });
+  await execute(['run', file, '--dry-run']);
+  await execute(['run', file, '--out', out], 1);
+  expect(terminal).toMatch(/^::error .*calm/m);
+  expect(terminal).not.toMatch(/(?!\n)\p{Cc}/u);
+  expect(terminal).toContain('calm words');
+});
+
 test('the template of a record is stored without its token', async () => {
   simulateCluster();
   const record = `{"id":"{id}","kind":"harmless-marker","token":"${plant('Record')}"}`;
