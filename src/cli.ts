@@ -1,6 +1,7 @@
 /** The process: its signals, its streams and its exit status. `commands/program.ts` has the commands. */
 import { explainError } from './base/defect.ts';
-import { Interruption } from './base/errors.ts';
+import { exitStatus, Interruption } from './base/errors.ts';
+import { observeStandardStreams } from './base/standard-streams.ts';
 import { runProgram } from './entry/commands/program.ts';
 
 const say = (line: string) => process.stderr.write(`${line}\n`);
@@ -30,13 +31,9 @@ function handleSignals(onSignal?: (name: NodeJS.Signals) => void): AbortSignal {
   return interruption.signal;
 }
 
-// The reader of the output may be gone (`| head`). The command still has to heal and clean up.
-for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
-
+const finishOutput = observeStandardStreams();
 const status = await runProgram(process.argv.slice(2), { say, handleSignals });
-// Writes to a pipe can be asynchronous, and process.exit would cut them off.
-await Promise.all(
-  [process.stdout, process.stderr].map((stream) => new Promise((done) => stream.write('', done))),
-);
+const failure = await finishOutput();
+if (failure !== undefined) await new Promise((done) => process.stderr.write(`${failure}\n`, done));
 // Client libraries may keep timers and sockets of removed brokers, so the process would not end by itself.
-process.exit(status);
+process.exit(failure !== undefined && status === exitStatus.passed ? exitStatus.inconclusive : status);

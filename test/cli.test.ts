@@ -1,6 +1,6 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -53,4 +53,15 @@ test('an error in a callback lets a command end by itself, so that it can remove
 
 test('Ctrl-C is not called a defect', () => {
   expect(explainError(new Interruption('interrupted by SIGINT'))).toBe('interrupted by SIGINT');
+});
+
+test.runIf(process.platform === 'linux').each([
+  ['a full device', '"$@" > /dev/full', 2],
+  ['a file that takes only a part', 'ulimit -f 1; "$@" > help.txt', 2],
+  ['a reader that has gone', 'set -o pipefail; "$@" | true', 0],
+])('the exit status after output to %s', { timeout: 30_000 }, (_, script, expected) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-cli-'));
+  const command = [process.execPath, cli, 'help', '--all'];
+  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], { cwd: folder.path });
+  expect([status, stderr.includes('cannot write to standard output')]).toEqual([expected, expected !== 0]);
 });

@@ -15,7 +15,7 @@ export interface CheckedRuns {
   runs: Planned[];
   /** How the team's service will be started. */
   serviceLines: string[];
-  /** What a real run would still check, or need, on this machine. */
+  /** What a real run would still check on this machine. */
   warnings: string[];
 }
 
@@ -28,7 +28,8 @@ export async function checkRuns(
   cluster: WantedCluster,
   surroundings: Surroundings,
 ): Promise<CheckedRuns> {
-  const { serviceLines, warnings } = await checkServices(planned, surroundings);
+  const serviceLines = await checkServices(planned, surroundings);
+  const warnings: string[] = [];
   const answers = new Map<string, ReturnType<ClusterFacts['readSettings']>>();
   const missingImages = new Set<string>();
   const facts: ClusterFacts = {
@@ -76,21 +77,21 @@ async function findRefusal(run: Planned, facts: ClusterFacts): Promise<UsageErro
 }
 
 /**
+ * @returns how the team's service will be started
  * @throws UsageError if the service is described wrongly
- * @throws StartError if its program is missing. A dry run warns instead, because a CI job may build the
- *   service after it.
+ * @throws StartError if its program is missing
  */
 export async function checkServices(
   planned: readonly Pick<Planned, 'experiment'>[],
-  { signal, dryRun }: Omit<Surroundings, 'say'>,
-): Promise<Omit<CheckedRuns, 'runs'>> {
+  { signal }: Pick<Surroundings, 'signal'>,
+): Promise<string[]> {
   const serviceLines = await inspectParticipants(planned, signal);
   const commands = planned.flatMap(({ experiment }) =>
     listDeclarations(experiment).map(({ command }) => command),
   );
-  const warnings = [...new Set(commands)]
-    .flatMap((command) => (command && explainMissingProgram(command)) || [])
-    .map((problem) => `your service cannot start: ${problem}`);
-  if (warnings.length > 0 && !dryRun) throw new StartError(warnings[0]!);
-  return { serviceLines, warnings };
+  for (const command of new Set(commands)) {
+    const problem = command && explainMissingProgram(command);
+    if (problem) throw new StartError(`your service cannot start: ${problem}`);
+  }
+  return serviceLines;
 }

@@ -10,6 +10,7 @@ import { addProvedChecks, needsFreshService } from '../judge/diagnosis/certainty
 import { diagnose } from '../judge/diagnosis/diagnose.ts';
 import { patchName } from '../judge/formats/patch.ts';
 import type { Result, Results } from '../judge/formats/suite-json.ts';
+import { worstOutcome } from '../model/history/checkers/checker.ts';
 import { hasAnswer } from '../reports/objectives/answer.ts';
 import { trackFindings } from '../reports/suite/findings.ts';
 import { describeRevision, progress } from '../reports/suite/progress.ts';
@@ -74,8 +75,9 @@ export async function runAndReport(
     releaseSpace(folder),
   );
   const results = (gate && tryToDiagnose(() => addProvedChecks({ ...about, results: ended }), say)) ?? ended;
-  const patch =
-    patchSetup && tryToDiagnose(() => tryToPatch(folder, { ...about, results }, patchSetup, say), say);
+  const patch = patchSetup
+    ? tryToDiagnose(() => tryToPatch(folder, { ...about, results }, patchSetup, say), say)
+    : {};
   const suite = { ...about, ...patch, results };
 
   const hasReports = tryToWrite(() => {
@@ -86,7 +88,8 @@ export async function runAndReport(
   }, say);
   const isComplete = hasReports && !signal.aborted;
   const compared = gate && compareFolders(gate.baseline, suite);
-  const status = isComplete ? exitStatus[getNightOutcome(suite, compared)] : exitStatus.inconclusive;
+  const outcome = worstOutcome([getNightOutcome(suite, compared), patch ? 'passed' : 'inconclusive']);
+  const status = exitStatus[isComplete ? outcome : 'inconclusive'];
   return { suite, folder, hasReports, compared, status };
 }
 
@@ -146,13 +149,16 @@ function tryToDiagnose<T>(compute: () => T, say: Say): T | undefined {
   }
 }
 
-/** The team may have changed its files during the runs. That must not cost the results. */
+/**
+ * The team may have changed its files during the runs. That must not cost the results.
+ * @returns undefined if the patch could not be written
+ */
 function tryToPatch(
   folder: string,
   suite: Results,
   setup: PatchSetup,
   say: Say,
-): Pick<Results, 'patched' | 'unpatched'> {
+): Pick<Results, 'patched' | 'unpatched'> | undefined {
   // The answer has the cautions that belong to a patch.
   if (!hasAnswer(suite)) return {};
   const { causes, changes } = diagnose(suite);
@@ -162,7 +168,7 @@ function tryToPatch(
     return { ...(patched.length > 0 && { patched }), ...(unpatched.length > 0 && { unpatched }) };
   } catch (error) {
     say(`${patchName} could not be written: ${(error as Error).message}`);
-    return {};
+    return undefined;
   }
 }
 

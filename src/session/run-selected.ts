@@ -1,6 +1,5 @@
 /** `run`, and the commands that are based on it: plans the runs, executes them, and prints the results. */
 
-import { exitStatus } from '../base/errors.ts';
 import { describeGap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
 import { pluralize, wrapParagraph } from '../base/text/words.ts';
@@ -31,10 +30,7 @@ export async function runSelected(
   const { say, typed } = terminal;
   const signal = terminal.handleSignals();
   const plan = await planRuns(request, { ...terminal, signal }, variation);
-  if (request.dryRun) {
-    await printPlan(plan, request, say, signal);
-    return { status: exitStatus.passed, results: [] };
-  }
+  if (request.dryRun) return { status: await printPlan(plan, request, say, signal), results: [] };
 
   const { planned, cluster, seed } = plan;
   // A later command can select the runs of these results that have failed.
@@ -59,18 +55,21 @@ export async function runSelected(
   return { status: ended.status, results: ended.suite.results };
 }
 
+/** @returns the exit status */
 async function printPlan(
   plan: RunsPlan,
   { suite, verbose, parallel }: RunRequest,
   say: Say,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<number> {
   const { planned, wholePlan, seed, assessment, isShared } = plan;
   const { stdout } = process;
   const isBrief = suite !== undefined && !verbose;
-  stdout.write(await describeSession(plan, say, signal, isBrief ? summarizeSuite : undefined));
+  const { text, status } = await describeSession(plan, say, signal, isBrief ? summarizeSuite : undefined);
+  stdout.write(text);
   if (suite !== undefined) stdout.write(outlineSuite(planned, seed, { parallel, isFresh: !isShared }));
   if (assessment !== undefined) stdout.write(`\n${formatRisks(assessment, [], { isBrief })}`);
   for (const gap of listUnestimated(wholePlan)) stdout.write(`${wrapParagraph(describeGap(gap))}\n`);
   if (isBrief) stdout.write(`${assessment === undefined ? '\n' : ''}${formatSummaryEnd(seed)}`);
+  return status;
 }

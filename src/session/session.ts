@@ -4,6 +4,7 @@
  */
 
 import { resolve } from 'node:path';
+import { exitStatus } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import { maskText } from '../base/secrets/mask-text.ts';
 import { shortenPath } from '../base/shorten-path.ts';
@@ -139,6 +140,7 @@ export async function openSession(
 /**
  * What a session would do, instead of opening it.
  * @param describe formats the runs; by default with all their steps
+ * @returns the description, and the exit status: a session cannot pass if one of its runs cannot start
  * @throws UsageError for what the session would refuse
  */
 export async function describeSession(
@@ -146,12 +148,15 @@ export async function describeSession(
   say: Say,
   signal: AbortSignal,
   describe: typeof dryRun = dryRun,
-): Promise<string> {
+): Promise<{ text: string; status: number }> {
   const { runs, serviceLines, warnings } = await checkRuns(planned, cluster, { say, signal, dryRun: true });
   if (out !== undefined && !isResumed) refuseUsedFolder(out);
   for (const warning of warnings) say(wrapParagraph(warning));
   const lines = serviceLines.map((line) => `  ${wrapText(maskText(line), 76).join('\n    ')}\n`);
-  return (
-    (lines.length > 0 ? `To start your service:\n${lines.join('')}\n` : '') + describe(runs, cluster, seed)
-  );
+  const ofService = lines.length > 0 ? `To start your service:\n${lines.join('')}\n` : '';
+  const canAllStart = runs.every(({ refusal }) => refusal === undefined);
+  return {
+    text: ofService + describe(runs, cluster, seed),
+    status: canAllStart ? exitStatus.passed : exitStatus.inconclusive,
+  };
 }

@@ -63,6 +63,7 @@ const files: [name: RegExp, content: string][] = [
   [/^gc\.log$/, '[gc] GC(1) Pause Full 9M->1M(9M) 4200.0ms'],
   [/^rules\/[\w*]+\.yml$/, read('docs/alerts/kafka.rules.yml')],
   [/^\.\/[\w/-]+\.ts$/, experiment],
+  [/^\w+\.(jar|js|py)$/, ''],
   [/^(\.|go\/bin|spring)\/[\w.-]+$/, '#!/bin/sh'],
 ];
 
@@ -95,7 +96,7 @@ async function writeHistory(folder: string): Promise<void> {
 export async function writeInputs(args: readonly string[]): Promise<void> {
   if (args[0] === 'check') return await writeHistory(args[1]!);
   if (needsProject.test(args.join(' '))) writeFileSync('kafka-chaos.yaml', project);
-  const words = args.filter((_, i) => args[i - 1] !== '--out').flatMap((word) => word.split(/[,=]/));
+  const words = args.filter((_, i) => args[i - 1] !== '--out').flatMap((word) => word.split(/[,= ]/));
   for (const word of words) {
     const stored = results.find(([name]) => name.test(word));
     if (stored !== undefined)

@@ -17,6 +17,7 @@ import { type Result, type Results, serializeSuite } from '../../judge/formats/s
 import { copyMasked } from '../../judge/storage/copy-masked.ts';
 import { findSuiteFile, findSuites, mergeResults, readResults } from '../../judge/storage/read-results.ts';
 import { getFinalResults, isExperiment, isSingleExperiment } from '../../judge/verdicts/outcomes.ts';
+import { worstOutcome } from '../../model/history/checkers/checker.ts';
 import { formatWorsened } from '../../reports/compare/worsened.ts';
 import { formatImpact } from '../../reports/impact/table.ts';
 import { answerNight } from '../../reports/objectives/answer.ts';
@@ -65,9 +66,10 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   const folder = target.path;
   const experiments = await loadAbout([], results.results);
   const documents = folders.length === 1 ? await findDocuments(folders[0]!, merged.results) : undefined;
+  let isComplete = true;
   writeInto(folder, () => {
     if (out !== undefined && stored !== undefined) storeBaseline(folder, stored);
-    if (out !== undefined) copyRuns(sources, folder, results, say);
+    if (out !== undefined) isComplete = copyRuns(sources, folder, results, say);
     documents?.write(folder);
     writeReports(folder, results, { previous, experiments });
   });
@@ -77,7 +79,9 @@ export const report: Command<'report'> = async ({ dir: folders, out, since, titl
   process.stdout.write(formatSuiteSections(results));
   printTotals({ suite: results, folder, hasReports: true, compared });
   if (documents) process.stdout.write(documents.formatPaths(shortenPath(folder)));
-  return exitStatus[getNightOutcome(results, compared)];
+  return exitStatus[
+    worstOutcome([getNightOutcome(results, compared), isComplete ? 'passed' : 'inconclusive'])
+  ];
 };
 
 async function findDocuments(folder: string, results: readonly Result[]): Promise<Documents | undefined> {
@@ -136,21 +140,9 @@ const runFolders = (results: readonly Result[]) =>
 /**
  * Copies all files of the runs, and writes a suite.json, so that the new folder works like that of a single
  * suite.
+ * @returns whether all files were copied
  */
-function copyRuns(sources: readonly Source[], to: string, { results, ...about }: Results, say: Say): void {
-  const wanted = new Set(runFolders(results));
-  for (const { folder, prefix = '', results } of sources) {
-    for (const result of results.results.filter((each) => wanted.has(maskFolder(each)))) {
-      const source = join(folder, result.folder.slice(prefix.length));
-      const target = join(to, maskFolder(result));
-      mkdirSync(target, { recursive: true });
-      const isPacked = !existsSync(source);
-      if (!isPacked) copyMasked(source, target, say);
-      // The run.json of an upgrade lacks the decision if an earlier version has stored it.
-      if (result.run !== undefined && (isPacked || !isExperiment(result.run)))
-        writeWholeFile(join(target, 'run.json'), serializeRun(result.run));
-    }
-  }
+function copyRuns(sources: readonly Source[], to: string, { results, ...about }: Results, say: Say): boolean {
   for (const name of [patchName, ...riskFileNames]) {
     const source = sources.map(({ folder }) => join(folder, name)).find((path) => existsSync(path));
     if (source !== undefined) cpSync(source, join(to, name), { recursive: true });
@@ -163,5 +155,22 @@ function copyRuns(sources: readonly Source[], to: string, { results, ...about }:
     ...(set !== undefined && { set: [...set] }),
   }));
   const head = { ...about, kafkaVersion: results[0]!.kafkaVersion, planned };
+  // Before the runs: without this list, a copy that broke off would pass for a smaller suite.
   writeWholeFile(join(to, 'suite.json'), serializeSuite(head, results));
+
+  let isComplete = true;
+  const wanted = new Set(runFolders(results));
+  for (const { folder, prefix = '', results } of sources) {
+    for (const result of results.results.filter((each) => wanted.has(maskFolder(each)))) {
+      const source = join(folder, result.folder.slice(prefix.length));
+      const target = join(to, maskFolder(result));
+      mkdirSync(target, { recursive: true });
+      const isPacked = !existsSync(source);
+      if (!isPacked && !copyMasked(source, target, say)) isComplete = false;
+      // The run.json of an upgrade lacks the decision if an earlier version has stored it.
+      if (result.run !== undefined && (isPacked || !isExperiment(result.run)))
+        writeWholeFile(join(target, 'run.json'), serializeRun(result.run));
+    }
+  }
+  return isComplete;
 }

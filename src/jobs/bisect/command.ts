@@ -86,11 +86,11 @@ export const bisect: CommandOf<typeof bisectCommand> = async (
       : `\nThese settings are not tested, because the test cluster does not use them: ${untested.join(', ')}.`;
   if (flags.dryRun) {
     const steps = points.slice(1).map(({ name }) => `\n  ${name}`);
-    const last = await describeSession(wanted, say, signal);
+    const { text: last, status } = await describeSession(wanted, say, signal);
     process.stdout.write(
       `${extent}:${steps.join('')}${remark}\n\nAll runs follow the same plan. This is the plan for ${bad}:\n\n${last}`,
     );
-    return exitStatus.passed;
+    return status;
   }
   await using session = await openSession(wanted, say, signal);
   say(`${extent}; to resume ${session.howToResume}`);

@@ -79,8 +79,9 @@ export const explore: CommandOf<typeof exploreCommand> = async (given, { say, ha
   const planned = plan([equip(first)], cluster, { say });
   const wanted = { what: 'explore', out, seed: search.seed, isResumed, planned, cluster };
   if (dryRun) {
-    process.stdout.write(await describeSession(wanted, say, signal));
-    return exitStatus.passed;
+    const { text, status } = await describeSession(wanted, say, signal);
+    process.stdout.write(text);
+    return status;
   }
   if (running !== undefined) await requireConsent(choices.map(testOf), running, { yes, say });
   await using session = await openSession(wanted, say, signal);

@@ -3,7 +3,7 @@
  * often a healthy cluster fails over.
  */
 
-import { exitStatus, UsageError } from '../../base/errors.ts';
+import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { placeholder } from '../../base/secrets/names.ts';
@@ -84,8 +84,9 @@ export const sweep: CommandOf<typeof sweepCommand> = async (flags, terminal) => 
     (runs) => estimateNight(runs, seed, { parallel }).greenMs,
   );
   if (flags.dryRun) {
-    process.stdout.write(`${extent}\n${await describeSession(wanted, say, signal)}`);
-    return exitStatus.passed;
+    const { text, status } = await describeSession(wanted, say, signal);
+    process.stdout.write(`${extent}\n${text}`);
+    return status;
   }
 
   const onOpen = ({ howToResume }: Session): void => {

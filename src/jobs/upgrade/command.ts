@@ -107,7 +107,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     clients: readLogins(flags, cluster.settings.cluster?.security),
   };
   if (flags.dryRun) {
-    const steps = await describeSession(wanted, say, signal);
+    const { text: steps } = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);
     process.stdout.write(
       describeUserFiles(preview.files, preview.fitted) +

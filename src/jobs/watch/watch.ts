@@ -46,8 +46,7 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
   const plan = await planWatch(request, say);
   for (const line of announceWatch(plan)) say(wrapParagraph(maskText(line)));
   if (flags.dryRun) {
-    const { warnings } = await checkServices([plan], { signal: handleSignals(), dryRun: true });
-    for (const warning of warnings) say(wrapForTerminal(warning));
+    await checkServices([plan], { signal: handleSignals() });
     for (const line of describeObjectives(plan.objectives)) say(wrapForTerminal(`limit: ${line}`));
     return exitStatus.passed;
   }

@@ -6,13 +6,18 @@ import { maskText } from '../../base/secrets/mask-text.ts';
 import { placeholder } from '../../base/secrets/names.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 
-/** Copies the folder of a run without the secrets that an earlier version has stored in it. */
-export function copyMasked(from: string, to: string, say: Say): void {
+/**
+ * Copies the folder of a run without the secrets that an earlier version has stored in it.
+ * @returns whether the copy has all files
+ */
+export function copyMasked(from: string, to: string, say: Say): boolean {
+  let isComplete = true;
   const isCopiedUnchanged = (source: string, target: string): boolean => {
     if (!statSync(source).isFile()) return true;
     const text = readText(source);
     if (text === undefined) {
       say(`${source} was not copied, because it is damaged or too large to be masked`);
+      isComplete = false;
       return false;
     }
     const masked = maskFile(source, text);
@@ -20,6 +25,7 @@ export function copyMasked(from: string, to: string, say: Say): void {
     return masked === undefined;
   };
   cpSync(from, to, { recursive: true, filter: isCopiedUnchanged });
+  return isComplete;
 }
 
 /** @returns undefined if the file has no secret */

@@ -275,7 +275,7 @@ test('dry runs and usage errors hide the secrets of steps and options', async ()
   await execute([
     ...run,
     '--service-command',
-    `./shop --token ${plant('Service')}`,
+    `true --token ${plant('Service')}`,
     '--input',
     'a',
     '--output',

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { globSync, mkdtempDisposableSync, truncateSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempDisposableSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,6 +8,8 @@ import { execute } from './execute.ts';
 test('checks all histories of a folder, although a run.json and a suite.json are truncated', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-check-'));
   execFileSync('tar', ['-xzf', 'test/compatibility/run-4-observed.tar.gz', '-C', folder.path]);
+  // The verdict of this watch would decide the exit status.
+  rmSync(join(folder.path, 'watch'), { recursive: true });
   const [damaged, ...intact] = globSync(join(folder.path, '**/run.json')).sort();
   truncateSync(damaged!, 100);
   writeFileSync(join(folder.path, 'suite.json'), '{"schema":');

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -42,6 +42,25 @@ test.each([true, false])('mentions the patch only if the folder has it: %s', asy
   if (hasPatch) writeFileSync(join(source, 'changes.patch'), '');
   await report({ dir: [source], out }, terminalOf());
   expect(write.mock.calls.join().includes('git apply')).toBe(hasPatch);
+});
+
+test('a copy that broke off does not pass', async () => {
+  using _ = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  const [source, out] = [join(place, 'source'), join(place, 'out')];
+  const runs = [0, 1].map((index) => ({ ...literalResult(), index, n: index + 1 }));
+  writeResults(source, literalResults(runs));
+  symlinkSync('nowhere', join(source, 'run-1', 'a.log'));
+  await expect(report({ dir: [source], out }, terminalOf())).rejects.toThrow('cannot be written');
+  rmSync(join(out, 'run-1'), { recursive: true });
+  expect(await report({ dir: [out] }, terminalOf())).toBe(2);
+});
+
+test('a copy that lacks a file does not pass', async () => {
+  using _ = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  const source = join(place, 'source');
+  writeResults(source, literalResults([literalResult()]));
+  writeFileSync(join(source, 'run-0', 'history.ndjson.gz'), 'no archive');
+  expect(await report({ dir: [source], out: join(place, 'out') }, terminalOf())).toBe(2);
 });
 
 test('reports the missing shards if only one is combined', async () => {

@@ -63,7 +63,7 @@ test('prints the summaries, the totals and the path of the report', async () => 
 
 test('--max-outage limits the outage of the application', async () => {
   await runLeader({
-    serviceCommand: 'serve',
+    serviceCommand: 'true',
     serviceHealth: 'http://127.0.0.1:3000/',
     maxOutage: 5_000,
     dryRun: true,
@@ -190,7 +190,7 @@ test('--fault-for is stored with each run, and the result lists the expectations
 });
 
 test('--max-outage is also checked with --fault-for', async () => {
-  const serviceCommand = { serviceCommand: 'serve', serviceHealth: 'http://127.0.0.1:3000/' };
+  const serviceCommand = { serviceCommand: 'true', serviceHealth: 'http://127.0.0.1:3000/' };
   await runLeader({ ...serviceCommand, maxOutage: 5_000, faultFor: 20_000, dryRun: true });
   expect(printed.stdout).toContain('serviceHealth.longestMs ≤ 5.0 s');
 });

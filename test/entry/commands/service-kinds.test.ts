@@ -168,14 +168,11 @@ test('a consumer without an output gets the night, except what only its results 
   expect(names).not.toContain('service-dies-before-output');
 });
 
-test('a dry run names a missing program, and passes, because a job may build it later', async () => {
+test('a dry run refuses a missing program, as the run does', async () => {
   enter(['service-command: ./relay', ...relay.slice(1)]);
-  const problem = /your service cannot start: \S+relay does\s+not\s+exist/;
-  expect(await execute(['run', '--dry-run'])).toMatchObject({
-    status: 0,
-    stderr: expect.stringMatching(problem),
-  });
-  expect(await execute(['run'])).toMatchObject({ status: 2, stderr: expect.stringMatching(problem) });
+  const stderr = expect.stringMatching(/your service cannot start: \S+relay does\s+not\s+exist/);
+  for (const args of [['run', '--dry-run'], ['run']])
+    expect(await execute(args)).toMatchObject({ status: 2, stderr });
 });
 
 test('without the image, a dry run says that it has not checked the settings', async () => {

@@ -28,7 +28,7 @@ accept: { broker-hangs: { max-outage: 55s, why: the meters retry } }
 };
 
 async function dryRun(args: string[], changed: Record<string, string> = {}) {
-  enterProject({ ...files, ...changed });
+  enterProject({ meter: '', ...files, ...changed });
   const { status, stdout, stderr } = await execute([...args, '--dry-run']);
   expect(status, stderr).toBe(0);
   return { lines: stdout.trimEnd().split('\n'), text: stdout.replaceAll(/\s+/g, ' ') };

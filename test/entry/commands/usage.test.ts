@@ -260,7 +260,7 @@ test('a dry run shows the targets, the same for the same seed', async () => {
 test('a dry run names the runs that would be refused, if others can start', async () => {
   const args = ['run', 'none', 'safe-producers', '--mode', 'kraft', '--set', 'producer:linger.ms=5'];
   const { status, stdout } = await execute([...args, '--dry-run']);
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(stdout).toMatch(/^none kraft with .*\n\n {2}cannot start: --set producer:… has no effect/ms);
   expect(stdout).toMatch(/^safe-producers kraft with .*\n\n {2}boot /ms);
 });
@@ -312,7 +312,7 @@ test('the security of --broker-config decides which faults an upgrade can have',
 });
 
 test('extended skips its service experiment for an application that is no service', async () => {
-  const app = ['--service-command', 'node shop.js', '--service-health', 'http://127.0.0.1:3000/health'];
+  const app = ['--service-command', 'true', '--service-health', 'http://127.0.0.1:3000/health'];
   const { status, stderr } = await execute(['run', '--suite', 'extended', ...app, '--dry-run']);
   expect(status).toBe(0);
   expect(stderr).toMatch(

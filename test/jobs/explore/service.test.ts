@@ -29,6 +29,7 @@ const ofKafka = listChoices(createTopology('kraft', defaultSizes));
 const choices = listServiceChoices(serviceSchema.parse(topics), ofKafka);
 const about = { seed: 1, kafkaVersion: '4.4.0', request: '{"kafka":"4.4.0"}', hasService: true };
 const config = join(folder, 'kafka-chaos.yaml');
+writeFileSync(join(folder, 'billing'), '');
 writeFileSync(config, 'kafka: 4.4.0\nservice-command: ./billing\ninput: orders\noutput: invoices');
 
 async function dryRun(line: string): Promise<string> {
@@ -38,12 +39,12 @@ async function dryRun(line: string): Promise<string> {
 }
 
 test.each([
-  ['options', '--service-command ./billing --input orders --output invoices'],
+  ['options', `--service-command ${folder}/billing --input orders --output invoices`],
   ['a project file', `--config ${config}`],
   ['a project with TLS', `--config ${config} --security SSL`],
 ])('D2: explore tests the service of %s', async (_, options) => {
   const plan = await dryRun(`explore ${options}`);
-  expect(plan).toMatch(/\.\/billing.*requests of the service.*(kill|stop)-service/);
+  expect(plan).toMatch(/\/billing.*requests of the service.*(kill|stop)-service/);
   expect(plan).not.toContain('-store');
 });
 

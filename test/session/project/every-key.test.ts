@@ -142,7 +142,10 @@ function interceptPlans() {
   };
   const bare = parseExperiment({ name: 'watch', shows: 'x', method: [], expectations: intact }, 'watch');
   const open = { boot: (cluster: unknown) => cluster, run: stop, async [Symbol.asyncDispose]() {} };
-  vi.spyOn(session, 'describeSession').mockImplementation(async (...plan) => `${plans.push(plan)}`);
+  vi.spyOn(session, 'describeSession').mockImplementation(async (...plan) => ({
+    text: `${plans.push(plan)}`,
+    status: 0,
+  }));
   vi.spyOn(session, 'openSession').mockResolvedValue(open as never);
   vi.spyOn(environment, 'prepareEnvironment').mockImplementation(stop);
   vi.spyOn(background, 'startInBackground').mockImplementation(stop);

@@ -49,6 +49,8 @@ accept:
 
 export const teamFiles = {
   'kafka-chaos.yaml': teamYaml,
+  'billing.py': '',
+  app: '',
   'server.properties': 'num.io.threads=4\n',
   'client.properties': 'request.timeout.ms=10000\n',
   'topics.txt': 'Topic: audit\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: \n',

@@ -324,7 +324,7 @@ test.each([
   expect(next).toMatchObject({ status: 2, text: expect.stringContaining(join(out, name)) });
   expect(next.cell!.cell.base).toHaveLength(kept === 'all nights' ? 2 : 1);
   expect(await night([9])).toMatchObject(green());
-  expect(await night([30])).toMatchObject(red());
+  expect(await night([30, 30])).toMatchObject(red());
 });
 
 test('a folder without results is a first night only if it is empty, or gets the new results', () => {
