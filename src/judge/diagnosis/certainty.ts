@@ -39,7 +39,8 @@ export function addProvedChecks(night: Night): Result[] {
  * caused is inconclusive, and not failed.
  */
 function listBrokenLimits(run: Run): string[] {
-  const limits = listLimits(run);
+  // A limit that only follows from timeouts is an estimate, which one run can exceed by chance.
+  const limits = listLimits({ ...run, explainedOutages: undefined });
   return run.expectations
     .filter(({ outcome, measure }) => outcome === 'failed' && limits.has(measure as Measure))
     .flatMap((expectation) => identifyExpectation(expectation, run) ?? []);

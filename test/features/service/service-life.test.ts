@@ -43,6 +43,13 @@ test.each<[string, Run]>([
   expect(listProved(toNight(judgeShopRun(run)))).toEqual([]);
 });
 
+test('an outage that is only longer than the timeouts explain is not conclusive', () => {
+  const objectives = { ...crash.objectives!, maxOutageMs: undefined, isLimitedByTimeouts: true };
+  const { measure } = crash.expectations.find(({ outcome }) => outcome === 'failed')!;
+  const run = judgeShopRun({ ...crash, objectives, explainedOutages: { [measure!]: { atMostMs: 20_000 } } });
+  expect([run.outcome, listProved(toNight(run))]).toEqual(['failed', []]);
+});
+
 const used = { earlierFailures: ['service-is-deployed'] };
 const usedLoss = shopRun('disk-is-slow', { ...used, ...loss });
 test.each<[string, boolean, ...Run[]]>([
