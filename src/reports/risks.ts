@@ -35,7 +35,7 @@ export interface RiskAnswer {
 }
 
 interface RiskItem {
-  /** `listed` needs several failures, or is uncertain. */
+  /** `listed` needs several failures and loses no records, or is uncertain. */
   state: 'open' | 'listed' | 'accepted';
   title: string;
   lines: string[];
@@ -119,9 +119,12 @@ export function listRiskNotes(assessment: Assessment, { remediesIn }: RiskOption
 }
 
 function createHeadline({ risks, otherService, notChecked }: Assessment, hasUnreadValues: boolean): string {
-  const { length: open } = risks.filter(isOpenRisk);
+  const open = risks.filter(isOpenRisk);
   const listed = risks.filter(({ accepted }) => accepted === undefined);
-  if (open > 0) return `Your cluster has ${pluralize(open, 'risk')} that a single failure triggers`;
+  const count = pluralize(open.length, 'risk');
+  if (open.some(({ failure }) => failure === 'several'))
+    return `Your cluster has ${count} that you must remove or accept`;
+  if (open.length > 0) return `Your cluster has ${count} that a single failure triggers`;
   if (listed.some(({ isAssumed }) => isAssumed))
     return 'Your cluster may have a risk that a single failure triggers';
   if (listed.length > 0)
@@ -133,7 +136,7 @@ function createHeadline({ risks, otherService, notChecked }: Assessment, hasUnre
 }
 
 function describeRisk(risk: Risk): RiskItem {
-  const { name, failure, problem, remedy, command, accepted } = risk;
+  const { name, failure, problem, remedy, advice = [], command, accepted } = risk;
   if (accepted !== undefined)
     return { state: 'accepted', title: name, lines: [toSentence(problem), `Accepted: ${accepted.why}`] };
   const state = isOpenRisk(risk) ? 'open' : 'listed';
@@ -141,7 +144,7 @@ function describeRisk(risk: Risk): RiskItem {
     state,
     title:
       state === 'open' ? name : `${name} (${failure === 'several' ? 'needs several failures' : 'possible'})`,
-    lines: [toSentence(remedy), toSentence(problem)],
+    lines: [toSentence(remedy), toSentence(problem), ...advice],
     command: command && `${programName} ${command}`,
   };
 }

@@ -28,6 +28,7 @@ import { checkAcceptedNames } from './project/known-experiments.ts';
 import { includesNight, listMembers } from './project/suite-members.ts';
 import { addUntested, assignRisks } from './risks/assign-risks.ts';
 import { addOutageRisks, findPlannedOutageRisks } from './risks/outage-risks.ts';
+import { addRequestRisks, listServiceClients } from './risks/request-risks.ts';
 import { type ChosenCluster, readRunningCluster, selectFit } from './running-cluster.ts';
 import { explainUnsuitable, selectExperiments } from './select-experiments.ts';
 import { resolveSetup, type TeamSetup } from './team-setup.ts';
@@ -91,6 +92,8 @@ export async function planRuns(
     retry: retry && !keep,
     isShared: request.clusters !== 'fresh' && !addOns.some(Boolean),
     risksOfFiles: ofFiles,
+    addRisksOfRuns: (ofPlan, results) =>
+      addRequestRisks(ofPlan, listServiceClients(results), request, project),
     patchSetup: {
       ...setup,
       paths: request,

@@ -32,9 +32,10 @@ interface PrintOptions extends Pick<RunRequest, 'json' | 'verbose'> {
 
 export function printResults(
   ended: Executed,
-  { planned, cluster, assessment }: Execution,
+  { planned, cluster }: Execution,
   { json, verbose, format }: PrintOptions,
 ): void {
+  const { assessment } = ended.suite;
   const stream = json ? process.stderr : process.stdout;
   const answer = json ? undefined : answerNight(ended.suite, ended.compared);
   const risks =

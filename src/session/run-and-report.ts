@@ -9,6 +9,7 @@ import { getNightOutcome, needsRepetition } from '../judge/analysis/gate/gate.ts
 import { addProvedChecks, needsFreshService } from '../judge/diagnosis/certainty.ts';
 import { diagnose } from '../judge/diagnosis/diagnose.ts';
 import { patchName } from '../judge/formats/patch.ts';
+import type { Assessment } from '../judge/formats/risks.ts';
 import type { Result, Results } from '../judge/formats/suite-json.ts';
 import { worstOutcome } from '../model/history/checkers/checker.ts';
 import { hasAnswer } from '../reports/objectives/answer.ts';
@@ -26,7 +27,14 @@ import type { Gate } from './gate-options.ts';
 import { type PatchSetup, writePatch } from './patch/write-patch.ts';
 import { writeInto } from './results-folder.ts';
 
+/** Completes the risks of the plan with those that only the runs have shown. */
+export type AddRisksOfRuns = (
+  ofPlan: Assessment | undefined,
+  results: readonly Result[],
+) => Assessment | undefined;
+
 interface SuiteRequest extends Suite {
+  addRisksOfRuns?: AddRisksOfRuns;
   gate?: Gate | undefined;
   /** The runs of all shards. Without them, no run is added to the plan. */
   wholePlan?: readonly Planned[] | undefined;
@@ -57,7 +65,7 @@ export async function runAndReport(
   signal: AbortSignal,
   begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
 ): Promise<EndedSuite> {
-  const { planned, about, folder, gate, patchSetup, completed = [] } = request;
+  const { planned, folder, gate, patchSetup, completed = [] } = request;
   // Before the first run, so that a broken file costs no time.
   const experiments = await loadAbout(
     planned.map(({ experiment }) => experiment),
@@ -74,6 +82,8 @@ export async function runAndReport(
   const ended = await runAndShow(request, begin, aboveLiveLines(say), signal).finally(() =>
     releaseSpace(folder),
   );
+  const assessment = request.addRisksOfRuns?.(request.about.assessment, ended);
+  const about = { ...request.about, ...(assessment && { assessment }) };
   const results = (gate && tryToDiagnose(() => addProvedChecks({ ...about, results: ended }), say)) ?? ended;
   const patch = patchSetup
     ? tryToDiagnose(() => tryToPatch(folder, { ...about, results }, patchSetup, say), say)

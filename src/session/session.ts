@@ -28,7 +28,7 @@ import {
   refuseUsedFolder,
   removePreparations,
 } from './results-folder.ts';
-import type { EndedSuite } from './run-and-report.ts';
+import type { AddRisksOfRuns, EndedSuite } from './run-and-report.ts';
 
 export interface SessionRequest {
   /** What the session does, such as `kill-leader`. It names the folder if the user does not. */
@@ -64,6 +64,7 @@ export type SuiteOptions = {
   'keep' | 'change' | 'completed' | 'findSkipReason' | 'isNeeded' | 'hasSummary' | 'isShared'
 > & {
     patchSetup?: PatchSetup | undefined;
+    addRisksOfRuns?: AddRisksOfRuns;
     folder?: string;
     gate?: Gate | undefined;
     wholePlan?: readonly Planned[] | undefined;

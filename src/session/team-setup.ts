@@ -4,7 +4,9 @@
  */
 
 import type { Say } from '../base/say.ts';
+import { isWeakAcks, listProducerAcks } from '../kafka/access/team-files.ts';
 import { readSetup, type SetupFiles } from '../kafka/setup/read-setup.ts';
+import { parseSettings } from '../model/cluster/settings.ts';
 import { listClientPaths } from '../model/cluster/team-client.ts';
 import { fitToTeam } from '../runner/experiment/essential.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
@@ -65,6 +67,7 @@ export async function resolveSetup(
     use.assessesRisks &&
     options.cluster === undefined &&
     ((brokerConfig ?? topics ?? clientConfig) !== undefined ||
+      listProducerAcks(options, parseSettings(project?.set ?? []).producer).some(isWeakAcks) ||
       listAddedRisks().some((each) => each.hasFiles(options)));
   const assessment = isAssessed ? assessRisks(files, options, project, change) : undefined;
   const isOfTeam =

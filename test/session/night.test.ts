@@ -18,8 +18,9 @@ import { runExperiment } from '../../src/runner/run.ts';
 import type { Planned } from '../../src/runner/suite/plan.ts';
 import { readGate } from '../../src/session/gate-options.ts';
 import { findLastFailed } from '../../src/session/last-failed.ts';
+import { addRequestRisks, listServiceClients } from '../../src/session/risks/request-risks.ts';
 import { trackRepetitions } from '../../src/session/run-and-report.ts';
-import { openSession } from '../../src/session/session.ts';
+import { openSession, type SuiteOptions } from '../../src/session/session.ts';
 import { loss, shopRun, stall } from '../features/service/shop-runs.ts';
 
 vi.mock('../../src/runner/run.ts', () => ({ runExperiment: vi.fn() }));
@@ -49,7 +50,7 @@ const plan = (name: string, index: number): Planned => ({
 /** @param runs in the order of execution; Ctrl-C is pressed during any further run */
 async function night(
   runs: Run[],
-  { isGated = false, retry = true, more = [] as string[], onRun = quiet } = {},
+  { isGated = false, retry = true, more = [] as string[], onRun = quiet, planned = {} as SuiteOptions } = {},
 ) {
   const [left, control] = [[...runs], new AbortController()];
   vi.mocked(runExperiment).mockImplementation(async (_, { folder }) => {
@@ -66,7 +67,7 @@ async function night(
   await using session = await openSession(request, (line) => said.push(line), control.signal);
   const driver = { kafkaVersion: '3.9.2', findOtherClusters: async () => [] };
   const begin = () => ({ say: quiet, progress: quiet, end: quiet }) as never;
-  const options = { gate, wholePlan, retry, begin, selection: { suite: 'essentials' } };
+  const options = { ...planned, gate, wholePlan, retry, begin, selection: { suite: 'essentials' } };
   const ended = await session.run(wholePlan, driver as never, options);
   expect([left.length, control.signal.aborted]).toEqual([0, more.length > 0]);
   const answer = answerNight(ended.suite, ended.compared);
@@ -198,3 +199,20 @@ test('says once that the rate was lowered, and that the service got slower', asy
   expect(answer!.notes.filter((note) => toPlainText(note).includes('--input-rate'))).toHaveLength(1);
   expect(answer!.changes!.join()).toMatch(/from 20 to 2 .* 4\.2 .*slower/);
 });
+
+test.each([
+  [1, {}, 1],
+  [1, { 'weak-acks': { why: 'only metrics', topics: [] } }, 0],
+  [-1, {}, 0],
+])(
+  'a service whose requests show acks=%i, with accept %j, gives the status %i',
+  async (acks, accept, status) => {
+    const addRisksOfRuns: SuiteOptions['addRisksOfRuns'] = (ofPlan, results) =>
+      addRequestRisks(ofPlan, listServiceClients(results), {}, { accept } as never);
+    const run = shopRun(first, { clients: [{ clientId: 'billing', software: 'kafka-python', acks }] });
+    const ended = await night([run, shopRun(second)], { planned: { addRisksOfRuns } });
+    expect([run.outcome, ended.status]).toEqual(['passed', status]);
+    const { causes } = diagnose(readResults(ended.folder));
+    expect(causes.map(({ id }) => id)).toEqual(status === 1 ? ['risk/weak-acks'] : []);
+  },
+);

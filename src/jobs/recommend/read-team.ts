@@ -60,7 +60,7 @@ export function readTeam(
     throw new UsageError('there is no advice for share consumers; pass the file of another client');
 
   const traits = readTeamTraits(flags, files, project);
-  const { hasService, serviceClient } = traits;
+  const { hasService, serviceClient, describedClients } = traits;
   const named = parseClients(flags.client ?? (hasService && !file ? undefined : chooseLibrary(file, say)));
   const clients = [...new Set(named.map(({ library }) => library))];
   if (!hasService && !clients.some(findAdvisedLibrary))
@@ -68,7 +68,12 @@ export function readTeam(
       `there is no advice for --client ${clients}; specify one of ${serviceLibraries.join(', ')}`,
     );
   const seen = project?.service
-    ? findServiceClients(project.service, ofClients, flags.since, serviceClient ? () => {} : say)
+    ? findServiceClients(
+        project.service,
+        { ...ofClients, describedClients },
+        flags.since,
+        serviceClient ? () => {} : say,
+      )
     : undefined;
   const settings = { ...mergeSettings(spreadOverRoles(brokerConfig?.settings, mode), typed), ...ofClients };
   const team: Team = {

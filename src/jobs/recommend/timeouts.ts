@@ -23,6 +23,7 @@ import { formatCommandLine } from '../../session/layout.ts';
 import { writeTextFile } from '../../session/options/arguments.ts';
 import type { RequestOf, Terminal } from '../../session/options/command.ts';
 import { assessRisks } from '../../session/risks/assess.ts';
+import { addRequestRisks } from '../../session/risks/request-risks.ts';
 import { compareWithStudy } from './compare-with-study.ts';
 import type { recommendCommand } from './definition.ts';
 import { describeSetting, formatAdvice } from './pages/text.ts';
@@ -34,7 +35,8 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
   if ((flags.svg ?? flags.maxFalseFailovers) !== undefined)
     throw new UsageError('--svg and --max-false-failovers need a study or the folder of a sweep');
   const { team, syntax, files, hasUnreadStreams } = readTeam(flags, terminal);
-  const assessment = assessRisks(files, flags, terminal.project);
+  const ofFiles = assessRisks(files, flags, terminal.project);
+  const assessment = addRequestRisks(ofFiles, team.serviceClients ?? [], flags, terminal.project);
   const hasRisks = assessment.risks.some(isOpenRisk);
   const weakDefaults = !files.topics?.length && explainWeakDefaults(team);
   const lacksReplicas =
@@ -128,8 +130,8 @@ function listAssumptions(flags: RequestOf<typeof recommendCommand>, team: Omit<T
       `The estimates assume that ${provider} replaces a failed broker as Apache Kafka does.`,
     clientConfig === undefined &&
       'Without --client-config, the advice starts from the defaults of your client library.',
-    Boolean(hasService && flags.clientConfig) &&
-      'Your service is assumed to have the settings of --client-config.',
+    Boolean(hasService && clientConfig) &&
+      `Your service is assumed to have the settings of ${flags.clientConfig ? '--client-config' : 'the clients with its library'}.`,
     transactions === undefined &&
       'If you use transactions, specify --expect exactly-once, because they need further settings.',
     seen !== undefined && 'Values that the requests of your service showed in its last run take precedence.',

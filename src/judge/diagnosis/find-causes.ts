@@ -84,7 +84,7 @@ function toRiskCause(
     id: `risk/${risk.name}${number > 1 ? `/${number}` : ''}`,
     kind: 'risk',
     harm: includes[0]?.harm === 'records' ? 'records' : 'risk',
-    party: risk.name === 'weak-acks' ? 'clients' : 'kafka',
+    party: risk.isOfRequests ? 'service' : risk.name === 'weak-acks' ? 'clients' : 'kafka',
     evidence: risk,
     occurrences: results
       .filter(

@@ -217,7 +217,7 @@ function noteRest(advice: Advice, outages: readonly Outage[], { party, limitMs }
 }
 
 function toSettingChange(change: Change, owner: string | undefined): SettingChange | undefined {
-  const { role, library, key, name, value, current, cost, risk, topics } = change;
+  const { role, library, key, name, value, current, isAssumed, cost, risk, topics } = change;
   if (role === 'zookeeper') return undefined;
   return {
     target: role,
@@ -225,7 +225,7 @@ function toSettingChange(change: Change, owner: string | undefined): SettingChan
     ...(library && owner && { owner, library }),
     name,
     value: formatValue(library, key, value),
-    before: formatValue(library, key, current),
+    ...(!isAssumed && { before: formatValue(library, key, current) }),
     cost: risk ?? cost,
     ...(risk && { isRisky: true }),
   };

@@ -8,9 +8,15 @@ const risk = z.object({
   failure: z.enum(['broker', 'voter', 'rack', 'region', 'several']),
   /** It follows from a default, or concerns a topic that may not exist. */
   isAssumed: z.boolean().optional(),
+  /** A setting that gives up acknowledged records. It counts even if that takes several failures. */
+  losesRecords: z.boolean().optional(),
+  /** The requests of the service show it, and no file does. */
+  isOfRequests: z.boolean().optional(),
   /** A phrase without a full stop, like `remedy`. */
   problem: z.string(),
   remedy: z.string(),
+  /** Sentences that say how the library of the service spells the remedy. */
+  advice: z.array(z.string()).optional(),
   /** The topics that would have it with any placement, and so in a test cluster too. */
   fragileTopics: z.array(z.string()).readonly().optional(),
   /** The command that shows the loss of records, without the name of the program. */
@@ -64,9 +70,9 @@ export type Assessment = z.output<typeof assessmentSchema>;
 /** The file with the commands that apply the plan. */
 export const stepsName = 'reassignment.md';
 
-/** One failure certainly triggers it, and the team has not accepted it. */
-export const isOpenRisk = ({ failure, isAssumed, accepted }: Risk): boolean =>
-  failure !== 'several' && !isAssumed && accepted === undefined;
+/** It certainly loses records or needs only one failure, and the team has not accepted it. */
+export const isOpenRisk = ({ failure, losesRecords = false, isAssumed, accepted }: Risk): boolean =>
+  (failure !== 'several' || losesRecords) && !isAssumed && accepted === undefined;
 
 /** The risks that count as missed objectives. */
 export const listMissedRisks = (assessment: Assessment | undefined): Risk[] =>

@@ -61,7 +61,7 @@ export const teamTraits = z
       .record(z.string(), z.record(z.string(), z.string()))
       .optional()
       .describe(
-        'The client settings of --set, by role, if each client file belongs to a client and not to the service',
+        'The client settings of --set, by role, if there is no shared client file; the service then has the files of the clients with its library',
       ),
     unreadProducers: z
       .string()

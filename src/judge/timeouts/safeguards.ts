@@ -102,10 +102,13 @@ function raiseMinIsr(situation: Situation): Change[] {
 }
 
 function enableIdempotence(situation: Situation): Change[] {
-  const ofJava = situation.library === 'java' ? ' It is the default only since version 3.2.' : '';
+  const { library, version, seen } = situation;
+  const isAssumed = !seen && version === undefined && getLibrary(library).ofUnknownVersion !== undefined;
+  const ofJava = library === 'java' ? ' It is the default only since version 3.2.' : '';
   const idempotence: Change = {
     ...findIdempotence(situation),
     current: 0,
+    ...(isAssumed && { isAssumed }),
     value: 1,
     isSafeguard: true,
     gain: `The new values cause more retries. This keeps them from duplicating or reordering records.${ofJava}`,

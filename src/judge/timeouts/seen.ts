@@ -13,6 +13,10 @@ export interface SilentRequest {
 
 const isProducer = ({ acks, transactionMs }: ServiceClient): boolean => (acks ?? transactionMs) !== undefined;
 
+/** A transactional producer has one even before its first write. */
+const hasProducerId = ({ isIdempotent, transactionMs }: ServiceClient): boolean =>
+  isIdempotent ?? transactionMs !== undefined;
+
 const isConsumer = ({ fetchWaitMs, sessionMs, groupProtocol }: ServiceClient): boolean =>
   (fetchWaitMs ?? sessionMs ?? groupProtocol) !== undefined;
 
@@ -32,7 +36,7 @@ export function addSeenValues(
   const { produceTimeoutKey, inferFetchTimeout, hasEndlessIdempotentRetries } = getLibrary(situation.library);
   // sarama tells its name in the requests that this setting turns off.
   const common = { 'enable.api.versions': Number(clients.some(({ software }) => software)) };
-  const hasIdempotence = transactionMs !== undefined || producers.some(({ isIdempotent }) => isIdempotent);
+  const hasIdempotence = producers.some(hasProducerId);
   const seen: SeenValues = {};
   if (producers.length > 0)
     seen.producer = {
@@ -41,7 +45,7 @@ export function addSeenValues(
       'request.timeout.ms': inferRequestMs('producer', situation, silent),
       ...(produceTimeoutKey && { [produceTimeoutKey]: findLongest('produceTimeoutMs') }),
       'transaction.timeout.ms': transactionMs,
-      'enable.idempotence': Number(producers.every(({ isIdempotent }) => isIdempotent)),
+      'enable.idempotence': Number(producers.every(hasProducerId)),
       acks: Math.max(...producers.map(({ acks = -1 }) => acks)),
     };
   if (consumers.length > 0)

@@ -8,9 +8,10 @@ import {
   serviceLibraries,
 } from '../../model/cluster/libraries/index.ts';
 import type { ServiceClient } from '../../model/cluster/libraries/service-client.ts';
-import { clientRoles, hasRole } from '../../model/cluster/team-client.ts';
+import { clientRoles, hasRole, type TeamClient } from '../../model/cluster/team-client.ts';
+import type { TeamTraits } from '../formats/team-traits.ts';
 import { addSeenValues, type SilentRequest } from './seen.ts';
-import type { Situation } from './situation.ts';
+import type { ClientRole, Situation } from './situation.ts';
 
 export interface Team extends Omit<Situation, 'library' | 'owners'> {
   /** The names of `--client`. */
@@ -28,12 +29,53 @@ export function findAdvisedLibrary(name: string): AdvisedLibrary | undefined {
   return library === 'spring' ? 'java' : library;
 }
 
+/** Without a library, a setting concerns the clients of all libraries. */
+interface Addressee {
+  library?: AdvisedLibrary | undefined;
+  role: ClientRole;
+  isService?: boolean;
+}
+
+/**
+ * The entries of `--client` whose files hold the settings of a client or a service. If there are none, the
+ * shared file of `--client-config` does. A service has the shared file, or else the files of its library.
+ */
+export function listFileOwners<Client extends TeamClient>(
+  clients: readonly Client[],
+  { library, role, isService }: Addressee,
+  hasSharedFile: boolean,
+): Client[] {
+  if (isService && hasSharedFile) return [];
+  return clients.filter(
+    (each) => hasRole(each, role) && (!library || findAdvisedLibrary(each.library) === library),
+  );
+}
+
+export const findFileOwner = (
+  { describedClients = [], serviceSettings }: TeamTraits,
+  addressee: Addressee,
+): NonNullable<TeamTraits['describedClients']>[number] | undefined =>
+  listFileOwners(describedClients, addressee, serviceSettings === undefined)[0];
+
+/** What the team's files and `set` say about the clients of its service with this library. */
+function describeService(team: Team, library: AdvisedLibrary): Partial<Situation> | undefined {
+  const { serviceSettings, settings } = team;
+  if (serviceSettings === undefined) return undefined;
+  const [producer, consumer] = clientRoles.map((role) =>
+    findFileOwner(team, { library, role, isService: true }),
+  );
+  return {
+    hasClientFile: (producer?.config ?? consumer?.config) !== undefined,
+    settings: {
+      ...settings,
+      producer: producer?.settings.producer ?? serviceSettings.producer ?? {},
+      consumer: consumer?.settings.consumer ?? serviceSettings.consumer ?? {},
+    },
+  };
+}
+
 /** One for each library of the service. */
-export function listServiceSituations(written: Team): Situation[] {
-  const { serviceSettings, settings } = written;
-  const team = serviceSettings
-    ? { ...written, settings: { ...settings, ...serviceSettings }, hasClientFile: false }
-    : written;
+export function listServiceSituations(team: Team): Situation[] {
   const { hasService, serviceClient, serviceSoftware = [], serviceClients, silentRequest } = team;
   if (!hasService) return [];
   const clients: readonly ServiceClient[] =
@@ -42,7 +84,7 @@ export function listServiceSituations(written: Team): Situation[] {
     identifyLibraries(some, serviceClient).map(({ library = '' }) => findAdvisedLibrary(library) ?? 'other');
   const libraries = new Set(identify(clients));
   // General advice assumes common defaults, which the client file may have replaced.
-  const isGuess = clients.length === 0 && team.hasClientFile;
+  const isGuess = clients.length === 0 && team.hasClientFile && team.serviceSettings === undefined;
   if (libraries.size === 0 && !isGuess) libraries.add('other');
   return Array.from(libraries, (library) => {
     // A client without a name can belong to any of them.
@@ -50,7 +92,7 @@ export function listServiceSituations(written: Team): Situation[] {
     const version = findVersion(library, own);
     const seenProtocol = own.find(({ groupProtocol }) => groupProtocol)?.groupProtocol;
     return addSeenValues(
-      { ...team, library, version, seenProtocol, owners: ['service'] },
+      { ...team, ...describeService(team, library), library, version, seenProtocol, owners: ['service'] },
       own,
       silentRequest,
     );

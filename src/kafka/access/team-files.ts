@@ -33,8 +33,8 @@ function addWeakDefaults(
   producers: readonly TeamClient[],
 ): ClientFile['settings'] {
   const { acks, 'enable.idempotence': idempotence } = splitByRole(settings, {}).producer;
-  const isWeak = producers.length > 0 && producers.every(hasWeakAcks);
-  return isWeak && acks === undefined && idempotence !== 'true'
+  const hasWeakDefault = producers.length > 0 && producers.every(hasWeakAcks);
+  return hasWeakDefault && acks === undefined && idempotence !== 'true'
     ? { ...settings, 'producer.acks': '1' }
     : settings;
 }
@@ -50,6 +50,32 @@ export const listWeakWithoutFile = (
   parseClients(options.client)
     .filter((each) => hasRole(each, 'producer') && (each.config ?? options.clientConfig) === undefined)
     .filter((each) => addWeakDefaults(overrides, [each]) !== overrides);
+
+export interface ProducerAcks {
+  /** Undefined if nothing tells it. */
+  acks: string | undefined;
+  /** The file that decides it. */
+  file?: TeamFile;
+}
+
+/** The effective acks of the team's producers: from `set`, from their files, or by their version. */
+export function listProducerAcks(
+  options: ClientOptions,
+  overrides: ClientFile['settings'] = {},
+): ProducerAcks[] {
+  if (overrides.acks !== undefined) return [{ acks: overrides.acks.trim() }];
+  const ofFiles = readTeamFiles(options)
+    .filter((file) => hasRole(file, 'producer'))
+    .map((file) => {
+      const { acks, 'enable.idempotence': idempotence } = splitByRole(file.settings, {
+        producer: overrides,
+      }).producer;
+      return { file, acks: acks?.trim() ?? (idempotence?.trim() === 'true' ? 'all' : undefined) };
+    });
+  return [...ofFiles, ...listWeakWithoutFile(options, overrides).map(() => ({ acks: '1' }))];
+}
+
+export const isWeakAcks = ({ acks }: ProducerAcks): boolean => acks === '0' || acks === '1';
 
 const hasWeakAcks = ({ library, version }: TeamClient): boolean =>
   library === 'java' && version !== undefined && getLibrary(library, version).hasWeakAcks === true;

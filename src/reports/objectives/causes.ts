@@ -182,11 +182,16 @@ function listInputs(cause: DiagnosedCause, night: Night): Pick<WordedCause, 'inp
 const namedTopics = 3;
 
 function describeRisk(cause: DiagnosedCause<'risk'>, night: Night): Wording {
-  const { name, problem, command, fragileTopics = [] } = cause.evidence;
+  const { name, problem, command, isOfRequests, advice = [], fragileTopics = [] } = cause.evidence;
   const action = capitalize(cause.evidence.remedy);
-  const source = `computed from ${findPatchedPath(name, night.patched ?? []) ?? 'your files'} (${name})`;
+  const files = findPatchedPath(name, night.patched ?? []) ?? 'your files';
+  const source = `${isOfRequests ? 'seen in the requests of your service' : `computed from ${files}`} (${name})`;
   if (cause.harm === 'records')
-    return { action, evidence: [...describeHarm(cause, night), `probable cause, ${source}: ${problem}`] };
+    return {
+      action,
+      evidence: [...describeHarm(cause, night), `probable cause, ${source}: ${problem}`],
+      advice,
+    };
   // The problem of the risk says already that its topics cannot be written to.
   const outages = cause.includes.filter(({ harm }) => harm === 'outage');
   const explained = outages.flatMap(({ occurrences }) => occurrences).sort((a, b) => b.value! - a.value!);
@@ -203,7 +208,7 @@ function describeRisk(cause: DiagnosedCause<'risk'>, night: Night): Wording {
       ? [`${culprit} stopped your service for up to ${formatDuration(getSize(worst))} ${where}`]
       : []),
   ];
-  return { action, evidence, advice: command ? [`To see the loss: ${programName} ${command}`] : [] };
+  return { action, evidence, advice: command ? [`To see the loss: ${programName} ${command}`] : advice };
 }
 
 const listShown = ({ occurrences }: DiagnosedCause, night: Night): ShownOccurrence[] =>

@@ -14,7 +14,7 @@ import { writeWholeFile } from '../../base/write-files.ts';
 import { getChangeKey, isOfCluster, type SettingChange } from '../../judge/diagnosis/changes.ts';
 import { type Obstacle, type PatchedFile, patchName, type UnpatchedPart } from '../../judge/formats/patch.ts';
 import { isOpenRisk } from '../../judge/formats/risks.ts';
-import { findAdvisedLibrary } from '../../judge/timeouts/team.ts';
+import { findAdvisedLibrary, listFileOwners } from '../../judge/timeouts/team.ts';
 import { findOrigin } from '../../kafka/setup/origin.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { readsClientFile } from '../../model/cluster/libraries/index.ts';
@@ -160,10 +160,12 @@ function listEdits(
     const owners = team
       .filter(({ config }) => config === path)
       .map(({ library }) => findAdvisedLibrary(library));
-    const own = changes.filter(({ target, library }) => {
-      const users = team.filter(
-        (each) =>
-          (each.role ?? target) === target && (!library || findAdvisedLibrary(each.library) === library),
+    const own = changes.filter(({ target: role, library, owner }) => {
+      if (role !== 'producer' && role !== 'consumer') return false;
+      const users = listFileOwners(
+        team,
+        { library, role, isService: owner === 'service' },
+        paths.clientConfig !== undefined,
       );
       const configs = users.length === 0 ? [undefined] : users.map(({ config }) => config);
       return configs.some((config) => (config ?? paths.clientConfig) === path);

@@ -10,7 +10,7 @@ import type { Gap } from '../../base/gap.ts';
 import { matchPatterns } from '../../base/text/patterns.ts';
 import { type Assessment, isOpenRisk } from '../../judge/formats/risks.ts';
 import type { TeamTraits } from '../../judge/formats/team-traits.ts';
-import { listWeakWithoutFile, readTeamFiles } from '../../kafka/access/team-files.ts';
+import { listProducerAcks, readTeamFiles } from '../../kafka/access/team-files.ts';
 import type { SetupFiles, SetupPaths } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { listPossiblyIgnored } from '../../kafka/setup/strimzi/ignored-settings.ts';
@@ -74,7 +74,7 @@ export function assessRisks(
     topics: listRealTopics(files, { ...controller, ...broker }, clients),
     defaults: findTopicDefaults(files, { ...controller, ...broker }),
     clients,
-    hasWeakDefaultAcks: listWeakWithoutFile(options, producer).length > 0,
+    producers: listProducerAcks(options, producer),
     ...added,
   };
   const { basis, gaps } = inspectBasis(
@@ -94,8 +94,7 @@ export function assessRisks(
     risks: addRemedies(risks, setup, plan).map((risk) =>
       risk.command ? { ...risk, command: `${risk.command} ${ofSetup}`.trim() } : risk,
     ),
-    // Without a project file, a script that names an experiment asks only about that experiment.
-    isJudged: project !== undefined || includesNight(options.suite),
+    isJudged: areRisksJudged(options, project),
     ...(otherService && { otherService }),
     basis,
     notChecked: [
@@ -107,6 +106,12 @@ export function assessRisks(
     ],
   };
 }
+
+/** Without a project file, a script that names an experiment asks only about that experiment. */
+export const areRisksJudged = (
+  { suite }: Pick<RiskOptions, 'suite'>,
+  project: Project | undefined,
+): boolean => project !== undefined || includesNight(suite);
 
 /**
  * What stops for as long as a zone is lost, apart from the topics for which the team accepts that.

@@ -6,14 +6,14 @@ import type { TeamTraits } from '../../judge/formats/team-traits.ts';
 import { type CurrentOutage, listCurrentOutages } from '../../judge/timeouts/current-outages.ts';
 import { slowFollower } from '../../judge/timeouts/failures.ts';
 import { canChange, isService, type Setting } from '../../judge/timeouts/situation.ts';
-import { findAdvisedLibrary } from '../../judge/timeouts/team.ts';
+import { findFileOwner } from '../../judge/timeouts/team.ts';
 import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
 import { spreadOverRoles } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/setup-files.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import { mergeSettings, parseSettings, type Settings } from '../../model/cluster/settings.ts';
-import { type ClientOptions, hasRole } from '../../model/cluster/team-client.ts';
+import type { ClientOptions } from '../../model/cluster/team-client.ts';
 import type { Planned } from '../../runner/suite/plan.ts';
 
 interface SettingsFile {
@@ -123,9 +123,7 @@ function findSource(
   if (has(overrides[role])) return 'from "set"';
   if (role !== 'producer' && role !== 'consumer')
     return has(brokerFile?.settings) ? `in ${brokerFile!.path}` : "Kafka's default";
-  const own = traits.describedClients?.find(
-    (each) => !isOfService && hasRole(each, role) && findAdvisedLibrary(each.library) === library,
-  );
+  const own = findFileOwner(traits, { library, role, isService: isOfService });
   const shared = (isOfService && traits.serviceSettings) || splitByRole(clientFile?.settings, {});
   if (has((own?.settings ?? shared)[role])) return `in ${own?.config ?? clientFile!.path}`;
   if (isForTransactions && traits.transactions === 'streams') return 'the default of Kafka Streams';

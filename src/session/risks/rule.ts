@@ -2,7 +2,7 @@ import type { AddedFlags, AddedSetup } from '../../base/extension-types.ts';
 import type { Gap } from '../../base/gap.ts';
 import { shortenList } from '../../base/text/words.ts';
 import type { Risk } from '../../judge/formats/risks.ts';
-import type { TeamFile } from '../../kafka/access/team-files.ts';
+import type { ProducerAcks, TeamFile } from '../../kafka/access/team-files.ts';
 import type { RealNodes } from '../../kafka/setup/real-nodes.ts';
 import type { DescribedPartition } from '../../model/cluster/description.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -25,8 +25,7 @@ export interface RealSetup extends AddedSetup {
   /** Missing without a broker configuration. */
   defaults?: TopicDefaults | undefined;
   clients?: readonly TeamFile[];
-  /** A producer has no file, and its version has acks=1 by default. */
-  hasWeakDefaultAcks?: boolean;
+  producers?: readonly ProducerAcks[];
 }
 
 export interface FoundRisk extends Risk {

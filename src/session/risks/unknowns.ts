@@ -5,7 +5,6 @@ import { listAddedRisks } from '../installed.ts';
 import { mapRacks } from './impacts.ts';
 import type { RealTopic } from './real-topics.ts';
 import { formatSome, getNames, type RealSetup } from './rule.ts';
-import { listAcks } from './rules/durability.ts';
 import { nameVoter, weakQuorum } from './rules/quorum.ts';
 import { listCrowdedTopics } from './rules/racks.ts';
 
@@ -60,11 +59,10 @@ function ofTopics({ topics, nodes }: RealSetup): (Gap | false)[] {
   ];
 }
 
-function ofProducers(setup: RealSetup): (Gap | false)[] {
-  const acks = listAcks(setup);
-  const hasFile = acks.length > 0;
+function ofProducers({ producers = [] }: RealSetup): (Gap | false)[] {
+  const hasFile = producers.length > 0;
   return [
-    (!hasFile || acks.includes(undefined)) && {
+    (!hasFile || producers.some(({ acks }) => acks === undefined)) && {
       subject: 'the acks of your producers',
       reason: hasFile ? 'your client settings do not include acks' : 'no --client-config sets it',
       needs: hasFile ? 'acks' : 'client-config',

@@ -12,13 +12,13 @@ const own = {
 } as const;
 const neighbour = { clientId: 'connect', isOther: true, acks: 1 } as const;
 
-function find(consumer: Record<string, string>) {
+function find(consumer: Record<string, string>, producer: Record<string, string> = { acks: '1' }) {
   const run = shopRun('service-crashes', { clients: [own, neighbour] });
   run.workload.service!.command = './billing';
   run.workload.clientSettings = { 'session.timeout.ms': '45000' };
   const folder = createFolder({});
   writeResults(folder, { ...toNight(run), selection: {} });
-  return findServiceClients('./billing', { producer: {}, consumer }, folder, () => {});
+  return findServiceClients('./billing', { producer, consumer }, folder, () => {});
 }
 
 test('the last run shows the timeouts of the service, but not those of its neighbours', () => {
@@ -33,4 +33,8 @@ test('a timeout that has changed since then replaces what the run showed', () =>
 
 test('so does another group protocol', () => {
   expect(find({ 'group.protocol': 'consumer' })).toEqual([{ clientId: 'billing', software: 'librdkafka' }]);
+});
+
+test('so does the removal of acks=1 from the file', () => {
+  expect(find({ 'session.timeout.ms': '45000' }, {})![0]).not.toHaveProperty('sessionMs');
 });

@@ -220,8 +220,8 @@ test('a night that has the timeout as its cause does not repeat it, or deny it',
   expect(notes.join()).not.toMatch(/No risk|zookeeper\.session/);
 });
 
-test("a service does not get the timeouts of a client's own file", async () => {
-  const project = `${service}\nservice-client: java\nclient: java:consumer=client.properties`;
+test("a service does not get the timeouts of another library's file", async () => {
+  const project = `${service}\nservice-client: java\nclient: kafkajs:consumer=client.properties`;
   expect(await dryRun(kraft, project, 'session.timeout.ms=10000')).toContain(
     'session.timeout.ms=45000 (the default of the Java client): If a consumer crashes',
   );

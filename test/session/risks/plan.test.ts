@@ -97,7 +97,8 @@ describe('a plan', () => {
     const lenient = topic('logs', '14', { config: { 'min.insync.replicas': '1' } });
     const { open, moves } = assess('abca', [topic('orders', '124'), lenient]);
     expect(moves).toHaveLength(2);
-    expect([open[0]!.remedy, ...readCommands('out')].join()).not.toContain('min.insync.replicas');
+    const { remedy } = open.find(({ name }) => name === 'rack-placement')!;
+    expect([remedy, ...readCommands('out')].join()).not.toContain('min.insync.replicas');
   });
 
   test('never demands more replicas for a write than are in sync', () => {

@@ -159,11 +159,11 @@ describe('replicas', () => {
 describe('lost records', () => {
   const weak = { 'broker-config': 'unclean.leader.election.enable=true', topics: orders([[1, 2, 3]]) };
 
-  test('risks that need several failures are listed with their commands, and are not red', async () => {
+  test('risks that need several failures are red too, and have their commands', async () => {
     const { risks, text } = await assess(weak);
-    expect(risks).toEqual(['! unclean-election', '! low-min-isr', '! unsafe-defaults']);
+    expect(risks).toEqual(['✗ unclean-election', '✗ low-min-isr', '! unsafe-defaults']);
     expect(text).toMatch(/run in-sync-replicas-crash.*run lone-leader-is-lost/);
-    expect((await print('recommend --max-outage 60s')).status).toBe(0);
+    expect((await print('recommend --max-outage 60s')).status).toBe(1);
   });
 
   test('with acks=1 or an ISR of one, a single failure is enough', async () => {
@@ -172,7 +172,7 @@ describe('lost records', () => {
       topics: orders([[1, 2, 3]], { inSync: [[1]] }),
       'client-config': 'acks=1',
     });
-    expect(risks).toEqual(['✗ weak-acks', '✗ unclean-election', '! low-min-isr', '! unsafe-defaults']);
+    expect(risks).toEqual(['✗ weak-acks', '✗ unclean-election', '✗ low-min-isr', '! unsafe-defaults']);
   });
 
   test.each([
@@ -225,7 +225,7 @@ describe('nodes', () => {
         [3, 'broker', 'ephemeral'],
       ],
       3,
-      ['! ephemeral-storage'],
+      ['✗ ephemeral-storage'],
     ],
   ])('init takes the quorum and the storage of %j', async (pools, controllers, risks) => {
     enterProject({ 'kafka.yaml': printPools(...pools) });

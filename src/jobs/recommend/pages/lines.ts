@@ -67,9 +67,8 @@ export function formatChanges(changes: readonly Change[], syntax: Syntax, namesL
 
 function formatChange(change: Change, syntax: Syntax): string {
   const { role, library, key, name, value, current, gain, cost } = change;
-  // Whether the Java client is idempotent already depends on its version.
   const before =
-    library === 'other' || key === 'enable.idempotence' ? [] : [`Was ${formatValue(library, key, current)}.`];
+    library === 'other' || change.isAssumed ? [] : [`Was ${formatValue(library, key, current)}.`];
   const comment = (sign: string, ...more: string[]): string =>
     wrapText([...before, gain, `Cost: ${cost}`, ...more].join(' '), 75)
       .map((line) => `${sign} ${line}\n`)

@@ -1,7 +1,7 @@
 import { describeReplication, needsAllReplicas } from '../../../model/cluster/min-isr.ts';
 import type { TopicDefaults } from '../real-topics.ts';
 import { formatTopics, type RealSetup, type Rule } from '../rule.ts';
-import { listPreconditions } from './durability.ts';
+import { canLoseInElection, listPreconditions } from './durability.ts';
 import { selectWeakPartitions } from './replicas.ts';
 
 /** The brokers' defaults, which every topic gets that is created without settings of its own. */
@@ -25,6 +25,8 @@ export const unsafeDefaults: Rule = {
       {
         failure: isFragile ? 'broker' : 'several',
         ...(isFragile && { isAssumed: true }),
+        // Otherwise the risk unclean-election reports the setting.
+        ...(allowsUncleanElection && !setup.topics.some(canLoseInElection) && { losesRecords: true }),
         problem: `a new topic with your brokers' defaults ${effects.join(', and ')}`,
         remedy: describeRemedy(defaults, setup, isFragile || hasLowMinIsr),
       },

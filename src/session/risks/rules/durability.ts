@@ -1,7 +1,6 @@
 import { listKeys } from '../../../kafka/access/client-settings.ts';
-import type { TeamFile } from '../../../kafka/access/team-files.ts';
+import { isWeakAcks } from '../../../kafka/access/team-files.ts';
 import { needsAllReplicas } from '../../../model/cluster/min-isr.ts';
-import { hasRole } from '../../../model/cluster/team-client.ts';
 import { listConcerned, listImpacts, mapRacks, namePartition } from '../impacts.ts';
 import type { RealTopic } from '../real-topics.ts';
 import {
@@ -11,33 +10,24 @@ import {
   type RealSetup,
   type Rule,
   runWithSeparateQuorum,
+  type Weakness,
 } from '../rule.ts';
 import { countRackSizes, countReplicasForRacks, listCrowdedTopics } from './racks.ts';
 import { replicasOutOfSync, selectWeakPartitions } from './replicas.ts';
 
-/** One value for each file of a producer, undefined if the file does not tell, and a weak default. */
-export const listAcks = (setup: RealSetup): (string | undefined)[] =>
-  listProducerFiles(setup)
-    .map(readAcks)
-    .concat(setup.hasWeakDefaultAcks ? ['1'] : []);
-
-const listProducerFiles = ({ clients = [] }: RealSetup): TeamFile[] =>
-  clients.filter((file) => hasRole(file, 'producer'));
-
-function readAcks({ settings }: TeamFile): string | undefined {
-  const read = (key: string): string | undefined => (settings[`producer.${key}`] ?? settings[key])?.trim();
-  return read('acks') ?? (read('enable.idempotence') === 'true' ? 'all' : undefined);
-}
+/** @param writers such as "your producers use" */
+export const describeWeakAcks = (writers: string, acks: string | number): Omit<Weakness, 'remedy'> => ({
+  failure: 'broker',
+  problem: `${writers} acks=${acks}, so a leader that fails loses the records that its followers have not fetched yet`,
+});
 
 export const weakAcks: Rule = {
-  find(setup) {
-    const acks = listAcks(setup).find((each) => each === '0' || each === '1');
+  find({ producers = [] }) {
+    const { acks, file } = producers.find(isWeakAcks) ?? {};
     if (acks === undefined) return [];
-    const file = listProducerFiles(setup).find((each) => readAcks(each) === acks);
     return [
       {
-        failure: 'broker',
-        problem: `your producers use acks=${acks}, so a leader that fails loses the records that its followers have not fetched yet`,
+        ...describeWeakAcks('your producers use', acks),
         remedy: `set ${file === undefined ? 'acks' : listKeys(file, 'producer', 'acks').join('.')}=all`,
         command: 'run leader-loses-cluster',
       },
@@ -64,6 +54,7 @@ export const lowMinIsr: Rule = {
     return [
       {
         failure: 'several',
+        losesRecords: true,
         problem: `with min.insync.replicas=1, records of ${formatSome(getNames(topics))} are lost if a leader is the only in-sync replica and never returns`,
         remedy: `${first && `first ${first}; then `}set min.insync.replicas=2 for ${formatTopics(topics)}${ofNewTopic}`,
         // The experiment loses only records of the test topic.
@@ -117,7 +108,7 @@ export const uncleanElection: Rule = {
       .toArray();
     if (imminent.length === 0) {
       const problem = `an unclean leader election loses records of ${names} if one replica falls behind and the others fail`;
-      return [{ failure: 'several', problem, remedy, ...common }];
+      return [{ failure: 'several', losesRecords: true, problem, remedy, ...common }];
     }
     const failure = imminent.some((each) => each.failure === 'broker') ? 'broker' : 'rack';
     const { partitions } = listConcerned(imminent.filter((each) => each.failure === failure));

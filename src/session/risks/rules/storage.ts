@@ -39,6 +39,7 @@ function findInQuorum(nodes: RealNodes): Weakness[] {
   return [
     {
       failure: 'several',
+      losesRecords: true,
       problem: `the ${noun}s of node pool ${formatSome(getNames(pools))} have ephemeral storage, so metadata can be lost if several pods are replaced together`,
       remedy: `give the ${noun}s storage of the type persistent-claim`,
     },
@@ -52,6 +53,7 @@ function findInBrokers({ nodes, topics }: RealSetup): Weakness[] {
     return [
       {
         failure: 'several',
+        losesRecords: true,
         problem:
           'log.dirs is below /tmp, so records are lost if the machines clean that folder or restart together',
         remedy: 'move log.dirs to a persistent disk, unless one is mounted there',
@@ -69,7 +71,7 @@ function findInBrokers({ nodes, topics }: RealSetup): Weakness[] {
   );
   if (unreplicated.length === 0) {
     const problem = `${cause}, so a partition loses all records if the pods of its replicas are replaced together`;
-    return [{ failure: 'several', problem, ...common }];
+    return [{ failure: 'several', losesRecords: true, problem, ...common }];
   }
   const problem = `${cause}, so replacing one pod deletes records of ${formatSome(getNames(unreplicated))} (only 1 replica)`;
   return [{ failure: 'broker', problem, ...common }];
