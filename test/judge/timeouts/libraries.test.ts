@@ -28,7 +28,7 @@ const print = (advice: Advice): string =>
     .replaceAll(/\s+/g, ' ');
 
 test.for(['kafkajs', 'platformatic'] as const)('%s builds its clients from its advice', async (library) => {
-  const program = join(import.meta.dirname, `../../../live/libraries/services/build-${library}.mjs`);
+  const program = join(import.meta.dirname, `../../live/libraries/services/build-${library}.mjs`);
   await expectAccepted(
     { library, version: packages[library][2] },
     formatCommand([process.execPath, program]),
