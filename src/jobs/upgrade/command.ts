@@ -8,6 +8,7 @@ import { exitStatus } from '../../base/errors.ts';
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
+import { wrapParagraph } from '../../base/text/words.ts';
 import { version } from '../../base/version.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
@@ -34,6 +35,7 @@ import { listBlockers } from './checks/preflight.ts';
 import { refuseUpgrade } from './checks/rehearsal.ts';
 import { upgradeCommand } from './definition.ts';
 import { describeInputFiles } from './input-files.ts';
+import { listKnownObjections } from './known-objections.ts';
 import { writeUpgradeRequest } from './model/upgrade-file.ts';
 import type { UpgradeRequest } from './model/upgrade-json.ts';
 import {
@@ -102,6 +104,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   const user = {
     ...files,
     assessment,
+    acceptance: project?.accept.upgrade,
     settingsAfter,
     cluster,
     clients: readLogins(flags, cluster.settings.cluster?.security),
@@ -113,11 +116,14 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
       describeUserFiles(preview.files, preview.fitted) +
         formatPreflight(request, { preflight: preview.preflight, managedBy: findManager(files) }),
     );
-    const isBlocked = listBlockers(preview.preflight).length > 0;
+    const ofFiles = mergeSettings(experiment.settings, { broker: preview.fitted.kept });
+    const settings = mergeSettings(ofFiles, cluster.settings);
+    const objections = listKnownObjections(request, preview.preflight, experiment, settings);
+    const isNoGo = objections.length > 0;
     process.stdout.write(
-      isBlocked ? 'No-go because of the blocking findings. Nothing was started.\n' : steps,
+      isNoGo ? `${wrapParagraph(`No-go, because ${objections.join('; ')}. Nothing was started.`)}\n` : steps,
     );
-    return isBlocked ? exitStatus.failed : exitStatus.passed;
+    return isNoGo ? exitStatus.failed : exitStatus.passed;
   }
   const invocation = {
     command: typed && formatRepeatCommand(typed, { replace: { '--seed': [String(wanted.seed)] } }),

@@ -28,15 +28,17 @@ import {
   spreadOverRoles,
 } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
-import { addHiddenSettings, findRealState } from '../../kafka/setup/real-state.ts';
+import { addHiddenSettings, findManager, findRealState } from '../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { findEngine } from '../../session/ask-engine.ts';
+import type { Acceptance } from '../../session/project/project.ts';
 import type { ConfigurationSummary, Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release } from './preflight/ask-kafka.ts';
 import { type ClientWithLogin, checkClientVersions } from './preflight/client-versions.ts';
+import { settleConditions } from './preflight/conditions.ts';
 import { applyFindings, writeDiff } from './preflight/edits.ts';
 import type { Inspection, SetupProblem, Upgrade } from './preflight/finding.ts';
 import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
@@ -44,7 +46,7 @@ import { omitKeys } from './preflight/parser-input.ts';
 import { checkRisks } from './preflight/risks.ts';
 import { listUnchecked } from './preflight/unchecked.ts';
 import { listUnknownState } from './preflight/unknown-state.ts';
-import { describeForRunbook, listReplacedBySet, maskFinding } from './runbook-input.ts';
+import { describeForRunbook, listReplacedBySet } from './runbook-input.ts';
 import { compareTraits } from './traits.ts';
 
 const offsetReplicas = 'offsets.topic.replication.factor';
@@ -56,6 +58,8 @@ interface UserConfiguration extends SetupFiles {
   cluster?: TestCluster | undefined;
   assessment?: Assessment | undefined;
   clients?: readonly ClientWithLogin[];
+  /** The entry `accept.upgrade` of the project file. */
+  acceptance?: Acceptance | undefined;
 }
 
 /** The user's files with the changes of the diff, and what the test cluster takes from them. */
@@ -250,13 +254,14 @@ function fitChangedFiles(
 
 function summarize(
   files: UserConfiguration,
-  upgrade: Upgrade,
+  request: UpgradeRequest,
   { findings, notChecked }: Inspection,
 ): Preflight {
   const ofRisks = checkRisks(files.assessment);
-  const ofClients = checkClientVersions(files.clients ?? [], upgrade);
+  const ofClients = checkClientVersions(files.clients ?? [], request);
+  const team = { managedBy: findManager(files), acceptance: files.acceptance };
   return {
-    findings: [...ofClients.findings, ...ofRisks.findings, ...findings].map(maskFinding),
+    findings: settleConditions([...ofClients.findings, ...ofRisks.findings, ...findings], request, team),
     diff: writeDiff(files, findings),
     notChecked: [...ofClients.notChecked, ...notChecked, ...ofRisks.notChecked],
   };

@@ -42,13 +42,13 @@ function readLimit(text: string, measure: string): number {
   throw new UsageError(`${measure} ${text} is not ${expected}`);
 }
 
-export const acceptanceKeys = ['why', 'max-outage', 'limits', 'topics', 'of'] as const;
+export const acceptanceKeys = ['why', 'max-outage', 'limits', 'topics', 'of', 'findings'] as const;
 
 export function readAcceptance(field: Field): Acceptance {
   const fields = readMap(field);
   const unknown = fields.find(({ key }) => !acceptanceKeys.some((each) => each === key));
   if (unknown !== undefined) throw refuseUnknown(unknown, acceptanceKeys, `use ${acceptanceKeys.join(', ')}`);
-  const [why, maxOutage, limits, topics, of] = acceptanceKeys.map((each) =>
+  const [why, maxOutage, limits, topics, of, findings] = acceptanceKeys.map((each) =>
     fields.find(({ key }) => key === each),
   );
   if (why === undefined) throw refuse(field, 'is accepted without a reason; add the key "why"');
@@ -58,7 +58,10 @@ export function readAcceptance(field: Field): Acceptance {
     limits: limits === undefined ? {} : readLimits(limits),
     topics: topics === undefined ? [] : readNames(topics),
     ...(of && { of: readItems(of).map((item) => readValue(item, oneOf(allParties))) }),
+    ...(findings && { findings: readNames(findings) }),
   };
+  if (findings !== undefined && field.key !== 'upgrade')
+    throw refuse(findings, 'applies only to "upgrade"; move it to accept.upgrade');
   if (of !== undefined && maxOutage === undefined)
     throw refuse(of, 'says whose outages max-outage covers; add max-outage, or remove the key');
   if (acceptance.of?.length === 0) throw refuse(of!, `is empty; add any of ${allParties.join(', ')}`);
@@ -69,7 +72,7 @@ export function readAcceptance(field: Field): Acceptance {
     if (field.key === 'too-few-replicas' && acceptance.topics.length === 0)
       throw refuse(field, 'does not say which topics are accepted; add the key "topics"');
   } else if (
-    maxOutage === undefined &&
+    (maxOutage ?? findings) === undefined &&
     Object.keys(acceptance.limits).length + acceptance.topics.length === 0
   )
     throw refuse(field, 'does not say what is accepted; add max-outage, limits or topics');

@@ -34,6 +34,8 @@ export interface Acceptance {
   limits: Limits;
   /** Names or patterns of topics that may be unavailable. */
   topics: readonly string[];
+  /** Only for `upgrade`: the names of its findings that do not stop it. */
+  findings?: readonly string[];
 }
 
 /** The keys at the top level of the file are the options of this command. */

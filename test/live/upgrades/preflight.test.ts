@@ -31,7 +31,7 @@ test('finds refused values, a removed class and a plug-in at once', async () => 
   ]);
   expect(report).toMatch(/^# No-go.*size=-1.*rebalance\.protocols.*## Not checked.*plug-in com\.example/s);
   expect(report).toContain(`+${handler}=${oauth}.OAuthBearerLoginCallbackHandler`);
-  expect(report).toMatch(/^\d\. (?!Blocking).*allowed\.urls/m);
+  expect(report).toMatch(/^\d\. Blocking: .*allowed\.urls/m);
 });
 
 test('finds an offsets topic with one replica, and outdated settings of topics', async () => {

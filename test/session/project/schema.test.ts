@@ -62,6 +62,7 @@ const acceptance = z.strictObject({
   of: values.describe('whose outages max-outage covers: kafka, clients or service (default: all)').optional(),
   limits: limits.optional(),
   topics: values.describe('names or patterns of topics that may be unavailable').optional(),
+  findings: values.describe('only for upgrade: the names of findings that do not stop it').optional(),
 } satisfies Record<(typeof acceptanceKeys)[number], z.ZodType>);
 const schema = z
   .strictObject({

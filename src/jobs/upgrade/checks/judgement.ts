@@ -159,15 +159,19 @@ function checkOutages(run: CheckedRun): CheckResult[] {
   return isMeasuredTopicFragile(run) ? all.map((each) => ({ ...each, reasons: [] })) : all;
 }
 
-function checkFaultExperiments({ alarms, missing = [], undecided = [] }: FailureComparison): CheckResult {
-  const failures = alarms.map(
+/** The reasons for a no-go that `--before` and `--after` give. */
+export const listWorseExperiments = (comparison: FailureComparison | undefined): string[] =>
+  (comparison?.alarms ?? []).map(
     (alarm) => `a fault experiment was worse after the upgrade: ${alarm.replace(/\.$/, '')}`,
   );
+
+function checkFaultExperiments(comparison: FailureComparison): CheckResult {
+  const { alarms, missing = [], undecided = [] } = comparison;
   return {
     id: 'fault-experiments',
     title: 'No fault experiment is worse after the upgrade',
     ...weighEvidence(
-      failures,
+      listWorseExperiments(comparison),
       missing.map((each) => `--before and --after cannot be compared: ${each}`),
       undecided.length > 0 ? 'not-checked' : 'held',
     ),

@@ -15,13 +15,16 @@ export function checkPreflight({ findings, notChecked: gaps }: Preflight): Check
   const id = 'preflight';
   const title = preflightTitle;
   const required = findings.filter(({ severity }) => severity === 'required');
+  const notices = findings.flatMap(({ problem, acceptedBecause }) =>
+    acceptedBecause === undefined ? [] : `${problem}; your project file accepts this: ${acceptedBecause}`,
+  );
   if (required.length === 0) {
     const finding = findings.length === 0 ? 'no findings' : pluralize(findings.length, 'optional change');
-    return { id, title, state: 'held', finding, gaps };
+    return { id, title, state: 'held', finding, gaps, notices };
   }
   const finding = `${pluralize(required.length, 'required change')} under "${changesTitle}" in upgrade.html`;
   const claims = [`this verdict is valid only with the ${finding}, and not for your files as they are`];
-  return { id, title, state: 'not-checked', finding, claims, gaps };
+  return { id, title, state: 'not-checked', finding, claims, gaps, notices };
 }
 
 /** The first of the grounds that a decision has proved. */

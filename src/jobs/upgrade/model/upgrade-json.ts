@@ -23,6 +23,8 @@ const finding = z.object({
   edit: z.record(z.string(), z.string().nullable()).optional().describe('New values; null removes a setting'),
   topics: texts.optional().describe('The topics to which the edit applies, instead of the brokers'),
   fixedVersion: z.string().optional().describe('The version of Kafka without these known bugs'),
+  acceptableAs: texts.optional().describe('The names with which the project file can accept it'),
+  acceptedBecause: z.string().optional().describe('Why the project file accepts it'),
 });
 export type Finding = z.output<typeof finding>;
 

@@ -157,8 +157,16 @@ const selectFindings = (request: UpgradeRequest, wanted: Finding['severity']): F
   listFindings(request).filter(({ severity }) => severity === wanted);
 
 /** @param step its number in the runbook, or 0 */
-const describeFinding = ({ problem, remedy }: Finding, step = 0): string =>
-  `${endSentence(problem)} ${endSentence(step === 0 ? remedy : `${remedy} (step ${step} of the runbook)`)}`;
+const describeFinding = ({ problem, remedy, acceptableAs, acceptedBecause }: Finding, step = 0): string =>
+  [
+    problem,
+    step === 0 ? remedy : `${remedy} (step ${step} of the runbook)`,
+    acceptableAs &&
+      `to go ahead anyway, add "findings: [${acceptableAs.join(', ')}]" and "why" under accept.upgrade in the project file`,
+    acceptedBecause && `your project file accepts this: ${acceptedBecause}`,
+  ]
+    .flatMap((clause) => (clause ? endSentence(clause) : []))
+    .join(' ');
 
 /** What a run that ended with a no-go asks for. */
 function listRemedies({ request, verdict, advice = [], report }: Known): string[] {

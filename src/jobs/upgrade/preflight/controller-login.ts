@@ -28,6 +28,7 @@ function warnAgainstScram(settings: Properties): SetupProblem[] {
   const remedy = 'use mutual TLS, or PLAIN over TLS, on the new controller listener';
   return [
     {
+      names: ['controller-login'],
       severity: 'required',
       problem: `your brokers use SCRAM, but ${scramProblem}`,
       remedy,
@@ -40,7 +41,15 @@ function requireMechanism(settings: Properties, listener: string): SetupProblem[
   const enabled = listMechanisms(settings);
   if (enabled.length === 0 || enabled.includes('GSSAPI')) return [];
   const problem = `without ${mechanismKey}, the brokers try to log in to the controllers with Kerberos`;
-  return [{ severity: 'required', problem, ...suggestPlain(listener), step: 'controllers' }];
+  return [
+    {
+      names: ['controller-login'],
+      severity: 'required',
+      problem,
+      ...suggestPlain(listener),
+      step: 'controllers',
+    },
+  ];
 }
 
 function replaceScram(settings: Properties, listener: string, isMigration: boolean): SetupProblem[] {
@@ -56,7 +65,16 @@ function replaceScram(settings: Properties, listener: string, isMigration: boole
       ? 'the controller gets your SCRAM users from ZooKeeper only after the brokers have logged in to it'
       : scramProblem;
   // A single controller, or the first one of a dynamic quorum, can be formatted with its users.
-  return [{ severity: voters > 1 ? 'blocking' : 'required', problem, remedy, edit, step: 'controllers' }];
+  return [
+    {
+      names: ['controller-login'],
+      severity: voters > 1 ? 'blocking' : 'required',
+      problem,
+      remedy,
+      edit,
+      step: 'controllers',
+    },
+  ];
 }
 
 function suggestPlain(listener: string): Required<Pick<SetupProblem, 'remedy' | 'edit'>> {

@@ -21,6 +21,7 @@ function copyToControllers(files: SetupFiles): SetupProblem[] {
   if (settings.length === 0) return [];
   return [
     {
+      names: ['controller-settings'],
       severity: 'required',
       problem: "the new controllers decide on new topics and leaders, and do not use the brokers' settings",
       remedy: `set ${settings.join(', ')} on the controllers`,
@@ -45,6 +46,7 @@ function giveControllersAccess(files: SetupFiles): SetupProblem[] {
   if (needs.length === 0) return [];
   return [
     {
+      names: ['controller-access'],
       severity: 'required',
       problem: 'your cluster is secured, and the migration hangs if the new controllers cannot connect',
       remedy: `give the controllers ${new Intl.ListFormat('en').format(needs)}`,
@@ -68,6 +70,7 @@ function keepMinIsr({ brokerConfig, topics }: SetupFiles, upgrade: Upgrade): Set
   if (!isAtRisk || isKept) return [];
   return [
     {
+      names: ['min.insync.replicas'],
       severity: 'required',
       problem:
         "the feature upgrade replaces the brokers' min.insync.replicas with that of the controllers, which is 1 by default",

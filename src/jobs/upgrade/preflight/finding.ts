@@ -26,9 +26,16 @@ export const raisesMetadataVersion = ({ from, to, mode }: Upgrade): boolean =>
 export const enablesEligibleReplicas = ({ from, oldMetadataVersion = from, to }: Upgrade): boolean =>
   reachesVersion({ from: getRelease(oldMetadataVersion), to }, '4.1');
 
-export interface SetupProblem {
-  /** `blocking` is a no-go. A go depends on the `required` changes, but not on the `optional` ones. */
-  severity: 'blocking' | 'required' | 'optional';
+/** `blocking` is a no-go. A go depends on the `required` changes, but not on the `optional` ones. */
+type Weight =
+  | { severity: 'blocking' | 'optional'; names?: never }
+  | {
+      severity: Finding['severity'];
+      /** With these, the project file accepts a required change that the runbook does not make. */
+      names: readonly string[];
+    };
+
+export type SetupProblem = Weight & {
   /** A phrase without secrets, like `remedy`. */
   problem: string;
   remedy: string;
@@ -42,7 +49,7 @@ export interface SetupProblem {
   fixedVersion?: string;
   /** No step of the runbook can make the edit. */
   isManual?: boolean;
-}
+};
 
 export interface Inspection {
   findings: SetupProblem[];

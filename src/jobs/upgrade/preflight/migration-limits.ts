@@ -36,6 +36,7 @@ function requireBrokerId(settings: Properties): SetupProblem[] {
   if (!isCertain && settings['zookeeper.connect'] === undefined) return [];
   return [
     {
+      names: ['broker.id'],
       severity: isCertain ? 'blocking' : 'required',
       problem:
         'the file sets no broker.id, and a broker with a generated id does not start in migration mode',
@@ -59,6 +60,7 @@ function requireProtocol(settings: Properties, release: string): SetupProblem[] 
   const isRefused = compareVersions(protocol, least) < 0;
   return [
     {
+      names: [key],
       severity: isRefused ? 'blocking' : 'required',
       problem: isRefused
         ? `in migration mode, ${broker} needs ${key} ${least} or newer, not ${protocol}`
@@ -76,7 +78,13 @@ function requireMessageFormat(settings: Properties, release: string): SetupProbl
   if (getRelease(settings[key] ?? release) === release) return [];
   const problem = `Strimzi does not begin a migration on Kafka ${release} with ${key}=${settings[key]}`;
   return [
-    { severity: 'required', problem, remedy: 'remove it from spec.kafka.config', edit: { [key]: null } },
+    {
+      names: [key],
+      severity: 'required',
+      problem,
+      remedy: 'remove it from spec.kafka.config',
+      edit: { [key]: null },
+    },
   ];
 }
 
@@ -101,7 +109,7 @@ function replaceAuthorizer(settings: Properties): SetupProblem[] {
   if (settings['authorizer.class.name'] !== zooKeeperAuthorizer) return [];
   const problem = 'a broker with AclAuthorizer does not start in KRaft mode';
   const remedy = `use ${kraftAuthorizer} on the controllers, and on each broker when it restarts in KRaft mode`;
-  return [{ severity: 'required', problem, remedy, step: 'kraft-brokers' }];
+  return [{ names: ['authorizer.class.name'], severity: 'required', problem, remedy, step: 'kraft-brokers' }];
 }
 
 /** Until a controller has loaded the ACLs, it admits only super users. */
@@ -112,7 +120,7 @@ function requireControllerLogin(settings: Properties): SetupProblem[] {
   if (!isAnonymous || !hasAcls || settings['super.users']?.includes('User:ANONYMOUS')) return [];
   const problem = `all nodes are User:ANONYMOUS on the listener ${listener}, and the controllers will reject them`;
   const remedy = `use mutual TLS or SASL for ${listener}, and add the users of the nodes to super.users`;
-  return [{ severity: 'required', problem, remedy }];
+  return [{ names: ['controller-login'], severity: 'required', problem, remedy }];
 }
 
 function removeControlPlane(settings: Properties): SetupProblem[] {
@@ -120,5 +128,7 @@ function removeControlPlane(settings: Properties): SetupProblem[] {
   if (!listener) return [];
   const problem = 'a broker with control.plane.listener.name does not start in KRaft mode';
   const remedy = `remove it when each broker restarts in KRaft mode, and do not name the controller listener ${listener}`;
-  return [{ severity: 'required', problem, remedy, step: 'kraft-brokers' }];
+  return [
+    { names: ['control.plane.listener.name'], severity: 'required', problem, remedy, step: 'kraft-brokers' },
+  ];
 }

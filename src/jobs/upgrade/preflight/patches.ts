@@ -24,7 +24,7 @@ export function checkPatches(
     const fixed = bugs.filter((bug) => !lasting.includes(bug));
     return [
       ...adviseOnVersion(version, fixed, isMigration),
-      ...lasting.map((bug) => ({ ...describeBugs(version, [bug]), remedy: bug.workaround! })),
+      ...lasting.map((bug) => describeBugs(version, [bug], bug.workaround!)),
     ];
   });
 }
@@ -39,15 +39,17 @@ function adviseOnVersion(version: string, all: readonly KnownBug[], isMigration:
   const newest = findLastPatch(versions.at(-1)!);
   const remedy = `upgrade to ${newest} ${isMigration ? 'before the migration' : 'instead'}`;
   if (bugs.length > 0)
-    return [{ ...describeBugs(version, bugs), remedy, ...(serious.length > 0 && { fixedVersion: newest }) }];
+    return [{ ...describeBugs(version, bugs, remedy), ...(serious.length > 0 && { fixedVersion: newest }) }];
   const problem = `Kafka ${version} lacks the bug fixes of the newer patch ${newest}`;
   return compareVersions(newest, version) > 0 ? [{ severity: 'optional', problem, remedy }] : [];
 }
 
-function describeBugs(version: string, bugs: readonly KnownBug[]): Omit<SetupProblem, 'remedy'> {
+function describeBugs(version: string, bugs: readonly KnownBug[], remedy: string): SetupProblem {
   const effects = bugs.map(({ id, effect }) => `${id}: ${effect}`).join('. ');
   return {
+    names: bugs.map(({ id }) => id),
     severity: bugs.every(({ isMinor }) => isMinor) ? 'optional' : 'required',
     problem: `Kafka ${version} has ${bugs.length === 1 ? 'the bug' : `${bugs.length} known bugs.`} ${effects}`,
+    remedy,
   };
 }

@@ -29,12 +29,18 @@ function checkOperator({ operator }: RealState): SetupProblem[] {
   if (operator?.isPaused) {
     const problem = 'the reconciliation of your Kafka resource is paused, so Strimzi will not upgrade it';
     return [
-      { severity: 'required', problem, remedy: 'remove the annotation strimzi.io/pause-reconciliation' },
+      {
+        names: ['operator-paused'],
+        severity: 'required',
+        problem,
+        remedy: 'remove the annotation strimzi.io/pause-reconciliation',
+      },
     ];
   }
   if (operator?.notReady !== undefined) {
     return [
       {
+        names: ['operator-not-ready'],
         severity: endsWithUpgrade.test(operator.notReady) ? 'required' : 'blocking',
         problem: `Strimzi reports that your cluster is not ready ("${operator.notReady}")`,
         remedy: "fix the cause, which the operator's log explains",
@@ -43,7 +49,9 @@ function checkOperator({ operator }: RealState): SetupProblem[] {
   }
   if (!operator?.isOutdated) return [];
   const problem = 'Strimzi has not finished applying the last change of your Kafka resource';
-  return [{ severity: 'required', problem, remedy: 'wait until the resource is ready' }];
+  return [
+    { names: ['operator-busy'], severity: 'required', problem, remedy: 'wait until the resource is ready' },
+  ];
 }
 
 function checkMetadataVersion({ metadataVersion, operator }: RealState, upgrade: Upgrade): SetupProblem[] {
@@ -53,6 +61,7 @@ function checkMetadataVersion({ metadataVersion, operator }: RealState, upgrade:
   if (operator?.metadataFailure !== undefined) {
     return [
       {
+        names: ['metadata-update-failed'],
         // Otherwise, Kafka may only have refused a downgrade.
         severity: isBehind && raisesMetadataVersion(upgrade) ? 'blocking' : 'required',
         problem: `Strimzi's last update of the metadata version failed ("${operator.metadataFailure}")`,
@@ -81,6 +90,7 @@ function checkFencedBrokers(
     const hasReplicas = partitions.some((partition) => listHosts(partition).includes(`${id}`));
     const severity = hasReplicas ? 'required' : 'blocking';
     return {
+      names: ['fenced-broker'],
       severity: raisesMetadataVersion(upgrade) ? severity : 'optional',
       problem: `broker ${id} is fenced but still registered, and Kafka refuses a metadata version that this broker does not support`,
       remedy: `start the broker, or if it was removed, run ${fillIn(unregisterBroker, { ID: `${id}` })}`,
@@ -103,6 +113,7 @@ function checkMigration(
     : 'the metadata version cannot change during a migration';
   return [
     {
+      names: ['unfinished-migration'],
       severity: isCertain && !isPatch ? 'blocking' : 'required',
       problem: `your migration to KRaft ${isCertain ? 'is' : 'seems to be'} unfinished (${migrationSign}), and ${consequence}`,
       remedy: 'finalize the migration or roll it back',
@@ -114,6 +125,7 @@ function checkReassignments({ reassignedTopics = [] }: RealState): SetupProblem[
   if (reassignedTopics.length === 0) return [];
   return [
     {
+      names: ['reassignment'],
       severity: 'required',
       problem: `partitions of ${listNames(reassignedTopics)} are being reassigned, but the rehearsal assumes that all replicas are in sync`,
       remedy: 'wait until the reassignment is complete, or cancel it',

@@ -14,6 +14,7 @@ export function checkProtocolVersion({ brokerConfig }: SetupFiles, upgrade: Upgr
   if (old === next) return [];
   return [
     {
+      names: [protocolKey],
       severity: 'required',
       problem: `without ${protocolKey}, the first upgraded broker uses the protocol ${next} at once, and Kafka supports no rollback after that`,
       remedy: `set ${protocolKey}=${old} until all brokers run Kafka ${stage.to}`,

@@ -23,6 +23,7 @@ function describeAbsentBroker(
     ? 'a migration does not begin until every broker with a replica is running'
     : 'the rehearsal assumes that all replicas are in sync';
   return {
+    names: ['broker-down'],
     severity: isMigration ? 'blocking' : 'required',
     problem: `broker ${id} has replicas of ${listNames(topics)} but seems to be down (none is in sync), and ${consequence}`,
     remedy: `start broker ${id} or reassign its replicas, and then update the file of --topics`,

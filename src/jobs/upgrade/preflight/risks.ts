@@ -7,6 +7,7 @@ export function checkRisks(assessment: Assessment | undefined): Inspection {
   const findings = risks
     .filter(({ accepted }) => accepted === undefined)
     .map((risk) => ({
+      names: [risk.name],
       severity: weighRisk(risk),
       problem: risk.problem,
       remedy: `${risk.remedy} (risk ${risk.name})`,

@@ -50,7 +50,15 @@ function requireKRaft(files: SetupFiles): SetupProblem[] {
   const key = 'zookeeper.metadata.migration.enable';
   if (file.settings[key]?.toLowerCase() !== 'true') return [];
   const problem = `${key} is still set, but Kafka 4 cannot continue a migration`;
-  return [{ severity: 'required', problem, remedy: 'finalize the migration', edit: { [key]: null } }];
+  return [
+    {
+      names: ['unfinished-migration'],
+      severity: 'required',
+      problem,
+      remedy: 'finalize the migration',
+      edit: { [key]: null },
+    },
+  ];
 }
 
 const timestampLimits = ['message.timestamp.before.max.ms', 'message.timestamp.after.max.ms'];
@@ -70,6 +78,7 @@ function findSuccessors(settings: Properties): SetupProblem[] {
     const missing = newKeys.filter((each) => !isSet(each));
     if (!isSet(key) || missing.length === 0) return [];
     return {
+      names: [key],
       severity: 'required',
       problem: `Kafka 4 ignores ${key}, so your value would no longer apply`,
       remedy: `replace it with ${missing.join(' and ')}`,
@@ -98,6 +107,7 @@ function findRemovedOverrides(config: Properties, version: string): SetupProblem
   return ['message.format.version', 'message.downconversion.enable']
     .filter((key) => key in config)
     .map((key) => ({
+      names: ['KAFKA-19851'],
       severity: 'required',
       problem: `because of KAFKA-19851, Kafka ${version} may refuse to change any setting of a topic that overrides ${key}`,
       remedy: 'delete the override before the upgrade, unless the value is inherited from the brokers',
@@ -114,6 +124,7 @@ function keepJmxReporter(settings: Properties): SetupProblem[] {
   if (settings['auto.include.jmx.reporter']?.toLowerCase() === 'false') return [];
   return [
     {
+      names: ['metric.reporters'],
       severity: 'required',
       problem: 'with your metric.reporters, raft-metrics and other metrics are missing from JMX in Kafka 4',
       remedy: `add ${jmxReporter} to metric.reporters`,
@@ -129,6 +140,7 @@ function allowOAuthUrls(settings: Properties): SetupProblem[] {
   if (keys.length === 0) return [];
   return [
     {
+      names: ['oauth-urls'],
       severity: 'required',
       problem: `Kafka 4 rejects the URL in ${listNames(keys)} unless the JVM allows it`,
       remedy: 'add -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls with your URLs to KAFKA_OPTS',
