@@ -55,6 +55,7 @@ const apis = {
   AddPartitionsToTxn: [kafka.addPartitionsToTxnV3],
   EndTxn: [kafka.endTxnV3],
   ListTransactions: [kafka.listTransactionsV0],
+  DescribeTransactions: [kafka.describeTransactionsV0],
   DescribeProducers: [kafka.describeProducersV0],
 
   CreateTopics: [kafka.createTopicsV7, kafka.createTopicsV2],
