@@ -2,7 +2,7 @@ import type { TeamTraits } from '../judge/formats/team-traits.ts';
 import { findTeamFile, readTeamFiles } from '../kafka/access/team-files.ts';
 import { findOrigin } from '../kafka/setup/origin.ts';
 import type { SetupFiles } from '../kafka/setup/read-setup.ts';
-import { mayHaveFixedBrokerSession } from '../kafka/setup/strimzi/ignored-settings.ts';
+import { listFixedTimeouts } from '../kafka/setup/strimzi/ignored-settings.ts';
 import { splitByRole } from '../model/cluster/client-timeouts.ts';
 import { isOtherService } from '../model/cluster/provider.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
@@ -62,6 +62,7 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     maxOutageMs === undefined ? [] : { experiment: name === 'all' ? undefined : name, maxOutageMs, of },
   );
   const { provider } = files;
+  const fixedKeys = listFixedTimeouts(files.brokerConfig?.cluster);
   // A copy of the client settings lacks what `init` could not read in the original.
   const unreadOfCopy =
     (hasClientFile ? findOrigin(clientFiles[0]!.path) : files.origin)?.unreadOfClients ?? [];
@@ -95,10 +96,8 @@ export function readTeamTraits(options: TraitOptions, files: SetupFiles, project
     hasZones: options.zones !== undefined,
     zoneWeakness: findZoneWeakness(files, broker, options, project),
     ...assessIsr(files, broker, options, clientFiles),
-    isManaged:
-      adviceFor === undefined
-        ? provider !== undefined || mayHaveFixedBrokerSession(files.brokerConfig?.cluster)
-        : adviceFor === 'clients',
+    isManaged: adviceFor === undefined ? provider !== undefined : adviceFor === 'clients',
+    ...(adviceFor === undefined && fixedKeys.length > 0 && { fixedKeys }),
     isStaticMember: hasName(/group\.instance\.id$/),
   };
 }

@@ -76,6 +76,10 @@ export const teamTraits = z
     hasSafeMinIsr: flag('All replicated topics are known to have a min.insync.replicas above 1'),
     isrWeakness: isrWeakness.optional(),
     isManaged: flag('Only the settings of clients can be changed'),
+    fixedKeys: z
+      .array(z.string())
+      .optional()
+      .describe("The settings of brokers that cannot be changed, because Strimzi's operator may ignore them"),
     isStaticMember: flag('The consumers have a group.instance.id'),
   })
   .describe('What advice on timeouts starts from, besides the settings');

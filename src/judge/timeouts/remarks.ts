@@ -45,12 +45,17 @@ export const listDistinctRemarks = (remarks: readonly Remark[]): Remark[] => [
 export const findLongest = (outages: readonly Outage[]): Outage | undefined =>
   outages.toSorted((a, b) => b.advisedMs - a.advisedMs)[0];
 
-export function findObstacle(outage: Outage, { kept, situation }: Advice): AdviceObstacle {
+export function findObstacle(outage: Outage, { kept, situation, values }: Advice): AdviceObstacle {
   const obstacles = kept.filter(({ outages }) => outages.includes(outage));
   const names = obstacles.flatMap(({ name, minimum }) => (minimum ? [] : name));
   if (names.length > 0) return { kind: 'kept', names: [...new Set(names)] };
   if (obstacles.length > 0) return { kind: 'minimums', provider: situation.provider! };
-  return situation.isManaged ? { kind: 'managed' } : { kind: 'inherent', failure: outage.failure.id };
+  const waitsForFixedSession =
+    situation.fixedKeys !== undefined &&
+    outage.estimate({ ...values, brokerSession: 0 }, situation) < outage.estimate(values, situation);
+  return situation.isManaged || waitsForFixedSession
+    ? { kind: 'managed' }
+    : { kind: 'inherent', failure: outage.failure.id };
 }
 
 /**

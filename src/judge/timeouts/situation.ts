@@ -105,8 +105,10 @@ export function isTooNew(key: string, situation: Situation): boolean {
   return version !== undefined && first !== undefined && compareVersions(version, first) < 0;
 }
 
-export const canChange = ({ library, isFixed }: Setting, { isManaged }: Situation): boolean =>
-  library === undefined ? !isManaged : !isFixed;
+export const canChange = (
+  { library, key, isFixed }: Setting,
+  { isManaged, fixedKeys }: Situation,
+): boolean => (library === undefined ? !isManaged && !fixedKeys?.includes(key) : !isFixed);
 
 /** One client file sets up all test clients, so it cannot have the values that only kafkajs needs. */
 export const isTestKafkajs = (situation: Situation): boolean =>

@@ -246,7 +246,7 @@ export const timeouts: readonly Timeout[] = [
     best: () => 500,
     lowered: {
       gain: 'Lets a short session survive a pause.',
-      cost: 'more requests to the active controller.',
+      cost: 'more requests to the active controller. Since Kafka 3.9.2 and 4.0.1, the interval is also the request timeout of a heartbeat, so brokers give up on a slow controller sooner.',
     },
   },
   {

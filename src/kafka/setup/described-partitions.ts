@@ -52,6 +52,19 @@ export function refuseIncompleteListing(
   for (const [, name] of description.matchAll(deletedTopic)) byTopic.delete(name!);
   const [unlisted] = byTopic.keys();
   if (unlisted !== undefined) throw refuse(`it has partitions of ${unlisted}, but not the topic's own line`);
+  if (endsWithinIsr(description)) throw refuse('its last line is cut off, or lacks its line break');
+}
+
+/** The rest of such a line looks like a partition whose ISR has shrunk. */
+function endsWithinIsr(description: string): boolean {
+  const lastLine = description.slice(description.trimEnd().lastIndexOf('\n') + 1);
+  const [, , , leader, replicas, isr, laterColumns] = [...lastLine.matchAll(partitionLine)][0] ?? [];
+  if (isr === undefined || laterColumns!.trim() !== '') return false;
+  const [assigned, inSync] = [new Set(replicas!.split(',')), new Set(isr === '' ? [] : isr.split(','))];
+  if (assigned.isSubsetOf(inSync)) return false;
+  // An editor may have added the line break.
+  const isPossible = inSync.isSubsetOf(assigned) && (inSync.has(leader!) || !assigned.has(leader!));
+  return !isPossible || !/[\r\n]/.test(lastLine);
 }
 
 function addColumns(

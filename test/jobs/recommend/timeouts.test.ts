@@ -231,10 +231,17 @@ test.each(['version: 3.9.0, ', 'version: 4.0.0, ', ''])(
       `apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {${version}listeners: [{name: plain, port: 9092, tls: false}]}}\n`,
     );
     const { prose } = await recommend(`--max-outage 10s --broker-config ${file}`);
-    expect(prose).toContain('Only clients are changed');
-    expect(prose).not.toContain('broker.session.timeout.ms: ');
+    expect(prose).toContain('Strimzi ignores them before version 0.48');
+    expect(prose).not.toMatch(/broker\.(session\.timeout|heartbeat\.interval)\.ms: /);
   },
 );
+
+test('the cost of a shorter heartbeat interval says that it is a request timeout, too', async () => {
+  const { prose } = await recommend('--max-outage 10s --mode kraft --longest-pause 2s');
+  expect(prose.replaceAll('# ', '')).toMatch(
+    /request timeout of a heartbeat.* broker\.heartbeat\.interval\.ms=/,
+  );
+});
 
 test.each([
   ['4.1.0', ''],

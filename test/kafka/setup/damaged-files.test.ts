@@ -134,3 +134,15 @@ test("a broker's file may have settings of a client, and may then log a client i
   expect(read('clients', text)).toMatchObject({ acks: 'all' });
   expect(read('brokers', text.replace('\nacks=all', ''))).toMatchObject({ 'node.id': '1' });
 });
+
+const upToLastIsr = `Topic: bills\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2
+\tTopic: bills\tPartition: 0\tLeader: 11\tReplicas: 11,12,13\tIsr:`;
+
+test.each(['', ' 1', ' 11', ' 11,', ' 11,12', ' 11,12,1', '\n', ' 11,\n', ' 11,1\n'])(
+  'a listing that is cut within its last ISR, after %j, is refused',
+  (rest) => expect(() => read('topics', upToLastIsr + rest)).toThrow('its last line is cut off'),
+);
+
+test.each([' 11,12,13', ' 11\n', ' 11\tElr: '])('a listing whose last ISR ends with %j is whole', (rest) => {
+  expect(read('topics', upToLastIsr + rest)).toHaveLength(1);
+});

@@ -232,3 +232,30 @@ test('a night does not kill static members', async () => {
   const { stderr } = await execute(['run', '--dry-run']);
   expect(stderr).toContain('skipped client-crashes, because your consumers are static members');
 });
+
+const writeStrimzi = (config: string): string => `apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: { name: depot, annotations: { strimzi.io/kraft: enabled } }
+spec:
+  kafka:
+    version: 3.9.0
+    listeners: [{ name: plain, port: 9092, tls: false }]
+    config: { default.replication.factor: 3, min.insync.replicas: 2, ${config} }`;
+
+test('on Strimzi, only the timeouts that its operator ignores cannot be changed', async () => {
+  const strimzi = writeStrimzi('replica.lag.time.max.ms: 25000');
+  const ofLag = await dryRun(strimzi, 'max-outage: 25s');
+  expect(ofLag).toContain('replica.lag.time.max.ms=25000');
+  expect(ofLag).not.toContain('You cannot change');
+  expect(await read('recommend --longest-pause 2s')).toMatch(/replica\.lag\.time\.max\.ms: \d+/);
+});
+
+test('on Strimzi with Kafka 3, the broker session cannot be changed', async () => {
+  await dryRun(writeStrimzi('replica.lag.time.max.ms: 4000'), 'max-outage: 10s');
+  const { stdout } = await execute(['recommend', '--longest-pause', '2s']);
+  expect(stdout).toMatch(/a broker crashes +13\.5 s +13\.5 s \(too long\)/);
+});
+
+test('a Strimzi resource in KRaft mode gets no run with ZooKeeper, also without its node pools', async () => {
+  expect(await dryRun(writeStrimzi('num.partitions: 2'), '')).not.toMatch(/ZooKeeper|\bzk\b/);
+});

@@ -98,7 +98,7 @@ function createHeadline(
 
 function describeSituation(all: readonly Advice[]): string[] {
   const situations = all.map(({ situation }) => situation);
-  const { mode, kafkaVersion, pauseMs, isManaged, provider, owners } = situations[0]!;
+  const { mode, kafkaVersion, pauseMs, isManaged, fixedKeys, provider, owners } = situations[0]!;
   const known = situations.filter(({ library }) => library !== 'other');
   const users =
     known.length === 0 ? 'your service' : `--client ${[...new Set(known.map(({ library }) => library))]}`;
@@ -111,13 +111,17 @@ function describeSituation(all: readonly Advice[]): string[] {
     ...noteUnknownPause(all[0]!).map(describeRemark),
     ...known.filter(isService).map(({ library }) => `Your service needs the settings for ${library}.`),
     ...(isManaged ? [explainOnlyClients(provider)] : []),
+    ...(fixedKeys ? [explainFixedKeys(fixedKeys)] : []),
   ];
 }
 
 const explainOnlyClients = (provider: string | undefined): string =>
   provider
     ? `Only clients are changed, because kafka-chaos does not know which broker settings ${provider} allows.`
-    : 'Only clients are changed, as on a managed service, or on Strimzi unless your files show Kafka 4.1 or later: operators before 0.48 ignore broker.session.timeout.ms. If you can change broker settings, specify --advice-for all.';
+    : 'Only clients are changed, as on a managed service. If you can change broker settings, specify --advice-for all.';
+
+const explainFixedKeys = (keys: readonly string[]): string =>
+  `The advice keeps ${keys.join(' and ')}, because Strimzi ignores them before version 0.48. With a newer operator, specify --advice-for all.`;
 
 const explainBacklog = (all: readonly Advice[]): string[] =>
   all.some(({ situation }) => isService(situation))

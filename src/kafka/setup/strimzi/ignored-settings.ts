@@ -37,5 +37,6 @@ const mayHaveOldOperator = (cluster: Cluster | undefined): boolean =>
 export const listPossiblyIgnored = (cluster: Cluster | undefined, names: readonly string[]): string[] =>
   mayHaveOldOperator(cluster) ? allowedSince048.filter((name) => names.includes(name)) : [];
 
-export const mayHaveFixedBrokerSession = (cluster: Cluster | undefined): boolean =>
-  cluster?.mode !== 'zk' && mayHaveOldOperator(cluster);
+/** The timeouts of KRaft that the team may be unable to change. */
+export const listFixedTimeouts = (cluster: Cluster | undefined): string[] =>
+  cluster?.mode === 'zk' ? [] : listPossiblyIgnored(cluster, allowedSince048);

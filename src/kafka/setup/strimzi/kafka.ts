@@ -164,6 +164,8 @@ export function readStrimziKafka(
       brokers: spec.kafka.replicas,
       ...(Boolean(spec.kafka.rack) && { isRackAware: true }),
       ...(logDirectories > 1 && { logDirectories }),
+      // Only the node pools show whether the nodes are combined.
+      mode: 'kraft',
       ...describePools(pools),
       ...(allPools.length > 0 && { pools: allPools }),
       ...(hasZooKeeper && { mode: 'zk', zookeepers: spec.zookeeper?.replicas }),
