@@ -58,7 +58,7 @@ spec:
           # CHANGE the address and the StatefulSet. Keep "exec", so that kafka-chaos gets SIGTERM.
           args:
             - |
-              exec kafka-chaos watch kafka:9092 --out results --require-change -- sh -ec '
+              exec kafka-chaos watch kafka:9092 --out results -- sh -ec '
                 kubectl rollout restart statefulset/kafka
                 kubectl rollout status statefulset/kafka --timeout=1h'
           # No CPU limit, because throttling would look like an outage.

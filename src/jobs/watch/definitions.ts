@@ -11,7 +11,7 @@ export const watchCommands = {
   watch: {
     summary: 'Measure how your own change to an existing cluster affects clients.',
     details:
-      'It injects no faults and does not need Docker. It writes and reads test records in its own topic. It stops when your command exits. Without a command, it stops after the time of --for, or when you press Ctrl-C. If your command fails, watch exits with the same status.',
+      'It injects no faults and does not need Docker. It writes and reads test records in its own topic. It stops when your command has exited, and the restarts that it requested are over. Without a command, it stops after the time of --for, or when you press Ctrl-C. If your command fails, watch exits with the same status.',
     arguments: {
       ...attach.arguments,
       '[command...]': 'the command that makes the change, such as your upgrade script; put "--" before it',
@@ -40,11 +40,9 @@ export const watchCommands = {
         ),
         allow: list(
           '<name>',
-          "do not report No-go for an expected effect of your change. Specify a topic or consumer group that may stop or change, a setting that may change, or a pattern such as 'ci-*'. Special values: overlapping-restarts (a broker may stop before the previously restarted broker is back in sync), latency (writes may remain slower after the change), versions (brokers may end up on different versions), lost-records (topics that you passed to --allow may lose records). Can be repeated",
+          "do not report No-go for an expected effect of your change. Specify a topic or consumer group that may stop or change, a setting that may change, or a pattern such as 'ci-*'. Special values: overlapping-restarts (a broker may stop before the previously restarted broker is back in sync), unclean-stops (a broker may stop without a controlled shutdown), latency (writes may remain slower after the change), versions (brokers may end up on different versions), lost-records (topics that you passed to --allow may lose records). Can be repeated",
         ),
-        requireChange: yes(
-          'exit with status 2 if kafka-chaos saw no restart, no leader change and no other change in the cluster; use this option in CI to catch a script that did nothing',
-        ),
+        requireChange: yes('has no effect, because a watch that sees no change always exits with status 2'),
         recoverWithin: option(
           '<duration>',
           'how long to wait after the change for the cluster to become healthy (default: 5m)',
@@ -71,7 +69,7 @@ export const watchCommands = {
         context,
         kafkaUser,
         waitForOperator: yes(
-          "after your command, or without one, keep watching until Strimzi's operator has begun and finished its work; the verdict is never Go if the operator fails or does not finish",
+          "wait for Strimzi's operator even if your command gave it no work, or if there is no command, because somebody else makes the change",
         ),
       },
       'Clients:': {
@@ -89,7 +87,7 @@ export const watchCommands = {
       'watch localhost:9092 -- ./upgrade-kafka.sh',
       'watch kafka1:9093 --client-config client.properties',
       'watch localhost:9092 --for 10m --max-outage 5s',
-      'watch --namespace kafka --kafka-user admin --wait-for-operator -- kubectl apply -f kafka.yaml',
+      'watch --namespace kafka --kafka-user admin -- kubectl apply -f kafka.yaml',
     ],
     setup: { name: 'watch', system: 'existing', objectives: 'change' },
   },

@@ -17,7 +17,7 @@ export interface Operator {
 }
 
 export interface FollowedOperator extends Disposable {
-  /** Returns when the operator has finished. In every other case, it reports a doubt first. */
+  /** Returns when the operator has finished, or is not needed. In every other case, it reports a doubt first. */
   waitUntilFinished(beginsWithinMs: number, signal: AbortSignal): Promise<void>;
 }
 
@@ -49,14 +49,19 @@ export async function findOperator(kubernetes: KubernetesSection, clusterId: str
   };
 }
 
-/** Call it before the user's command, during which the operator may already work or fail. */
+/**
+ * Call it before the user's command, during which the operator may already work or fail.
+ * @param isExpected whether to wait for an operator that has got no work yet
+ */
 export function followOperator(
   { first, latest, read }: Operator,
   { mark, note, doubt }: Record<'mark' | 'note' | 'doubt', (text: string) => void>,
+  isExpected: boolean,
 ): FollowedOperator {
   const progress = trackOperator(first);
   const end = new AbortController();
   let wait: { sinceMs: number; beginsWithinMs: number } | undefined;
+  const isNeedless = (): boolean => !isExpected && progress.isIdle();
   const poll = async (): Promise<void> => {
     for (let reported = ''; ; await sleep(pollMs, undefined, { signal: end.signal })) {
       // A state that was read before the command ended may lack the command's last step.
@@ -64,7 +69,7 @@ export function followOperator(
       progress.add(await read().catch((error: Error) => error), performance.now());
       if (end.signal.aborted) return;
       if (current === undefined) continue;
-      if (progress.isOver(current.sinceMs + current.beginsWithinMs)) return;
+      if (isNeedless() || progress.isOver(current.sinceMs + current.beginsWithinMs)) return;
       if (reported !== progress.describe()) mark(`waiting for Strimzi's operator: ${progress.describe()}`);
       reported = progress.describe();
     }
@@ -78,6 +83,7 @@ export function followOperator(
         if (!signal.aborted) throw error;
       });
       for (const quote of compareWarnings(first, latest()).others) note(quote);
+      if (isNeedless()) return;
       const problem = progress.findProblem();
       if (problem === undefined && !signal.aborted) mark("Strimzi's operator has finished");
       else doubt(problem ?? "the watch ended while it was waiting for Strimzi's operator");

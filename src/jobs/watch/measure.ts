@@ -62,10 +62,6 @@ export const change = z
       .describe(
         'The names that were passed to --allow, such as topics; the verdict accepts that these change or become unavailable',
       ),
-    isRequired: z
-      .boolean()
-      .optional()
-      .describe('true if the run is inconclusive unless Kafka shows a change (--require-change)'),
     happenings: z.array(timelineEvent).describe("The events seen in Kafka and the user's marks, in order"),
     unwritableBefore: z.array(z.string()).describe('Topics that could not be written to before the change'),
     changed: z
@@ -167,7 +163,6 @@ export function measureChange(): Fold<MeasuredChange | null> {
           emptyStops: [],
         };
         found = { command, beganAtMs: atMs, ...notEnded, maxOutageMs, allowed, ...lists, ...observed };
-        if (entry.isRequired) found.isRequired = true;
       }
       if (found === null) return;
       if (entry.kind === 'mark') happenings.push({ atMs, what: 'mark', text: entry.text });

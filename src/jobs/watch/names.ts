@@ -22,6 +22,15 @@ export const isJudgedTopic = (topic: string, isAllowed: NameTest): boolean =>
 export const isWrittenByUser = ({ topic, isInternal }: Partition, isAllowed: NameTest): boolean =>
   !isInternal && isJudgedTopic(topic, isAllowed);
 
+/** Without one, a watch can prove nothing about the user's data. */
+export const hasUserTopic = (partitions: ReadonlyMap<string, Partition>, testTopic: string): boolean =>
+  partitions.values().some(({ topic, isInternal }) => !isInternal && !isOwn(topic) && topic !== testTopic);
+
+export const explainMissingTopics = (canSeeAll: boolean): string =>
+  canSeeAll
+    ? 'the cluster has none of your topics; check that the address is that of the right cluster'
+    : 'the Kafka user sees none of your topics; grant it the Describe permission on them';
+
 /**
  * Kafka Streams deletes their records itself, as soon as it has processed them. A foreign-key join has two of
  * them.

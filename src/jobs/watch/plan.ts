@@ -10,6 +10,7 @@ import { openAdmin } from '../../kafka/requests/admin.ts';
 import { mayUseGroup } from '../../kafka/requests/group-offsets.ts';
 import { explainUnsupported } from '../../kafka/requests/needed-requests.ts';
 import { nameResources, watchPrefix } from '../../kafka/requests/own-resources.ts';
+import { fetchClusterState } from '../../kafka/requests/partitions.ts';
 import { payloadBytes } from '../../kafka/requests/payload.ts';
 import { nameGroup } from '../../kafka/workloads/consumer.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
@@ -29,6 +30,7 @@ import { listDeclarations } from '../../runner/participants/index.ts';
 import type { EquippedExperiment } from '../../runner/suite/plan.ts';
 import type { TeamSetup } from '../../session/team-setup.ts';
 import { findTarget, type Target, type WantedTarget } from './find-target.ts';
+import { explainMissingTopics, hasUserTopic } from './names.ts';
 import { inspectNamedTopic, planNewTopic, type WatchedTopic } from './topic.ts';
 
 export interface WatchRequest extends WantedTarget {
@@ -39,8 +41,6 @@ export interface WatchRequest extends WantedTarget {
   maxOutageMs: number;
   /** Names or patterns of what may change or stop. */
   allowed?: readonly string[] | undefined;
-  /** Whether the watch is inconclusive if Kafka shows no change. */
-  isChangeRequired?: boolean | undefined;
   /** How long the cluster may need to be healthy after the change. */
   recoverWithinMs?: number | undefined;
   setup?: TeamSetup;
@@ -62,6 +62,8 @@ export interface WatchPlan extends Target {
   firstIntervalMs: number;
   allowed: readonly string[];
   visible: Visibility;
+  /** Whether the login sees any topic of the user. */
+  hasTopics: boolean;
 }
 
 export const javaNeedsDocker = 'Java clients run in containers, and "watch" does not use Docker';
@@ -119,9 +121,22 @@ export async function planWatch(request: WatchRequest, say: Say): Promise<WatchP
   const groups = consumer ? [group, ...readers.map(({ client }) => nameGroup(client, group))] : [];
   const { allowed = [] } = request;
   const visible = await findVisibility(admin.connections);
+  const { partitions } = await admin.connections.sendToAny(fetchClusterState);
+  const hasTopics = hasUserTopic(partitions, topic.name);
   const firstIntervalMs =
     request.rate === undefined ? chooseSlowInterval(intervalMs, request.maxOutageMs) : intervalMs;
-  return { ...target, topic, group, groups, experiment, objectives, firstIntervalMs, allowed, visible };
+  return {
+    ...target,
+    topic,
+    group,
+    groups,
+    experiment,
+    objectives,
+    firstIntervalMs,
+    allowed,
+    visible,
+    hasTopics,
+  };
 }
 
 /** Records a second. Each partition gets at least one. */
@@ -149,7 +164,14 @@ export function chooseInterval(
 }
 
 /** What the owner of a cluster wants to know before it begins. */
-export function announceWatch({ cluster, topic, groups, experiment, visible }: WatchPlan): string[] {
+export function announceWatch({
+  cluster,
+  topic,
+  groups,
+  experiment,
+  visible,
+  hasTopics,
+}: WatchPlan): string[] {
   const { intervalMs = 0, applications } = experiment.workload;
   const writers = listDeclarations(experiment).filter(({ isService, topics }) => isService && topics);
   const invisible = [!visible.allTopics && 'topics', !visible.allGroups && 'groups']
@@ -181,6 +203,7 @@ export function announceWatch({ cluster, topic, groups, experiment, visible }: W
       : [
           `The Kafka user does not have Describe permission on all ${invisible}, so kafka-chaos checks only the ${invisible} that it can see.`,
         ]),
+    ...(hasTopics ? [] : [`The verdict cannot be Go, because ${explainMissingTopics(visible.allTopics)}.`]),
     ...(topic.uncovered.length === 0
       ? []
       : [`No partition of the topic has its leader on ${uncovered}, so outages there may go unnoticed.`]),

@@ -21,6 +21,7 @@ import { compareDescriptions } from './differences.ts';
 import { watchedDriver } from './driver.ts';
 import { findExpiredGroups } from './expired-offsets.ts';
 import { type FollowedOperator, followOperator, type Operator } from './follow-operator.ts';
+import { followRestarts, type Restarts } from './follow-restarts.ts';
 import { findMarksFile, followMarks } from './marks.ts';
 import { collectEvidence } from './observers/index.ts';
 import type { WatchPlan, WatchRequest } from './plan.ts';
@@ -35,7 +36,10 @@ export interface Changer {
   act(tools: {
     marksFile: string;
     mark(text: string): void;
+    /** Keeps the verdict from being a go. */
+    doubt(what: string): void;
     operator?: FollowedOperator | undefined;
+    restarts: Restarts;
   }): Promise<Ending>;
   /** Ends the watch at once, with a report. */
   cutShort: AbortSignal;
@@ -54,7 +58,7 @@ const noticeableSleepMs = 3_000;
 /** @throws UsageError if the folder of the results cannot be used */
 export async function watchChange(
   plan: WatchPlan,
-  { out, maxOutageMs, isChangeRequired, repeatCommand, waitForOperator }: WatchRequest,
+  { out, maxOutageMs, repeatCommand, waitForOperator }: WatchRequest,
   { command, act, cutShort }: Changer,
   { say, signal, begin }: WatchContext,
 ) {
@@ -68,9 +72,19 @@ export async function watchChange(
     const admin = cleanUp.use(openAdmin(access, 'kafka-chaos'));
     start = { access, admin, description: await surveyCluster(admin) };
   };
+  const restarts = followRestarts(plan.cluster.brokers.length, plan.experiment.healAtMostMs);
   const change: Change = {
     cutShort,
-    observe: (observation) => collectEvidence(plan, start!.access, observation),
+    async observe(observation) {
+      const witness = await collectEvidence(plan, start!.access, observation);
+      return {
+        ...witness,
+        notice(entry) {
+          witness.notice(entry);
+          restarts.notice(entry);
+        },
+      };
+    },
     async happen({ enter, emit, signal: disturbed }) {
       const marksFile = findMarksFile(folder);
       const mark = (text: string) => emit({ kind: 'mark', text });
@@ -83,12 +97,13 @@ export async function watchChange(
         command,
         maxOutageMs,
         allowed: [...allowed],
-        ...(isChangeRequired && { isRequired: true }),
       });
       const doubt = (what: string) => emit({ kind: 'trouble', what });
       const note = (quote: string) => emit({ kind: 'operator-warning', quote });
-      using operator = waitForOperator ? followOperator(plan.operator!, { mark, note, doubt }) : undefined;
-      emit({ kind: 'change-ended', ...(await unlessAborted(act({ marksFile, mark, operator }), disturbed)) });
+      using operator =
+        plan.operator && followOperator(plan.operator, { mark, note, doubt }, waitForOperator === true);
+      const ending = await unlessAborted(act({ marksFile, mark, doubt, operator, restarts }), disturbed);
+      emit({ kind: 'change-ended', ...ending });
       // The clock of the run does not advance while the machine is suspended.
       const sleptMs = Date.now() - beganMs - (performance.now() - runningMs);
       if (sleptMs > noticeableSleepMs)

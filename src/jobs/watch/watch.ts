@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { EnvironmentError, exitStatus, Interruption } from '../../base/errors.ts';
-import { unlessAborted } from '../../base/promises.ts';
+import { unlessAborted, waitUntil } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { maskCommand, maskText } from '../../base/secrets/mask-text.ts';
 import { wrapParagraph } from '../../base/text/words.ts';
@@ -15,6 +15,7 @@ import { formatRepeatCommand } from '../../session/repeat-command.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
 import { watchCommands } from './definitions.ts';
 import { operatorBeginsWithinMs } from './follow-operator.ts';
+import { restartBeginsWithinMs } from './follow-restarts.ts';
 import { marksVariable } from './marks.ts';
 import { announceWatch, planWatch, type WatchRequest } from './plan.ts';
 import { reportProgress } from './report-progress.ts';
@@ -38,7 +39,6 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
     ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
     ...{ cluster, namespace, context, kafkaUser, waitForOperator },
     maxOutageMs: maxOutage,
-    isChangeRequired: flags.requireChange,
     setup: await resolveSetup(watchCommands.watch.setup, { ...flags, maxOutage }, { project, say }),
     repeatCommand:
       typed && formatRepeatCommand(typed, { args: address === undefined ? [] : [address], rest: words }),
@@ -48,7 +48,7 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
   if (flags.dryRun) {
     await checkServices([plan], { signal: handleSignals() });
     for (const line of describeObjectives(plan.objectives)) say(wrapForTerminal(`limit: ${line}`));
-    return exitStatus.passed;
+    return plan.hasTopics ? exitStatus.passed : exitStatus.inconclusive;
   }
 
   // Lines that are drawn again and again would overwrite the output of a command.
@@ -56,7 +56,7 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
   const tell = live?.say ?? say;
   const { changer, onSignal, interruption, outlastCommand } = controlChange(
     words,
-    flags.for,
+    flags,
     plan.topic.name,
     tell,
   );
@@ -87,7 +87,12 @@ const sameSignalMs = 1_000;
  * Before the change, a signal ends the watch. The first one after that ends the change, and the next one the
  * waiting.
  */
-function controlChange(words: readonly string[], forMs: number | undefined, topic: string, say: Say) {
+function controlChange(
+  words: readonly string[],
+  { for: forMs, waitForOperator }: { for?: number | undefined; waitForOperator?: boolean | undefined },
+  topic: string,
+  say: Say,
+) {
   const interruption = new AbortController();
   const stop = new AbortController();
   const cutShort = new AbortController();
@@ -107,7 +112,7 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
   const changer: Changer = {
     command: words.length === 0 ? null : maskCommand(words),
     cutShort: cutShort.signal,
-    async act({ marksFile, operator }) {
+    async act({ marksFile, operator, restarts, doubt }) {
       phase = 'change';
       const limit = new AbortController();
       const reachLimit = (): void => {
@@ -123,10 +128,18 @@ function controlChange(words: readonly string[], forMs: number | undefined, topi
           const ending = await commandEnding;
           command = undefined;
           // A command that has failed may still have started a rolling update.
-          await operator?.waitUntilFinished(ending.exitStatus === 0 ? operatorBeginsWithinMs : 0, ended);
+          const hasSucceeded = ending.exitStatus === 0;
+          await operator?.waitUntilFinished(hasSucceeded ? operatorBeginsWithinMs : 0, ended);
+          const isOver = restarts.expectEnd();
+          const canEnd = async (): Promise<boolean> =>
+            ended.aborted || isOver(hasSucceeded ? restartBeginsWithinMs : 0);
+          if (!(await canEnd()))
+            say('your command has exited; watching for restarts that it may have requested');
+          await waitUntil(canEnd, { atMostMs: Infinity });
+          if (!isOver(0)) doubt('the watch ended while brokers were still being restarted');
           return ending;
         }
-        await (operator?.waitUntilFinished(Infinity, ended) ?? once(ended, 'abort'));
+        await (waitForOperator ? operator!.waitUntilFinished(Infinity, ended) : once(ended, 'abort'));
         if (!ended.aborted) return { by: 'itself', exitStatus: null };
         return { by: stop.signal.aborted ? 'signal' : 'limit', exitStatus: null };
       } finally {

@@ -130,7 +130,6 @@ export type EventBody =
       command: string | null;
       maxOutageMs: number | null;
       allowed: string[];
-      isRequired?: true;
     }
   | { kind: 'change-ended'; by: (typeof changeEndings)[number]; exitStatus: number | null }
   /** A line of another program. */

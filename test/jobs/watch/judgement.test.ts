@@ -232,18 +232,14 @@ test('a probe that had to slow down cannot prove a limit below its threshold', (
   expect(proved.join()).not.toContain('no outage');
 });
 
-test.each([
-  [false, 'passed'],
-  [true, 'inconclusive'],
-])('if Kafka shows no change, and isRequired is %s, the outcome is %s', (isRequired, outcome) => {
+test('a watch that saw no change does not pass', () => {
   const controllers = { ...base.controllers, changes: 0 };
-  const run = decideRun({
-    ...base,
-    ...healthy,
-    controllers,
-    change: { ...change, happenings: [], isRequired },
-  });
-  expect(run).toMatchObject({ outcome, decision: { verdict: 'no change' } });
+  const run = decideRun({ ...base, ...healthy, controllers, change: { ...change, happenings: [] } });
+  expect(run).toMatchObject({ outcome: 'inconclusive', decision: { verdict: 'no change' } });
+});
+
+test('a broker that stops after the end of the change shows that the watch has missed a part', () => {
+  expect(judge({}, { happenings: [{ atMs: 62_000, what: 'left', broker: 3 }] })).toBe('inconclusive');
 });
 
 test("what only the watch could not reach is not the team's outage", () => {

@@ -15,9 +15,9 @@ beforeAll(async () => {
 });
 afterAll(() => cluster?.[Symbol.asyncDispose]());
 
-function expectWithinBudget({ status, stdout, stderr, counts }: Outcome) {
+function expectWithinBudget({ status, stdout, stderr, counts }: Outcome, expectedStatus = 0) {
   console.log(stdout, counts);
-  expect(status, stderr + stdout).toBe(0);
+  expect(status, stderr + stdout).toBe(expectedStatus);
   for (const { connections, handshakes } of Object.values(counts)) {
     expect(connections).toBeGreaterThan(0);
     expect(connections).toBeLessThanOrEqual(budgetLimits.connections);
@@ -27,7 +27,8 @@ function expectWithinBudget({ status, stdout, stderr, counts }: Outcome) {
 
 test('handshakes of 3 s are no outage', async () => {
   const outcome = await scenarios.watchSlowHandshakes();
-  expectWithinBudget(outcome);
+  expectWithinBudget(outcome, 2);
+  expect(outcome.stdout).toContain('No change');
   expect(outcome.stdout).toMatch(/Writes unavailable +none/);
   expect(outcome.stdout).toMatch(/Your topics +no outage/);
   expect(outcome.stdout).not.toContain('without its own consumer');
@@ -41,5 +42,5 @@ test.each(['killLeader', 'watchRollingRestart'] as const)('%s with little proces
 
 test('a frozen broker and a restart, with 1,000 partitions', async () => {
   await cluster.createTopic('large', 1_000);
-  expectWithinBudget(await scenarios.watchFaults('--topic', 'large'));
+  expectWithinBudget(await scenarios.watchFaults('--topic', 'large', '--allow', 'unclean-stops'));
 });

@@ -58,8 +58,8 @@ test.skipIf('missing' in compose)(
     );
 
     // This one leaves records in the topic, which the next one must ignore.
-    const first = await asGuest('--topic', 'canary', '--require-change', '--', 'true').ended;
-    expect(first.text, first.all).toContain('No change');
+    const first = await asGuest('--topic', 'canary', '--', 'true').ended;
+    expect(first.text, first.all).toContain('Inconclusive the Kafka user sees none of your topics');
     expect(first.status).toBe(2);
 
     const watch = asGuest('--topic', 'canary', '--max-outage', '20s');
@@ -72,9 +72,9 @@ test.skipIf('missing' in compose)(
     const { status, text, said, all } = await watch.ended;
     expect(said).toContain('It does not run its own consumer group');
     expect(text).toMatch(
-      /Go but not checked: your topics.*your consumer groups.*ACLs.* Proved .* 0 lost, 0 duplicated.*broker-3 is back/,
+      /Inconclusive the Kafka user sees none of your topics.* 0 lost, 0 duplicated.*broker-3 is back/,
     );
-    expect(status, all).toBe(0);
+    expect(status, all).toBe(2);
     expect(all).not.toContain(password);
     expect((await admin.topicState('canary')).partitions).toHaveLength(3);
 

@@ -21,6 +21,8 @@ describe.skipIf('missing' in compose)('watch', () => {
   let project: Project;
   beforeAll(async () => {
     project = await startProject('kraft');
+    await waitUntilInSync(admin);
+    await admin.createTopic({ name: 'parcels', partitions: 3, replicationFactor: 3, config: {} });
   });
   beforeEach(() => waitUntilInSync(admin, 3_000));
   afterAll(async () => {
@@ -46,7 +48,10 @@ describe.skipIf('missing' in compose)('watch', () => {
     await client.end();
     watch.process.kill('SIGINT');
     const { status, text, all } = await watch.ended;
-    expect(status, all).toBe(0);
+    expect(status, all).toBe(1);
+    expect(watch.run().decision!.reasons).toEqual([
+      expect.stringContaining(`broker-${leader} stopped without a controlled shutdown`),
+    ]);
     expect(text).toMatch(new RegExp(`(until|elected and) broker-${leader} left the cluster`));
     expect(text).toContain('mark: a leader dies');
 
@@ -106,8 +111,8 @@ describe.skipIf('missing' in compose)('watch', () => {
   test('--for leaves a command running, and watches it to its end', async () => {
     const watch = startWatch(['--for', '1s', '--', 'sh', '-c', 'sleep 4; echo finished']);
     const { status, text } = await watch.ended;
-    expect(text).toMatch(/^finished /);
-    expect(status).toBe(0);
+    expect(text).toMatch(/^finished .*No change/);
+    expect(status).toBe(2);
     await expectNoTopic();
   });
 

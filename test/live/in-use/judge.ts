@@ -9,7 +9,7 @@ export interface Observed {
   hasSameController: boolean;
 }
 
-const exitStatuses: Record<Verdict, number> = { go: 0, 'no change': 0, 'no-go': 1, inconclusive: 2 };
+const exitStatuses: Record<Verdict, number> = { go: 0, 'no change': 2, 'no-go': 1, inconclusive: 2 };
 
 export const formatSeconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 
@@ -23,7 +23,7 @@ function isClose(outageMs: number, gapMs: number, { writeLatencyMs = 0 }: Change
 export function listMistakes(change: Change, { answer, truth, hasSameController }: Observed): string[] {
   const { run, status, firstLine, text, output } = answer;
   const verdicts: Verdict[] = change.undecidable === undefined ? [change.verdict].flat() : ['inconclusive'];
-  const exitStatus = change.exitStatus ?? exitStatuses[verdicts[0]!];
+  const exitStatus = exitStatuses[verdicts.find((each) => each === run?.decision?.verdict) ?? verdicts[0]!];
   const { verdict, reasons = [] } = run?.decision ?? {};
   const probedMs = run?.produce.longestMs ?? 0;
   const mistakes = [

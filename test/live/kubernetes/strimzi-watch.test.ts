@@ -79,9 +79,7 @@ test('a correct rolling update is Go from outside, where only ready pods are rea
     brokerSet,
     `${rollAnnotation}=true`,
   ];
-  await expectCorrectRoll(user, () =>
-    user.run('watch', ...asChaos, '--wait-for-operator', '--out', 'results', '--', ...annotate),
-  );
+  await expectCorrectRoll(user, () => user.run('watch', ...asChaos, '--out', 'results', '--', ...annotate));
 });
 
 test('a correct rolling update is Go in the Job that attach writes, with every check', async () => {

@@ -12,6 +12,7 @@ import { runMaven } from '../../../src/drivers/docker/images/maven.ts';
 import { createAuthority } from '../../../src/drivers/docker/security/certificates.ts';
 import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
 import { fetchKafka, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
+import { createTeamTopic } from './team-topic.ts';
 import { createUserFolder } from './user-folder.ts';
 
 const aws = {
@@ -99,6 +100,7 @@ describe('a broker that checks the signature', () => {
         'listener.name.iam.oauthbearer.sasl.server.callback.handler.class': 'SignatureValidator',
       },
     });
+    await createTeamTopic(kafka);
     address = `${host}:${kafka.brokers[0]!.ports.IAM}`;
   });
   afterAll(() => kafka?.[Symbol.asyncDispose]());
@@ -118,9 +120,9 @@ describe('a broker that checks the signature', () => {
   }
 
   test('lets watch in', async () => {
-    const { status, text } = await watch(aws, clientConfig, '--for', '5s', '--out', 'results');
+    const { text } = await watch(aws, clientConfig, '--for', '5s', '--out', 'results');
     expect(text).toMatch(/[1-9]\d* acknowledged, 0 lost/);
-    expect(status).toBe(0);
+    expect(text).toContain('No change');
   });
 
   test("accepts the token of AWS's Java library, from a command", async () => {

@@ -16,6 +16,7 @@ import {
   startLoginService,
   startOauthKafka,
 } from './login-service.ts';
+import { createTeamTopic } from './team-topic.ts';
 import { createUserFolder } from './user-folder.ts';
 
 const findAddress = ({ brokers }: KafkaProcesses) => `${host}:${brokers[0]!.ports.CLIENT}`;
@@ -83,6 +84,7 @@ test('a watch of five minutes outlives tokens of one minute, and a restart of on
 }, async () => {
   await using service = await startLoginService(60);
   await using kafka = await startOauthKafka(service, 3, { 'connections.max.reauth.ms': 3_600_000 });
+  await createTeamTopic(kafka);
   const user = prepareUser(service, kafka);
   // Three new brokers on a small machine are too slow for more load.
   const watch = user.watch('java', '--for', '5m', '--max-outage', '10s', '--rate', '12');
@@ -109,6 +111,7 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
   beforeAll(async () => {
     service = await startLoginService(24);
     kafka = await startOauthKafka(service, 1, { 'connections.max.reauth.ms': 8_000 });
+    await createTeamTopic(kafka);
   });
   afterAll(async () => {
     await kafka?.[Symbol.asyncDispose]();
@@ -119,10 +122,9 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
   test('no client notices that it logs in again', async () => {
     const user = prepareUser(service, kafka);
     const failuresBefore = listLoginFailures(kafka);
-    const { status } = await user.watch('librdkafka', '--for', '40s', '--client', 'kafkajs,platformatic')
-      .ended;
-    const { errors, produce, consume, clients, groups } = user.readRun('results');
-    expect([status, errors]).toEqual([0, {}]);
+    await user.watch('librdkafka', '--for', '40s', '--client', 'kafkajs,platformatic').ended;
+    const { decision, errors, produce, consume, clients, groups } = user.readRun('results');
+    expect([decision?.verdict, errors]).toEqual(['no change', {}]);
     expect(Object.keys(clients).sort()).toEqual(['kafkajs', 'platformatic']);
     const writers = [produce, consume!, ...Object.values(clients).map((each) => each.produce)];
     expect(writers.flatMap(({ partitions }) => partitions.flatMap(({ windows }) => windows))).toEqual([]);
@@ -190,8 +192,9 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
     await service.start();
     await watch.says(/the token was renewed/);
     watch.process.kill('SIGINT');
-    expect((await watch.ended).status).toBe(0);
-    expect(user.readRun('results').errors).toEqual({});
+    await watch.ended;
+    const { decision, errors } = user.readRun('results');
+    expect([decision?.verdict, errors]).toEqual(['no change', {}]);
   });
 
   test('attach and a run on the attached cluster log in', async () => {

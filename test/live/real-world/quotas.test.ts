@@ -64,14 +64,14 @@ test.each([
 ] as const)('%s is named, and causes no outage', async (key, part, byClientId) => {
   for (const [id, value] of Object.entries(byClientId))
     await setQuota(key, value, id === 'default' ? null : id);
-  const { status, text, readRun } = await watch('1m', () => sleep(quotaWindowMs));
+  const { text, readRun } = await watch('1m', () => sleep(quotaWindowMs));
   expect(text).toMatch(new RegExp(`Throttled .*a quota \\([^)]*${key}`));
   const run = readRun();
   expect(run[part]!.longestThrottledMs).toBeGreaterThan(run[part]!.thresholdMs);
   expect(run[part]!.longestMs).toBeLessThan(noiseMs);
   expect(run.errors).toEqual({});
   expect(run.otherTopics!.affected.filter(({ outageMs }) => outageMs! > noiseMs)).toEqual([]);
-  expect(status).toBe(0);
+  expect(run.decision!.verdict).toMatch(/^(go|no change)$/);
 });
 
 test('a throttle that is longer than the limit makes the verdict inconclusive', async () => {

@@ -13,6 +13,7 @@ import { createAuthority } from '../../../src/drivers/docker/security/certificat
 import { startHaproxy } from './haproxy.ts';
 import { findFreePort, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { runCli, runWatch } from './run-cli.ts';
+import { createTeamTopic } from './team-topic.ts';
 
 const quickKill = join(import.meta.dirname, '../fixtures/quick-kill.ts');
 const bootstrap = 'bootstrap.kafka.test';
@@ -45,6 +46,7 @@ beforeAll(async () => {
       },
     }),
   );
+  await createTeamTopic(kafka);
   const write = (name: string, content: string) => {
     writeFileSync(join(kafka.folder, name), content);
     return join(kafka.folder, name);

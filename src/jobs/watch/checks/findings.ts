@@ -14,6 +14,7 @@ interface Wording {
 }
 
 export const statements = {
+  'topics-visible': { title: 'Your topics were watched', subject: 'your topics' },
   'topic-records': {
     title: 'No topic lost records',
     subject: 'the records of your topics',
@@ -42,6 +43,12 @@ export const statements = {
     subject: 'the order of restarts',
     advice:
       'Wait until there are no under-replicated partitions before you stop the next broker; an open port is not enough. If you meant the restarts to overlap, add --allow overlapping-restarts.',
+  },
+  'clean-stops': {
+    title: 'No broker stopped without a controlled shutdown',
+    subject: 'how the brokers stopped',
+    advice:
+      'Stop each broker with SIGTERM, and wait until its process has exited. Check that the signal reaches the JVM, and that the grace period is long enough. If you meant to crash or disconnect a broker, add --allow unclean-stops.',
   },
   'writes-resume': {
     title: 'Your producers resumed writing',

@@ -26,7 +26,7 @@ import { collectReasons } from '../../../judge/verdicts/decide-run.ts';
 import { listJudgedOutages } from '../../../judge/verdicts/objectives/limits.ts';
 import type { StatementName } from '../evidence/finding.ts';
 import type { MeasuredChange } from '../measure.ts';
-import { listNames } from '../names.ts';
+import { listNames, nameBrokers } from '../names.ts';
 import { excuseBlindSpots, excuseDrainedBrokers } from './excuse-outages.ts';
 import { checkStatement, statements } from './findings.ts';
 
@@ -39,8 +39,7 @@ function conclude(decision: Decision, run: CheckedRun): Decision {
     return { ...decision, reasons: [...decision.reasons, ...doubts] };
   }
   if (decision.verdict !== 'go' || hasEffect(run, change)) return decision;
-  const reasons = change.isRequired ? ['--require-change was given, but Kafka showed no change'] : [];
-  return { ...decision, verdict: 'no change', reasons };
+  return { ...decision, verdict: 'no change', reasons: ['Kafka showed no change'] };
 }
 
 /** A busy machine causes shorter pauses by itself. */
@@ -147,6 +146,23 @@ function checkCommand({ endedBy, exitStatus, beganAtMs, endedAtMs }: MeasuredCha
   return { id, title, ...weighEvidence([], endedBy === null ? [] : [doubt], 'not-checked'), finding: doubt };
 }
 
+/** The health check can pass between two restarts, so the watch may have ended before the last one. */
+const watchedToEnd: Check = {
+  id: 'change-complete',
+  title: 'The change was watched to its end',
+  judge({ change }) {
+    const { command, endedBy, endedAtMs, happenings } = change!;
+    if (command === null || endedBy !== 'itself') return undefined;
+    const late = happenings.flatMap(({ what, atMs, broker }) =>
+      what === 'left' && atMs > endedAtMs! ? broker! : [],
+    );
+    if (late.length === 0) return undefined;
+    return inconclusive(
+      `${nameBrokers(new Set(late))} stopped after your command had exited, so the change may still be going on; use a command that waits for the last restart`,
+    );
+  },
+};
+
 const fromFindings = (id: StatementName): Check => ({
   id,
   title: statements[id].title,
@@ -178,6 +194,7 @@ const checks: Check[] = [
         .map(({ what }) => ({ ...inconclusive(what), isUnlisted: true })),
   },
   healthyBefore,
+  ifObserved('topics-visible'),
   fromFindings('topic-records'),
   amend(testRecords, (result, { change }) => {
     const topicRecords = checkStatement('topic-records', change!.findings);
@@ -191,6 +208,7 @@ const checks: Check[] = [
     title: 'Command succeeded',
     judge: ({ change }) => (change!.command === null ? [] : checkCommand(change!)),
   },
+  watchedToEnd,
   fromFindings('new-clients'),
   amend(sameInventory, qualifyContent),
   fromFindings('permissions-kept'),
@@ -200,6 +218,7 @@ const checks: Check[] = [
       : ifWaited(claiming('cluster healthy at the end', result), run),
   ),
   fromFindings('safe-restarts'),
+  ifObserved('clean-stops'),
   amend({ ...withinLimits, judge: checkProvenOutages }, ifWaited),
   onlyIf(({ maxOutageMs }) => maxOutageMs !== null, replicatedTopics),
   // Earlier releases did not look at producers.

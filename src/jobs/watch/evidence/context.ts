@@ -18,4 +18,4 @@ export interface ChangeTimes {
 }
 
 /** The words that switch a statement off. They have to be written out: no pattern matches them. */
-type Waiver = 'overlapping-restarts' | 'latency' | 'lost-records';
+type Waiver = 'overlapping-restarts' | 'unclean-stops' | 'latency' | 'lost-records';

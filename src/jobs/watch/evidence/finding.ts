@@ -2,11 +2,13 @@ import { z } from 'zod';
 
 /** What a verdict on a change says about the user's own topics, groups and clients. */
 export const statementNames = [
+  'topics-visible',
   'topic-records',
   'unread-records',
   'new-clients',
   'permissions-kept',
   'safe-restarts',
+  'clean-stops',
   'writes-resume',
   'groups-resume',
   'latency',

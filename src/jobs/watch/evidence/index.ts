@@ -6,13 +6,13 @@
  */
 
 import { countNeededReplicas } from '../../../model/cluster/min-isr.ts';
-import type { Partition } from '../../../model/cluster/partitions.ts';
+import { namePartition, type Partition } from '../../../model/cluster/partitions.ts';
 import { applyChanges } from '../../../model/history/changes.ts';
 import { decodeClusterStates } from '../../../model/history/cluster-state.ts';
 import type { BodyOf, Entry, Event, EventOf } from '../../../model/history/entry.ts';
 import { getWorkload, probeWorkload } from '../../../model/history/measures/workload.ts';
 import type { NewClient, Silence, WatchFacts } from '../events.ts';
-import { isJudgedTopic, matchAllowed } from '../names.ts';
+import { explainMissingTopics, hasUserTopic, isJudgedTopic, matchAllowed } from '../names.ts';
 import type { EvidenceContext } from './context.ts';
 import type { Finding } from './finding.ts';
 import { type Latency, trackLatency } from './latency.ts';
@@ -22,6 +22,7 @@ import { trackRestarts } from './restarts.ts';
 import { judgeNewClient, listEventFindings, listUnchecked } from './simple-findings.ts';
 import { type TrafficEvidence, trackTraffic } from './traffic.ts';
 import { type Truncation, trackTruncation } from './truncation.ts';
+import { trackUncleanStops } from './unclean-stops.ts';
 
 /** The stop of a broker that had none of the user's replicas. */
 export type EmptyStop = Omit<BodyOf<'empty-broker-stopped'>, 'kind'>;
@@ -60,10 +61,10 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
   const isOfUser = ({ topic }: Partition): boolean => isJudgedTopic(topic, context.isAllowed);
   // The test topic stands in for topics that cannot be seen.
   const needsStandIn = !facts.visible.allTopics || !first.partitions.values().some(isOfUser);
-  const restarts = trackRestarts(
-    context,
-    (each) => isOfUser(each) || (needsStandIn && each.topic === facts.topic),
-  );
+  const mustStaySafe = (each: Partition): boolean =>
+    isOfUser(each) || (needsStandIn && each.topic === facts.topic);
+  const restarts = trackRestarts(context, mustStaySafe);
+  const uncleanStops = trackUncleanStops(context, mustStaySafe);
   const truncation = trackTruncation(context, facts.unsupported.leaderEpochs);
   const traffic = trackTraffic(context, () => state, truncation, first);
   const latency = trackLatency(context);
@@ -71,6 +72,7 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
 
   function addState(): void {
     restarts.add(state, silent);
+    uncleanStops.add(state, silent);
     truncation.add(state, silent, countNeeded);
   }
 
@@ -78,6 +80,10 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
     latency.conclude();
     restarts.conclude();
     withdrawals.conclude(facts.limitMs ?? Infinity, facts.unsupported.acls);
+    if (![first, state].some(({ partitions }) => hasUserTopic(partitions, facts.topic))) {
+      const text = explainMissingTopics(facts.visible.allTopics);
+      findings.push({ statement: 'topics-visible', state: 'unknown', text });
+    }
     findings.push(
       ...(newClient ? [judgeNewClient(newClient, isHealthy)] : []),
       ...compareLeaders(first, state, context.isAllowed),
@@ -109,8 +115,10 @@ export function trackEvidence(facts: WatchFacts, start: EventOf<'cluster-state'>
   return {
     add(entry) {
       if (entry.type === 'event') addEvent(entry);
-      else if (entry.kind === 'produce' && entry.outcome === 'ok' && getWorkload(entry) === probeWorkload)
+      else if (entry.kind === 'produce' && entry.outcome === 'ok' && getWorkload(entry) === probeWorkload) {
         latency.add(entry);
+        uncleanStops.addWrite(namePartition(facts.topic, entry.partition), entry.invokedNs);
+      }
     },
     listFindings: () => [...truncation.listLosses(), ...findings],
     listEmptyStops: () =>

@@ -13,8 +13,6 @@ export interface Change {
   why: string;
   /** Why Kafka cannot prove the right verdict. `watch` must then answer "inconclusive", and never "go". */
   undecidable?: string;
-  /** The default is that of the verdict. */
-  exitStatus?: number;
   /** Each pattern must match one of the reasons of the verdict. */
   reasons?: RegExp[];
   /** The line with the verdict must match. */

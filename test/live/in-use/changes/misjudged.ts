@@ -114,9 +114,7 @@ export const misjudged: Change[] = [
     id: 'A7',
     name: 'the command does nothing, while a colleague creates a topic',
     verdict: 'no change',
-    why: 'The command changed nothing, and --require-change exists to catch that.',
-    exitStatus: 2,
-    options: ['--require-change'],
+    why: 'The command changed nothing, so a CI job must not pass.',
     async make({ kafka }) {
       await sleep(2_000);
       await kafka.createTopic('forecasts', { replicas: [[1, 2, 3]], config: {} });

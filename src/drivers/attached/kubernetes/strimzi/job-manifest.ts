@@ -89,7 +89,7 @@ function formatJobScript(kind: JobKind, setup: JobSetup, user: string | undefine
   const commands = {
     watch: [
       `exec kafka-chaos watch ${target} \\`,
-      '  --wait-for-operator --require-change --out results -- \\',
+      '  --out results -- \\',
       `  kubectl annotate --overwrite strimzipodset ${listBrokerSets(setup).join(' ')} ${rollAnnotation}=true`,
     ],
     run: [

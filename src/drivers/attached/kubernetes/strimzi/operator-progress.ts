@@ -21,6 +21,8 @@ const stalledAfterMs = 1_800_000;
 export interface OperatorProgress {
   /** @param state or the reason why it could not be read */
   add(state: OperatorState | Error, nowMs: number): void;
+  /** Whether its resources could be read, and have shown neither work nor a new failure. */
+  isIdle(): boolean;
   /** What the watch is waiting for, as a phrase. */
   describe(): string;
   /**
@@ -35,6 +37,7 @@ export interface OperatorProgress {
 /** Decides from a series of states whether Strimzi's operator has begun, finished or failed. */
 export function trackOperator(first: OperatorState): OperatorProgress {
   let last = first;
+  let isReadable = true;
   let hasBegun = listRequests(first).length > 0;
   let pending: string[] = [];
   let failure: string | undefined;
@@ -61,7 +64,9 @@ export function trackOperator(first: OperatorState): OperatorProgress {
   };
   return {
     describe,
+    isIdle: () => isReadable && !hasBegun && failure === undefined,
     add(state, nowMs) {
+      isReadable = !(state instanceof Error);
       if (state instanceof Error) pending = [`its resources cannot be read (${state.message})`];
       else {
         const requests = listRequests(state);
