@@ -30,16 +30,14 @@ test('without a service, no consumer has crashed', () => {
   expect(notes).toContain('Not checked: the crash of a consumer');
 });
 
-test.each([
-  ['kafka-is-away', (run: Run) => Object.assign(run.service!, { requests: {} })],
-  ['store-stays-away', (run: Run) => Object.assign(run, { experiment: 'store-is-away' })],
-])('asks for %s until the night has it', (experiment, equip) => {
-  expect(listNotes(([run]) => equip(run!))).toContain(`Run ${experiment}.`);
+test('asks for kafka-is-away until the night has it', () => {
+  const addApi = (run: Run): unknown => Object.assign(run.service!, { requests: {} });
+  expect(listNotes(([run]) => addApi(run!))).toContain('Run kafka-is-away.');
   const complete = listNotes(([first, second]) => {
-    equip(first!);
-    second!.experiment = experiment;
+    addApi(first!);
+    second!.experiment = 'kafka-is-away';
   });
-  expect(complete).not.toContain(`Run ${experiment}.`);
+  expect(complete).not.toContain('Run kafka-is-away.');
 });
 
 test.each([

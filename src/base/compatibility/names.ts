@@ -81,12 +81,11 @@ export const renameExperiment = renameWith({
   'three-zones': 'add-latency',
 });
 
-/**
- * Two experiments have become the modes of one. Their results keep their names: their faults lasted longer.
- */
+/** Experiments that have become part of another one. Their results keep their names: their methods differed. */
 export const mergeExperiment = renameWith({
   'zk-majority-down': 'drop-quorum',
   'controller-majority-down': 'drop-quorum',
+  'partitions-wait-for-refresh': 'partitions-are-added',
 });
 
 /** The built-in experiment that does today what the one of this name did. */

@@ -13,7 +13,7 @@ const chainGap: Gap = {
 
 const refreshGap: Gap = {
   subject: 'whether your service finds new partitions without a restart',
-  reason: 'that can take minutes (run partitions-wait-for-refresh)',
+  reason: 'it was restarted before it had found them',
 };
 
 const gapsOfResults: Readonly<Record<string, Gap>> = {

@@ -97,7 +97,7 @@ function listExpected({ start, input, output }: Kind): string[] {
     ...ofKafka,
     ...ofEveryService,
     ...(readsTopic ? ofConsumers : []),
-    ...(canStopStore ? ['store-is-away', 'store-hangs'] : []),
+    ...(canStopStore ? ['store-is-away', 'store-hangs', 'store-stays-away'] : []),
     ...(writesTopic ? ['send-is-rejected'] : []),
     ...(canHoldOutput ? ['service-dies-before-output'] : []),
   ];

@@ -78,7 +78,7 @@ test('a key that has moved may overtake its old partition, but not its new one',
 });
 
 test.each<[string, Timed[]]>([
-  ['run partitions-wait-for-refresh', [added, input(11), restart, output(30, 11)]],
+  ['it was restarted', [added, input(11), restart, output(30, 11)]],
   ['too few keys', [added]],
   ['keeps state for each key', [notAdded('state')]],
   ['did not see the tested service read', [notAdded('other-reader')]],

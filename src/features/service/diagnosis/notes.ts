@@ -67,11 +67,6 @@ function listUntested(runs: readonly Run[]): ListedGap[] {
       subject: 'brokers that return with other IP addresses',
       step: 'start your service with --compose',
     },
-    hasRun('store-is-away') &&
-      !hasRun('store-stays-away') && {
-        subject: 'whether your service skips records if its store is down for minutes',
-        step: 'run store-stays-away',
-      },
     runs.some(({ service }) => service?.isCapacityUnknown) && {
       subject: 'whether your service can handle the default input rate',
       reason: 'the warm-up could not measure its capacity',

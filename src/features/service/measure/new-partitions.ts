@@ -6,7 +6,7 @@ import { growthObstacles } from '../events.ts';
 export const newPartitions = z.object({
   sources: z.array(z.string()).describe('The new input partitions'),
   inputs: count('Inputs that were written to them'),
-  wasRestarted: z.boolean().describe('Whether kafka-chaos restarted the service, so that it looked for them'),
+  wasRestarted: z.boolean().describe('Whether kafka-chaos restarted the service after they were added'),
   obstacle: z
     .enum(growthObstacles)
     .optional()

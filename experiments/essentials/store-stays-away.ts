@@ -4,7 +4,9 @@ export default defineEssential({
   name: 'store-stays-away',
   shows:
     'Stops the store of your service for six minutes, which is much longer than store-is-away. A service that skips a record after its last retry loses it.',
-  suites: ['service-operations'],
+  suites: ['essentials', 'service-operations'],
+  // The quick experiments show their findings first.
+  priority: -5,
   workload: { service: { known: 'java-loop' } },
   method: [
     { do: 'inject', fault: 'stop-store' },
