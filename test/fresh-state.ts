@@ -1,5 +1,5 @@
 /**
- * Each test file gets an empty state folder. With the user's own, commands would repair the clusters recorded
+ * Each test file gets an empty state folder. With the user's own, `heal` would repair the clusters recorded
  * there.
  */
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** Files that tell the next command what a killed process has left. */
+/** Files that tell a later command what a killed process has left. */
 import { readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';

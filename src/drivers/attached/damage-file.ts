@@ -1,13 +1,17 @@
 /**
- * What is broken in an attached cluster now, in a file. If this process is killed, its watchdog or the next
- * command heals it.
+ * What is broken in an attached cluster now, in a file. If this process is killed, its watchdog or the
+ * command `heal` repairs it.
  */
-import { existsSync, rmSync } from 'node:fs';
+import { rmSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { EnvironmentError } from '../../base/errors.ts';
+import { withLock } from '../../base/lock.ts';
 import { getOwnLabel, isOwnerDead } from '../../base/process-owner.ts';
+import { programName } from '../../base/program-name.ts';
 import { readJsonIfValid } from '../../base/read-files.ts';
 import { listStateFiles, nameStateFile, writeStateFile } from '../../base/state-files.ts';
-import type { Journal, Repair } from '../../model/cluster/repairs.ts';
+import { type Journal, nameDamaged, type Repair } from '../../model/cluster/repairs.ts';
 import type { ClusterFile } from './cluster-file.ts';
 
 interface Entries {
@@ -18,11 +22,13 @@ interface Entries {
 }
 
 export interface ClusterJournal extends Journal {
-  /** Forgets the cluster, unless something is broken: the next command puts that right. */
+  /** Forgets the cluster, unless something is still broken. */
   close(): void;
   /** The repairs that are still to be done. */
   list(): readonly Repair[];
 }
+
+export const repairLock = 'repair';
 
 /** For a cluster that nobody breaks. */
 export const noJournal: Journal = { add() {}, remove() {} };
@@ -57,7 +63,11 @@ const isSame = (one: Repair, other: Repair) =>
     : isDeepStrictEqual(one, other);
 
 export interface Interrupted {
+  /** For `heal --cluster`. */
+  id: string;
   path: string;
+  /** When the run last injected or healed a fault. */
+  changedAt: Date;
   /** undefined if the file is damaged. */
   entries: Pick<Entries, 'cluster' | 'repairs'> | undefined;
   /** Forgets it. */
@@ -69,8 +79,37 @@ export function findInterrupted(): Interrupted[] {
   return listStateFiles('attached').flatMap((path) => {
     const entries = readEntries(path);
     // Its owner may have just removed it.
-    if (entries === undefined ? !existsSync(path) : !isOwnerDead(entries.owner)) return [];
-    return [{ path, entries, close: () => rmSync(path, { force: true }) }];
+    const changedAt = statSync(path, { throwIfNoEntry: false })?.mtime;
+    if (changedAt === undefined || (entries !== undefined && !isOwnerDead(entries.owner))) return [];
+    const id = basename(path, '.json');
+    return [{ id, path, changedAt, entries, close: () => rmSync(path, { force: true }) }];
+  });
+}
+
+/** Otherwise, the run has left only its own topics and groups. */
+export const hasFaults = ({ entries }: Interrupted): boolean => entries?.repairs.length !== 0;
+
+export function describeInterrupted({ id, path, changedAt, entries }: Interrupted): string {
+  const damaged = entries && [...new Set(entries.repairs.map(nameDamaged))].join(', ');
+  const faults = entries
+    ? `faults in the cluster ${entries.cluster.id}: ${damaged}`
+    : 'a damaged list of faults';
+  return `on ${changedAt.toDateString()}, an interrupted run left ${faults}. To undo them, run "${programName} heal --cluster ${id}". If somebody has repaired or changed the cluster since then, delete ${path} instead`;
+}
+
+/**
+ * Waits for a watchdog that is at work.
+ * @throws EnvironmentError if the cluster has faults of an interrupted run, which a later repair would replay
+ */
+export async function requireRepaired({ id }: ClusterFile): Promise<void> {
+  const findLeft = (): Interrupted[] => findInterrupted().filter(({ entries }) => entries?.cluster.id === id);
+  if (findLeft().length === 0) return;
+  await withLock(repairLock, async () => {
+    for (const each of findLeft()) {
+      if (hasFaults(each)) throw new EnvironmentError(describeInterrupted(each));
+      // The new run deletes those topics and groups, together with its own.
+      each.close();
+    }
   });
 }
 

@@ -21,7 +21,7 @@ import { accessTo } from './access.ts';
 import { createAttachedCluster } from './attached-cluster.ts';
 import { type ClusterFile, topologyOf } from './cluster-file.ts';
 import type { Engine } from './containers.ts';
-import { openRepairJournal } from './damage-file.ts';
+import { openRepairJournal, requireRepaired } from './damage-file.ts';
 import { checkContainers, requireExpectedCluster, requireHealthy, requireOwnNodes } from './entry-checks.ts';
 import { checkPods } from './kubernetes/attach-pods.ts';
 import { connectKubernetes } from './kubernetes/kubectl.ts';
@@ -38,6 +38,7 @@ const healthyWithinMs = { first: 5_000, later: 120_000 };
  * @throws EnvironmentError if it is not healthy, or nodes are in containers, and no engine answers
  */
 export async function attachedDriver(file: ClusterFile, say: Say): Promise<Driver> {
+  await requireRepaired(file);
   const engine = await findEngine(file, say);
   const topology = topologyOf(file);
   const access = await accessTo(file, say);
@@ -56,8 +57,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
     if (kubectl) await requireOwnNodes(() => checkPods(kubectl, file, access), withinMs, signal);
     const limits = kubectl && (await findLimits(kubectl, file));
     const temporary = engine && (await explainDataLoss(engine.docker, file));
-    // Every command begins with the repairs in the journals of dead processes.
-    const watchdog = cleanAfterThisProcess();
+    const watchdog = cleanAfterThisProcess('heal', '--cluster', id);
     const journal = openRepairJournal(id, file);
     const closeJournal = (): void => {
       journal.close();
@@ -89,7 +89,9 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
       async release() {
         const damaged = new Set(journal.list().map(nameDamaged));
         if (damaged.size > 0)
-          say(`could not heal ${[...damaged].join(', ')}; run "${programName} heal" to try again`);
+          say(
+            `could not heal ${[...damaged].join(', ')}; run "${programName} heal --cluster ${id}" to try again`,
+          );
         await using admin = openAdmin(access, 'kafka-chaos');
         try {
           // First, because clients in them could create the topics again.
@@ -98,7 +100,7 @@ export async function attachedDriver(file: ClusterFile, say: Say): Promise<Drive
           closeJournal();
         } catch (error) {
           say(
-            `the cleanup failed, and the next kafka-chaos command will retry it: ${(error as Error).message}`,
+            `the cleanup failed: ${(error as Error).message}; run "${programName} heal --cluster ${id}" to try again`,
           );
         }
       },

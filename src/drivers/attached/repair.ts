@@ -15,7 +15,7 @@ import { newClusterId } from '../docker/boot.ts';
 import { removeCluster } from '../docker/engine/leftovers.ts';
 import { accessTo } from './access.ts';
 import { createAttachedCluster } from './attached-cluster.ts';
-import { findInterrupted, type Interrupted, noJournal } from './damage-file.ts';
+import { findInterrupted, type Interrupted, noJournal, repairLock } from './damage-file.ts';
 import { findEngine } from './driver.ts';
 import { connectKubernetes } from './kubernetes/kubectl.ts';
 import { noLimits } from './kubernetes/limits.ts';
@@ -24,16 +24,20 @@ import { explainDataLoss } from './temporary-data.ts';
 
 const servesWithinMs = 120_000;
 
+/** After that, a colleague may have dealt with the fault, and a repair could undo their work. */
+const recentMs = 60 * 60_000;
+
+export const isRecent = ({ changedAt }: Interrupted): boolean => Date.now() - changedAt.getTime() < recentMs;
+
 /**
  * @returns how many clusters there were
  * @throws EnvironmentError for the first cluster that could not be healed, after all others
  */
-export const repairInterrupted = (say: Say): Promise<number> =>
+export const repairInterrupted = (isWanted: (each: Interrupted) => boolean, say: Say): Promise<number> =>
   // A command that follows a kill -9 waits for the watchdog.
-  withLock('repair', () => repairAll(say));
+  withLock(repairLock, () => repairAll(findInterrupted().filter(isWanted), say));
 
-async function repairAll(say: Say): Promise<number> {
-  const interrupted = findInterrupted();
+async function repairAll(interrupted: readonly Interrupted[], say: Say): Promise<number> {
   const failures: Error[] = [];
   for (const { path, entries, close } of interrupted) {
     if (entries === undefined) {

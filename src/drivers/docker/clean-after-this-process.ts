@@ -5,8 +5,8 @@ import { runAfterThisProcess } from '../../base/launch.ts';
 const program = fileURLToPath(new URL(`../../cli.${isInstalled ? 'js' : 'ts'}`, import.meta.url));
 
 /**
- * Heals the attached clusters of this process and removes its test clusters when it has ended, unless it is
- * disposed before. A kill -9 comes without a warning, and that is also how test runners end their processes.
+ * Runs a command of kafka-chaos when this process has ended, unless it is disposed before. A kill -9 comes
+ * without a warning, and that is also how test runners end their processes.
  */
-export const cleanAfterThisProcess = (): Disposable =>
-  runAfterThisProcess(process.execPath, program, 'clean');
+export const cleanAfterThisProcess = (...command: string[]): Disposable =>
+  runAfterThisProcess(process.execPath, program, ...command);

@@ -49,7 +49,7 @@ export function dockerDriver(docker: Docker, image: KafkaImage, toxiproxyImage: 
       progress(`booting ${pluralize(nodes.length, 'node')}`);
       const engine = await reconnect();
       using untilBooted = new DisposableStack();
-      untilBooted.use(cleanAfterThisProcess());
+      untilBooted.use(cleanAfterThisProcess('clean'));
       const cluster = await bootCluster(engine, newClusterId(), options, signal);
       const cleaning = untilBooted.move();
       const ready = nodes.length === 1 ? 'the node is ready' : `all ${nodes.length} nodes are ready`;

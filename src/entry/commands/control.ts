@@ -6,7 +6,8 @@ import { isOwnUser } from '../../base/process-owner.ts';
 import { programName } from '../../base/program-name.ts';
 import type { Say } from '../../base/say.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
-import { repairInterrupted } from '../../drivers/attached/repair.ts';
+import { describeInterrupted, findInterrupted, hasFaults } from '../../drivers/attached/damage-file.ts';
+import { isRecent, repairInterrupted } from '../../drivers/attached/repair.ts';
 import { connectEngine } from '../../drivers/docker/engine/engine.ts';
 import { findClusterResources } from '../../drivers/docker/engine/leftovers.ts';
 import { ask, type FaultStatus, socketPath } from '../library/background.ts';
@@ -32,9 +33,15 @@ export const inject: Command<'inject'> = async (
 
 /** Heals the newest fault of a kind, the faults of a node, or all faults, and returns when that is proved. */
 export const heal: Command<'heal'> = async ({ fault, ...flags }, { say }) => {
-  await repairInterrupted(say);
+  const isForAll = (flags.cluster ?? fault) === undefined;
+  const isNamed = ({ id }: { id: string }): boolean => id === flags.cluster;
+  const isOfAttached = findInterrupted().some(isNamed);
+  if (isForAll || isOfAttached) await repairInterrupted(isForAll ? isRecent : isNamed, say);
+  const left = findInterrupted().filter(hasFaults);
+  for (const each of left) say(describeInterrupted(each));
   // A machine that breaks only attached clusters may have no engine.
-  if ((flags.cluster ?? fault) === undefined && (await findClusters(say).catch(() => [])).length === 0) {
+  if (isOfAttached || (isForAll && (await findClusters(say).catch(() => [])).length === 0)) {
+    if (isForAll && left.length > 0) return exitStatus.inconclusive;
     print(flags, [], noFaults);
     return exitStatus.passed;
   }

@@ -10,7 +10,7 @@ import { rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { maskLines } from '../../base/secrets/mask-text.ts';
 import { wrapText } from '../../base/text/words.ts';
 import { version } from '../../base/version.ts';
-import { findInterrupted } from '../../drivers/attached/damage-file.ts';
+import { describeInterrupted, findInterrupted, hasFaults } from '../../drivers/attached/damage-file.ts';
 import { formatExamples, formatTerm, getTerminalWidth, wrapForTerminal } from '../../session/layout.ts';
 import type { CommandDefinition, Terminal, TypedCommand } from '../../session/options/command.ts';
 import {
@@ -41,10 +41,11 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
   };
   const program = createProgram(async (name, { config, ...request }, typed) => {
     rememberSecrets(request);
-    const { repairs, isQuick, readsResults, ignoresProject } = commands[name]!;
+    const { repairs, cleansUp, isQuick, readsResults, ignoresProject } = commands[name]!;
     if (!isQuick) await (readsResults ? loadResults() : loadExtensions());
-    if (!isQuick && !repairs && findInterrupted().length > 0) await repair(terminal);
-    if (!isQuick) for (const each of extensions) await each.cleanUp?.(terminal.say);
+    if (!isQuick && !repairs)
+      for (const each of findInterrupted().filter(hasFaults)) terminal.say(describeInterrupted(each));
+    if (cleansUp && !('dryRun' in request)) for (const each of extensions) await each.cleanUp?.(terminal.say);
     const hasProject = readsProjectFile(commands[name]!) && !ignoresProject?.(request);
     const path = hasProject ? findProjectFile(config) : undefined;
     // The request fits, because commander has it from the definition.
@@ -77,14 +78,6 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
 
 const readsProjectFile = ({ setup, listsSuites = false }: CommandDefinition): boolean =>
   setup !== undefined || listsSuites;
-
-/** A killed process may have left a cluster of others broken. */
-async function repair({ say }: Terminal): Promise<void> {
-  const { repairInterrupted } = await import('../../drivers/attached/repair.ts');
-  await repairInterrupted(say).catch((error: Error) =>
-    say(`could not heal the faults that an interrupted run left in an attached cluster: ${error.message}`),
-  );
-}
 
 async function explainUsage(
   error: CommanderError,

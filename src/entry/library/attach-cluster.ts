@@ -2,7 +2,6 @@
 import { describeRunningCluster } from '../../drivers/attached/attach.ts';
 import { readClusterFile } from '../../drivers/attached/cluster-file.ts';
 import { attachedDriver } from '../../drivers/attached/driver.ts';
-import { repairInterrupted } from '../../drivers/attached/repair.ts';
 import { type ChaosCluster, operateCluster } from './cluster.ts';
 import { sayOnStandardError } from './start-cluster.ts';
 
@@ -45,7 +44,6 @@ export async function attachCluster(
     ...wanted
   }: AttachOptions = {},
 ): Promise<ChaosCluster> {
-  await repairInterrupted(say);
   const isFile = where !== undefined && wanted.namespace === undefined && !/:\d+$/.test(where);
   const file = isFile
     ? readClusterFile(where)

@@ -89,6 +89,7 @@ export const watchCommands = {
       'watch localhost:9092 --for 10m --max-outage 5s',
       'watch --namespace kafka --kafka-user admin -- kubectl apply -f kafka.yaml',
     ],
+    cleansUp: true,
     setup: { name: 'watch', system: 'existing', objectives: 'change' },
   },
   mark: {

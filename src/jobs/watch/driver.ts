@@ -53,7 +53,7 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
     const admin = openAdmin(access, 'kafka-chaos');
     const release = async () => {
       await deleteResources(access, resources, admin).then(journal.close, ({ message }: Error) =>
-        say(`${message}; the next kafka-chaos command on this machine will retry the cleanup`),
+        say(`${message}; the next "watch" or "heal" on this machine will retry the cleanup`),
       );
       await admin.close();
     };

@@ -1,5 +1,5 @@
 /**
- * The watches of this user, a file each: `mark` finds those that run, and the next command cleans up after
+ * The watches of this user, a file each: `mark` finds those that run, and the next watch cleans up after
  * those that were killed.
  */
 import { randomUUID } from 'node:crypto';

@@ -96,7 +96,7 @@ export const clusterCommands = {
   heal: {
     summary: 'Heal the faults in a cluster that "up" started.',
     details:
-      'The command returns after it has verified that the faults are gone. It also heals faults that an interrupted run left in an attached cluster.',
+      'The command returns after it has verified that the faults are gone. Without arguments, it also heals faults that an interrupted run left in an attached cluster during the last hour. For older ones, kafka-chaos prints a name for --cluster.',
     arguments: {
       '[fault]':
         'a kind of fault, to heal only the most recent fault of this kind; or a node, to heal its faults (default: all faults)',
@@ -104,6 +104,7 @@ export const clusterCommands = {
     options: control,
     examples: ['heal', 'heal kill', 'heal broker-1'],
     repairs: true,
+    cleansUp: true,
   },
   status: {
     summary: 'Show the clusters that "up" started, their health and their faults.',

@@ -58,7 +58,12 @@ test.each(['', '{"owner":"{}","cluster":', '{}', 'null'])(
     const path = join(folder, 'kafka-chaos/attached/ab12cd34.json');
     writeFileSync(path, content);
     const said: string[] = [];
-    expect(await repairInterrupted((line) => said.push(line))).toBe(0);
+    expect(
+      await repairInterrupted(
+        () => true,
+        (line) => said.push(line),
+      ),
+    ).toBe(0);
     expect(said).toEqual([expect.stringContaining(`${path}.damaged lists the faults`)]);
     expect(findInterrupted()).toEqual([]);
     rmSync(`${path}.damaged`);

@@ -84,14 +84,14 @@ describe.skipIf('missing' in compose)('watch', () => {
     await expectNoTopic();
   });
 
-  test('after kill -9, the next command writes the report and deletes the topic', async () => {
+  test('after kill -9, "heal" writes the report and deletes the topic', async () => {
     const watch = startWatch([]);
     await watch.says(/measuring/);
     await sleep(1_000);
     watch.process.kill('SIGKILL');
     await watch.ended;
     expect(await listWatchTopics(admin)).toHaveLength(1);
-    const { stderr } = await execute(['list', 'clients'], stateEnv);
+    const { stderr } = await execute(['heal'], stateEnv);
     expect(stderr).toMatch(/was killed.*report\.html.*deleted topic/s);
     expect(watch.run().outcome).toBe('inconclusive');
     await expectNoTopic();
