@@ -26,6 +26,8 @@ const entryModules = [
   'cli',
   'index',
   'vitest',
+  'base/connect-gate/launcher',
+  'base/connect-gate/thread',
   'drivers/docker/relay/thread',
   'entry/library/background-process',
   'features/load/run/program',

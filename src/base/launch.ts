@@ -41,6 +41,12 @@ export interface Launched {
   release(): void;
 }
 
+/** Like `launch`, for a command line of the user. */
+export type LaunchCommand = (
+  command: string,
+  options: LaunchOptions & { stdio: ['ignore' | 'pipe', 'pipe', 'pipe'] },
+) => Launched;
+
 const shutdownMs = 5_000;
 const blockAtMostMs = 30_000;
 

@@ -1,2 +1,2 @@
-/** @param host a name or an address, as in a URL */
-export const isLoopback = (host: string): boolean => /^(localhost|127\.[\d.]+|\[::1\])$/.test(host);
+/** @param host a name or an address */
+export const isLoopback = (host: string): boolean => /^(localhost|127\.[\d.]+|\[::1\]|::1)$/.test(host);

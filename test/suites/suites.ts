@@ -61,7 +61,7 @@ export const slowSuites: readonly LiveSuite[] = [
   }),
   suite(
     'services',
-    'services in Compose: planted bugs, isolation, TLS and Debezium (needs JDK 25 and Maven)',
+    'services in Compose: planted bugs, isolation, TLS and Debezium (needs JDK 25, Maven, iproute2 and root)',
   ),
   suite('load', 'runs under load: their numbers, verdicts and refusals'),
   suite('records', 'Avro, Protobuf and dead letters (needs Python, PostgreSQL, JDK 25 and Maven)'),

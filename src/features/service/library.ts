@@ -137,7 +137,9 @@ async function startServiceTest(
       record: (entry) => entries.push(entry),
       say: (sentence) => process.emitWarning(`service with output in ${sinks}: ${sentence}`),
       logFileOf:
-        logFile === undefined ? undefined : (number) => (number === 1 ? logFile : `${logFile}.${number}`),
+        logFile === undefined
+          ? undefined
+          : (number) => (number === 1 || number === '*' ? logFile : `${logFile}.${number}`),
     },
     // The test names its guarantee only at the end, so the warm-up must accept what the weaker one allows.
     { ...options, abortedInput, command: start, input: [input].flat(), expect: 'at-least-once' },

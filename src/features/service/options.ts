@@ -154,6 +154,12 @@ export const serviceRecords = {
     ),
   ),
   ...ownServiceRecords,
+  allowHost: commaSeparated(
+    text(
+      '<hosts>',
+      'host names, IP addresses or ranges beyond this machine that may receive test records, from your service or as --input; a connection to any other host stops the run',
+    ),
+  ),
   instances: option(
     '<n>',
     'number of instances of the service to start (default: 1, unless the experiment needs more)',

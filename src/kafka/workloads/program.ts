@@ -5,8 +5,9 @@ import { tryLock } from '../../base/lock.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import { writeClientFiles } from '../access/client-files.ts';
+import { anyHost } from './allowed-hosts.ts';
+import { guardConnections } from './connection-guard.ts';
 import { fetchHealth } from './fetch-health.ts';
-import { guardAgainstOtherClusters } from './other-clusters.ts';
 import { explainFailedStart } from './start-failure.ts';
 import { supervise } from './supervise.ts';
 
@@ -68,11 +69,13 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
   });
   cleanUp.defer(program.close);
   let refusal: Error | undefined;
-  const onFound = (error: Error): void => {
+  const onRefusal = (error: Error): void => {
     refusal = error;
     if (isReady) onOtherCluster!(error);
   };
-  cleanUp.use(onOtherCluster && guardAgainstOtherClusters(program, access, onFound));
+  // It gets no test records, so only its real cluster is a danger.
+  if (onOtherCluster !== undefined)
+    cleanUp.use(await guardConnections(access, { allowedHosts: [anyHost], onRefusal })).watch(program);
 
   const findState = async () => {
     if (refusal !== undefined) return 'failed';

@@ -1,7 +1,7 @@
 /** Runs a command of the user, and like a supervisor starts it again when it has ended. */
 
 import { createInterface } from 'node:readline';
-import { type Launched, launch } from '../../base/launch.ts';
+import { type LaunchCommand, type Launched, launch } from '../../base/launch.ts';
 import type {
   ControlledProcess,
   InstanceRequest,
@@ -12,6 +12,7 @@ import { type LogPath, openLogFile } from './log-file.ts';
 export interface SuperviseOptions extends InstanceRequest {
   /** Gets the output of the program. */
   logFile?: LogPath;
+  launchCommand?: LaunchCommand | undefined;
 }
 
 export interface Supervised extends ControlledProcess {
@@ -24,7 +25,8 @@ export interface Supervised extends ControlledProcess {
 
 const restartAfterMs = 1_000;
 
-export function supervise({ command, environment, logFile, onLine, onExit }: SuperviseOptions): Supervised {
+export function supervise(options: SuperviseOptions): Supervised {
+  const { command, environment, logFile, onLine, onExit, launchCommand = launch } = options;
   const log = openLogFile(logFile);
   let current: Launched | undefined;
   /** Also of shells that have ended, and left programs behind. */
@@ -34,7 +36,7 @@ export function supervise({ command, environment, logFile, onLine, onExit }: Sup
   const start = () => {
     if (current !== undefined || isClosed) return;
     const env = { ...process.env, ...environment };
-    const started = launch(command, { group: 'dependent', env, stdio: ['ignore', 'pipe', 'pipe'] });
+    const started = launchCommand(command, { group: 'dependent', env, stdio: ['ignore', 'pipe', 'pipe'] });
     current = started;
     groups = [...groups.filter((group) => group.signal(0)), started];
     for (const output of [started.child.stdout!, started.child.stderr!]) {

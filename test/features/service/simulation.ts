@@ -115,6 +115,9 @@ export async function simulate(
   const defaults = { input: ['in'], output: 'out', instances: 1, record: '{"id":"{id}"}', rate: 20 };
   const rules = { expect: 'exactly-once', anyOrder: true, abortedInput: false, patienceMs: 120_000 } as const;
   const run = createRun(world.clients);
-  const service = await passTime(startService(run.scene, { ...defaults, ...rules, ...options }));
+  // Like a built-in service, it opens no connections that would need a guard.
+  const service = await passTime(
+    startService(run.scene, { known: 'simulated', ...defaults, ...rules, ...options }),
+  );
   return { ...run, service, world };
 }

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { describeEnding } from '../../../base/launch.ts';
+import { describeEnding, type LaunchCommand } from '../../../base/launch.ts';
 import { lastLines } from '../../../base/run-command.ts';
 import { maskText } from '../../../base/secrets/mask-text.ts';
 import { formatDuration } from '../../../base/text/words.ts';
@@ -97,13 +97,19 @@ export function openHttpSender(
   };
 }
 
-/** Only the exit status 0 is an acknowledgement. A command that fails may have written its input before. */
+/**
+ * Only the exit status 0 is an acknowledgement. A command that fails may have written its input before.
+ * @param launchGuarded starts the command until it has succeeded once. The guard costs more processor time than
+ *   most commands, and each run of the command has the same addresses.
+ */
 export function openCommandSender(
   text: string,
   format: Pick<RecordFormat, 'fill' | 'returned'>,
   context: CommandContext & { signal: AbortSignal },
+  launchGuarded?: LaunchCommand,
 ): InputSender {
   const { service, line } = parseCommand(text);
+  let launchLocally = launchGuarded;
   return {
     name: commandInlet,
     // Commands that pile up on a slow machine would take the processors from the brokers.
@@ -112,7 +118,7 @@ export function openCommandSender(
     async send({ value }, number) {
       using expected = format.returned?.expect(number);
       const timeout = AbortSignal.timeout(answerWithinMs);
-      const options = { input: value, signal: AbortSignal.any([context.signal, timeout]) };
+      const options = { input: value, signal: AbortSignal.any([context.signal, timeout]), launchLocally };
       try {
         const command = { service, line: format.fill(line, number) };
         const { ending, stdout, stderr } = await launchCommand(command, context, options);
@@ -120,6 +126,7 @@ export function openCommandSender(
           throw new Error(`it did not finish within ${formatDuration(answerWithinMs)}`);
         if (ending.status !== 0)
           throw new Error(`it ${describeEnding(ending)}: ${lastLines(maskText(stderr || stdout))}`);
+        launchLocally = undefined;
         expected?.read({ body: stdout });
         return { outcome: 'ok' };
       } catch (error) {

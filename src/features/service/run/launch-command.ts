@@ -1,4 +1,4 @@
-import { type Ending, launch } from '../../../base/launch.ts';
+import { type Ending, type LaunchCommand, launch } from '../../../base/launch.ts';
 import { unlessAborted } from '../../../base/promises.ts';
 import { type Command, listServiceAddresses } from '../command.ts';
 import type { ServiceReach } from './service-control.ts';
@@ -15,6 +15,8 @@ interface CommandOptions {
   /** Further variables for a command on this machine. */
   environment?: Readonly<Record<string, string>>;
   mayCreate?: boolean;
+  /** Starts a command on this machine. */
+  launchLocally?: LaunchCommand | undefined;
 }
 
 interface CommandResult {
@@ -28,15 +30,18 @@ interface CommandResult {
 export async function launchCommand(
   { service, line }: Command,
   { reach, variables }: CommandContext,
-  { signal, input, environment, mayCreate = false }: CommandOptions,
+  { signal, input, environment, mayCreate = false, launchLocally = launch }: CommandOptions,
 ): Promise<CommandResult> {
   const mapping: Promise<string | readonly string[]> =
     service === undefined ? mapAddresses(line, reach) : reach.enter!({ service, line, variables, mayCreate });
-  const { child, closed, end } = launch(await unlessAborted(mapping, signal), {
+  const command = await unlessAborted(mapping, signal);
+  const options: Parameters<LaunchCommand>[1] = {
     group: 'dependent',
     env: { ...process.env, ...environment, ...variables },
     stdio: [input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
-  });
+  };
+  const { child, closed, end } =
+    typeof command === 'string' ? launchLocally(command, options) : launch(command, options);
   child.stdin?.end(input);
   const printed = { stdout: '', stderr: '' };
   for (const stream of ['stdout', 'stderr'] as const)

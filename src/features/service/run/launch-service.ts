@@ -1,6 +1,7 @@
 /** Opens the ways into and out of a service, and starts its first instance. No input is sent yet. */
 
 import { StartError, UsageError } from '../../../base/errors.ts';
+import { type ConnectionGuard, guardConnections } from '../../../kafka/workloads/connection-guard.ts';
 import { isExisting } from '../../../model/cluster/cluster.ts';
 import { findEndpoint } from '../endpoint.ts';
 import { minStepLimitMs, prepareRenewal, runStep, type StepContext } from './after-start.ts';
@@ -12,11 +13,12 @@ import { openInputs } from './inputs.ts';
 import { type Instances, startInstances } from './instances.ts';
 import { followOutputs } from './outputs.ts';
 import { type PendingInputs, trackPendingInputs } from './pending-inputs.ts';
+import { pointToLog } from './point-to-log.ts';
 import { recordWire } from './record-wire.ts';
 import { createRecordFormat, type RecordFormat } from './records.ts';
 import { trackReturnedIds } from './returned-ids.ts';
 import { type Runtime, runAsProcesses, runBesideProject, runInCompose } from './runtime.ts';
-import { localReach } from './service-control.ts';
+import { localReach, type ServiceReach } from './service-control.ts';
 import type { ServiceContext, ServiceOptions } from './service-options.ts';
 import { countMostPartitions, listTopics, openTopic, requireTopic } from './topics.ts';
 import { listTokenSteps, readVariables } from './variables.ts';
@@ -68,8 +70,14 @@ export async function launchService(
     lastLine.add(line);
     checkKeys?.(line);
   };
-  const runtime = cleanUp.use(await openRuntime({ ...context, ...currentRun, onServiceLine }, options));
+  const guard = cleanUp.use(
+    await openGuard(context, options, (error) => fail(pointToLog(error, currentRun))),
+  );
+  const runtime = cleanUp.use(
+    await openRuntime({ ...context, ...currentRun, onServiceLine, guard }, options),
+  );
   const reach = runtime?.reach ?? localReach;
+  const reachToWrite = guard ? limitReach(reach, guard) : reach;
 
   // 3. Its outputs and its inputs.
   const outputs = await followOutputs(
@@ -79,10 +87,11 @@ export async function launchService(
   cleanUp.defer(outputs.stop);
   const atMostMs = Math.max(patienceMs, minStepLimitMs);
   const stepContext = { ...currentRun, reach, variables, atMostMs, access: cluster.clientAccess };
+  const renewTokens = prepareRenewal(listTokenSteps(options), stepContext);
   const sender = endpoint
-    ? openHttpSender(endpoint, format, stepContext, prepareRenewal(listTokenSteps(options), stepContext))
+    ? openHttpSender(endpoint, format, { ...stepContext, reach: reachToWrite }, renewTokens)
     : options.inputCommand
-      ? openCommandSender(options.inputCommand, format, stepContext)
+      ? openCommandSender(options.inputCommand, format, stepContext, guard?.launch)
       : await openTopicSender(access, inputTopics);
   const inputs = openInputs(clock, {
     ...{ access, sender, format },
@@ -107,7 +116,7 @@ export async function launchService(
   await runStepsAfterStart(options.afterStart ?? [], started, stepContext);
   if (options.schemaRegistry !== undefined)
     await format.useRegistry({
-      ...{ url: options.schemaRegistry, reach, signal },
+      ...{ url: options.schemaRegistry, reach: reachToWrite, signal },
       mayRegister: !isExisting(cluster),
       startsWithinMs: Math.max(patienceMs, defaultStartMs),
     });
@@ -117,6 +126,26 @@ export async function launchService(
     ...{ currentRun, wire, groups, runtime, startedAtMs, getLastLine: lastLine.get },
   };
 }
+
+async function openGuard(
+  { cluster }: ServiceContext,
+  { known, allowedHosts }: ServiceOptions,
+  onRefusal: (error: Error) => void,
+): Promise<ConnectionGuard | undefined> {
+  // On an existing cluster, the user has chosen to test the real system. A built-in service has no store.
+  if (isExisting(cluster) || known !== undefined) return undefined;
+  return await guardConnections(cluster.wire?.access ?? cluster.clientAccess, { allowedHosts, onRefusal });
+}
+
+const limitReach = (reach: ServiceReach, guard: ConnectionGuard): ServiceReach => ({
+  ...reach,
+  async mapUrl(url) {
+    const mapped = await reach.mapUrl(url);
+    // Only the addresses of the copy of a Compose project are mapped.
+    if (mapped === url) await guard.requireAllowed(url);
+    return mapped;
+  },
+});
 
 async function runStepsAfterStart(
   steps: readonly string[],
@@ -133,7 +162,7 @@ async function runStepsAfterStart(
 
 /** @returns undefined for a service that runs already */
 async function openRuntime(
-  context: ServiceContext & Pick<CurrentRun, 'emit' | 'fail'>,
+  context: ServiceContext & Pick<CurrentRun, 'emit'> & { guard: ConnectionGuard | undefined },
   { project, command, containers, input, output = [] }: ServiceOptions,
 ): Promise<Runtime | undefined> {
   const { cluster, clientSettings } = context;
@@ -146,9 +175,7 @@ async function openRuntime(
     KAFKA_CHAOS_PRODUCER_SETTINGS: JSON.stringify(clientSettings?.producer ?? {}),
   };
   const access = cluster.wire?.access ?? cluster.clientAccess;
-  // An existing cluster can have further listeners.
-  const onOtherCluster = isExisting(cluster) ? undefined : context.fail;
-  const processes = runAsProcesses(command, access, variables, { ...context, onOtherCluster }, containers);
+  const processes = runAsProcesses(command, access, variables, context, containers);
   return containersOfProject ? runBesideProject(processes, containersOfProject) : processes;
 }
 

@@ -2,8 +2,8 @@ import { StartError, UsageError } from '../../../base/errors.ts';
 import { readGroupUsage } from '../../../base/process-usage.ts';
 import type { Say } from '../../../base/say.ts';
 import { writeClientFiles } from '../../../kafka/access/client-files.ts';
+import type { ConnectionGuard } from '../../../kafka/workloads/connection-guard.ts';
 import { openLogFile } from '../../../kafka/workloads/log-file.ts';
-import { guardAgainstOtherClusters } from '../../../kafka/workloads/other-clusters.ts';
 import { holdsKafkaClients } from '../../../kafka/workloads/signal-reach.ts';
 import { explainFailedStart, findCause } from '../../../kafka/workloads/start-failure.ts';
 import { type Supervised, superviseIn } from '../../../kafka/workloads/supervise.ts';
@@ -35,24 +35,22 @@ export interface RuntimeContext {
 }
 
 interface ProcessContext extends Pick<RuntimeContext, 'logFileOf' | 'emit' | 'onServiceLine'> {
-  /** With it, an instance is killed if it connects to another cluster. */
-  onOtherCluster?: ((error: Error) => void) | undefined;
+  guard?: ConnectionGuard | undefined;
 }
 
 export function runAsProcesses(
   command: string,
   access: Access,
   variables: Readonly<Record<string, string>>,
-  { logFileOf, emit, onServiceLine, onOtherCluster }: ProcessContext,
+  { logFileOf, emit, onServiceLine, guard }: ProcessContext,
   containers?: ProgramContainers,
 ): Runtime {
   const files = writeClientFiles(access);
   const processes: Supervised[] = [];
-  const all = {
+  guard?.watch({
     listGroups: () => processes.flatMap((instance) => instance.listGroups()),
-    end: (signal: 'SIGKILL') => Promise.all(processes.map((instance) => instance.end(signal))),
-  };
-  const guard = onOtherCluster && guardAgainstOtherClusters(all, access, onOtherCluster);
+    end: (signal) => Promise.all(processes.map((instance) => instance.end(signal))),
+  });
   const recordError = recordErrors('the service', emit);
   const onLine = (line: string): void => {
     recordError(line);
@@ -75,6 +73,7 @@ export function runAsProcesses(
         logFile: () => logFileOf?.(number),
         onLine,
         onExit,
+        launchCommand: guard?.launch,
       });
       processes.push(instance);
       return {
@@ -90,7 +89,6 @@ export function runAsProcesses(
       explainFailedStart({ problem, output: processes[0]!.lastOutput(), logFile: logFileOf?.(1), access }),
     async [Symbol.asyncDispose]() {
       await Promise.all(processes.map((instance) => instance.close()));
-      guard?.[Symbol.dispose]();
       files[Symbol.dispose]();
     },
   };

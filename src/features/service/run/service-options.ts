@@ -18,6 +18,9 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   afterStart?: readonly string[] | undefined;
   /** A command line for the shell. Missing for a service that runs already. */
   command?: string | undefined;
+  /** The name of a built-in service. */
+  known?: string | undefined;
+  allowedHosts?: readonly string[] | undefined;
   /** Where the command of a built-in service runs, if not on this machine. */
   containers?: ProgramContainers | undefined;
   /** Instead of a command. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { isLoopback } from '../../../../base/loopback.ts';
 import type { Say } from '../../../../base/say.ts';
+import { allowedHost } from '../../../../kafka/workloads/allowed-hosts.ts';
 import { milliseconds } from '../../../../runner/experiment/data-file.ts';
 import type { WrittenExpectation } from '../../../../runner/experiment/expectation.ts';
 import { parseCommand } from '../../command.ts';
@@ -64,6 +65,8 @@ export const serviceFields = {
   schemaRegistry: z
     .url({ protocol: /^https?$/, error: 'is not a URL such as http://127.0.0.1:8081' })
     .optional(),
+  /** Host names, IP addresses or ranges beyond this machine that may receive test records. `*` allows all. */
+  allowedHosts: z.array(allowedHost).optional(),
   /** How many processes of the service share the work. */
   instances: z.int().min(1).max(10).default(1),
   /** Input records per second. */

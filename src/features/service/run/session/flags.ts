@@ -63,6 +63,7 @@ export function findService(flags: Flags): TeamService | undefined {
 const optionOf: Readonly<Record<string, string>> = {
   command: 'serviceCommand',
   rate: 'inputRate',
+  allowedHosts: 'allowHost',
   dependencies: 'dependency',
   recordHeaders: 'recordHeader',
   patienceMs: 'patience',
@@ -119,6 +120,7 @@ export function readServiceFlags(
     composeUp: splitNames(flags.composeUp),
     store: flags.store,
     dependencies: splitNames(flags.dependency),
+    allowedHosts: splitNames(flags.allowHost),
     results: flags.results,
     record: flags.record,
     afterStart: flags.afterStart,

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { hasProcFolder } from '../../../src/base/process-table.ts';
 import { runAsProcesses } from '../../../src/features/service/run/runtime.ts';
+import { guardConnections } from '../../../src/kafka/workloads/connection-guard.ts';
 import { startProgram } from '../../../src/kafka/workloads/program.ts';
 import { choosePort } from '../../choose-port.ts';
 
@@ -32,7 +33,9 @@ const toCommand = (script: string): string => `exec "${process.execPath}" -e "${
 async function startService(port: number, bootstrapServers: string[] = []) {
   const connected = Promise.withResolvers<unknown>();
   const found = Promise.withResolvers<Error>();
-  const scene = { emit() {}, onServiceLine: connected.resolve, onOtherCluster: found.resolve };
+  const guard = await guardConnections({ bootstrapServers }, { onRefusal: found.resolve });
+  onTestFinished(() => guard[Symbol.asyncDispose]());
+  const scene = { emit() {}, onServiceLine: connected.resolve, guard };
   const runtime = runAsProcesses(toCommand(connectTo(port)), { bootstrapServers }, {}, scene);
   onTestFinished(() => runtime[Symbol.asyncDispose]());
   const instance = await runtime.addInstance(() => {});
