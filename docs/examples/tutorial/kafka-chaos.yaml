@@ -8,5 +8,4 @@ output: invoices
 # A valid input. Each record gets a new {id}.
 record: '{"id":"{id}","cents":1990}'
 
-expect: at-least-once # or exactly-once
 max-outage: 30s
