@@ -1,4 +1,6 @@
-/** A server beyond this machine, as a service sees it: in a network namespace of its own, behind a veth pair. */
+/**
+ * A server beyond this machine, as a service sees it: in a network namespace of its own, behind a veth pair.
+ */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';

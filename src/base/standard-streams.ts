@@ -1,4 +1,6 @@
-/** Notices output that was lost, such as on a full disk. Node reports that only as an event, or not at all. */
+/**
+ * Notices output that was lost, such as on a full disk. Node reports that only as an event, or not at all.
+ */
 import { fstatSync, writeFileSync } from 'node:fs';
 
 /**

@@ -9,6 +9,7 @@ import type { Results } from '../judge/formats/suite-json.ts';
 import { modeNames } from '../model/cluster/mode.ts';
 import { parseSettings } from '../model/cluster/settings.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
+import { recoversByItself } from '../runner/experiment/essential.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { changePauses } from '../runner/experiment/fault-duration.ts';
 import { explainUnfit } from '../runner/experiment/fits.ts';
@@ -185,6 +186,12 @@ async function listRuns(
     throw new UsageError(
       `this shard is empty: there are more shards than runs (${whole.length} for ${what})`,
     );
+  for (const { name } of new Set(runs.map(({ experiment }) => experiment).filter(cannotPass)))
+    say(
+      wrapForTerminal(
+        `${name} fails with any max-outage until you add it to "accept", because no timeout ends its outage`,
+      ),
+    );
   if (request.keep && runs.length > 1) {
     say(
       `there are ${runs.length} runs, and --keep keeps only the cluster of the last run; use --mode to select a single run`,
@@ -204,6 +211,9 @@ const listTypedAttacks = (typed: readonly string[]): Promise<ReturnType<typeof s
     typed.map(splitAttackName).filter(({ service }) => service !== undefined),
     async ({ experiment, service }) => ({ experiment: (await loadExperiment(experiment)).name, service }),
   );
+
+const cannotPass = ({ outlastsTimeouts, expectations }: Experiment): boolean =>
+  outlastsTimeouts && expectations.some(({ measure }) => measure === recoversByItself.measure);
 
 const byPriority = (a: Planned, b: Planned): number =>
   (b.experiment.priority ?? 0) - (a.experiment.priority ?? 0);

@@ -93,7 +93,7 @@ export function explainUnsuitable(
     .find(Boolean);
   if (unsuitable !== undefined) return unsuitable;
   const isNight = includesNight(request.suite, project) || breaksService(experiment);
-  if (request.cluster !== undefined && isNight && exceedsTolerance(experiment))
+  if (request.cluster !== undefined && (isNight || workload.isLight) && exceedsTolerance(experiment))
     return 'it stops more nodes than your cluster can tolerate (to run it anyway, name it)';
   const isOneNode = request.brokers === 1 && `${request.mode}` === 'kraft-combined';
   if (

@@ -118,7 +118,7 @@ describe('a service', () => {
     await stage.run();
     expect(vi.mocked(startService).mock.lastCall).toMatchObject([
       { shape: { partitions: 3, replicationFactor: 3 } },
-      { input: ['in'], output: 'out', expect: 'exactly-once' },
+      { input: ['in'], output: 'out' },
     ]);
     expect(stage.trace).toContain('wait for output');
   });

@@ -81,7 +81,9 @@ export const renameExperiment = renameWith({
   'three-zones': 'add-latency',
 });
 
-/** Experiments that have become part of another one. Their results keep their names: their methods differed. */
+/**
+ * Experiments that have become part of another one. Their results keep their names: their methods differed.
+ */
 export const mergeExperiment = renameWith({
   'zk-majority-down': 'drop-quorum',
   'controller-majority-down': 'drop-quorum',

@@ -1,7 +1,7 @@
 /**
  * Decides on each TCP connection of a command before its first packet leaves, in any language and without
- * privileges. The kernel holds back the command's `connect` calls until a thread of this process answers them.
- * The gate prevents accidents. It is no sandbox for a program that tries to get around it.
+ * privileges. The kernel holds back the command's `connect` calls until a thread of this process answers
+ * them. The gate prevents accidents. It is no sandbox for a program that tries to get around it.
  */
 import { once } from 'node:events';
 import { isBuiltin } from 'node:module';

@@ -1,6 +1,6 @@
 /**
- * The calls of 64-bit Linux that Node lacks, as described in seccomp_unotify(2) and unix(7). Only the launcher
- * and the thread import this file, because Node warns that `node:ffi` is experimental.
+ * The calls of 64-bit Linux that Node lacks, as described in seccomp_unotify(2) and unix(7). Only the
+ * launcher and the thread import this file, because Node warns that `node:ffi` is experimental.
  */
 import { dlopen, getRawPointer } from 'node:ffi';
 

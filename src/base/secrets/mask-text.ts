@@ -1,6 +1,6 @@
 /**
- * Removes secrets and escape codes from text. Mask a text before it is wrapped or shortened, which can split a
- * secret.
+ * Removes secrets and escape codes from text. Mask a text before it is wrapped or shortened, which can split
+ * a secret.
  */
 import { formatCommand } from '../format-command.ts';
 import type { Say } from '../say.ts';

@@ -17,7 +17,9 @@ export interface Operator {
 }
 
 export interface FollowedOperator extends Disposable {
-  /** Returns when the operator has finished, or is not needed. In every other case, it reports a doubt first. */
+  /**
+   * Returns when the operator has finished, or is not needed. In every other case, it reports a doubt first.
+   */
   waitUntilFinished(beginsWithinMs: number, signal: AbortSignal): Promise<void>;
 }
 

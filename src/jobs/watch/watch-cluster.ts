@@ -43,7 +43,10 @@ const listProjectOptions = () => [
 const optionsSchema = z.strictObject({
   /** The path of a project file, with your limits and the section `watch`. Options override it. */
   config: z.string().optional(),
-  /** Whether `result` waits for Strimzi's operator even if it has no work yet. It always waits for pending work. */
+  /**
+   * Whether `result` waits for Strimzi's operator even if it has no work yet. It always waits for pending
+   * work.
+   */
   waitForOperator: z.boolean().optional(),
   /** Path of a `client.properties` file, if clients need certificates or a login. */
   clientConfig: z.string().optional(),

@@ -1,6 +1,6 @@
 /**
- * What one run proves. Two doubts can justify another run: a failure may be due to chance, or it may depend on
- * the earlier failures that the same service had been through.
+ * What one run proves. Two doubts can justify another run: a failure may be due to chance, or it may depend
+ * on the earlier failures that the same service had been through.
  */
 
 import { findServiceFacts } from '../extensions/installed.ts';

@@ -1,6 +1,6 @@
 /**
- * Notices nodes that somebody else has ended, such as `docker kill` in another shell, or the kernel for lack of
- * memory: the run would blame Kafka for their outages.
+ * Notices nodes that somebody else has ended, such as `docker kill` in another shell, or the kernel for lack
+ * of memory: the run would blame Kafka for their outages.
  */
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';

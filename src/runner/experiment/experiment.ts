@@ -87,8 +87,8 @@ export const experimentSchema = z.strictObject({
   /** Its steps decide how long the outage lasts, so `--max-outage` does not apply. */
   forcesOutage: z.boolean().default(false),
   /**
-   * No timeout ends its outage, which lasts as long as the fault. With `--max-outage`, the run fails until the
-   * project file accepts the experiment.
+   * No timeout ends its outage, which lasts as long as the fault. With `--max-outage`, the run fails until
+   * the project file accepts the experiment.
    */
   outlastsTimeouts: z.boolean().default(false),
   /**

@@ -52,13 +52,17 @@ export interface CommandDefinition {
   listsSuites?: boolean;
   /** Whether the request has nothing to do with the project, so that the file is not read. */
   ignoresProject?(request: object): boolean;
-  /** Whether it heals attached clusters that killed processes have left broken. Other commands only name them. */
+  /**
+   * Whether it heals attached clusters that killed processes have left broken. Other commands only name them.
+   */
   repairs?: boolean;
   /** Whether it first lets the extensions clean up after killed processes, unless it is a dry run. */
   cleansUp?: boolean;
   /** Whether it only reads results, and so does not wait for the code that plans and executes runs. */
   readsResults?: boolean;
-  /** Whether it must not lose time by loading extensions, or by looking for the faults of killed processes. */
+  /**
+   * Whether it must not lose time by loading extensions, or by looking for the faults of killed processes.
+   */
   isQuick?: boolean;
 }
 

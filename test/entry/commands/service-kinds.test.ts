@@ -74,10 +74,12 @@ const ofKafka = [
   'broker-misses-changes',
   ...['controller-crashes', 'disk-is-full', 'disk-is-slow', 'drop-quorum', 'not-enough-replicas'],
   'follower-falls-behind',
+  'all-brokers-crash',
+  'stalled-disk',
 ];
 const ofEveryService = [
   ...['service-crashes', 'service-is-deployed', 'service-dies-before-commit', 'service-starts-without-kafka'],
-  ...['all-brokers-crash', 'broker-stops-while-idle', 'coordinator-crashes', 'coordinator-is-slow'],
+  ...['broker-stops-while-idle', 'coordinator-crashes', 'coordinator-is-slow'],
   ...['fetch-is-rejected', 'instance-joins-and-leaves', 'service-restarts-at-rest'],
 ];
 const ofConsumers = [

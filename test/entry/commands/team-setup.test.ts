@@ -43,7 +43,8 @@ test.each([
   'bisect kill-leader --good 4.3.1 --bad 4.4.0',
   'upgrade --from 3.9.2 --to 4.4.0',
 ])("%s takes the team's settings, topics and client settings", async (command) => {
-  const { plan } = await dryRun(...command.split(' '), ...setup);
+  const accept = project('accept: { upgrade: { findings: [weak-acks], why: only clicks } }');
+  const { plan } = await dryRun(...command.split(' '), ...setup, ...accept);
   for (const part of ['log.retention.hours=48', 'clicks: ', 'request.timeout.ms=7777', 'acks=1'])
     expect(plan).toContain(part);
   expect(plan).not.toMatch(/node\.id=|broker\.rack=/);
@@ -90,15 +91,21 @@ test('a suite skips what has no room for a load', async () => {
 test('a bare run chooses the essentials that fit the project', async () => {
   const few = await dryRun('run', ...project('mode: kraft'));
   expect(few.names).toEqual([
-    ...['broker-hangs', 'add-latency', 'broker-crashes', 'broker-is-cut-off', 'broker-misses-changes'],
-    'brokers-restart',
+    ...['all-brokers-crash', 'broker-hangs', 'coordinator-crashes', 'add-latency', 'broker-crashes'],
     ...[
+      'broker-is-cut-off',
+      'broker-misses-changes',
+      'brokers-restart',
+      'client-crashes',
       'controller-crashes',
+    ],
+    ...[
       'disk-is-full',
       'disk-is-slow',
       'drop-quorum',
       'follower-falls-behind',
       'not-enough-replicas',
+      'stalled-disk',
     ],
   ]);
   expect(few.plan).not.toContain('kafkajs');

@@ -14,7 +14,7 @@ test('a mark is one line of plain text, and none is added after the end', () => 
     appendFileSync(path, 'Knoten geleert ✓\r\n\n');
     expect(addMark('two\nlines \u001b[2J')).toBe(1);
   }
-  expect(marks).toEqual(['Knoten geleert ✓', 'two lines [2J']);
+  expect(marks).toEqual(['Knoten geleert ✓', 'two lines']);
   expect(addMark('late')).toBe(0);
   expect(existsSync(path)).toBe(false);
 });

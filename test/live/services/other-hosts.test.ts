@@ -1,4 +1,6 @@
-/** A service that also writes each order to a database beyond this machine. The test needs root and iproute2. */
+/**
+ * A service that also writes each order to a database beyond this machine. The test needs root and iproute2.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,7 +8,9 @@ import { createFolder } from '../../jobs/init/folder.ts';
 import { canCreateNamespaces, type NamespaceServer, startNamespaceServer } from '../../namespace-server.ts';
 import { execute, resultsFolder } from '../program.ts';
 
-/** It connects only when it has an order, and only for a moment. The address is in its inherited environment. */
+/**
+ * It connects only when it has an order, and only for a moment. The address is in its inherited environment.
+ */
 const service = `
 import { connect } from 'node:net';
 import kafkajs from '${import.meta.resolve('kafkajs')}';

@@ -89,6 +89,7 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   'record-schema': ['order.proto', service],
   'schema-registry': ['http://127.0.0.1:8081', { ...service, 'record-schema': 'order.proto' }],
   expect: ['at-least-once', service],
+  'allow-host': ['db.invalid', service],
   'any-order': [true, service],
   'input-rate': [7, service],
   patience: ['7s', service],

@@ -19,7 +19,8 @@ export const printTopics = (topics: readonly PlacedTopic[]): string =>
           `\tTopic: ${name}\tPartition: ${i}\tLeader: ${inSync[i]![0] ?? 'none'}\tReplicas: ${ids}\tIsr: ${inSync[i]}${columns[i] ? `\t${columns[i]}` : ''}`,
       ),
     ])
-    .join('\n');
+    .map((line) => `${line}\n`)
+    .join('');
 
 /** @param racks of the brokers 1, 2, 3 and so on, each a letter, or `-` for a broker that is down */
 export const printBrokers = (racks: string, settings: Record<string, string> = {}): string =>

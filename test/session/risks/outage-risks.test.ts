@@ -56,7 +56,7 @@ test.each([
   [
     `${zookeeper}zookeeper.session.timeout.ms=90000`,
     'max-outage: 30s\nclient: java:producer',
-    /Your timeouts allow .* between 26.7 s and 45.0 s/,
+    /Your timeouts allow .* between 26.7 s and 44.5 s/,
   ],
   [kraft, 'max-outage: 13s', /allow .* broker.session.timeout.ms=9000 \(Kafka's default\)/],
   [kraft, 'max-outage: 15s\nzones: 3', /If a zone is lost/],

@@ -93,7 +93,11 @@ test.each<[gap: string, option: keyof RiskOptions, Files]>([
     unread: [expect.stringContaining(gap)],
   });
   const flag = option === 'brokerConfig' ? '--broker-config' : '--client-config';
-  for (const command of [['init', '--topics', 'topics', flag, path], ['recommend'], ['run', '--dry-run']]) {
+  for (const command of [
+    ['init', '--topics', 'topics', flag, path],
+    ['recommend', '--max-outage', '2m'],
+    ['run', '--dry-run'],
+  ]) {
     const text = (await execute(command)).stdout.replaceAll(/\s+/g, ' ');
     expect(text).toContain(gap);
     expect(text).not.toContain('No risk was found');

@@ -355,7 +355,9 @@ describe('the verdict', () => {
     ['payments', ['~ too-few-replicas']],
   ])('the team %s has only the risk that it accepts', async (team, risks) => {
     const path = join(import.meta.dirname, '../../../docs/examples/teams', team, 'kafka-chaos.yaml');
-    expect(await print(`run broker-crashes --dry-run --client java --config ${path}`)).toMatchObject({
+    expect(
+      await print(`run broker-crashes --dry-run --client java --service-command true --config ${path}`),
+    ).toMatchObject({
       status: 0,
       risks,
     });

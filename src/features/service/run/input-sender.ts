@@ -99,7 +99,8 @@ export function openHttpSender(
 
 /**
  * Only the exit status 0 is an acknowledgement. A command that fails may have written its input before.
- * @param launchGuarded starts the command until it has succeeded once. The guard costs more processor time than
+ * @param launchGuarded starts the command until it has succeeded once. The guard costs more processor time
+ * than
  *   most commands, and each run of the command has the same addresses.
  */
 export function openCommandSender(

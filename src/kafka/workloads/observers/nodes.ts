@@ -56,8 +56,8 @@ const clockToleranceMs = 500;
 
 /**
  * Follows the logs of all nodes until `signal` aborts. Writes a file for each node to `folder`, and emits
- * events for errors and for lines about recovery, with the time of the line. At the end, it emits what the logs
- * of an existing cluster could not show.
+ * events for errors and for lines about recovery, with the time of the line. At the end, it emits what the
+ * logs of an existing cluster could not show.
  * @param onLine gets every line, including those from before the run
  */
 export async function observeNodeLogs(

@@ -16,7 +16,8 @@ export function validateServiceUse(
   method: readonly Step[],
   service: Service | undefined,
 ): string | undefined {
-  const faults = listFaults(method).filter(({ fault }) => findFault(fault).needsService);
+  const needed = service === undefined ? method.filter((step) => !isOptional(step)) : method;
+  const faults = listFaults(needed).filter(({ fault }) => findFault(fault).needsService);
   const user = faults[0]?.fault ?? allSteps(method).find((step) => serviceSteps.includes(step.do))?.do;
   if (service === undefined)
     return (
@@ -46,7 +47,9 @@ export function fitToService(experiment: Experiment): Experiment {
   const { service } = experiment.workload;
   const hasApi = findEndpoint(service?.input) !== undefined;
   const isMissed = (step: Step): boolean =>
-    Boolean(service ? explainMissedFaults([step], service) : validateServiceUse([step], service));
+    service
+      ? explainMissedFaults([step], service) !== undefined
+      : listFaults([step]).some(({ fault }) => findFault(fault).needsService);
   return {
     ...experiment,
     method: (service ? aimAtResults(experiment.method, service) : experiment.method).filter(

@@ -188,7 +188,10 @@ export const serviceSchema = z
     record: z.string().default(defaultTemplate),
     /** Whether the warm-up lowers `rate` if the service is too slow for it. */
     fitsRate: z.boolean().optional(),
-    /** Default: exactly once if the requests of the service show transactions, or what a built-in service promises. */
+    /**
+     * Default: exactly once if the requests of the service show transactions, or what a built-in service
+     * promises.
+     */
     expect: z.enum(guarantees).optional(),
   })
   .superRefine((fields, context) => {
