@@ -123,6 +123,16 @@ test('the files of a client are relative to the project file', async () => {
   expect(text).toContain('configure java with producer.linger.ms=7');
 });
 
+test.each(['transactional.id=billing', 'application.id=totals\nprocessing.guarantee=exactly_once'])(
+  'a Java producer 2.8 with %j uses acks=all',
+  async (line) => {
+    enterProject({ 'old.properties': line, 'kafka-chaos.yaml': 'client: java:2.8.2=old.properties' });
+    const { text } = await read('run broker-crashes --dry-run');
+    expect(text).toContain('with acks=all');
+    expect(text).not.toContain('acks=1');
+  },
+);
+
 test('only the roles of the team get advice, from recommend and after a run', async () => {
   const { text } = await read(`recommend --max-outage 30s --topics topics.txt --client ${client}`);
   expect(text).toMatch(/Producers \(java\) # Was 31000.* Consumers \(librdkafka\) .*Was 61000/);
@@ -162,7 +172,7 @@ test.each([
   ],
   ['4.1', 'librdkafka:2.6.0 --security SASL_SSL:SCRAM-SHA-256', 1, /locks out your client with librdkafka/],
   ['4.1', 'java:2.0.1', 1, /locks out .* KIP-896|KIP-896\). Upgrade the Java client to 2.1/],
-  ['4.1', 'librdkafka:2.6.1=consumer.conf,java:2.1', 0, /^(?!.*(locks out|older than))/],
+  ['4.1', 'librdkafka:2.6.1=consumer.conf,java:consumer:2.1', 0, /^(?!.*(locks out|older than))/],
   ['4.1', 'librdkafka:1.5.0', 0, /hether your client with librdkafka 1.5.0 works/],
   ['3.9', 'librdkafka:2.3.0=consumer.conf', 0, /^(?!.*locks out)/],
 ])('an upgrade to %s with --client %s exits with %i', async (to, clients, expected, message) => {

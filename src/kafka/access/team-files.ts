@@ -24,17 +24,18 @@ export const readTeamFiles = (options: ClientOptions, say?: Say): TeamFile[] =>
     const producers = parseClients(options.client).filter(
       (each) => (each.config ?? options.clientConfig) === path && hasRole(each, 'producer'),
     );
-    return { ...file, settings: addWeakDefaults(file.settings, producers), path, role };
+    return { ...file, settings: addWeakDefaults(file.settings, producers, file.names), path, role };
   });
 
 /** The test clients are current versions, which would hide the weaker defaults of an old version. */
 function addWeakDefaults(
   settings: ClientFile['settings'],
   producers: readonly TeamClient[],
+  names: readonly string[] = Object.keys(settings),
 ): ClientFile['settings'] {
-  const { acks, 'enable.idempotence': idempotence } = splitByRole(settings, {}).producer;
+  const { producer } = splitByRole(settings, {});
   const hasWeakDefault = producers.length > 0 && producers.every(hasWeakAcks);
-  return hasWeakDefault && acks === undefined && idempotence !== 'true'
+  return hasWeakDefault && producer.acks === undefined && !needsAllAcks({ ...settings, ...producer }, names)
     ? { ...settings, 'producer.acks': '1' }
     : settings;
 }
@@ -76,6 +77,12 @@ export function listProducerAcks(
 }
 
 export const isWeakAcks = ({ acks }: ProducerAcks): boolean => acks === '0' || acks === '1';
+
+/** Idempotence needs acks=all, and transactions need idempotence. */
+const needsAllAcks = (settings: ClientFile['settings'], names: readonly string[]): boolean =>
+  settings['enable.idempotence']?.trim() === 'true' ||
+  names.some((name) => name.endsWith('transactional.id')) ||
+  Boolean(settings['processing.guarantee']?.startsWith('exactly_once'));
 
 const hasWeakAcks = ({ library, version }: TeamClient): boolean =>
   library === 'java' && version !== undefined && getLibrary(library, version).hasWeakAcks === true;
