@@ -9,6 +9,8 @@ export interface Restarts {
    * @returns a test of whether the change is over, given how long a first restart may take to begin
    */
   expectEnd(): (beginsWithinMs: number) => boolean;
+  /** @returns how many brokers have not restarted, if restarts continued after the command had exited */
+  countLeftOut(): number;
 }
 
 /** Covers the usual preStop hook of a pod, and the controlled shutdown of its broker. */
@@ -22,6 +24,7 @@ export function followRestarts(brokers: number, returnsWithinMs: number): Restar
   const stopped = new Set<number>();
   let lastStopMs: number | undefined;
   let lastEventMs = 0;
+  let exitMs = Infinity;
   return {
     notice(entry) {
       if (entry.kind !== 'brokers' || (entry.what !== 'left' && entry.what !== 'joined')) return;
@@ -30,8 +33,9 @@ export function followRestarts(brokers: number, returnsWithinMs: number): Restar
       lastStopMs = lastEventMs;
       for (const each of [absent, stopped]) each.add(entry.broker!);
     },
+    countLeftOut: () => ((lastStopMs ?? 0) < exitMs ? 0 : Math.max(0, brokers - stopped.size)),
     expectEnd() {
-      const exitMs = performance.now();
+      exitMs = performance.now();
       return (beginsWithinMs) => {
         if (lastStopMs === undefined) return performance.now() - exitMs >= beginsWithinMs;
         const quietMs = performance.now() - lastEventMs;

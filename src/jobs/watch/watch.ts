@@ -3,7 +3,7 @@ import { EnvironmentError, exitStatus, Interruption } from '../../base/errors.ts
 import { unlessAborted, waitUntil } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { maskCommand, maskText } from '../../base/secrets/mask-text.ts';
-import { wrapParagraph } from '../../base/text/words.ts';
+import { pluralize, wrapParagraph } from '../../base/text/words.ts';
 import { formatResults } from '../../reports/terminal.ts';
 import { describeObjectives } from '../../runner/suite/describe-runs.ts';
 import { checkServices } from '../../session/check-runs.ts';
@@ -137,6 +137,10 @@ function controlChange(
             say('your command has exited; watching for restarts that it may have requested');
           await waitUntil(canEnd, { atMostMs: Infinity });
           if (!isOver(0)) doubt('the watch ended while brokers were still being restarted');
+          else if (restarts.countLeftOut() > 0)
+            doubt(
+              `the restarts paused after your command had exited, with ${pluralize(restarts.countLeftOut(), 'broker')} left; use a command that waits for the last restart`,
+            );
           return ending;
         }
         await (waitForOperator ? operator!.waitUntilFinished(Infinity, ended) : once(ended, 'abort'));

@@ -38,3 +38,16 @@ test.each<[string, number, Step[]]>([
 ])('after a command that %s, the change ends at second %i', (_, second, steps) => {
   expect(findEndSecond(steps)).toBe(second);
 });
+
+test('brokers are left out only if restarts continue after the command has exited', () => {
+  vi.useFakeTimers();
+  const restarts = followRestarts(3, 300_000);
+  const stop = (broker: number) =>
+    restarts.notice({ type: 'event', timeNs: 0, kind: 'brokers', what: 'left', broker });
+  stop(1);
+  vi.advanceTimersByTime(1_000);
+  restarts.expectEnd();
+  expect(restarts.countLeftOut()).toBe(0);
+  stop(2);
+  expect(restarts.countLeftOut()).toBe(1);
+});

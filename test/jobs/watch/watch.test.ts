@@ -40,7 +40,7 @@ test('--for lets the command finish, and measures it to its end', async () => {
 
 test('the watch outlasts a command that only requests restarts', async () => {
   const isOver = vi.fn((): boolean => isOver.mock.calls.length > 3);
-  await runWatch({ command: ['true'] }, { notice() {}, expectEnd: () => isOver });
+  await runWatch({ command: ['true'] }, { notice() {}, countLeftOut: () => 0, expectEnd: () => isOver });
   expect(isOver).toHaveLastReturnedWith(true);
 });
 
