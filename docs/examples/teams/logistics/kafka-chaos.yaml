@@ -18,6 +18,9 @@ max-planned-outage: 5s
 longest-pause: 2s
 
 accept:
+  stalled-disk:
+    max-outage: 2m
+    why: a watchdog kills a broker whose disk stalls
   service-crashes:
     max-outage: 50s
     of: service

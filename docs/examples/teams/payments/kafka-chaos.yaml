@@ -22,6 +22,9 @@ max-planned-outage: 10s
 longest-pause: 2s
 
 accept:
+  stalled-disk:
+    max-outage: 2m
+    why: a watchdog kills a broker whose disk stalls
   all:
     topics: [settlements]
     why: a settlement must be on all three brokers, and the nightly export can wait for that

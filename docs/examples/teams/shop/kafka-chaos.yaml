@@ -20,6 +20,9 @@ max-planned-outage: 5s
 longest-pause: 2s
 
 accept:
+  stalled-disk:
+    max-outage: 2m
+    why: a watchdog kills a broker whose disk stalls
   all:
     topics: [page-views]
     why: page views only feed statistics, and are not worth a second replica
