@@ -39,7 +39,7 @@ export function objectivesSection(answer: ObjectivesAnswer, { results, previous 
       `figures objectives${hasEarlier ? ' compared' : ''}`,
     ),
     aside(
-      'Each bar is the longest outage in that experiment, and the line is your limit.',
+      'Each bar is the longest outage in that experiment, and the line is the longest that passes.',
       hasEarlier &&
         ' The small columns are the runs of the baseline and of the last night, the oldest first.',
       ` ${legend.join(' ')}`,
