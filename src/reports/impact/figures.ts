@@ -2,7 +2,6 @@
  * What every answer says besides the outages: the recovery time, the errors, and the latency. Each function
  * takes one run, or its repetitions. report.html uses them too, so they need no schemas.
  */
-
 import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -13,7 +12,6 @@ import {
   measureStartMs,
 } from '../../judge/numbers/recovery-time.ts';
 import { computeSpread, formatSpreadParts } from '../../judge/numbers/repeats.ts';
-import { listUnavailableUntilHealed } from '../../judge/numbers/until-healed.ts';
 import { hasEffect, touchesKafka } from '../../model/history/fault-effects.ts';
 
 type MeasuredRun = Omit<Run, 'cluster'>;
@@ -91,15 +89,18 @@ export const listRemarks = (runs: readonly MeasuredRun[], probed = runs): string
   ...new Set([describeLatency(probed) ?? [], ...runs.map((run) => run.decision?.notes ?? [])].flat()),
 ];
 
+/** Only successful writes have a latency, so it would hide a fault that stops the others for this long. */
+const stoppedMs = 30_000;
+
 /** "the median write took 76 ms instead of 14 ms (p99: …)"; undefined unless a fault slowed Kafka down. */
 export function describeLatency(runs: readonly MeasuredRun[]): string | undefined {
-  // Only successful writes have a latency, so it would hide a fault that stops the others.
-  const slowed = runs
-    .filter((run) => listUnavailableUntilHealed(run).length === 0)
-    .filter(
-      ({ faults, latencyMs: { before, during } }) =>
-        faults.some(({ kind }) => hasEffect(kind, 'slows')) && before.count > 0 && during.count > 0,
-    );
+  const slowed = runs.filter(
+    ({ faults, produce, latencyMs: { before, during } }) =>
+      (produce.longestMs ?? 0) < stoppedMs &&
+      faults.some(({ kind }) => hasEffect(kind, 'slows')) &&
+      before.count > 0 &&
+      during.count > 0,
+  );
   if (slowed.length === 0) return undefined;
   const format = (period: 'before' | 'during', quantile: 'p50' | 'p99'): string =>
     formatDuration(computeMedianInterval(slowed.map((run) => run.latencyMs[period][quantile]!)).median);
