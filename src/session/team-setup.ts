@@ -95,7 +95,10 @@ export async function resolveSetup(
     clients,
     isOfTeam,
     traits: use.objectives === 'failures' ? readTeamTraits(options, files, project) : undefined,
-    notChecked: [...listUnusedParts(use, options, { project, files }), ...notChecked],
+    notChecked: [
+      ...listUnusedParts(use, { ...options, ...(assumed && { client: assumedClient }) }, { project, files }),
+      ...notChecked,
+    ],
   };
 
   const prepare = (written: Experiment): Experiment => {

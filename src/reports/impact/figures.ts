@@ -89,14 +89,14 @@ export const listRemarks = (runs: readonly MeasuredRun[], probed = runs): string
   ...new Set([describeLatency(probed) ?? [], ...runs.map((run) => run.decision?.notes ?? [])].flat()),
 ];
 
-/** Only successful writes have a latency, so it would hide a fault that stops the others for this long. */
+/** Only successful writes have a latency, so it can look good although the others stop for this long. */
 const stoppedMs = 30_000;
 
 /** "the median write took 76 ms instead of 14 ms (p99: …)"; undefined unless a fault slowed Kafka down. */
 export function describeLatency(runs: readonly MeasuredRun[]): string | undefined {
   const slowed = runs.filter(
     ({ faults, produce, latencyMs: { before, during } }) =>
-      (produce.longestMs ?? 0) < stoppedMs &&
+      ((produce.longestMs ?? 0) < stoppedMs || during.p50! > before.p50!) &&
       faults.some(({ kind }) => hasEffect(kind, 'slows')) &&
       before.count > 0 &&
       during.count > 0,

@@ -123,7 +123,7 @@ describe.each(kinds)('started by $start, with input: $input, and output: $output
 });
 
 test.each([
-  ['no service', [], ofKafka],
+  ['no service', [], [...ofKafka, 'client-crashes', 'coordinator-crashes']],
   ['a health check', ['service-command: sleep 9', 'service-health: http://127.0.0.1:1/'], ofKafka],
   [
     'a built-in service',

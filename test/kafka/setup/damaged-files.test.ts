@@ -25,7 +25,7 @@ const replicas = [
 ];
 const intact: Record<Kind, string> = {
   brokers: 'num.partitions=6',
-  topics: printTopics(['carts', 'orders'].map((name) => ({ name, replicas }))),
+  topics: printTopics(['carts', 'orders'].map((name) => ({ name, replicas }))).trimEnd(),
   clients: 'linger.ms=5',
   mirror: 'clusters=a,b\na->b.enabled=true',
 };

@@ -9,6 +9,7 @@ import {
   pluralize,
 } from '../../../base/text/words.ts';
 import { askFeatures } from '../../../judge/extensions/installed.ts';
+import type { Run } from '../../../judge/formats/run-json.ts';
 import type { listApplications } from '../../../judge/numbers/activities.ts';
 import {
   getOutageMs,
@@ -65,6 +66,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
     ),
     ['Producers', ofProducers],
     ...(consume === null ? [] : [['Consumers', ofConsumers]]),
+    ...describeRedeliveries(run).map((text) => ['Consumer groups', text]),
     ...(isMeasuredTopicFragile(run) ? [['New topics', aboutNewTopics]] : []),
     ...listFragileTopics(run).map((topic) => ['Your topics', describeTopic(topic)]),
     ...listAcceptedTopics(run).map((each) => [
@@ -119,3 +121,11 @@ export function writeApplications(
   const about = `Each test client writes to every partition every ${intervals} ms, with the retries and timeouts of --client-config, or else the defaults of its client library.`;
   return rows.length > 0 && tableSection({ title: 'Test clients', heads, rows }, about);
 }
+
+/** These records are in the log only once, so they do not count as duplicated. */
+const describeRedeliveries = ({ groups }: Pick<Run, 'groups'>): string[] =>
+  Object.entries(groups).flatMap(([client, { safety }]) =>
+    safety?.redelivered
+      ? `The ${client} group received ${pluralize(safety.redelivered, 'record')} a second time.`
+      : [],
+  );
