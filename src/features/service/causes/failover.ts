@@ -33,7 +33,7 @@ export const failoverCauses = {
     word: ({ broker, waitedMs = 0 }, library) => ({
       action: 'Set a timeout for connecting to a broker',
       evidence: `the service waited ${formatDuration(waitedMs)}, probably for a connection to ${broker}: that broker answered no SYN, and no request explains the wait`,
-      advice: `Without such a timeout, Linux tries to connect for about two minutes. If the service has a short one already, it keeps returning to the same broker; then try a newer version of ${library}.`,
+      advice: `Without a timeout for connecting, Linux keeps trying for about two minutes. If the service has a short timeout already, it keeps returning to the same broker; then try a newer version of ${library}.`,
     }),
   },
   'needs-broker': {
