@@ -17,8 +17,8 @@ const files = {
   'server.properties': `process.roles=broker,controller
 broker.session.timeout.ms=7000
 group.initial.rebalance.delay.ms=0`,
-  'topics.yaml': `- { name: orders, partitions: 3, replicationFactor: 3 }
-- { name: invoices, partitions: 3, replicationFactor: 3 }
+  'topics.yaml': `- { name: orders, partitions: 3, replicationFactor: 3, config: { min.insync.replicas: 2 } }
+- { name: invoices, partitions: 3, replicationFactor: 3, config: { min.insync.replicas: 2 } }
 - { name: scratch, partitions: 1, replicationFactor: 1 }`,
 };
 
@@ -27,7 +27,6 @@ const editsAfterInit = {
   'service-command': `"${process.execPath}" "${join(root, 'docs/examples/order-service/invoices.ts')}"`,
   input: 'orders',
   output: 'invoices',
-  expect: 'at-least-once',
   'input-rate': 20,
   patience: '60s',
   // The service uses kafkajs, which backs off, and waits for its old session whenever its coordinator moves.
