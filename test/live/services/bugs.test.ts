@@ -47,7 +47,7 @@ test.each([
   ['a frozen instance of two', ['run', 'service-freezes', '--no-retry']],
   ['a crash with TLS', ['run', 'service-dies-before-commit', '--security', 'SASL_SSL:PLAIN', '--no-retry']],
   ['an upgrade', ['upgrade']],
-])('the correct shop passes %s', { timeout: 1_800_000 }, async (_, args) => {
+])('the correct shop passes %s', { timeout: 2_700_000 }, async (_, args) => {
   await expectExit((await copyShop()).chaos(...args, '--out', resultsFolder()), 0);
 });
 
