@@ -87,7 +87,6 @@ export const renameExperiment = renameWith({
 export const mergeExperiment = renameWith({
   'zk-majority-down': 'drop-quorum',
   'controller-majority-down': 'drop-quorum',
-  'partitions-wait-for-refresh': 'partitions-are-added',
 });
 
 /** The built-in experiment that does today what the one of this name did. */

@@ -47,6 +47,10 @@ export const awaitPartitions = defineStep({
   schema: z.strictObject({
     do: z.literal('await-partitions'),
     atMostMs: milliseconds.describe('after this time, the next step begins anyway'),
+    mayRestart: z
+      .literal(false)
+      .optional()
+      .describe('has no effect, because the step never restarts the service'),
   }),
   describe: ({ atMostMs }) => `wait until the service reads the new partitions, at most ${atMostMs / 1000} s`,
   async execute({ atMostMs }, { service }) {
