@@ -1,7 +1,8 @@
-/** The list of all faults. A new fault needs a file in this folder and an entry here. */
+/** The list of all faults. A new fault needs a file in this folder, an entry here, and its verb and effects in `faultTraits`. */
 
 import type { z } from 'zod';
 import type { AddedFaults } from '../base/extension-types.ts';
+import type { faultTraits } from '../model/history/fault-effects.ts';
 import { administer } from './administer.ts';
 import { bandwidth } from './bandwidth.ts';
 import { blackhole } from './blackhole.ts';
@@ -97,7 +98,7 @@ const catalogue = [
   wrongCertificate,
   revokeAccess,
   revokeLogin,
-] as const;
+] as const satisfies readonly { kind: keyof typeof faultTraits }[];
 
 export type Catalogue = (typeof catalogue)[number] | AddedFaults[keyof AddedFaults];
 /** The name of a fault. `kafka-chaos list faults` shows all names. */

@@ -10,55 +10,9 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import type { RequestRule } from '../../model/cluster/requests.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import { type FailedDirectory, listFailedDirectories } from '../../model/history/failed-directories.ts';
-import { hasEffect } from '../../model/history/fault-effects.ts';
+import { getVerb, hasEffect } from '../../model/history/fault-effects.ts';
 import type { DescribedFault } from '../sections.ts';
 import { nameFaults, nameTargets } from './names.ts';
-
-/** What was done to the nodes or links, as a verb. A fault without an entry is shown by its name. */
-const faultVerbs: Record<string, string> = {
-  bandwidth: 'limited the bandwidth of',
-  blackhole: 'blackholed',
-  'client-dns': 'disrupted DNS for the clients',
-  corrupt: 'corrupted a file of',
-  'cpu-starve': 'throttled the CPU of',
-  cut: 'cut',
-  'cut-consumer': 'cut off the consumer',
-  'delete-pod': 'deleted the pod of',
-  disconnect: 'disconnected',
-  'disk-full': 'filled the disk of',
-  dns: 'disrupted DNS for',
-  drain: 'drained the Kubernetes node of',
-  'elect-preferred': 'elected the preferred leader',
-  evict: 'evicted the pod of',
-  'expire-certificate': 'expired the certificate of',
-  'fail-log-directory': 'broke a log directory of',
-  flap: 'repeatedly disrupted',
-  kill: 'killed',
-  'kill-consumer': 'killed the consumers',
-  latency: 'delayed',
-  'limit-data': 'limited the bytes per connection of',
-  'lose-metadata': 'deleted the metadata log of',
-  'open-transaction': 'began a transaction',
-  'out-of-memory': 'caused an out-of-memory error in',
-  'packet-loss': 'dropped packets of',
-  partition: 'partitioned',
-  pause: 'paused',
-  reassign: 'reassigned a partition',
-  reconfigure: 'changed the configuration',
-  reformat: 'reformatted all nodes',
-  reset: 'reset',
-  restart: 'restarted',
-  'revoke-access': 'revoked the permissions of the clients',
-  'revoke-login': 'changed the password of the clients',
-  'roll-pods': 'replaced, one at a time, the pods of',
-  slice: 'fragmented the traffic of',
-  'slow-close': 'delayed the closing of connections on',
-  'slow-disk': 'slowed the disk of',
-  stop: 'shut down',
-  unregister: 'unregistered',
-  wipe: 'wiped',
-  'wrong-certificate': 'installed an untrusted certificate on',
-};
 
 /** Further rows are replaced by one that counts their faults. */
 const maxRows = 6;
@@ -99,7 +53,7 @@ export function describeFault(fault: DescribedFault): string {
   const directories = listFailedDirectories(fault);
   if (directories.length > 0) return directories.map(describeDirectory).join('; ');
   const led = Number(evidence['partitions led'] ?? 0);
-  const action = `${faultVerbs[kind] ?? kind} ${nameTargets(fault)}`.trim();
+  const action = `${getVerb(kind)} ${nameTargets(fault)}`.trim();
   const roles = [
     ...(led > 0 ? [`leader of ${pluralize(led, 'partition')}`] : []),
     ...(evidence['active controller'] === true ? ['active controller'] : []),
