@@ -5,6 +5,7 @@ import { type Catalogue, type FaultKind, faults, findFault, type ParametersOf } 
 import {
   describeLinkSelection,
   describeLinkTarget,
+  getNodeTargets,
   type LinkTarget,
   linkTarget,
   validateLinkTarget,
@@ -129,3 +130,14 @@ function findTargetKind(use: CheckedUse): TargetKind<unknown> | undefined {
   const { target } = findFault(use.fault);
   return target === 'cluster' ? undefined : (targetKinds[target] as TargetKind<unknown>);
 }
+
+/** The nodes that the fault hits, or the ends of the links that it hits. */
+export function listNodeTargets({ fault, target }: CheckedUse): NodeTarget[] {
+  const kind = findFault(fault).target;
+  if (kind === 'nodes') return [target as NodeTarget];
+  return kind === 'links' ? getNodeTargets(target as LinkTarget) : [];
+}
+
+/** @param forms the keys that name them, such as `allOf` */
+export const hasTarget = (use: CheckedUse, forms: readonly string[]): boolean =>
+  listNodeTargets(use).some((target) => typeof target === 'object' && forms.some((form) => form in target));

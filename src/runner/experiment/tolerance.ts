@@ -2,18 +2,19 @@
 
 import { getTraits, isDuration } from '../../judge/numbers/measures.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
+import { hasTarget } from '../fault-use.ts';
 import { allSteps, listFaults } from '../method.ts';
 import type { Experiment } from './experiment.ts';
 
 export const exceedsTolerance = ({ suites, method }: Experiment): boolean =>
   suites.includes('essentials') &&
   listFaults(method).some(
-    ({ fault, target }) =>
-      ['kill', 'stop', 'cut'].includes(fault) && /allOf|majorityOf|followersOf/.test(JSON.stringify(target)),
+    (use) =>
+      ['kill', 'stop', 'cut'].includes(use.fault) && hasTarget(use, ['allOf', 'majorityOf', 'followersOf']),
   );
 
 export const dropsQuorum = ({ method }: Experiment): boolean =>
-  listFaults(method).some(({ target }) => typeof target === 'object' && 'majorityOf' in target);
+  listFaults(method).some((use) => hasTarget(use, ['majorityOf']));
 
 /** It takes one broker away, and expects the others to take over. */
 export const needsFailover = ({ forcesOutage, method }: Experiment): boolean =>

@@ -1,7 +1,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { type Mode, mergeSizes, type RequestedSizes, type Sizes } from '../../model/cluster/mode.ts';
 import { createTopology, listZones, type Topology } from '../../model/cluster/topology.ts';
-import type { CheckedUse } from '../fault-use.ts';
+import { type CheckedUse, hasTarget } from '../fault-use.ts';
 import { listFaults, validateMethod } from '../method.ts';
 import { listDeclarations, participantKinds } from '../participants/index.ts';
 import { type Experiment, parseExperiment } from './experiment.ts';
@@ -15,7 +15,7 @@ export function checkExperiment(data: unknown, source: string): Experiment {
   return experiment;
 }
 
-const hitsFollowers = ({ target }: CheckedUse): boolean => /followers?Of/.test(JSON.stringify(target ?? ''));
+const hitsFollowers = (use: CheckedUse): boolean => hasTarget(use, ['followerOf', 'followersOf']);
 
 /** @param requested overrides the sizes of the experiment */
 export const chooseSizes = (experiment: Experiment, requested: RequestedSizes): Sizes =>

@@ -68,11 +68,14 @@ export function compareFolders(
     together.map(({ p }) => p),
   );
   const overall = together.map((each, i) => judgeOverall(each, otherPs[i]!));
+  const judged = new Map(
+    measured.flatMap((each) => each.comparisons).map((each, i) => [each, comparisons[i]!]),
+  );
   const cells = measured.map(
     (each): ComparedCell => ({
       ...each,
       ...findDamage(each.cell, listUsualOutages(each.cell, threshold)),
-      comparisons: comparisons.splice(0, each.comparisons.length),
+      comparisons: each.comparisons.map((comparison) => judged.get(comparison)!),
       differences: findDifferences(each.cell),
       isAccepted: isAccepted(each.cell),
       isRepeatable,
