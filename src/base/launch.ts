@@ -127,7 +127,11 @@ function control(child: ChildProcess, { group }: LaunchOptions): Launched {
   };
   for (const ending of [exited, closed]) void ending.then(() => signal(0));
   return {
-    ...{ child, exited, closed, signal, release },
+    child,
+    exited,
+    closed,
+    signal,
+    release,
     async end(name = 'SIGTERM', graceMs = shutdownMs) {
       if (!signal(name)) return;
       if (name !== 'SIGKILL') await waitUntil(async () => !signal(0), { atMostMs: graceMs });

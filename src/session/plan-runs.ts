@@ -87,7 +87,14 @@ export async function planRuns(
   const addOns = sessionExtensions.map(({ addOn }) => addOn?.read(request));
   return {
     ...runs,
-    ...{ what, out, cluster, yes, parallel, keep, assessment, addOns },
+    what,
+    out,
+    cluster,
+    yes,
+    parallel,
+    keep,
+    assessment,
+    addOns,
     gate: readGate(request, wholePlan, say),
     seed: chooseSeed(request.seed),
     retry: retry && !keep,

@@ -121,7 +121,10 @@ export async function openSession(
         ? await planParallelRuns(driver, source, { ...options, planned, seed }, say)
         : { parallel: 1 };
       const about = {
-        ...{ what, startedAt, seed, parallel },
+        what,
+        startedAt,
+        seed,
+        parallel,
         ...(selection && { selection }),
         ...(repetition && { repetition }),
         ...(shard && { shard }),

@@ -81,12 +81,14 @@ export function drawCharts(charts: ServiceCharts): Picture {
     whole: toChart(whole, 'Offsets of'),
     detail: detail && toChart(detail, detail.offsets ? 'Close-up of' : 'Offsets of'),
     instances: interruptions.map(({ atMs, ...each }) => ({
-      ...{ fromMs: atMs, toMs: atMs },
+      fromMs: atMs,
+      toMs: atMs,
       text: `instance ${each.instance} ${endings[each.by]}`,
     })),
     rebalancesMs,
     failedRequests: failedRequests.map(({ fromMs, toMs, ...each }) => ({
-      ...{ fromMs, toMs },
+      fromMs,
+      toMs,
       text: nameFailure(each),
     })),
     record: record && {

@@ -131,7 +131,8 @@ async function startServiceTest(
   let hasFailed = false;
   const service = await startService(
     {
-      ...{ ...scene, clock },
+      ...scene,
+      clock,
       shape: { partitions: 3, replicationFactor, config: {} },
       signal: AbortSignal.any([scene.signal, end.signal]),
       record: (entry) => entries.push(entry),

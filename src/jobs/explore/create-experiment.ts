@@ -50,7 +50,12 @@ export function createExperiment(
     return checkExperiment({ name, shows, suites: [], ...phases, workload, method, expectations }, name);
   // As in the night, the team's service replaces the built-in one, and keeps running between runs.
   const essential = defineEssential({
-    ...{ name, shows, suites: [], recoveryMs: phases.recoveryMs, allowOtherRoles: true, forcesOutage: true },
+    name,
+    shows,
+    suites: [],
+    recoveryMs: phases.recoveryMs,
+    allowOtherRoles: true,
+    forcesOutage: true,
     workload: { service: { known: 'java-loop' } },
     method: splitRounds(faults).flatMap(listRoundSteps),
   });

@@ -163,7 +163,12 @@ export function describeCopiedCluster(
   const logDirectories = Math.max(...brokerSettings.map((each) => countLogDirectories(each) ?? 1));
   return {
     cluster: {
-      ...{ id, otherService, version, mode, security, voters },
+      id,
+      otherService,
+      version,
+      mode,
+      security,
+      voters,
       racks: Object.fromEntries(brokers.map((broker) => [broker.id, broker.rack ?? null])),
       combined: brokers.map((broker) => `${broker.id}`).filter((each) => voterIds.includes(each)),
       pools: strimzi?.pools,

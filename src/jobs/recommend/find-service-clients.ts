@@ -40,7 +40,9 @@ export function findServiceClients(
     if (runs.some((run) => hasSettings(run, settings))) return clients;
     const isProtocolWritten = 'group.protocol' in settings.consumer;
     return clients.map(({ clientId, software, version, groupProtocol }) => ({
-      ...{ clientId, software, version },
+      clientId,
+      software,
+      version,
       ...(groupProtocol && !isProtocolWritten && { groupProtocol }),
     }));
   }

@@ -75,7 +75,13 @@ export function watchedDriver(plan: WatchPlan, { folder, onProvided }: DriverOpt
       const brokerAt = (server: string) => ids.get(server);
       const { brokers } = found;
       return {
-        ...{ id: plan.group, topology, kafkaVersion, access, clientAccess: access, images: {}, bootMs: 0 },
+        id: plan.group,
+        topology,
+        kafkaVersion,
+        access,
+        clientAccess: access,
+        images: {},
+        bootMs: 0,
         watched: {
           topic: topic.name,
           group: plan.group,

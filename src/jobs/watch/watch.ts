@@ -36,8 +36,18 @@ export const watch: CommandOf<typeof watchCommands.watch> = async (
   const { clientConfig, topic, rate, allow: allowed, recoverWithin: recoverWithinMs, out } = flags;
   const { maxOutage = defaultPlannedOutageMs } = flags;
   const request: WatchRequest = {
-    ...{ address, clientConfig, topic, rate, allowed, recoverWithinMs, out },
-    ...{ cluster, namespace, context, kafkaUser, waitForOperator },
+    address,
+    clientConfig,
+    topic,
+    rate,
+    allowed,
+    recoverWithinMs,
+    out,
+    cluster,
+    namespace,
+    context,
+    kafkaUser,
+    waitForOperator,
     maxOutageMs: maxOutage,
     setup: await resolveSetup(watchCommands.watch.setup, { ...flags, maxOutage }, { project, say }),
     repeatCommand:

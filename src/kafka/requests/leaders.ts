@@ -64,7 +64,9 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
   const throttling = trackThrottling();
   const pools = new Map<string, ConnectionPool>();
   const poolOptions: PoolOptions = {
-    ...{ access, clientId, maxConnections },
+    access,
+    clientId,
+    maxConnections,
     requestTimeoutMs: isGentle ? 1.5 * giveUpAfterMs : Math.max(connectionTimeoutMs, giveUpAfterMs),
     spareUpTo: isGentle ? spareLimits.gentle : spareLimits.ordinary,
     isMuted: throttling.isMuted,

@@ -16,8 +16,21 @@ export type ClusterState = z.output<typeof clusterStateSchema>;
 
 /** The level of `metadata.version` that stands for IV0 of each release. */
 const firstLevels = Object.entries({
-  ...{ '3.0': 0, '3.1': 2, '3.2': 3, '3.3': 4, '3.4': 8, '3.5': 9, '3.6': 12, '3.7': 15 },
-  ...{ '3.8': 20, '3.9': 21, '4.0': 22, '4.1': 26, '4.2': 28, '4.3': 30, '4.4': 31 },
+  '3.0': 0,
+  '3.1': 2,
+  '3.2': 3,
+  '3.3': 4,
+  '3.4': 8,
+  '3.5': 9,
+  '3.6': 12,
+  '3.7': 15,
+  '3.8': 20,
+  '3.9': 21,
+  '4.0': 22,
+  '4.1': 26,
+  '4.2': 28,
+  '4.3': 30,
+  '4.4': 31,
 });
 const lastKnownLevel = 33;
 

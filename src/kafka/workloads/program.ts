@@ -61,7 +61,10 @@ export async function startProgram(options: ProgramOptions): Promise<{ stop(): P
   let isReady = false;
   const failedStarts: string[] = [];
   const program = supervise({
-    ...{ command, onLine, logFile, environment: files.environment },
+    command,
+    onLine,
+    logFile,
+    environment: files.environment,
     onExit(reason) {
       if (isReady) onRestart?.(reason);
       return isReady || failedStarts.push(reason) < maxStarts;

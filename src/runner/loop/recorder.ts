@@ -41,7 +41,10 @@ export function startRecording(folder: string, reporter: RunReporter, onEntry: (
     reporter.happened(maskData(event));
   });
   const recorder: Recorder = {
-    ...{ clock, record, emit, emitQuietly },
+    clock,
+    record,
+    emit,
+    emitQuietly,
     enter(name) {
       emitQuietly({ kind: 'phase', name });
       if (name === 'fault' || name === 'healing') markFaultInLogs();

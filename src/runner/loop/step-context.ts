@@ -13,7 +13,14 @@ export function createStepContext(
   { seed, objectives, topics = [] }: RunPlan,
 ): StepContext {
   return {
-    ...{ cluster, admin, topic, signal, clock, enter, emit, settings },
+    cluster,
+    admin,
+    topic,
+    signal,
+    clock,
+    enter,
+    emit,
+    settings,
     ...parts,
     libraries: nameLibraries(experiment.workload),
     ...(objectives && { maxOutageMs: getLongestAllowedMs(objectives) }),

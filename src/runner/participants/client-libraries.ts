@@ -84,7 +84,10 @@ function describeApplication(scene: Scene, application: Application): Applicatio
     ...describeTarget(scene),
     ...application,
     ...findPlace(scene, application),
-    ...{ cluster, library, logFolder, signal },
+    cluster,
+    library,
+    logFolder,
+    signal,
     // The Java client chooses partitions by the hash of a key, among all.
     ...(library.javaVersion !== undefined && { partitions: listPartitions(experiment.topic.partitions) }),
     groupOfRun: group,

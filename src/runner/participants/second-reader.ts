@@ -19,11 +19,21 @@ export async function readAgain(scene: Scene, ends: ReadonlyMap<number, number>)
   const groupId = nameGroup(name, scene.group);
   const ignore = (): void => {};
   const group = await startGroup(clock, {
-    ...{ kind: 'deliver', process: name, groupId, record: ignore, signal },
+    kind: 'deliver',
+    process: name,
+    groupId,
+    record: ignore,
+    signal,
     open: (reports, limit) =>
       platformatic.read!({
         ...reports,
-        ...{ cluster, topic, groupId, clientId: groupId, settings: {}, log: ignore, onCrash: ignore },
+        cluster,
+        topic,
+        groupId,
+        clientId: groupId,
+        settings: {},
+        log: ignore,
+        onCrash: ignore,
         access: cluster.clientAccess,
         readUncommitted: workload.isolation === 'uncommitted',
         signal: limit,

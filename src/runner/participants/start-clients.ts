@@ -78,7 +78,9 @@ async function joinGroup(scene: Scene): Promise<RunningConsumer | undefined> {
   };
   try {
     return await startConsumer(clock, {
-      ...{ topic, record, signal },
+      topic,
+      record,
+      signal,
       access: cluster.clientAccess,
       groupId: group,
       members: workload.members,

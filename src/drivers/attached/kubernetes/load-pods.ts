@@ -78,8 +78,11 @@ function defineJob(image: string, count: number): object {
     topologySpreadConstraints: [{ ...spread, labelSelector: { matchLabels: labels } }],
     containers: [
       {
-        ...{ name: container, image, command: ['node', generator] },
-        ...{ stdin: true, stdinOnce: true },
+        name: container,
+        image,
+        command: ['node', generator],
+        stdin: true,
+        stdinOnce: true,
         resources: { requests: { cpu: '100m', memory: '256Mi' } },
         securityContext: {
           allowPrivilegeEscalation: false,
@@ -94,9 +97,12 @@ function defineJob(image: string, count: number): object {
     kind: 'Job',
     metadata: { generateName: 'kafka-chaos-load-', labels },
     spec: {
-      ...{ parallelism: count, completions: count, backoffLimit: 0 },
+      parallelism: count,
+      completions: count,
+      backoffLimit: 0,
       // Long enough to see a pod that has failed at its start.
-      ...{ ttlSecondsAfterFinished: 10, activeDeadlineSeconds: longestJobSeconds },
+      ttlSecondsAfterFinished: 10,
+      activeDeadlineSeconds: longestJobSeconds,
       template: { metadata: { labels }, spec },
     },
   };

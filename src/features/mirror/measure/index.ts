@@ -16,7 +16,15 @@ function summarize(history: MirrorHistory): Mirror {
   const { version, source, target, file, topic, copy, settings, offsetReset, differences } = began;
   const lost = ended && ledger.measureLoss();
   return {
-    ...{ version, source, target, topic, copy, settings, offsetReset, differences, crashes },
+    version,
+    source,
+    target,
+    topic,
+    copy,
+    settings,
+    offsetReset,
+    differences,
+    crashes,
     ...(file !== undefined && { file }),
     acknowledged: ledger.acknowledged.primary.size,
     lost: lost?.records ?? null,

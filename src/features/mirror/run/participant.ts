@@ -46,7 +46,9 @@ export const mirror: ParticipantKind<BuiltProgram | undefined> = {
     if (options === undefined || program === undefined) return;
     const context = { ...scene, emit: scene.emitQuietly, progress: report.progress };
     const regions = await startRegions(context, {
-      ...{ options, program, prefix: scene.topic },
+      options,
+      program,
+      prefix: scene.topic,
       settings: mergeMirrorSettings(options, settings.mirror),
       shape: describeTopic(experiment.topic, settings),
       offsetReset: findOffsetReset(scene),

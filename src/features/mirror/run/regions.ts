@@ -101,7 +101,10 @@ export async function startRegions(context: MirrorContext, request: MirrorReques
   const properties = completeProperties(options, request.settings, { topic, brokers });
   const mirrorMaker = cleanUp.use(
     await startMirrorMaker({
-      ...{ options, properties, program: request.program, logFolder: context.logFolder },
+      options,
+      properties,
+      program: request.program,
+      logFolder: context.logFolder,
       access: { primary: withAbilities(cluster, 'standby').standby.remoteAccess, standby: standby.access },
       onExit(reason) {
         emit({ kind: 'mirror-crashed' });

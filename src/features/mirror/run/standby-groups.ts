@@ -32,7 +32,9 @@ export async function startStandbyGroups(
     const report = collectInto<number>((ids) => emit({ kind: 'mirror-read', group, region: 'standby', ids }));
     let hasFetched = false;
     const { close } = await kafkajsConsumer({
-      ...{ access, topic, signal },
+      access,
+      topic,
+      signal,
       groupId: groupIds[group],
       readUncommitted: false,
       fromBeginning: offsetReset === 'earliest',

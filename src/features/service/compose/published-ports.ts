@@ -29,7 +29,9 @@ export const listPublishedPorts = ({ services }: ComposeModel): PublishedPort[] 
     ports
       .filter(({ published, protocol = 'tcp' }) => protocol === 'tcp' && Number(published) > 0)
       .map(({ published, target, host_ip: host }) => ({
-        ...{ service, target, port: Number(published) },
+        service,
+        target,
+        port: Number(published),
         host: host === '0.0.0.0' || host === '::' ? undefined : host,
       })),
   );

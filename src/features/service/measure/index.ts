@@ -173,7 +173,10 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
       const firstAffected = selectFirst(affected);
       const restarts = history.interruptions.filter(({ by }) => by === 'exit').length;
       const service: MeasuredService = {
-        ...{ input, output, restarts, ...records },
+        input,
+        output,
+        restarts,
+        ...records,
         ...(together && {
           together,
           lostIn: findLosingSinks(evidence.lost, together),
@@ -224,7 +227,14 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
         ...resources,
       };
       return {
-        ...{ service, began, progress, inputs, gaps, affected, wire: evidence.wire, endNs: lastNs },
+        service,
+        began,
+        progress,
+        inputs,
+        gaps,
+        affected,
+        wire: evidence.wire,
+        endNs: lastNs,
         waiting: (waiting ?? []).map((place) => [ledger.find(place.number), place]),
       };
     },

@@ -74,8 +74,13 @@ export function listRefusals({ connections }: RequestHistory): (Span & { broker:
 }
 
 const otherProducer = serviceClient.pick({
-  ...{ clientId: true, isOther: true, software: true, version: true },
-  ...{ acks: true, produceTimeoutMs: true, isIdempotent: true },
+  clientId: true,
+  isOther: true,
+  software: true,
+  version: true,
+  acks: true,
+  produceTimeoutMs: true,
+  isIdempotent: true,
 });
 
 /** The libraries and settings that the requests show. Clients that differ only in their id count as one. */

@@ -129,7 +129,8 @@ function drawPartition(partition: PartitionProgress, span: Span, affected: Offse
     { kind: 'fetched', points: thin(exact, span) },
     { kind: 'processed', points: thin(skipOvertaken(processed), span) },
     ...committing.map(({ group, committed, ownCommits }) => ({
-      ...{ kind: 'committed' as const, group },
+      kind: 'committed' as const,
+      group,
       // Nobody polls the coordinator during the warm-up.
       points: thin([...ownCommits.filter(({ atNs }) => atNs < committed[0]!.atNs), ...committed], span),
     })),

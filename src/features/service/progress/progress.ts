@@ -122,7 +122,11 @@ export function buildProgress(evidence: ProgressEvidence): ServiceProgress {
   });
   const sent = wire?.commits ?? [];
   return {
-    ...{ partitions, interruptions, caughtUp, oldWork, untilNs },
+    partitions,
+    interruptions,
+    caughtUp,
+    oldWork,
+    untilNs,
     groups: listGroups(evidence),
     hasRequests: wire !== undefined,
     hasTransactionalCommits: sent.length > 0 && sent.every(({ isTransactional }) => isTransactional),
@@ -154,7 +158,10 @@ interface GroupOffset extends Point {
 
 function listGroupOffsets({ wire, commits, states }: ProgressEvidence): GroupOffset[] {
   const stored = commits.map(({ group = states[0]?.group ?? '', source, offset, timeNs }) => ({
-    ...{ group, source, offset, atNs: timeNs },
+    group,
+    source,
+    offset,
+    atNs: timeNs,
     how: 'stored' as const,
   }));
   const { clients = [], commits: sent = [], offsets = [], fetches = [] } = wire ?? {};

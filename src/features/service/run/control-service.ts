@@ -15,8 +15,19 @@ export function controlService(state: RunState, topics: TopicChanges): ServiceCo
   const { mayNeedDisk } = state.service.options;
   const { emit } = currentRun;
   return {
-    ...{ group, output, nextTopic, store, rate, startMs, hasOtherClients, topics },
-    ...{ changeAddress, backends, wipeVolumes, mayNeedDisk, otherReader },
+    group,
+    output,
+    nextTopic,
+    store,
+    rate,
+    startMs,
+    hasOtherClients,
+    topics,
+    changeAddress,
+    backends,
+    wipeVolumes,
+    mayNeedDisk,
+    otherReader,
     input: read.map(({ name }) => name),
     ...(began.chain && {
       isInChain: true,

@@ -48,7 +48,10 @@ export function followRuns(first: ServiceRun, patienceMs: number): CurrentRun {
   const say: Say = (line) => run.say(line);
   enter(first);
   return {
-    ...{ enter, emit, say, late },
+    enter,
+    emit,
+    say,
+    late,
     clock: {
       get startedAt() {
         return run.clock.startedAt;

@@ -47,7 +47,10 @@ export function recordErrors(service: string, emit: Emit, isTested = true): (lin
   const flush = (): void => {
     for (const { line, rank, count, lastMs } of selectCandidates([...held.values()]))
       emit({
-        ...{ kind: 'pipeline-error', service, rank, count },
+        kind: 'pipeline-error',
+        service,
+        rank,
+        count,
         line: toQuote(line),
         agoMs: Math.round(performance.now() - lastMs),
         ...(!isTested && { isOfOther: true }),

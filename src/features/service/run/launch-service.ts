@@ -94,7 +94,9 @@ export async function launchService(
       ? openCommandSender(options.inputCommand, format, stepContext, guard?.launch)
       : await openTopicSender(access, inputTopics);
   const inputs = openInputs(clock, {
-    ...{ access, sender, format },
+    access,
+    sender,
+    format,
     onError: fail,
     onSend(input) {
       pending.send(input);
@@ -116,14 +118,32 @@ export async function launchService(
   await runStepsAfterStart(options.afterStart ?? [], started, stepContext);
   if (options.schemaRegistry !== undefined)
     await format.useRegistry({
-      ...{ url: options.schemaRegistry, reach: reachToWrite, signal },
+      url: options.schemaRegistry,
+      reach: reachToWrite,
+      signal,
       mayRegister: !isExisting(cluster),
       startsWithinMs: Math.max(patienceMs, defaultStartMs),
     });
   return {
-    ...{ started, inputs, outputs, inputTopics, pending, format, hasApiOrCommandInput, patienceMs, signal },
-    ...{ admin, access, options, clientSettings },
-    ...{ currentRun, wire, groups, runtime, startedAtMs, getLastLine: lastLine.get },
+    started,
+    inputs,
+    outputs,
+    inputTopics,
+    pending,
+    format,
+    hasApiOrCommandInput,
+    patienceMs,
+    signal,
+    admin,
+    access,
+    options,
+    clientSettings,
+    currentRun,
+    wire,
+    groups,
+    runtime,
+    startedAtMs,
+    getLastLine: lastLine.get,
   };
 }
 

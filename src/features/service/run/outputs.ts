@@ -157,7 +157,12 @@ export async function followOutputs(
   const opened = opening.move();
   let isFollowing = true;
   return {
-    ...{ name: names.join(', '), shapes, together, kept, unreadable, translation },
+    name: names.join(', '),
+    shapes,
+    together,
+    kept,
+    unreadable,
+    translation,
     countIgnored: (): number => ignored,
     noticeInput(input: Input): void {
       translation?.settle(input);

@@ -149,7 +149,9 @@ function explainUnprovenSettings({ known, command }: Service, settings: Settings
 }
 
 const toServiceRun = ({ clock, record, signal, report, logFolder }: Scene): ServiceRun => ({
-  ...{ clock, record, signal },
+  clock,
+  record,
+  signal,
   say: report.say,
   logFileOf: (name) => joinPath(logFolder, `service-${name}.log`),
 });

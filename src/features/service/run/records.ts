@@ -132,12 +132,17 @@ export function createRecordFormat(
   const createKey = (input: NumberedInput): Bytes =>
     numeric ? encodeNumber(input[numeric.of], numeric.bytes) : fillTemplate(recordKey, input);
   const describeAs = (number: number, key: string, position = 0): NumberedInput => ({
-    ...{ id: ids.toId(number), uuid: ids.toUuid(number), number, key },
+    id: ids.toId(number),
+    uuid: ids.toUuid(number),
+    number,
+    key,
     amount: results === 'sum-per-key' ? amountBase ** position : 1,
   });
   const keys = isPerKey(results)
     ? createRetiringKeys({
-        ...{ sizes: getKeySizes(results!), first: 100 * Number(prefix), partitions },
+        sizes: getKeySizes(results!),
+        first: 100 * Number(prefix),
+        partitions,
         findPartition: (name) =>
           partitionOfKey(
             recordKey.includes('{key') ? Buffer.from(createKey(describeAs(0, name))) : name,

@@ -16,7 +16,10 @@ export function describeToEngine(service: ServiceControl): UserService {
     ...service.output.map((topic) => ({ operation: 'WRITE', topic }) as const),
   ];
   return {
-    ...{ group, getBatchMs, untilFlowing, untilDelivered },
+    group,
+    getBatchMs,
+    untilFlowing,
+    untilDelivered,
     listPermissions: async (operation) =>
       needed.filter((each) => [each.operation, 'ALL'].includes(operation)),
     hasFallenSilent: () => hasFallenSilent(service),

@@ -68,11 +68,18 @@ export async function warmUpService(
   if (options.expect === undefined) context.say(describeInference(inferred));
   const deadLetters = [options.deadLetters ?? []].flat();
   return {
-    ...{ ...parts, ...trace, abortedInputs, startMs },
+    ...parts,
+    ...trace,
+    abortedInputs,
+    startMs,
     output: [relay?.name ?? [], options.output ?? []].flat(),
     began: {
       kind: 'pipeline-began',
-      ...{ input: [...input], output: outputs.name, expect, anyOrder, firstId: format.getFirstId() },
+      input: [...input],
+      output: outputs.name,
+      expect,
+      anyOrder,
+      firstId: format.getFirstId(),
       ...(results && { results }),
       ...(results === 'none' && { commitIntervalMs: outputs.getLagMs() }),
       ...(hasOtherOutputs && { hasOtherOutputs }),
@@ -142,7 +149,9 @@ async function traceInputs(context: ServiceParts): Promise<(isUntraceable: boole
   return async (isUntraceable) => {
     const isLinear = inputTopics.length <= 1 && outputs.shapes.size === 1 && !isUntraceable;
     const evidence = {
-      ...{ traffic, tested, storeUsers },
+      traffic,
+      tested,
+      storeUsers,
       input: inputTopics[0]?.name,
       output: [options.output].flat()[0],
       named: project?.attacked ?? [tested],
@@ -165,7 +174,10 @@ async function traceInputs(context: ServiceParts): Promise<(isUntraceable: boole
       (await groups?.findReader(topics, ownGroups));
     onError.move();
     return {
-      ...{ relay, read, followed, group },
+      relay,
+      read,
+      followed,
+      group,
       nextTopic: followed ? findTestedHop(followed.chain)?.to : findWrittenTopic(relay?.name),
       otherReader: observed?.service === tested ? undefined : observed?.service,
       hasOtherClients: observed ? async () => observed.service !== tested : runtime?.hasOtherClients,

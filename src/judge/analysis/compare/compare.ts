@@ -84,21 +84,26 @@ export function compareFolders(
   // Damage needs no baseline. Only a first night that was made without a gate is taken as it is.
   const newCells = [...onlyHead, ...new Set(differing.map((each) => each.head))].map(
     (cell): ComparedCell => ({
-      ...{
-        cell,
-        comparisons: [],
-        longerOutages: [],
-        differences: [],
-        isAccepted: isAccepted(cell),
-        isRepeatable,
-      },
+      cell,
+      comparisons: [],
+      longerOutages: [],
+      differences: [],
+      isAccepted: isAccepted(cell),
+      isRepeatable,
       ...(isRepeatable || both.length > 0 ? findDamage(cell) : { brokenGuarantees: [], newFailures: [] }),
     }),
   );
   const suspects = [...cells, ...newCells].filter(isSuspect).length;
   return {
-    ...{ base: summarizeSide(base), head: summarizeSide(head) },
-    ...{ cells, newCells, overall, onlyBase, onlyHead, differing, ...judgement },
+    base: summarizeSide(base),
+    head: summarizeSide(head),
+    cells,
+    newCells,
+    overall,
+    onlyBase,
+    onlyHead,
+    differing,
+    ...judgement,
     excluded: (base.excluded ?? []).filter(({ experiment }) =>
       head.results.some((each) => each.experiment === experiment),
     ),

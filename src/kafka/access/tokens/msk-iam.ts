@@ -35,7 +35,8 @@ export function mskIamSource(jaas: JaasOptions, servers: readonly string[]): Tok
     if (awsProfileName) return signer.generateAuthTokenFromProfile({ region, awsProfileName });
     if (!awsRoleArn) return signer.generateAuthToken({ region });
     return signer.generateAuthTokenFromRole({
-      ...{ region, awsRoleArn },
+      region,
+      awsRoleArn,
       ...(awsRoleSessionName && { awsRoleSessionName }),
     });
   };

@@ -185,7 +185,10 @@ function translate(
           ...url,
           'sasl.login.callback.handler.class': `${module}CallbackHandler`,
           'sasl.jaas.config': formatJaas(`${module}Module`, {
-            ...{ clientId, clientSecret, ...(scope && { scope }), ...trustStore },
+            clientId,
+            clientSecret,
+            ...(scope && { scope }),
+            ...trustStore,
             ...Object.fromEntries(pairs.map(([name, value]) => [`extension_${name}`, value])),
           }),
         }

@@ -37,8 +37,12 @@ export const replicasAgree = defineChecker('replicas-agree', ({ writes, findings
     if (known !== undefined) return known;
     const replicas = compareReplicas(writes, (finding, proof) => findings.add(finding, () => proof));
     const created = {
-      ...{ replicas, isr: [], replicaCount: 0, unread: new Set<number>() },
-      ...{ lastRead: undefined, lastOffset: -1 },
+      replicas,
+      isr: [],
+      replicaCount: 0,
+      unread: new Set<number>(),
+      lastRead: undefined,
+      lastOffset: -1,
     };
     partitions.set(partition, created);
     return created;

@@ -148,7 +148,9 @@ function trackTopics() {
     list: () =>
       [...topics.values()]
         .map(({ last: { topic, replicationFactor, minIsr }, offline, refusing, outage }) => ({
-          ...{ topic, replicationFactor, minIsr },
+          topic,
+          replicationFactor,
+          minIsr,
           ...(untilHealed.has(topic) && { untilHealed: true }),
           outageMs: outage.longestMs(),
           offlineMs: offline.longestMs(),

@@ -38,7 +38,9 @@ function answerFault<const Kind extends string>(options: {
 }): Fault<Kind, 'cluster', typeof parameters> {
   const { kind, summary, of } = options;
   return defineFault({
-    ...{ kind, summary, parameters },
+    kind,
+    summary,
+    parameters,
     target: 'cluster',
     needs: ['compose'],
     needsFor: () => ['lostAnswers'],
