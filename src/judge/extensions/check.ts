@@ -1,33 +1,21 @@
 /** A check says one thing about a run. The decision follows from all checks: see verdicts/decide-run.ts. */
 
 import type { Gap } from '../../base/gap.ts';
-import type { Fold } from '../../model/history/measures/fold.ts';
 import type { UndecidedRun } from '../formats/run-json.ts';
 import type { Timeline } from '../formats/timeline-json.ts';
-import type { MeasureContext } from './context.ts';
 
-export interface Check<Seen = unknown> {
+export interface Check {
   /** The gate knows a failure by it, so it never changes. */
   id: string;
   /** What holds if all is well, such as "No node crashed". */
   title: string;
-  /**
-   * Reads the history, for what run.json does not have. Checks with the same function share one fold.
-   * A stored run that is decided without its history leaves such checks out.
-   */
-  observe?(context: MeasureContext): Fold<Seen>;
-  /**
-   * @param seen the result of `observe`
-   * @returns undefined if the check does not apply to the run; a list if it has a result for each subject
-   */
-  judge(run: CheckedRun, seen: Seen): Judgement | readonly Judgement[] | undefined;
+  /** @returns undefined if the check does not apply to the run; a list if it has a result for each subject */
+  judge(run: CheckedRun): Judgement | readonly Judgement[] | undefined;
 }
 
 export type CheckedRun = UndecidedRun & {
   /** Only for a job that needs it. */
   timeline?: Timeline | undefined;
-  /** The result of each `observe`. */
-  seen?: ReadonlyMap<Check['observe'], unknown> | undefined;
 };
 
 /** `not-checked` is also for a finding that is left to the reader. Like `held`, it lets the run pass. */
@@ -78,10 +66,7 @@ export function weighEvidence(
 export const isObjection = ({ state }: Judgement): boolean => state === 'broken' || state === 'inconclusive';
 
 export const runChecks = (checks: readonly Check[], run: CheckedRun): CheckResult[] =>
-  checks.flatMap(({ id, title, observe, judge }) => {
-    if (observe !== undefined && !run.seen?.has(observe)) return [];
-    return [judge(run, run.seen?.get(observe)) ?? []].flat().map((each) => ({ id, title, ...each }));
-  });
+  checks.flatMap(({ id, title, judge }) => [judge(run) ?? []].flat().map((each) => ({ id, title, ...each })));
 
 /** The same check, with what a job knows besides: for example, that the run ended early. */
 export const amend = (check: Check, change: (result: CheckResult, run: CheckedRun) => Judgement): Check => ({

@@ -29,7 +29,6 @@ import {
   zoneWorkloads,
 } from '../../model/history/measures/workload.ts';
 import { createWriteLedger } from '../../model/history/write-ledger.ts';
-import type { Check } from '../extensions/check.ts';
 import type { MeasureContext } from '../extensions/context.ts';
 import { measureFeatures } from '../extensions/installed.ts';
 import type { MeasureOptions } from '../extensions/measure-options.ts';
@@ -38,13 +37,11 @@ import { findFullIsrMs } from './strain.ts';
 
 /**
  * Measures a history, and checks its records.
- * @param observing their folds read the history in the same pass
  * @returns the parts of run.json that follow from it, and whether it is complete
  */
 export async function measureHistory(
   entries: AsyncIterable<Entry> | Iterable<Entry>,
   options: MeasureOptions,
-  observing: readonly Check[] = [],
 ) {
   const {
     intervalMs,
@@ -90,17 +87,8 @@ export async function measureHistory(
   const checks = Object.entries(checkers).map(([finding, create]) => ({ finding, checker: create(ledger) }));
   const context = { ...options, partitions, nodes, readableEveryMs, ledger };
   const others = combineFolds({ features: measureFeatures(context), zones: measureZones(context) });
-  const observers = new Set(observing.flatMap(({ observe }) => observe ?? []));
-  const observed = new Map(Array.from(observers, (observe) => [observe, observe(context)]));
   const wholeCluster = measureWholeCluster(nodes);
-  const folds = [
-    writes,
-    wholeCluster,
-    ...checks.map(({ checker }) => checker),
-    others,
-    measures,
-    ...observed.values(),
-  ];
+  const folds = [writes, wholeCluster, ...checks.map(({ checker }) => checker), others, measures];
 
   let lastNs = 0;
   for await (const entry of sortByTime(entries)) {
@@ -142,9 +130,6 @@ export async function measureHistory(
   const felt = { ...ofCluster, ...features, groups: { ...(hasGroup && { kafkajs }), ...features.groups } };
   return {
     isComplete,
-    ...(observed.size > 0 && {
-      seen: new Map(Array.from(observed, ([observe, fold]) => [observe, fold.result()])),
-    }),
     durationMs: ceilMs(lastNs),
     ...measured.parts,
     ...(options.hasWholeCluster && { wholeCluster: wholeCluster.result() }),

@@ -17,7 +17,7 @@ import { listUsedAcceptances } from './objectives/acceptances.ts';
 import { listUncheckedObjectives } from './objectives/limits.ts';
 
 export function decideRun(checked: CheckedRun): Run {
-  const { timeline, seen, ...run } = checked;
+  const { timeline, ...run } = checked;
   const decision = makeDecision(checked);
   return { ...run, outcome: getOutcome(decision), decision };
 }

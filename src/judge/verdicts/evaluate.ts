@@ -2,15 +2,12 @@
  * Computes run.json from a history, after a run and for `check`.
  */
 
-import type { Check } from '../extensions/check.ts';
-import { listResultsExtensions } from '../extensions/installed.ts';
 import { findJob, getCircumstances } from '../extensions/job.ts';
 import { readHeader, readHistory } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
 import { type MeasuredRun, type Run, runSchemaVersion } from '../formats/run-json.ts';
 import { measureHistory } from '../numbers/measure-history.ts';
 import { buildTimeline } from '../numbers/timeline.ts';
-import { commonChecks } from './checks/index.ts';
 import { isDisturbed } from './checks/objectives.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
@@ -23,24 +20,20 @@ export async function evaluate(historyPath: string): Promise<Run> {
   const header = await readHeader(historyPath);
   const { expectations, harness, ...facts } = parseRunFacts(historyPath, header);
   const { workload } = facts;
-  const { isComplete, seen, ...measured } = await measureHistory(
-    readHistory(historyPath),
-    {
-      intervalMs: workload.intervalMs,
-      partitions: Array.from({ length: workload.partitions }, (_, partition) => partition),
-      readableEveryMs: getReadableEveryMs(workload),
-      consumer: workload.consumer ?? true,
-      hasWholeCluster: facts.breaks !== undefined,
-      applications: workload.applications,
-      timeouts: workload.timeouts,
-      zones: workload.zones,
-      administerEveryMs: workload.administer?.intervalMs,
-      newClientsEveryMs: workload.newClients?.intervalMs,
-      serviceHealthEveryMs: workload.serviceHealth?.intervalMs,
-      nodes: facts.cluster.nodes,
-    },
-    listAllChecks(),
-  );
+  const { isComplete, ...measured } = await measureHistory(readHistory(historyPath), {
+    intervalMs: workload.intervalMs,
+    partitions: Array.from({ length: workload.partitions }, (_, partition) => partition),
+    readableEveryMs: getReadableEveryMs(workload),
+    consumer: workload.consumer ?? true,
+    hasWholeCluster: facts.breaks !== undefined,
+    applications: workload.applications,
+    timeouts: workload.timeouts,
+    zones: workload.zones,
+    administerEveryMs: workload.administer?.intervalMs,
+    newClientsEveryMs: workload.newClients?.intervalMs,
+    serviceHealthEveryMs: workload.serviceHealth?.intervalMs,
+    nodes: facts.cluster.nodes,
+  });
   const unexplained: MeasuredRun = {
     schema: runSchemaVersion,
     experiment: header.experiment,
@@ -60,16 +53,8 @@ export async function evaluate(historyPath: string): Promise<Run> {
     },
   );
   const timeline = findJob(run)?.needsTimeline ? await buildTimeline(historyPath) : undefined;
-  return decideRun({ ...run, expectations: judged, timeline, seen });
+  return decideRun({ ...run, expectations: judged, timeline });
 }
-
-/** The job of a run is known only when it is measured, so the checks of all jobs read the history. */
-const listAllChecks = (): Check[] => [
-  ...commonChecks,
-  ...listResultsExtensions().flatMap(({ job, checks = {} }) =>
-    [job?.checks ?? [], ...Object.values(checks)].flat(),
-  ),
-];
 
 /** Records after an open transaction become readable when it ends. */
 function getReadableEveryMs({ intervalMs, isolation, transactions }: Run['workload']): number {

@@ -6,13 +6,10 @@
 
 import { waitUntil } from '../../base/promises.ts';
 import type { FaultContext } from '../../faults/fault.ts';
-import { findFault } from '../../faults/index.ts';
 import { electPreferred, reassign } from '../../kafka/requests/administration.ts';
-import { getNodeTargets, type LinkTarget } from '../../model/cluster/link-targets.ts';
-import type { NodeTarget } from '../../model/cluster/targets.ts';
 import { findBroker, findNodes, type Node } from '../../model/cluster/topology.ts';
 import type { Evidence } from '../../model/history/entry.ts';
-import type { CheckedUse } from '../fault-use.ts';
+import { type CheckedUse, listNodeTargets } from '../fault-use.ts';
 import type { ClusterView } from './cluster-view.ts';
 
 const settleMs = 20_000;
@@ -45,11 +42,7 @@ export async function findRoles(
 
 /** The partitions whose leaders are targets of faults. */
 export function findTargetedLeaders(uses: readonly CheckedUse[]): number[] {
-  const targets = uses.flatMap((use): NodeTarget[] => {
-    const { target } = findFault(use.fault);
-    if (target === 'nodes') return [use.target as NodeTarget];
-    return target === 'links' ? getNodeTargets(use.target as LinkTarget) : [];
-  });
+  const targets = uses.flatMap(listNodeTargets);
   const led = targets.flatMap((target) =>
     typeof target === 'object' && 'leaderOf' in target ? [target.leaderOf] : [],
   );
