@@ -48,8 +48,6 @@ export {
   rollingUpgrade,
   /** The options of `rollingUpgrade`. */
   type UpgradeOptions,
-  /** The earlier name of `UpgradeOptions`. */
-  type UpgradeOptions as UpgradeAsked,
 } from './jobs/upgrade/rehearsal/upgrade-experiment.ts';
 export type {
   ChangeResult,

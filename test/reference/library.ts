@@ -6,7 +6,7 @@ import { type Field, formatFieldTable } from './field-table.ts';
 import { formatNames } from './markdown.ts';
 
 /** Their comments point to another page or type. */
-const withoutMembers = ['ExperimentInput', 'StudyInput', 'Run', 'Measured', 'UpgradeAsked', 'FaultArguments'];
+const withoutMembers = ['ExperimentInput', 'StudyInput', 'Run', 'Measured', 'FaultArguments'];
 
 /** Types that take many members from another type, which explains them. */
 const baseTypes: Record<string, string> = {

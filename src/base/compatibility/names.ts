@@ -28,15 +28,6 @@ export const renameField = renameWith({
 const parts = { pipeline: 'service', app: 'serviceHealth' };
 const renamePart = renameWith(parts);
 
-/**
- * Lets a run be compared with its file, field by field: a file before run/4 has these parts under their
- * earlier names. The names are not enumerable, so they stay out of reports.
- */
-export function defineStoredNames(owner: Record<string, unknown>): void {
-  for (const [stored, present] of Object.entries(parts))
-    Object.defineProperty(owner, stored, { value: owner[present] });
-}
-
 const renameFault = renameWith({
   'kill-app': 'kill-service',
   'stop-app': 'stop-service',

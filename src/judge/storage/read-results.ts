@@ -2,7 +2,6 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { defineStoredNames } from '../../base/compatibility/names.ts';
 import { UsageError } from '../../base/errors.ts';
 import { listResultsExtensions } from '../extensions/installed.ts';
 import { listMissedRisks } from '../formats/risks.ts';
@@ -29,9 +28,7 @@ import { readStored } from './stored-file.ts';
  * @throws UsageError if the folder has no results, or if they cannot be read
  */
 export function readResults(folder: string, damaged: 'refused' | 'not run' = 'refused'): Results {
-  const read = readListedRuns(folder, readResultList(folder), damaged);
-  for (const { run } of read.results) if (run !== undefined) [run, run.workload].forEach(defineStoredNames);
-  return read;
+  return readListedRuns(folder, readResultList(folder), damaged);
 }
 
 /** Like `readResults`, for a caller that already has the list of `readResultList`. */
