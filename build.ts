@@ -5,8 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { build, buildSync, type Metafile, transformSync } from 'esbuild';
-import { minifySync } from 'rolldown/utils';
+import { build, buildSync, transformSync } from 'esbuild';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { EnvironmentError } from './src/base/errors.ts';
@@ -124,7 +123,7 @@ ${load}
  */
 async function bundleCode(): Promise<void> {
   const code = join(dist, 'src');
-  const { outputFiles, metafile } = await build({
+  const { outputFiles } = await build({
     entryPoints: entryModules.map((name) => join(code, `${name}.js`)),
     outdir: code,
     chunkNames: 'chunks/chunk-[hash]',
@@ -135,7 +134,6 @@ async function bundleCode(): Promise<void> {
     format: 'esm',
     ...compact,
     write: false,
-    metafile: true,
     plugins: [
       {
         name: 'keep-locations',
@@ -145,39 +143,10 @@ async function bundleCode(): Promise<void> {
   });
   for (const file of globSync('**/*.js', { cwd: code })) rmSync(join(code, file));
   mkdirSync(join(code, 'chunks'));
-  const rename = numberChunks(metafile);
   for (const { path, text } of outputFiles) {
     const url = `new URL('${formatRelativeUrl(dirname(path), dist)}/',import.meta.url)`;
-    const linked = rename(text).replaceAll('__distUrl', url);
-    writeFileSync(join(dirname(path), rename(basename(path))), shortenVariables(path, linked));
+    writeFileSync(path, text.replaceAll('__distUrl', url));
   }
-}
-
-/** Functions and classes keep their names, for stack traces. esbuild can keep them only at a cost at run time. */
-function shortenVariables(path: string, source: string): string {
-  const { code, errors } = minifySync(path, source, {
-    module: true,
-    compress: false,
-    mangle: { toplevel: false, keepNames: { function: true, class: true } },
-    codegen: { removeWhitespace: false },
-  });
-  if (errors.length > 0) throw new Error(`${path}: ${errors[0]!.message}`);
-  return code;
-}
-
-/**
- * Returns a function that replaces the names of chunks with numbers. Hashes do not compress, and npm packs
- * files in the order of their names: chunks from one folder have many words in common, so they get adjacent
- * numbers.
- */
-function numberChunks({ outputs }: Metafile): (text: string) => string {
-  const lastModule = (path: string): string => Object.keys(outputs[path]!.inputs).at(-1) ?? '';
-  const names = Object.keys(outputs)
-    .filter((path) => basename(dirname(path)) === 'chunks')
-    .sort((a, b) => lastModule(a).localeCompare(lastModule(b), 'en'))
-    .map((path) => basename(path));
-  const numbered = (name: string): string => `${String(names.indexOf(name)).padStart(3, '0')}.js`;
-  return (text) => text.replaceAll(/chunk-[A-Z\d]{8}\.js/g, numbered);
 }
 
 /** Returns the code of a module, in which `import.meta` describes the module and not its chunk. */
@@ -230,10 +199,6 @@ async function bundleTypes(): Promise<void> {
           code.replaceAll(hiddenPackages, (_, names = '') =>
             names.replaceAll(/(\w+)(, |$)/g, (_: string, name: string) => `type ${name} = any;\n`),
           ),
-      },
-      {
-        name: 'indent-with-tabs',
-        renderChunk: (code) => code.replaceAll(/^( {4})+/gm, (indent) => '\t'.repeat(indent.length / 4)),
       },
     ],
     // Types that users cannot name, but see in the types of functions.

@@ -11,7 +11,7 @@ const { folder, run, tarball } = usePackage();
 
 const helpers = join(folder, 'node_modules/kafka-chaos/dist/helpers');
 
-test('the tarball has at most 2 MB besides the reference runs, and 12 MB of helpers for each architecture', () => {
+test('the tarball has at most 3 MB besides the reference runs, and 12 MB of helpers for each architecture', () => {
   const sum = (sizes: number[]) => sizes.reduce((total, size) => total + size);
   const referenceBytes = sum(
     globSync(join(root, 'results/reference/**/*.gz')).map((file) => statSync(file).size),
@@ -21,7 +21,7 @@ test('the tarball has at most 2 MB besides the reference runs, and 12 MB of help
     'zcat "$0" | tar --delete package/dist/helpers | gzip -9 | wc -c',
     tarball,
   ]);
-  expect(Number(rest) - referenceBytes).toBeLessThan(2_000_000);
+  expect(Number(rest) - referenceBytes).toBeLessThan(3_000_000);
   expect(statSync(tarball).size - Number(rest)).toBeLessThan(2 * 12_000_000);
 });
 
