@@ -68,6 +68,7 @@ export default defineConfig({
           name: 'browser',
           alias,
           include: ['test/browser/*.test.ts'],
+          globalSetup: ['test/browser/chromium.ts'],
           setupFiles: [plainEnvironment, 'test/with-results.ts'],
           testTimeout: 60_000,
           hookTimeout: 300_000,

@@ -6,23 +6,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import { type Browser, chromium, type Page } from 'playwright-core';
-import { afterAll, beforeAll, expect } from 'vitest';
-import { findProgram } from '../../src/base/run-command.ts';
-import { ensurePrograms } from '../../src/drivers/docker/engine/install.ts';
+import { afterAll, beforeAll, expect, inject } from 'vitest';
 
 export const desktop = { width: 1440, height: 900 };
 export const phone = { width: 390, height: 844 };
 /** A folder for screenshots, if somebody wants to look at the pages. */
 const screenshots = process.env.SCREENSHOTS;
-
-/** Prefers the headless shell: Chromium without its own user interface, which needs less processor time. */
-async function provideChromium(): Promise<string> {
-  const shell = 'chromium-headless-shell';
-  const installed = process.env.CHROMIUM ?? findProgram(shell) ?? findProgram('chromium');
-  if (installed !== undefined) return installed;
-  await ensurePrograms([{ program: shell, package: shell }], 'to test pages in a browser', console.log);
-  return findProgram(shell)!;
-}
 
 const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -55,7 +44,7 @@ export function pages(make: () => Promise<Record<string, string>>, ready: string
   let loads = 0;
   const problems: string[] = [];
   beforeAll(async () => {
-    const executablePath = await provideChromium();
+    const executablePath = inject('chromium');
     folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-pages-'));
     for (const [name, html] of Object.entries(await make())) {
       writeFileSync(join(folder, `${name}.html`), html);
