@@ -31,10 +31,17 @@ export const listChangedFiles = (root: string, commit: string): string[] => [
   ...git(root, 'ls-files', '--others', '--exclude-standard', '--', '*.ts', '*.go'),
 ];
 
-/** @returns undefined if this clone does not have the commit, such as after a rebase */
-export function countChangedFiles(root: string, commit: string): number | undefined {
+/** What no live test executes or reads. Some of them follow the examples and the guides. */
+const beyondLiveTests =
+  /^(results|\.ci|\.github)\/|^(?!docs\/).*\.md$|^docs\/(findings|reference)\b|^test\/.*\.test\.ts$/;
+
+/**
+ * The files that have changed since a commit, and can change the result of a live test. Each test file has a hash of its own.
+ * @returns undefined if this clone does not have the commit, such as after a rebase
+ */
+export function listChangedSources(root: string, commit: string): string[] | undefined {
   try {
-    return listChangedFiles(root, commit).length;
+    return listChangedFiles(root, commit).filter((path) => !beyondLiveTests.test(path));
   } catch {
     return undefined;
   }

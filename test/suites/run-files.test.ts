@@ -79,14 +79,22 @@ test('repeats failures last, and takes a commit of the journal for no fix', asyn
   expect(readStates()).toEqual(['passed only on a retry', 'passed']);
 });
 
-test('after a fix, shows the commit of each pass and the earlier failure', async () => {
-  const { first, run, commit, show } = createClone();
+test('after a fix, repeats what has passed on the older source, and shows the earlier failure', async () => {
+  const { first, run, commit, show, readStates } = createClone();
   await run(pass, fail);
   const fix = commit('code.ts');
-  await run(pass);
-  const text = show();
-  expect(text).toMatch(new RegExp(`${b}: passed at ${fix}.*\n +earlier: failed at ${first}.*\n +elects`));
-  expect(text).toContain(`1 passed at ${first} (1 file changed since)`);
+  expect(readStates()).toEqual(['passed on older source', 'failed']);
+  expect(show()).toContain(`1 passed at ${first} (no longer holds: code.ts changed since)`);
+  expect(await run(pass, pass)).toEqual([a, b]);
+  expect(show()).toMatch(new RegExp(`${b}: passed at ${fix}.*\n +earlier: failed at ${first}.*\n +elects`));
+});
+
+test('a pass still holds after a change that no live test can notice', async () => {
+  const { first, run, commit, show, readStates } = createClone();
+  await run(pass, pass);
+  commit('README.md', 'test/unit.test.ts');
+  expect(readStates()).toEqual(['passed', 'passed']);
+  expect(show()).toContain(`2 passed at ${first} (still holds`);
 });
 
 test('an interrupted repetition forgets no file', async () => {
@@ -118,7 +126,7 @@ test('the newest attempt decides, wherever a merge has put its line', async () =
 test('passes count for one version only, including those of single tests', async () => {
   const { root, run, commit, readStates } = createClone();
   await run(() => ({ ...fail(), passedTests: ['first'] }), pass);
-  commit('code.ts');
+  commit();
   expect(readStates()).toEqual(['failed', 'passed']);
   writeFileSync(join(root, 'package.json'), '{"version":"1.0.1"}');
   expect(readStates()).toEqual(['not run', 'not run']);
