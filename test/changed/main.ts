@@ -1,6 +1,8 @@
 /** `npm run test:changed [-- COMMIT]`: the short loop. test/README.md describes it. */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, globSync, readFileSync } from 'node:fs';
+import { affectsEveryRun, selectLiveTests } from './select-live-tests.ts';
 import { isUnitTest, selectTests } from './select-tests.ts';
 
 const base = process.argv[2] ?? 'HEAD';
@@ -19,7 +21,8 @@ if (changed.length === 0) {
 }
 
 const paths = globSync('{src,test}/**/*.ts');
-const tests = selectTests(changed, new Map(paths.map((path) => [path, readFileSync(path, 'utf8')])));
+const sources = new Map(paths.map((path) => [path, readFileSync(path, 'utf8')]));
+const tests = selectTests(changed, sources);
 const steps: Record<string, string[]> = {
   'format and lint': [
     'biome',
@@ -40,4 +43,8 @@ console.log(
 console.log(
   `This ran ${tests.length} of ${paths.filter(isUnitTest).length} files with unit tests. "npm test" runs all of them.`,
 );
+const live = selectLiveTests(changed, sources);
+if (live.length > 0) console.log(['These live files name what you have changed:', ...live].join('\n  '));
+if (affectsEveryRun(changed))
+  console.log('Every live file uses code that you have changed, so run at least .ci/run.');
 process.exitCode = failed.length > 0 ? 1 : 0;
