@@ -11,7 +11,6 @@ import { type Admin, openAdmin } from '../../src/kafka/requests/admin.ts';
 import type { AbilityName } from '../../src/model/cluster/abilities/index.ts';
 import type { ClusterWith } from '../../src/model/cluster/cluster.ts';
 import { defaultSizes, type Mode, type Sizes } from '../../src/model/cluster/mode.ts';
-import type { Settings } from '../../src/model/cluster/settings.ts';
 import { createTopology, findBroker, type Node } from '../../src/model/cluster/topology.ts';
 import type { Evidence } from '../../src/model/history/entry.ts';
 import { waitForFullIsr, waitForHealth } from '../../src/runner/conditions.ts';
@@ -61,14 +60,6 @@ export async function liveScene(
       await removeCluster(docker, cluster.id);
     },
   };
-}
-
-/** Short timeouts, because these tests are about effects, not about times. */
-export function soonGivenUp(mode: Mode): Settings {
-  const replication = { 'replica.lag.time.max.ms': '3000' };
-  if (mode === 'zk') return { broker: { ...replication, 'zookeeper.session.timeout.ms': '6000' } };
-  const sessions = { 'broker.session.timeout.ms': '4000', 'broker.heartbeat.interval.ms': '1000' };
-  return { broker: { ...replication, ...sessions }, controller: sessions };
 }
 
 async function leaderOf(admin: Admin, partition: number): Promise<number> {

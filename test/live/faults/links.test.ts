@@ -1,4 +1,5 @@
 /** The effects of link faults on Kafka and its clients, in every mode. */
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { bandwidth } from '../../../src/faults/bandwidth.ts';
 import { blackhole } from '../../../src/faults/blackhole.ts';
@@ -24,7 +25,8 @@ import { findCandidates } from '../../../src/model/cluster/targets.ts';
 import type { Link, Node } from '../../../src/model/cluster/topology.ts';
 import { listenAfter } from '../bare-client.ts';
 import { listResources } from '../engine.ts';
-import { eventually, heal, type LiveScene, liveScene, soonGivenUp } from '../scene.ts';
+import { eventually, heal, type LiveScene, liveScene } from '../scene.ts';
+import { soonGivenUp } from '../soon-given-up.ts';
 
 /** A longer response time than without a fault, and a shorter one than every delay of these tests. */
 const promptMs = 150;

@@ -1,4 +1,5 @@
 /** The effects of process faults on Kafka, in every mode, as the other nodes see them. */
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cpuStarve } from '../../../src/faults/cpu-starve.ts';
 import { disconnect } from '../../../src/faults/disconnect.ts';
@@ -11,7 +12,8 @@ import { standingModes } from '../../../src/model/cluster/mode.ts';
 import { bulkRequest, pingRequest } from '../../../src/model/cluster/ping.ts';
 import type { Node, PortKind } from '../../../src/model/cluster/topology.ts';
 import { listResources } from '../engine.ts';
-import { eventually, heal, type LiveScene, liveScene, soonGivenUp } from '../scene.ts';
+import { eventually, heal, type LiveScene, liveScene } from '../scene.ts';
+import { soonGivenUp } from '../soon-given-up.ts';
 
 describe.each(standingModes)('%s', (mode) => {
   let scene: LiveScene;

@@ -1,4 +1,5 @@
 /** The effects of network partitions: a minority with the leader, no majority, a bridge and a ring. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { partition } from '../../../src/faults/partition.ts';
@@ -17,7 +18,8 @@ import { createRandom } from '../../../src/runner/random.ts';
 import { createClusterView } from '../../../src/runner/targets/cluster-view.ts';
 import { resolve } from '../../../src/runner/targets/resolve.ts';
 import { listResources } from '../engine.ts';
-import { eventually, heal, type LiveScene, liveScene, logOf, soonGivenUp } from '../scene.ts';
+import { eventually, heal, type LiveScene, liveScene, logOf } from '../scene.ts';
+import { soonGivenUp } from '../soon-given-up.ts';
 import { testIf } from '../test-if.ts';
 
 /** How long a state has to last, in ms. */
