@@ -84,7 +84,9 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
     );
     await run.says(/kill: node-\d/);
     run.process.kill('SIGINT');
-    expect((await run.ended).stderr).toMatch(/could not heal node-\d; run ".* heal" to try again/);
+    expect((await run.ended).stderr).toMatch(
+      /could not heal node-\d; run ".* heal --cluster \S+" to try again/,
+    );
 
     rmSync(blocker);
     // The watchdog tries again too, and may be the first to succeed.
