@@ -128,7 +128,7 @@ describe.skipIf('missing' in compose)('watch', () => {
     expect(existsSync(join(watch.out, 'report.html'))).toBe(true);
     await Promise.all(brokers.map((broker) => broker.start()));
     await waitUntilInSync(admin);
-    expect((await execute(['list', 'clients'], stateEnv)).stderr).toContain('deleted topic');
+    expect((await execute(['heal'], stateEnv)).stderr).toContain('deleted topic');
     await expectNoTopic();
   });
 });
