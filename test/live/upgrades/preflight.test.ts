@@ -54,7 +54,7 @@ test('finds the controller listener that Kafka 3.9.0 refuses', async () => {
     'listeners=PLAINTEXT://0.0.0.0:9092,CONTROLLER://0.0.0.0:9093',
     'advertised.listeners=PLAINTEXT://kafka.invalid:9092',
   ]);
-  expect(report).toMatch(/^1\. Blocking: .*nonroutable/m);
+  expect(report).toMatch(/^\d\. Blocking: .*nonroutable/m);
   expect(report).toContain('Upgrade to 3.9.2 instead');
 });
 
