@@ -1,4 +1,7 @@
-/** The list of all faults. A new fault needs a file in this folder, an entry here, and its verb and effects in `faultTraits`. */
+/**
+ * The list of all faults. A new fault needs a file in this folder, an entry here, and its verb and effects in
+ * `faultTraits`.
+ */
 
 import type { z } from 'zod';
 import type { AddedFaults } from '../base/extension-types.ts';

@@ -36,7 +36,8 @@ const beyondLiveTests =
   /^(results|\.ci|\.github)\/|^(?!docs\/).*\.md$|^docs\/(findings|reference)\b|^test\/.*\.test\.ts$/;
 
 /**
- * The files that have changed since a commit, and can change the result of a live test. Each test file has a hash of its own.
+ * The files that have changed since a commit, and can change the result of a live test.
+ * Each test file has a hash of its own.
  * @returns undefined if this clone does not have the commit, such as after a rebase
  */
 export function listChangedSources(root: string, commit: string): string[] | undefined {

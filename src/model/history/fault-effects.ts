@@ -1,6 +1,6 @@
 /**
- * What measures and reports know about each fault. They read stored runs, which have only the name of a fault,
- * so a fault cannot declare this itself. The list of faults does not compile without an entry here.
+ * What measures and reports know about each fault. They read stored runs, which have only the name of a
+ * fault, so a fault cannot declare this itself. The list of faults does not compile without an entry here.
  */
 
 import type { Evidence } from './entry.ts';
