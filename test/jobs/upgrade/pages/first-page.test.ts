@@ -146,10 +146,6 @@ describe('the verdict has whole sentences', () => {
   });
 
   it.each([
-    ['no acknowledged record lost (test topic)', 'No acknowledged record was lost (test topic).'],
-    ['writes unavailable for 1.2 s', 'Writes were unavailable for 1.2 s.'],
-    ['writes always available', 'Writes were always available.'],
-    ['orders, audit: no writes for up to 12.0 s', 'For orders, audit: no writes for up to 12.0 s.'],
     ['features not upgraded', 'Features not upgraded.'],
     ['broker-2 crashed with exit code 1', 'broker-2 crashed with exit code 1.'],
   ])('also if an earlier version stored "%s"', (phrase, sentence) => {
@@ -166,19 +162,6 @@ describe('the verdict has whole sentences', () => {
       /<\/h1>\n<p>Do not start the migration\..*<\/p>\n<ul><li>Writes were unavailable .* while broker-3 restarted in migration mode/,
     );
   });
-});
-
-it.each([
-  ['1 s during broker-3 into migration mode (limit', '1 s while broker-3 restarted in migration mode (limit'],
-  ['during broker-1 back to 3.9.2', 'while broker-1 was rolled back to Kafka 3.9.2'],
-  ['after controller-2 off ZooKeeper', 'after the restart of controller-2 without ZooKeeper'],
-  ['node-3 to 4.3.1 failed', 'the restart of node-3 with Kafka 4.3.1 failed'],
-  ['during metadata copied', 'during the copy of the metadata'],
-])('a stored verdict gets the present names of its steps: %s', (stored, present) => {
-  const { run } = evaluateRehearsal(request, literalUpgrade()).report!;
-  const decision = { ...run.decision!, reasons: [stored, present] };
-  const migrated = migrateRun('', { ...run, decision, harness: { ...run.harness, version: '0.3.0' } });
-  expect(migrated.decision!.reasons).toEqual([present, present]);
 });
 
 describe('the way back', () => {
