@@ -27,7 +27,8 @@ const editsAfterInit = {
   'service-command': `"${process.execPath}" "${join(root, 'docs/examples/order-service/invoices.ts')}"`,
   input: 'orders',
   output: 'invoices',
-  'input-rate': 20,
+  // The service awaits each send. While a broker starts on a slow machine, it handles about four per second.
+  'input-rate': 3,
   patience: '60s',
   // The service uses kafkajs, which backs off, and waits for its old session whenever its coordinator moves.
   'max-outage': '60s',
