@@ -80,7 +80,7 @@ export const runCommand = {
     'Your limits:': {
       maxOutage: option(
         '<duration>',
-        'fail if Kafka, a library of --client or your service is unavailable for longer than this, such as 15s. With --service-health and without your setup, it limits only the service (default: no limit)',
+        'fail if Kafka, a library of --client or your service is unavailable for longer than this, such as 15s. With --service-health and without your setup, it limits only the service (default: in a night, what your timeouts explain; otherwise no limit)',
         duration,
       ),
       longestPause: option(
