@@ -33,7 +33,7 @@ import { moveCoordinators, moveTargetedLeaders } from './loop/move-leaders.ts';
 import { observeCluster, recordBudget } from './loop/observe.ts';
 import type { RunPlan, RunReporter } from './loop/plan.ts';
 import { recordClockSteps } from './loop/record-clock-steps.ts';
-import { startRecording } from './loop/recorder.ts';
+import { probingMessage, startRecording } from './loop/recorder.ts';
 import { recover } from './loop/recover.ts';
 import { openResults } from './loop/results.ts';
 import { provideTopic } from './loop/run-topic.ts';
@@ -152,7 +152,7 @@ export async function runExperiment(
   participants.addFacts(facts);
   if (software.size > 0 && !facts.workload.service?.known) facts.serviceSoftware = [...software].sort();
   journal.begin({ startedAt: clock.startedAt, experiment: experiment.name, facts });
-  reporter.progress(`probing each partition every ${intervalMs} ms`);
+  reporter.progress(`${probingMessage} every ${intervalMs} ms`);
   witness?.noticeInterval(intervalMs);
   enter('steady');
 

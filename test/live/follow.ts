@@ -10,7 +10,7 @@ export interface Ended {
 export interface Running {
   process: ChildProcess;
   /** Resolves as soon as the output so far matches. */
-  says(pattern: RegExp): Promise<void>;
+  says(pattern: RegExp | string): Promise<void>;
   ended: Promise<Ended>;
 }
 
@@ -38,7 +38,8 @@ export function follow(child: ChildProcess): Running {
     says: (pattern) =>
       new Promise((resolve, reject) => {
         const look = () => {
-          if (!pattern.test(stderr + stdout)) return;
+          const output = stderr + stdout;
+          if (!(typeof pattern === 'string' ? output.includes(pattern) : pattern.test(output))) return;
           listeners.delete(look);
           resolve();
         };

@@ -19,7 +19,8 @@ export interface Recorder {
   note(what: string, disturbs?: boolean): void;
 }
 
-const phaseMessages: Partial<Record<PhaseName, string>> = {
+export const probingMessage = 'probing each partition';
+export const phaseMessages: Partial<Record<PhaseName, string>> = {
   'warm-up': 'warming up',
   healing: 'healing the faults',
   recovery: 'measuring after the recovery',
