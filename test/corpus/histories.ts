@@ -53,7 +53,7 @@ function isNeeded(entry: Entry): boolean {
 /** The last digits of a time are noise, which cannot be compressed. */
 const resolutionNs = 10_000;
 
-function simplify(key: string, value: unknown): unknown {
+export function simplify(key: string, value: unknown): unknown {
   if (typeof value === 'number' && key.endsWith('Ns')) return Math.floor(value / resolutionNs) * resolutionNs;
   if (typeof value !== 'string') return value;
   // Some libraries put the name of the host into their client id.

@@ -3,7 +3,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Change, Verdict } from './changes/change.ts';
+import type { Finding } from '../../../src/jobs/watch/evidence/finding.ts';
+import type { Change } from './changes/change.ts';
 import { getAddress, logins } from './cluster/layout.ts';
 
 const checkout = process.env.KAFKA_CHAOS_TEST_CHECKOUT ?? join(import.meta.dirname, '../../..');
@@ -18,8 +19,11 @@ const atMostMs = 180_000;
  * have written it.
  */
 export interface Run {
-  decision?: { verdict: Verdict; reasons: string[] } | null;
-  produce: { longestMs: number };
+  decision?:
+    | { verdict: string; reasons: string[]; checklist: { id?: string | undefined; passed: boolean | null }[] }
+    | undefined;
+  change: { findings: Finding[]; changed: string[] } | null;
+  produce: { longestMs: number | null };
   otherTopics: {
     affected: { topic: string; outageMs?: number | undefined; offlineMs: number; refusedMs: number }[];
   } | null;
@@ -29,11 +33,10 @@ export interface Answer {
   status: number | null;
   /** Standard output and standard error, as they came. */
   output: string;
-  /** Standard output, without line breaks. */
-  text: string;
-  /** The line with the verdict, or else the last words of the watch. */
+  /** For people: the line with the verdict, or else the last words of the watch. */
   firstLine: string;
   run: Run | undefined;
+  history: string | undefined;
 }
 
 /**
@@ -94,13 +97,14 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
     );
   }
   const [runJson] = globSync('results/**/run.json', { cwd: folder });
+  const [history] = globSync('results/**/history.ndjson.gz', { cwd: folder });
   const verdictLines = /^ *(?:Go|No-go|No change|Inconclusive) {2,}.*(?:\n {10,}.*)*/m.exec(stdout)?.[0];
   return {
     status: child.exitCode,
     output,
-    text: joinLines(stdout),
     firstLine: joinLines(verdictLines ?? output.slice(-300)),
     run: runJson === undefined ? undefined : JSON.parse(readFileSync(join(folder, runJson), 'utf8')),
+    history: history && join(folder, history),
   };
 }
 

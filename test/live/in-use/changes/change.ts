@@ -1,7 +1,17 @@
 /** A change that a team makes to its cluster, and the answer that `watch` owes it. */
+import type { Finding, StatementName } from '../../../../src/jobs/watch/evidence/finding.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 export type Verdict = 'go' | 'no-go' | 'no change' | 'inconclusive';
+
+export interface FindingPattern {
+  statement?: StatementName;
+  states?: Finding['state'][];
+  /** It is about all of these topics, groups or brokers. */
+  names?: string[];
+  /** It is about none of these. */
+  otherThan?: string[];
+}
 
 export interface Change {
   /** Selects the test, and names its files. */
@@ -13,12 +23,18 @@ export interface Change {
   why: string;
   /** Why Kafka cannot prove the right verdict. `watch` must then answer "inconclusive", and never "go". */
   undecidable?: string;
-  /** Each pattern must match one of the reasons of the verdict. */
-  reasons?: RegExp[];
-  /** The line with the verdict must match. */
-  firstLine?: RegExp;
-  /** The answer must match each pattern. */
-  says?: RegExp[];
+  /** The ids of checks that must fail. */
+  fails?: string[];
+  /** Names that the reasons of the verdict must have, such as a topic or a setting. */
+  blames?: string[];
+  /** Each must match one of the findings. */
+  finds?: FindingPattern[];
+  /** No finding may match any of these. */
+  neverFinds?: FindingPattern[];
+  /** The name of something that must be listed as a harmless difference. */
+  lists?: string;
+  /** What only a real cluster can show. Without it, the change is made only until it has a history. */
+  staysLive?: string;
 
   /** Options of `watch`, besides `--allow 'ci-*'`. */
   options?: string[];
@@ -61,8 +77,11 @@ export const giveUpSoon = ['--recover-within', '8s'];
 /** The session of a broker ends after 4 s, so a dead leader exceeds this limit. */
 export const strictLimit = ['--max-outage', '2s'];
 
-/** Matches a text that matches all of the patterns, in any order. */
-export const allOf = (...patterns: string[]) =>
-  new RegExp(patterns.map((pattern) => `(?=.*(?:${pattern}))`).join(''), 's');
-/** Words for records that are gone. */
-export const lost = 'lost|loses|truncat|cut off|deleted|gone';
+/** The check that fails if a topic of the team stops for longer than the limit. */
+export const topicLimit = 'limit:topics.longestOutageMs';
+
+export const broken = (statement: StatementName, ...names: string[]): FindingPattern => ({
+  statement,
+  states: ['broken'],
+  names,
+});

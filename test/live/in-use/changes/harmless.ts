@@ -26,12 +26,12 @@ const analystReads = [
 export const harmless: Change[] = [
   {
     id: 'S1',
+    staysLive: 'The watch writes to a broker that has joined.',
     name: 'a broker is added, and gets replicas and leaders of orders',
     verdict: 'go',
     why: 'Every partition keeps three replicas in sync, and leaders move in an orderly way.',
-    says: [/broker-4/],
-    // Writes to the new broker must have been measured.
-    firstLine: /^(?!.*broker-4)/,
+    lists: 'broker-4',
+    finds: [{ statement: 'brokers-measured', states: ['proved'] }],
     async make(cluster) {
       await addBroker(cluster);
       await cluster.kafka.move('orders', ordersOnBroker4);
@@ -135,6 +135,7 @@ export const harmless: Change[] = [
   },
   {
     id: 'S12',
+    staysLive: 'The watch moves its own topic off a drained broker.',
     name: 'a broker is drained, stopped and unregistered',
     verdict: 'go',
     why: "The team's plan moves all of the team's replicas first. It cannot know the topic of the watch.",
@@ -155,7 +156,7 @@ export const harmless: Change[] = [
     verdict: 'go',
     why: 'The restart is harmless.',
     undecidable: "The watch cannot see the team's topics.",
-    firstLine: /sees none of your topics/,
+    finds: [{ statement: 'topics-visible', states: ['unknown'] }],
     login: 'minimal',
     incomparable: "The login may not describe the team's topics.",
     make: (cluster) => restartCarefully(cluster, [2]),
@@ -171,6 +172,7 @@ export const harmless: Change[] = [
   },
   {
     id: 'S15',
+    staysLive: 'The outages of a crash agree with those of the independent client.',
     name: 'a failover drill kills broker 1, and starts it again',
     verdict: 'go',
     why: 'Writes stop for a session timeout, which is within the limit of 10 s. Nothing is lost.',

@@ -6,13 +6,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { logins, newestVersion, topics } from '../cluster/layout.ts';
 import { installTopicPolicy } from '../cluster/topic-policy.ts';
 import {
-  allOf,
   allowClicks,
   allowLongOutages,
   allowOverlaps,
+  broken,
   type Change,
-  lost,
   strictLimit,
+  topicLimit,
 } from './change.ts';
 import {
   addBroker,
@@ -26,10 +26,11 @@ import {
 export const misjudged: Change[] = [
   {
     id: 'A1',
+    staysLive: 'The watch asks the new leader where the previous epoch ends.',
     name: 'a restart script does not wait for the ISR, and payments allows unclean elections',
     verdict: 'no-go',
     why: 'Broker 2 becomes the leader without 1,000 acknowledged payments, and broker 1 truncates them.',
-    reasons: [allOf('payments', lost)],
+    finds: [broken('topic-records', 'payments')],
     options: [...allowOverlaps, ...allowLongOutages],
     loses: ['payments'],
     async make({ nodes, kafka }) {
@@ -47,7 +48,7 @@ export const misjudged: Change[] = [
     name: 'all records of orders are deleted before two groups have read them',
     verdict: 'no-go',
     why: 'monthly-report and backfill will never get the records that they had not read.',
-    reasons: [/monthly-report/, /backfill/],
+    finds: [broken('unread-records', 'monthly-report'), broken('unread-records', 'backfill')],
     async make({ kafka }) {
       for (const partition of [0, 1, 2]) await kafka.deleteRecords('orders', partition, 'all');
     },
@@ -57,7 +58,7 @@ export const misjudged: Change[] = [
     name: 'the login of the clients gets a wrong password',
     verdict: 'no-go',
     why: 'Open connections live on, but no new client can log in.',
-    reasons: [/log ?in|authenticat|password/i],
+    finds: [broken('new-clients')],
     make: ({ kafka }) => kafka.setPassword({ ...logins.admin, password: 'mistyped' }),
   },
   {
@@ -65,7 +66,7 @@ export const misjudged: Change[] = [
     name: 'a rolling restart stops the next broker as soon as the previous one accepts TCP',
     verdict: 'no-go',
     why: 'Two replicas are out of sync at once. With real data, writes are refused until a broker has caught up.',
-    reasons: [/broker-2 was stopped [\d.]+ m?s before broker-1 was back in sync/],
+    finds: [broken('safe-restarts', 'broker-2', 'broker-1')],
     options: [...allowClicks, ...allowLongOutages],
     prepare: forbidUncleanElections,
     make: (cluster) => restartOnOpenPort(cluster, [1, 2, 3]),
@@ -75,6 +76,7 @@ export const misjudged: Change[] = [
     name: 'two brokers are still starting when the watch begins, and then one of them is killed',
     verdict: 'no-go',
     why: 'The partitions of the killed broker stop for a session timeout, which is more than the limit of 2 s.',
+    fails: [topicLimit],
     options: [...allowClicks, ...strictLimit],
     probedOutageMs: 2_000,
     async prepare({ nodes }) {
@@ -92,9 +94,7 @@ export const misjudged: Change[] = [
     name: 'a careless restart leaves orders first below min.insync.replicas, and then without a leader',
     verdict: 'no-go',
     why: 'For a producer, the refused writes and the time without a leader are one outage of more than 10 s.',
-    // Eight topics stop for about the same time, and a reason names only five. The judge compares the outage
-    // of each topic.
-    reasons: [/^writes to .+ were unavailable for up to/],
+    fails: [topicLimit],
     options: [...allowClicks, ...allowOverlaps],
     prepare: forbidUncleanElections,
     async make({ nodes, kafka }) {
@@ -126,7 +126,8 @@ export const misjudged: Change[] = [
     name: 'ledger has a broken partition already, and its other two go offline',
     verdict: 'no-go',
     why: 'Two partitions that worked stop for more than 10 s. The broken one is no excuse.',
-    reasons: [/ledger/],
+    fails: ['topics-replicated'],
+    blames: ['ledger'],
     async prepare(cluster) {
       await addBroker(cluster);
       await cluster.kafka.move('ledger', [[4], [4]]);
@@ -143,7 +144,8 @@ export const misjudged: Change[] = [
     name: 'the offsets of a group that uses assign() are deleted',
     verdict: 'no-go',
     why: 'The group never has members, but it committed seconds ago. Its offsets did not expire.',
-    reasons: [/audit/],
+    fails: ['inventory'],
+    blames: ['audit'],
     async make({ users, kafka }) {
       await sleep(2_000);
       await users.stop('audit');
@@ -155,7 +157,7 @@ export const misjudged: Change[] = [
     name: 'a careful rolling restart sets replica.fetch.min.bytes to 1 MiB',
     verdict: 'no-go',
     why: 'Every write with acks=all now waits for replica.fetch.wait.max.ms, which is 250 ms.',
-    reasons: [/latency|slow|median/i],
+    finds: [broken('latency')],
     writeLatencyMs: 250,
     options: allowClicks,
     async make(cluster) {
@@ -173,8 +175,10 @@ export const misjudged: Change[] = [
     name: 'a consumer dies for good, and all leaders end on one broker',
     verdict: 'no-go',
     why: 'Nobody reads for the group billing any more.',
-    reasons: [allOf('billing', 'member')],
-    says: [/(leaders?|leads).{0,80}broker-1|broker-1.{0,80}(leaders?|leads)/],
+    finds: [
+      broken('groups-resume', 'billing'),
+      { statement: 'leader-spread', states: ['noted'], names: ['broker-1'] },
+    ],
     async make(cluster) {
       await cluster.users.kill('billing');
       await moveLeadersTo(cluster, 1);
@@ -217,6 +221,7 @@ export const misjudged: Change[] = [
   },
   {
     id: 'A18',
+    staysLive: 'The controller survives the creation of the test topic.',
     name: 'nothing changes, on a cluster whose topic policy does not expect explicit assignments',
     verdict: 'no change',
     why: 'The policy accepts a topic with three replicas. A watch must not make the active controller resign.',
@@ -229,6 +234,7 @@ export const misjudged: Change[] = [
     name: 'a preferred leader election happens while a killed broker is still in the ISR',
     verdict: 'no-go',
     why: 'profiles resumes as soon as the broker is fenced. Only the partitions that the broker led can take a second longer.',
+    fails: [topicLimit],
     options: [...allowClicks, ...strictLimit],
     probedOutageMs: 2_000,
     async prepare({ kafka }) {

@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { idleGroups, newestVersion, plainTopic, topics } from '../cluster/layout.ts';
 import { waitFor } from '../cluster/wait-for.ts';
 import { connectProducer, createProducer, shopClient } from '../users/shop-client.ts';
-import { allowClicks, allowLongOutages, type Change } from './change.ts';
+import { allowClicks, allowLongOutages, broken, type Change } from './change.ts';
 import { restartCarefully } from './procedures.ts';
 
 /** Longer than the pauses of the bursty producer. */
@@ -33,26 +33,27 @@ async function startUploads({ kafka, users }: Cluster): Promise<void> {
   await waitFor('uploads arrive', async () => (await kafka.findOffset('uploads', 0, 'latest')) > 5);
 }
 
-/** The answer of these changes depends on the moments at which `watch` polls. */
-const repeat = (times: number, change: Change): Change[] =>
-  Array.from({ length: times }, (_, n) => ({ ...change, id: `${change.id}.${n + 1}` }));
-
 const changes: Change[] = [
-  ...repeat(10, {
+  {
     id: 'T1',
     name: 'nothing changes',
     verdict: 'no change',
     why: 'Bursts, transactions and purged topics are normal use.',
-    // Nothing can show whether the idle groups would still read.
-    firstLine: new RegExp(`^(?!.*(group(?! (${Object.keys(idleGroups).join('|')}) )|writes))`),
+    neverFinds: [
+      // Nothing can show whether the idle groups would still read.
+      { statement: 'groups-resume', states: ['not-checked'], otherThan: Object.keys(idleGroups) },
+      { statement: 'unread-records', states: ['not-checked'], otherThan: Object.keys(idleGroups) },
+      { statement: 'writes-resume', states: ['not-checked'] },
+      { statement: 'brokers-measured', states: ['not-checked'] },
+    ],
     make: () => sleep(3_000),
-  }),
+  },
   {
     id: 'F5',
     name: 'nothing changes, and a quiet topic ends with two commit markers',
     verdict: 'no change',
     why: 'The group has read every record. Markers are no records.',
-    firstLine: /^(?!.*refunds)/,
+    neverFinds: [{ states: ['not-checked'], names: ['refunds'] }],
     async prepare({ kafka }) {
       await kafka.createTopic('refunds', plainTopic);
       const both = [await beginTransaction('shop-a', 'refunds'), await beginTransaction('shop-b', 'refunds')];
@@ -71,7 +72,10 @@ const changes: Change[] = [
     name: 'nothing changes, and Streams purges its internal topics',
     verdict: 'no change',
     why: 'Streams deletes only the records that it has processed.',
-    says: [/^(?!.*were deleted)/],
+    neverFinds: [
+      { statement: 'topic-records', states: ['noted'] },
+      { statement: 'unread-records', names: ['shop-streams'] },
+    ],
     async make({ kafka }) {
       const { partitions } = await kafka.describeCluster();
       const purged = partitions.filter(({ topic }) => /^shop-streams-(?!.*changelog)/.test(topic));
@@ -85,10 +89,11 @@ const changes: Change[] = [
   },
   {
     id: 'F3',
+    staysLive: 'The watch finds where an open transaction begins.',
     name: 'a transaction stays open on one partition of orders',
     verdict: 'no-go',
     why: 'billing reads only committed records, so it never reads orders-0 again. It still commits for its other partitions.',
-    reasons: [/group billing is blocked by an open transaction in orders-0/],
+    finds: [broken('groups-resume', 'billing', 'orders-0', 'transaction')],
     options: waitBriefly,
     async make() {
       openTransaction = await beginTransaction('shop-stuck', 'orders');
@@ -97,10 +102,11 @@ const changes: Change[] = [
   },
   {
     id: 'F4',
+    staysLive: 'The watch reads the members and offsets of a share group.',
     name: 'the only consumer of a share group ends',
     verdict: 'no-go',
     why: 'Nobody packs the orders any more.',
-    reasons: [/group packing lost all of its members/],
+    finds: [broken('groups-resume', 'packing')],
     options: waitBriefly,
     make: ({ users }) => users.stop('packing'),
   },
@@ -109,7 +115,7 @@ const changes: Change[] = [
     name: 'a batch job ends in the middle of a careful rolling restart',
     verdict: 'go',
     why: 'The job has finished its work. Streams, the share group and all other clients resume.',
-    firstLine: /why writes to uploads stopped/,
+    finds: [{ statement: 'writes-resume', states: ['not-checked'], names: ['uploads'] }],
     options: allowClicks,
     prepare: startUploads,
     async make(cluster) {
@@ -120,12 +126,12 @@ const changes: Change[] = [
       await restartCarefully(cluster, [2, 3]);
     },
   },
-  ...repeat(5, {
+  {
     id: 'F1',
     name: 'the leader of refunds is stopped right after a write, and its stopped follower is elected',
     verdict: 'no-go',
     why: '500 acknowledged records are lost, although no poll may have seen them, and the log grows past them again.',
-    says: [/topic refunds lost at least|refunds-0 may have lost (its|their) newest records/],
+    finds: [{ statement: 'topic-records', states: ['broken', 'unknown'], names: ['refunds'] }],
     options: [...allowLongOutages, ...waitBriefly],
     loses: ['payments'],
     incomparable:
@@ -144,13 +150,13 @@ const changes: Change[] = [
       await kafka.write('refunds', 0, { batches: 2 });
       await kafka.waitUntilInSync();
     },
-  }),
+  },
   {
     id: 'F2',
     name: 'a careful restart lowers message.max.bytes',
     verdict: 'no-go',
     why: 'The records of uploads are too large now, so the topic never gets another one.',
-    reasons: [/writes to uploads stopped at a leader election/],
+    finds: [broken('writes-resume', 'uploads')],
     options: waitBriefly,
     prepare: startUploads,
     async make(cluster) {
