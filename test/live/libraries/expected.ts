@@ -9,6 +9,7 @@
 import type { ServiceLibrary } from '../../../src/model/cluster/libraries/index.ts';
 
 export const experiments = ['broker-hangs', 'coordinator-crashes', 'service-crashes'] as const;
+export type ExperimentName = (typeof experiments)[number];
 
 export interface Answer {
   /** `borderline` depends on timing, or on which broker fails. */
@@ -21,7 +22,7 @@ export interface Answer {
   source: string;
 }
 
-type Answers = Record<(typeof experiments)[number], Answer>;
+type Answers = Record<ExperimentName, Answer>;
 
 const recovers = (why: string, source: string): Answer => ({
   colour: 'green',

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
-import { serviceLibraries } from '../../../src/model/cluster/libraries/index.ts';
-import { type Answer, expected, experiments } from './expected.ts';
+import { type Answer, expected } from './expected.ts';
 import { runProject } from './run-project.ts';
+import { withRemedies } from './selection.ts';
 
 const outcomes = { green: ['passed'], red: ['failed'], borderline: ['passed', 'failed'] };
 
@@ -22,7 +22,7 @@ function checkIntact({ experiment, run }: Result): void {
   expect.soft({ lost, grown }, experiment).toEqual({ lost: 0, grown: [] });
 }
 
-test.for(serviceLibraries)('%s gets true causes, and remedies that work', async (library) => {
+test.for(withRemedies)('%s gets true causes, and remedies that work', async ([library, experiments]) => {
   const before = await runProject(library, { library, experiments });
   for (const name of experiments) {
     const result = before.results.find(({ experiment }) => experiment === name)!;

@@ -1,7 +1,7 @@
 /** The experiments that break no broker must not blame a correct service, whatever its library does. */
 import { expect, test } from 'vitest';
-import { serviceLibraries } from '../../../src/model/cluster/libraries/index.ts';
 import { runProject } from './run-project.ts';
+import { withTriggers } from './selection.ts';
 
 const experiments = [
   'send-is-rejected',
@@ -12,7 +12,7 @@ const experiments = [
   'offsets-are-out-of-range',
 ];
 
-test.for(serviceLibraries)('%s passes, and each fault reaches it', async (library) => {
+test.for(withTriggers)('%s passes, and each fault reaches it', async (library) => {
   const keys = { brokers: 1, 'input-rate': 10 };
   const { results } = await runProject(`${library}-triggers`, { library, experiments, keys });
   expect(results.map(({ experiment, outcome }) => `${experiment} ${outcome}`)).toEqual(
