@@ -1,4 +1,5 @@
 import { basename, join } from 'node:path';
+import type { FaultKind } from '../../src/faults/index.ts';
 import type { CauseKind } from '../../src/features/service/causes/index.ts';
 import type { GuaranteeId } from '../../src/features/service/guarantees/index.ts';
 import type { Project } from '../live/libraries/project.ts';
@@ -29,8 +30,8 @@ export interface Case extends Omit<Project, 'experiments' | 'changes'> {
   log?: RegExp;
   /** Its logs have what everyday/audit.ts needs to count lost and duplicated inputs. */
   isAudited?: boolean;
-  /** What kafka-chaos must list as not checked, with its reason. */
-  gap?: RegExp;
+  /** This fault cannot hit the service, which kafka-chaos must list as not checked. */
+  uncheckedFault?: FaultKind;
   /** Why the bug appears only in some runs. */
   race?: string;
   /** Why kafka-chaos does not find the bug. Such a case can be run, but is not part of the corpus. */

@@ -1,10 +1,10 @@
 /** Compares what kafka-chaos says with the true answer of a case. Each difference is one phrase. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { describeGap } from '../../src/base/gap.ts';
 import { listServiceGaps } from '../../src/features/service/gaps.ts';
 import type { GuaranteeId } from '../../src/features/service/guarantees/index.ts';
 import type { MeasuredService } from '../../src/features/service/measure/schema.ts';
+import type { Run } from '../../src/judge/formats/run-json.ts';
 import type { Result } from '../../src/judge/formats/suite-json.ts';
 import type { Case } from './case.ts';
 
@@ -51,16 +51,23 @@ function compareCauses({ causes = [], otherCauses = [] }: Case, service: Measure
  * @param folder the folder of the project
  */
 export function compareRun(truth: Case, { outcome, run }: Result, folder: string): string[] {
-  const { broken = [], missesObjective, log, gap } = truth;
+  const { broken = [], missesObjective, log, uncheckedFault } = truth;
   const differences = compareService(truth, run?.service);
   const expected = broken.length > 0 || missesObjective ? 'failed' : 'passed';
   if (outcome !== expected) differences.push(`the outcome is ${outcome} instead of ${expected}`);
-  const gaps = run?.service ? listServiceGaps(run.service, run).map(describeGap) : [];
-  if (gap && !gaps.some((each) => gap.test(each))) differences.push(`no gap matches ${gap}`);
+  if (uncheckedFault && !(run && listUncheckedFaults(run).includes(uncheckedFault)))
+    differences.push(`${uncheckedFault} is not listed as not checked`);
   const logs = globSync(join(folder, '**/service-*.log'));
   if (log && !logs.some((path) => log.test(readFileSync(path, 'utf8'))))
     differences.push(`the service did not print ${log}`);
   return differences;
+}
+
+function listUncheckedFaults(run: Run): string[] {
+  const gaps = run.service ? listServiceGaps(run.service, run) : [];
+  return run.faults
+    .filter(({ evidence }) => gaps.some(({ subject }) => subject === evidence.unchecked))
+    .map(({ kind }) => kind);
 }
 
 /** A correct service must pass every run. Any run may find a bug, and must name only its true causes. */

@@ -76,7 +76,7 @@ function describeFrameworks(): string[] {
   const misled = failed.filter(({ bug, run }) => listCauses(run).some((kind) => isFalseCause(kind, bug)));
   return [
     '## First tries: frameworks',
-    `**At the first try, ${failed.length} of these ${frameworks.length} failed their run, and ${misled.length} of those also got a false cause.** A model chose them without reading how a service is judged. The false causes have been corrected since. The live tests also run the fixed versions, except for bugs that are races.`,
+    `**At the first try, ${failed.length} of these ${frameworks.length} failed their run, and ${misled.length} of those also got a false cause.** A model chose them without reading how a service is judged. The false causes have been corrected since.`,
     formatTable(
       ['id and report', 'symptom', 'experiment', 'broken guarantees; causes'],
       frameworks.map((bug) => [

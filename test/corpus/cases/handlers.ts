@@ -62,7 +62,7 @@ export const handlers: Cases = {
     ...python,
     args: ['listens-on-port'],
     experiment: 'instance-joins-and-leaves',
-    gap: /partitions that move to another instance, because a second instance exited at its start/,
+    uncheckedFault: 'add-instance',
   },
   freezes: {
     truth: 'After a failed send, its whole process freezes, and sends no more requests.',

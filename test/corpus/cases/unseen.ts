@@ -8,7 +8,7 @@ export const unseen: Cases = {
     'never-resumes': isStuck('store-is-away', 'stopped-fetching'),
     'assigns-partitions-once': {
       ...isStuck('partitions-are-added'),
-      miss: 'The night restarts the service instead of waiting for minutes, and lists that as not checked.',
+      miss: 'Its only run restarted the service. It was not tried with the wait for the metadata refresh.',
     },
     'compares-whole-seconds': {
       ...loses('service-is-deployed'),
