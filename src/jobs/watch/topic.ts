@@ -67,6 +67,8 @@ export async function planNewTopic(admin: Admin, cluster: FoundCluster, name: st
 /** Longer than the pause between two records of another watch. */
 const quietForMs = 1_200;
 
+export const hasForeignRecords = 'contains records from another program';
+
 /**
  * @throws UsageError if the topic cannot be used, or others use it: their consumers would get records that
  *   they cannot read
@@ -89,7 +91,7 @@ export async function inspectNamedTopic(
   const firstOffsets = await endOffsets(admin, name);
   for (const source of await findLeaders(admin, name)) {
     if (await isLastRecordForeign(admin.connections, source, firstOffsets.get(source.partition)!))
-      throw refuse('contains records from another program');
+      throw refuse(hasForeignRecords);
   }
   await sleep(quietForMs);
   const later = await endOffsets(admin, name);

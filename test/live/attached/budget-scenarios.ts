@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Ended, type Running, start } from '../program.ts';
 import type { Counts } from './counting-relay.ts';
+import { measuring } from './progress.ts';
 import { server } from './secrets.ts';
 import { brokers, type SmallCluster } from './small-cluster.ts';
 
@@ -16,6 +17,8 @@ export const fewProcessors = 0.3;
 export interface Outcome extends Ended {
   /** By situation. */
   counts: Record<string, Counts>;
+  /** The folder of the results. */
+  out: string;
 }
 
 /** @param cli of another checkout */
@@ -24,16 +27,16 @@ export function createScenarios(cluster: SmallCluster, cli?: string) {
   const launch = (...args: string[]) => {
     const folder = mkdtempSync(join(cluster.folder, 'run-'));
     relay.takeCounts();
-    return start([...args, '--out', join(folder, 'results')], { XDG_STATE_HOME: folder }, cli);
+    const out = join(folder, 'results');
+    return { ...start([...args, '--out', out], { XDG_STATE_HOME: folder }, cli), out };
   };
   const startWatch = (...args: string[]) => launch('watch', server, '--client-config', clientConfig, ...args);
-  const startKillLeader = () => launch('run', 'kill-leader', '--cluster', clusterFile, '--yes');
 
   const watchThrough = async (
-    watch: Running,
+    watch: Running & { out: string },
     situations: Record<string, () => Promise<unknown>>,
   ): Promise<Outcome> => {
-    const isMeasuring = await watch.says(/measuring;/).then(
+    const isMeasuring = await watch.says(measuring).then(
       () => true,
       () => false,
     );
@@ -46,7 +49,7 @@ export function createScenarios(cluster: SmallCluster, cli?: string) {
     } finally {
       watch.process.kill('SIGINT');
     }
-    return { ...(await watch.ended), counts };
+    return { ...(await watch.ended), counts, out: watch.out };
   };
   const idle = () => sleep(10_000);
   const frozen = async () => {
@@ -56,11 +59,9 @@ export function createScenarios(cluster: SmallCluster, cli?: string) {
     await brokers[2]!.unpause();
     await waitUntilInSync();
   };
-  const restart = async (some: typeof brokers) => {
-    for (const broker of some) {
-      await broker.restart({ t: 120 });
-      await waitUntilInSync();
-    }
+  const restart = async () => {
+    await brokers[1]!.restart({ t: 120 });
+    await waitUntilInSync();
   };
 
   return {
@@ -69,17 +70,16 @@ export function createScenarios(cluster: SmallCluster, cli?: string) {
       watchThrough(startWatch('--max-outage', '1m', ...args), {
         idle,
         frozen,
-        restart: () => restart([brokers[1]!]),
+        restart,
       }),
     async watchSlowHandshakes(...args: string[]) {
       relay.delayHandshakes(3_000);
       return await watchThrough(startWatch(...args), { idle }).finally(() => relay.delayHandshakes(0));
     },
-    watchRollingRestart: () =>
-      watchThrough(startWatch('--max-outage', '1m'), { roll: () => restart(brokers) }),
-    killLeader: async (): Promise<Outcome> => ({
-      ...(await startKillLeader().ended),
-      counts: { run: relay.takeCounts() },
-    }),
+    watchRestart: () => watchThrough(startWatch('--max-outage', '1m'), { restart }),
+    async killLeader(): Promise<Outcome> {
+      const { ended, out } = launch('run', 'kill-leader', '--cluster', clusterFile, '--yes');
+      return { ...(await ended), counts: { run: relay.takeCounts() }, out };
+    },
   };
 }

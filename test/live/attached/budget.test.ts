@@ -3,8 +3,10 @@
  * to overload.
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { getOutageMs } from '../../../src/judge/numbers/fragile-topics.ts';
 import { budgetLimits } from '../../../src/model/cluster/budget.ts';
 import { createScenarios, fewProcessors, type Outcome } from './budget-scenarios.ts';
+import { readRun } from './results.ts';
 import { limitBrokers, type SmallCluster, startSmallCluster } from './small-cluster.ts';
 
 let cluster: SmallCluster;
@@ -28,13 +30,17 @@ function expectWithinBudget({ status, stdout, stderr, counts }: Outcome, expecte
 test('handshakes of 3 s are no outage', async () => {
   const outcome = await scenarios.watchSlowHandshakes();
   expectWithinBudget(outcome, 2);
-  expect(outcome.stdout).toContain('No change');
-  expect(outcome.stdout).toMatch(/Writes unavailable +none/);
-  expect(outcome.stdout).toMatch(/Your topics +no outage/);
-  expect(outcome.stdout).not.toContain('without its own consumer');
+  const { decision, produce, otherTopics, groups } = readRun(outcome.out);
+  expect(decision!.verdict).toBe('no change');
+  expect(produce.longestMs).toBe(0);
+  for (const topic of otherTopics!.affected) {
+    expect(topic).toMatchObject({ offlineMs: 0, refusedMs: 0 });
+    expect(getOutageMs(topic)).toBeLessThan(500);
+  }
+  expect(groups.kafkajs!.ok).toBeGreaterThan(0);
 });
 
-test.each(['killLeader', 'watchRollingRestart'] as const)('%s with little processor time', async (name) => {
+test.each(['killLeader', 'watchRestart'] as const)('%s with little processor time', async (name) => {
   await limitBrokers(fewProcessors);
   onTestFinished(async () => void (await limitBrokers(2)));
   expectWithinBudget(await scenarios[name]());

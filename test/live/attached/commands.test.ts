@@ -11,6 +11,7 @@ import { partitionState, reassign, registeredBrokers } from '../../../src/kafka/
 import { describeConfig } from '../../../src/kafka/requests/configuration.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 import { hasJava, type Machine, startMachines } from './machines.ts';
+import { killOfNode, readRun } from './results.ts';
 
 const breakAndWait = fileURLToPath(new URL('break-and-wait.ts', import.meta.url));
 const changeAndWait = fileURLToPath(new URL('change-and-wait.ts', import.meta.url));
@@ -30,9 +31,9 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
     machines = running.machines;
     await untilHealthy();
     const { status, stderr } = await execute(['attach', machines[0]!.address, '--out', file], env);
-    expect(stderr).toMatch(/could not find a container for any node.*add\s+the\s+commands/s);
-    expect(status).toBe(2);
+    expect(status, stderr).toBe(2);
     const cluster = yaml.parse(readFileSync(file, 'utf8'));
+    for (const node of cluster.nodes) expect(node).not.toHaveProperty('container');
     for (const node of cluster.nodes)
       Object.assign(node, machines.find(({ id }) => id === node.id)!.commands);
     writeFileSync(file, yaml.stringify(cluster));
@@ -66,9 +67,9 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
       ['run', quickKill, '--cluster', file, '--yes', '--out', out],
       env,
     );
-    expect(stdout + stderr).toMatch(/killed node-\d/);
-    expect(stderr).not.toContain('could not heal');
     expect(status, stdout + stderr).toBe(0);
+    expect(readRun(out).faults).toMatchObject([{ ...killOfNode, healedAtMs: expect.any(Number) }]);
+    expect(stderr).not.toContain('heal --cluster');
     await untilHealthy();
   });
 
@@ -84,9 +85,7 @@ describe.skipIf(!hasJava)('three processes of this machine', () => {
     );
     await run.says(/kill: node-\d/);
     run.process.kill('SIGINT');
-    expect((await run.ended).stderr).toMatch(
-      /could not heal node-\d; run ".* heal --cluster \S+" to try again/,
-    );
+    expect((await run.ended).stderr).toMatch(/node-\d.*heal --cluster \S+/);
 
     rmSync(blocker);
     // The watchdog tries again too, and may be the first to succeed.

@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
+import { readClusterFile } from '../../../src/drivers/attached/cluster-file.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { deleteOwnResources, findOwnTopics } from '../../../src/kafka/requests/own-resources.ts';
 import { listResources } from '../engine.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { compose, startProject } from './projects.ts';
+import { killOfNode, readRun } from './results.ts';
 
 const quickKill = fileURLToPath(new URL('../fixtures/quick-kill.ts', import.meta.url));
 
@@ -30,8 +32,12 @@ test('breaks the cluster of a compose project, which is whole afterwards', async
 
   const file = join(folder, 'cluster.yaml');
   const attached = await execute(['attach', servers[0]!, '--out', file]);
-  expect(attached.stdout).toMatch(/node-2 +localhost:29093, container shop-kafka2-1, rack b/);
   expect(attached.status, attached.stderr).toBe(0);
+  expect(readClusterFile(file).nodes.find(({ name }) => name === 'node-2')).toMatchObject({
+    address: 'localhost:29093',
+    container: 'shop-kafka2-1',
+    rack: 'b',
+  });
 
   const stale = join(folder, 'stale.yaml');
   const swap = { kafka1: 'kafka2', kafka2: 'kafka1' } as const;
@@ -41,21 +47,20 @@ test('breaks the cluster of a compose project, which is whole afterwards', async
     text.replaceAll(/shop-(kafka[12])-1/g, (_, name: keyof typeof swap) => `shop-${swap[name]}-1`),
   );
   const mistaken = await execute(['run', quickKill, '--yes', '--cluster', stale, '--out', resultsFolder()]);
-  expect(mistaken.stderr.replaceAll(/\s+/g, ' ')).toContain(
-    'node-1 is not running in container shop-kafka2-1, so no fault was injected',
-  );
+  expect(mistaken.stderr).toMatch(/node-1.*shop-kafka2-1/s);
   expect(mistaken.status).toBe(64);
 
-  const options = ['--cluster', file, '--out', resultsFolder()];
+  const out = resultsFolder();
+  const options = ['--cluster', file, '--out', out];
   const unasked = await execute(['run', quickKill, ...options]);
-  expect(unasked.stderr).toMatch(
-    /These faults will be injected into the cluster at .*kill: .*add --yes to confirm/s,
-  );
+  expect(unasked.stderr).toMatch(/:2909\d.*\bkill\b.*--yes/s);
   expect(unasked.status).toBe(64);
 
   const run = await execute(['run', quickKill, '--yes', ...options]);
-  expect(run.stdout).toMatch(/killed node-\d.*Other topics/s);
   expect(run.status, run.stdout + run.stderr).toBe(0);
+  const { faults, otherTopics } = readRun(out);
+  expect(faults).toMatchObject([killOfNode]);
+  expect(otherTopics!.partitions).toBeGreaterThan(0);
 
   expect(await isHealthy()).toBe(true);
   expect(await findOwnTopics(admin)).toEqual([]);

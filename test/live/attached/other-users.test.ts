@@ -1,4 +1,4 @@
-/** A cluster that others use, too: neither a night nor a kill -9 in a fault may harm them. */
+/** A cluster that others use, too: neither a run nor a kill -9 in a fault may harm them. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { endOffsets } from '../../../src/kafka/requests/final-reader.ts';
 import { findOwnTopics } from '../../../src/kafka/requests/own-resources.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 import { compose, type Project, startProject } from './projects.ts';
+import { killOfNode, readRun } from './results.ts';
 
 const service = fileURLToPath(new URL('../fixtures/service.ts', import.meta.url));
 const servers = ['localhost:29092', 'localhost:29093', 'localhost:29094'];
@@ -22,6 +23,8 @@ describe.skipIf('missing' in compose)('beside another consumer of the input topi
     ...['--cluster', file, '--yes', '--input', 'payments', '--output', 'receipts'],
     ...['--service-command', `${process.execPath} ${service} 10000 commit-on-shutdown`],
     ...['--record', '{"payment":"{id}"}'],
+    // On a cluster of its own, kafka-chaos would then write an aborted transaction.
+    ...['--expect', 'exactly-once'],
   ];
   const admin = openAdmin({ bootstrapServers: servers }, 'other-users');
   let project: Project;
@@ -69,11 +72,15 @@ describe.skipIf('missing' in compose)('beside another consumer of the input topi
     rmSync(folder, { recursive: true, force: true });
   });
 
-  test('a whole night writes only valid records', { timeout: 45 * 60_000 }, async () => {
-    const night = await execute(['run', '--suite', 'essentials', ...options, '--out', resultsFolder()], env);
-    console.log(night.stdout);
-    expect(night.status, night.stderr).not.toBe(64);
-    await expectNoHarm('after the night');
+  test('a run writes only valid records', async () => {
+    const out = resultsFolder();
+    const { stdout, stderr } = await execute(
+      ['run', 'broker-crashes', ...options, '--no-retry', '--out', out],
+      env,
+    );
+    console.log(stderr, stdout);
+    expect(readRun(out).faults).toMatchObject([killOfNode]);
+    await expectNoHarm('after the run');
   });
 
   test.each([

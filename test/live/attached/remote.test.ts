@@ -64,8 +64,7 @@ test.skipIf(!hasJava || process.platform !== 'linux' || process.getuid?.() !== 0
 
     const file = join(folder, 'cluster.yaml');
     const { status, stderr } = await execute(['attach', servers[0]!, '--out', file]);
-    expect(stderr).toMatch(/could not find a container for any node/);
-    expect(status).toBe(2);
+    expect(status, stderr).toBe(2);
     const { nodes } = readClusterFile(file);
     expect(nodes.map(({ address }) => address)).toEqual(servers);
     expect(nodes.every(({ container }) => container === undefined)).toBe(true);

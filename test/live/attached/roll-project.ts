@@ -1,16 +1,14 @@
 /**
  * A team's upgrade script: gives each broker the image in KAFKA_IMAGE, and waits until all replicas are in
- * sync. Its arguments are the words of `docker compose`. With FORGET, it also loses a setting of the topic
- * `orders`.
+ * sync. Its arguments are the words of `docker compose`.
  */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
-import { alterConfig } from '../../../src/kafka/requests/configuration.ts';
 
 const [program, ...words] = process.argv.slice(2);
-const { ENGINE, FORGET, KAFKA_CHAOS_MARKS } = process.env;
+const { ENGINE, KAFKA_CHAOS_MARKS } = process.env;
 const admin = openAdmin(
   { bootstrapServers: ['localhost:29092', 'localhost:29093', 'localhost:29094'] },
   'script',
@@ -23,5 +21,4 @@ for (const service of ['kafka1', 'kafka2', 'kafka3']) {
   execFileSync(program!, args, { stdio: 'inherit', env: { ...process.env, DOCKER_HOST: ENGINE } });
   if (!(await waitUntil(isInSync, { atMostMs: 40_000, forMs: 2_000, pollMs: 500 }))) process.exit(3);
 }
-if (FORGET) await alterConfig(admin, { topic: 'orders' }, { [FORGET]: null });
 process.exit(0);

@@ -9,6 +9,7 @@ import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { compose, startProject } from './projects.ts';
+import { killOfNode, readRun } from './results.ts';
 import { password, server, writeSecrets } from './secrets.ts';
 
 const fixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}.ts`, import.meta.url));
@@ -40,22 +41,20 @@ test('breaks a cluster with TLS, a login and permissions, and keeps its secrets'
 
   const file = join(folder, 'cluster.yaml');
   const withoutConfig = await execute(['attach', server, '--out', file]);
-  expect(withoutConfig.stderr).toMatch(/requires TLS; use --client-config/);
+  expect(withoutConfig.stderr).toMatch(/TLS.*--client-config/s);
   const attached = await execute(['attach', server, '--client-config', clientConfig, '--out', file]);
   expect(attached.status, attached.stderr).toBe(0);
 
   const results = resultsFolder();
   const run = await execute(['run', fixture('quick-kill'), '--cluster', file, '--yes', '--out', results]);
   expect(run.status, run.stdout + run.stderr).toBe(0);
-  expect(run.stdout).toMatch(/killed node-\d/);
+  expect(readRun(results).faults).toMatchObject([killOfNode]);
   expect(await isHealthy()).toBe(true);
 
   // The login of an administrator is usually one of a super user.
   const revoke = ['run', fixture('revoke-access'), '--cluster', file, '--yes', '--no-retry'];
   const refused = await execute([...revoke, '--out', resultsFolder()]);
-  expect(refused.stderr.replaceAll(/\s+/g, ' ')).toContain(
-    'chaos is a super user, so ACLs do not apply to it',
-  );
+  expect(refused.stderr).toMatch(/\schaos\s.*super[\s.]user/s);
   expect(refused.status).toBe(64);
 
   const shown = [

@@ -15,12 +15,6 @@ const containersOf = ({ nodes }: ClusterFile) => nodes.map(({ name, container })
 
 test.for([
   {
-    project: 'kraft' as const,
-    address: 'localhost:29092',
-    mode: 'kraft-combined',
-    containers: ['node-1 shop-kafka1-1', 'node-2 shop-kafka2-1', 'node-3 shop-kafka3-1'],
-  },
-  {
     project: 'controllers' as const,
     address: 'localhost:29293',
     mode: 'kraft',

@@ -10,8 +10,8 @@ import { startBroker } from './single-broker.ts';
 const port = 29_392;
 
 test.each([
-  ['--rm', { AutoRemove: true }, /Docker deletes the container of node-1 and its data/],
-  ['--tmpfs', { Tmpfs: { '/run': '', '/tmp': 'exec' } }, /node-1 keeps its data on the tmpfs at \/tmp,/],
+  ['--rm', { AutoRemove: true }, /node-1.*--rm/],
+  ['--tmpfs', { Tmpfs: { '/run': '', '/tmp': 'exec' } }, /node-1.*tmpfs.*\/tmp(?![\w/])/],
 ])('no fault ends the process of a container with %s', async (_, config, reason) => {
   const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-temporary-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

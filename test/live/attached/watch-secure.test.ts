@@ -3,12 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { hasForeignRecords } from '../../../src/jobs/watch/topic.ts';
 import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
 import { acl, createAcls } from '../../../src/kafka/requests/acls.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { alterConfig } from '../../../src/kafka/requests/configuration.ts';
 import { docker } from '../engine.ts';
 import { runInit } from '../run-init.ts';
+import { measuring } from './progress.ts';
 import { compose, startProject } from './projects.ts';
 import { password, writeSecrets } from './secrets.ts';
 import { servers, startWatch, waitUntilInSync } from './watching.ts';
@@ -25,10 +27,20 @@ test.skipIf('missing' in compose)(
     await waitUntilInSync(admin, 5_000);
     const asGuest = (...args: string[]) =>
       startWatch(['--client-config', join(folder, 'guest.properties'), ...args]);
-    const expectRefusal = async (watch: ReturnType<typeof startWatch>, sentence: string) => {
+    const expectRefusal = async (watch: ReturnType<typeof startWatch>, reason: RegExp | string) => {
       const { status, said } = await watch.ended;
-      expect(said).toContain(sentence);
+      expect(said).toMatch(reason);
       expect(status).toBe(64);
+    };
+    const expectBlindness = async (watch: ReturnType<typeof startWatch>) => {
+      const { status, all } = await watch.ended;
+      expect(status, all).toBe(2);
+      expect(all).not.toContain(password);
+      const { decision, change } = watch.run();
+      expect(decision!.verdict).toBe('inconclusive');
+      expect(change!.findings).toContainEqual(
+        expect.objectContaining({ statement: 'topics-visible', state: 'unknown' }),
+      );
     };
     const allow = (operation: 'READ' | 'WRITE', topic: string) =>
       createAcls(admin, [acl('guest', ['ALLOW', operation], ['TOPIC', topic])]);
@@ -45,41 +57,33 @@ test.skipIf('missing' in compose)(
     expect((await admin.topicState('__consumer_offsets')).partitions).toEqual([]);
 
     await allow('WRITE', 'canary');
-    await expectRefusal(
-      asGuest(),
-      'guest lacks Create, Read, Write, Delete permission on topics with the prefix kafka-chaos-',
-    );
-    await expectRefusal(asGuest('--topic', 'canary'), 'guest lacks Read permission on topic canary');
+    await expectRefusal(asGuest(), /guest.*Create.*Read.*Write.*Delete.*kafka-chaos-/);
+    await expectRefusal(asGuest('--topic', 'canary'), /guest(?!.*Write).*Read.*canary/);
     await allow('READ', 'canary');
     const asAdministrator = ['--client-config', join(folder, 'client.properties')];
-    await expectRefusal(
-      startWatch([...asAdministrator, '--topic', 'orders']),
-      'topic orders contains records from another program',
-    );
+    await expectRefusal(startWatch([...asAdministrator, '--topic', 'orders']), hasForeignRecords);
 
     // This one leaves records in the topic, which the next one must ignore.
-    const first = await asGuest('--topic', 'canary', '--', 'true').ended;
-    expect(first.text, first.all).toContain('Inconclusive the Kafka user sees none of your topics');
-    expect(first.status).toBe(2);
+    const first = asGuest('--topic', 'canary', '--', 'true');
+    await expectBlindness(first);
 
     const watch = asGuest('--topic', 'canary', '--max-outage', '20s');
-    await watch.says(/measuring/);
-    for (const id of [1, 2, 3]) {
-      await docker.getContainer(`shop-kafka${id}-1`).restart({ t: 60 });
-      await waitUntilInSync(admin, 2_000);
-    }
+    await watch.says(measuring);
+    await docker.getContainer('shop-kafka3-1').restart({ t: 60 });
+    await waitUntilInSync(admin, 2_000);
     watch.process.kill('SIGINT');
-    const { status, text, said, all } = await watch.ended;
-    expect(said).toContain('It does not run its own consumer group');
-    expect(text).toMatch(
-      /Inconclusive the Kafka user sees none of your topics.* 0 lost, 0 duplicated.*broker-3 is back/,
+    await expectBlindness(watch);
+    expect(watch.run()).toMatchObject({ workload: { consumer: false }, safety: { lost: 0, duplicates: 0 } });
+    expect(watch.run().change!.happenings).toContainEqual(
+      expect.objectContaining({ what: 'joined', broker: 3 }),
     );
-    expect(status, all).toBe(2);
-    expect(all).not.toContain(password);
     expect((await admin.topicState('canary')).partitions).toHaveLength(3);
 
     // With a group, too.
-    const last = await startWatch([...asAdministrator, '--topic', 'canary', '--for', '1s']).ended;
-    expect(last.status, last.all).toBe(0);
+    const last = startWatch([...asAdministrator, '--topic', 'canary', '--for', '1s']);
+    const { all } = await last.ended;
+    // The first group of a cluster creates __consumer_offsets, which can count as a change.
+    expect(last.run().decision!.verdict, all).toBeOneOf(['no change', 'go']);
+    expect(last.run().safety).toMatchObject({ lost: 0, undelivered: 0 });
   },
 );

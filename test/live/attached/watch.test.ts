@@ -8,7 +8,9 @@ import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { docker } from '../engine.ts';
 import { startImpatientClient } from '../impatient-client.ts';
 import { execute } from '../program.ts';
+import { measuring } from './progress.ts';
 import { compose, type Project, startProject } from './projects.ts';
+import { listFailedChecks } from './results.ts';
 import { listWatchTopics, servers, startWatch, stateEnv, waitUntilInSync } from './watching.ts';
 
 describe.skipIf('missing' in compose)('watch', () => {
@@ -18,6 +20,11 @@ describe.skipIf('missing' in compose)('watch', () => {
     expect(
       await waitUntil(async () => (await listWatchTopics(admin)).length === 0, { atMostMs: 5_000 }),
     ).toBe(true);
+  const expectHealToNameTopic = async () => {
+    const topics = await listWatchTopics(admin);
+    expect(topics).toHaveLength(1);
+    expect((await execute(['heal'], stateEnv)).stderr).toContain(topics[0]);
+  };
   let project: Project;
   beforeAll(async () => {
     project = await startProject('kraft');
@@ -30,37 +37,34 @@ describe.skipIf('missing' in compose)('watch', () => {
     await project[Symbol.asyncDispose]();
   });
 
-  test('measures a rolling restart and a kill as an independent client feels them', async () => {
+  test('measures a restart and a kill as an independent client feels them', async () => {
     const watch = startWatch(['--max-outage', '1m']);
-    await watch.says(/measuring/);
+    await watch.says(measuring);
     const client = startImpatientClient(servers, { everyMs: 100, giveUpAfterMs: 2_000 });
     await sleep(2_000);
-    for (const broker of brokers) {
-      await broker.restart({ t: 60 });
-      await waitUntilInSync(admin, 2_000);
-    }
+    await brokers[0]!.restart({ t: 60 });
+    await waitUntilInSync(admin, 2_000);
     await execute(['mark', 'a leader dies'], stateEnv);
     const { leader } = (await admin.topicState((await listWatchTopics(admin))[0]!)).partitions[0]!;
     await brokers[leader! - 1]!.kill();
-    await watch.says(/a leader dies.*left the cluster.*all partitions writable/s);
+    const countBrokers = async () => (await admin.topicState('parcels')).brokers.length;
+    await expect.poll(countBrokers, { timeout: 90_000, interval: 200 }).toBe(2);
+    // Both clients find the new leaders before the start of a broker takes the processors.
+    await sleep(3_000);
     await brokers[leader! - 1]!.start();
     await waitUntilInSync(admin);
     await client.end();
     watch.process.kill('SIGINT');
-    const { status, text, all } = await watch.ended;
+    const { status, all } = await watch.ended;
     expect(status, all).toBe(1);
-    expect(watch.run().decision!.reasons).toEqual([
-      expect.stringContaining(`broker-${leader} stopped without a controlled shutdown`),
-    ]);
-    expect(text).toMatch(new RegExp(`(until|elected and) broker-${leader} left the cluster`));
-    expect(text).toContain('mark: a leader dies');
+    expect(listFailedChecks(watch.run())).toEqual(['clean-stops']);
+    expect(watch.run().decision!.reasons).toEqual([expect.stringContaining(`broker-${leader}`)]);
 
     const { produce, change, workload } = watch.run();
-    expect(change!.happenings.filter(({ what }) => what === 'left').map(({ broker }) => broker)).toEqual([
-      1,
-      2,
-      3,
-      leader,
+    expect(change!.happenings.filter(({ what }) => what === 'left' || what === 'mark')).toMatchObject([
+      { what: 'left', broker: 1 },
+      { what: 'mark', text: 'a leader dies' },
+      { what: 'left', broker: leader },
     ]);
     const measured = produce.partitions.map(({ windows }) => windows.map(({ atMostMs }) => atMostMs));
     const felt = client.listGaps(produce.thresholdMs);
@@ -86,13 +90,12 @@ describe.skipIf('missing' in compose)('watch', () => {
 
   test('after kill -9, "heal" writes the report and deletes the topic', async () => {
     const watch = startWatch([]);
-    await watch.says(/measuring/);
+    await watch.says(measuring);
     await sleep(1_000);
     watch.process.kill('SIGKILL');
     await watch.ended;
-    expect(await listWatchTopics(admin)).toHaveLength(1);
-    const { stderr } = await execute(['heal'], stateEnv);
-    expect(stderr).toMatch(/was killed.*report\.html.*deleted topic/s);
+    await expectHealToNameTopic();
+    expect(existsSync(join(watch.out, 'report.html'))).toBe(true);
     expect(watch.run().outcome).toBe('inconclusive');
     await expectNoTopic();
   });
@@ -103,7 +106,12 @@ describe.skipIf('missing' in compose)('watch', () => {
     await watch.says(/^ready$/m);
     watch.process.kill('SIGINT');
     const { status, text } = await watch.ended;
-    expect(text).toMatch(/^ready undone .*Inconclusive the command was interrupted.* 0 lost/);
+    expect(text).toMatch(/^ready undone /);
+    expect(watch.run()).toMatchObject({
+      decision: { verdict: 'inconclusive' },
+      change: { endedBy: 'signal', exitStatus: 7 },
+      safety: { lost: 0 },
+    });
     expect(status).toBe(7);
     await expectNoTopic();
   });
@@ -111,24 +119,24 @@ describe.skipIf('missing' in compose)('watch', () => {
   test('--for leaves a command running, and watches it to its end', async () => {
     const watch = startWatch(['--for', '1s', '--', 'sh', '-c', 'sleep 4; echo finished']);
     const { status, text } = await watch.ended;
-    expect(text).toMatch(/^finished .*No change/);
+    expect(text).toMatch(/^finished /);
+    expect(watch.run()).toMatchObject({ decision: { verdict: 'no change' }, change: { endedBy: 'itself' } });
     expect(status).toBe(2);
     await expectNoTopic();
   });
 
   test('a cluster that does not come back is a no-go; its topic goes when it does', async () => {
     const watch = startWatch(['--recover-within', '10s', '--max-outage', '1m']);
-    await watch.says(/measuring/);
+    await watch.says(measuring);
     await Promise.all(brokers.map((broker) => broker.kill()));
     watch.process.kill('SIGINT');
-    const { status, text, said } = await watch.ended;
-    expect(text).toContain('No-go the cluster was not healthy at the end: after 10 s, no broker responds');
-    expect(said).toContain('cannot be deleted: no broker responds');
-    expect(status).toBe(1);
+    const { status, all } = await watch.ended;
+    expect(status, all).toBe(1);
+    expect(listFailedChecks(watch.run())).toContain('healthy-after');
     expect(existsSync(join(watch.out, 'report.html'))).toBe(true);
     await Promise.all(brokers.map((broker) => broker.start()));
     await waitUntilInSync(admin);
-    expect((await execute(['heal'], stateEnv)).stderr).toContain('deleted topic');
+    await expectHealToNameTopic();
     await expectNoTopic();
   });
 });

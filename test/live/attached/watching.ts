@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
-import { readResults } from '../../../src/judge/storage/read-results.ts';
 import type { Admin } from '../../../src/kafka/requests/admin.ts';
 import { fetchMetadata } from '../../../src/kafka/requests/request.ts';
 import { resultsFolder, start } from '../program.ts';
+import { readRun } from './results.ts';
 
 export const servers = ['localhost:29092', 'localhost:29093', 'localhost:29094'];
 
@@ -45,5 +45,5 @@ export function startWatch(args: string[], env: Record<string, string> = {}) {
       all: stderr + stdout,
     };
   });
-  return { ...running, ended, out, run: () => readResults(out).results[0]!.run! };
+  return { ...running, ended, out, run: () => readRun(out) };
 }

@@ -11,6 +11,7 @@ import { collectEvidence } from '../../../src/jobs/watch/observers/index.ts';
 import { describeYourTopics } from '../../../src/jobs/watch/pages/summary.ts';
 import type { WatchPlan } from '../../../src/jobs/watch/plan.ts';
 import { runChecks } from '../../../src/judge/extensions/check.ts';
+import { exactResolutionMs } from '../../../src/judge/numbers/fragile-topics.ts';
 import { withinLimits } from '../../../src/judge/verdicts/checks/objectives.ts';
 import { replicatedTopics } from '../../../src/judge/verdicts/checks/topics.ts';
 import { decide } from '../../../src/judge/verdicts/decide-run.ts';
@@ -53,5 +54,5 @@ test('A12: one topic of 500 has no leaders for 15 s, and no broker leaves', asyn
   expect({ topic: affected?.topic, others }).toEqual({ topic: 'topic-7', others: [] });
   expect(Math.abs(affected!.outageMs! - 15_000)).toBeLessThanOrEqual(change!.resolutionMs!);
   expect(verdict).not.toBe('go');
-  expect(rows).toMatch(/polled every \d/);
+  expect(change!.resolutionMs).toBeGreaterThan(exactResolutionMs);
 });

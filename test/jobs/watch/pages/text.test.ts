@@ -58,3 +58,13 @@ test('a finding shows the lag of its idle group, and replaces the remark on its 
   expect(describe()).toEqual(['audit-0']);
   expect(describe({ state: 'broken', group: 'billing' }, { partitions: ['audit-0'] })).toEqual(['billing']);
 });
+
+test('says how rarely a large cluster was polled', () => {
+  const describe = (resolutionMs: number) =>
+    describeYourTopics({
+      otherTopics: { affected: [], groups: [], partitions: 50_000 },
+      change: { resolutionMs, brokenBefore: [], findings: [] },
+    } as never).join();
+  expect(describe(5_000)).toContain('polled every 5');
+  expect(describe(200)).not.toContain('polled');
+});

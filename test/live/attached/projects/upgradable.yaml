@@ -3,8 +3,6 @@ x-node: &node
   restart: "no"
   # Otherwise each new image leaves an anonymous volume behind.
   tmpfs: [/var/lib/kafka/data]
-  environment:
-    KAFKA_LOG_SEGMENT_BYTES: ${SEGMENT_BYTES:-1073741824}
 services:
   kafka1: { <<: *node, volumes: ["kafka1:/tmp"] }
   kafka2: { <<: *node, volumes: ["kafka2:/tmp"] }
