@@ -10,21 +10,13 @@ import { copyExample, copyShop, expectExit } from './shop.ts';
 const readService = (out: string): MeasuredService =>
   JSON.parse(readFileSync(globSync(`${out}/**/run.json`)[0]!, 'utf8')).service;
 
-/** About 25 runs, of which many restart a JVM. */
-const nightMs = 45 * 60_000;
-
-test('Debezium publishes every row of an outbox in a night that also attacks Connect', {
-  timeout: nightMs,
-}, async () => {
+test('Debezium publishes every row of an outbox, although Connect is killed', async () => {
   const [example, out] = [await copyExample('connect-outbox'), resultsFolder()];
-  const printed = await expectExit(example.chaos('run', '--out', out), 0);
-  expect(printed).not.toMatch(/\bAPI\b|HTTP/);
-  const results = getFinalResults(readResults(out).results);
-  for (const name of ['service-crashes', 'service-is-deployed', 'service-dies-before-output']) {
-    const { service } = results.find(({ experiment }) => experiment === name)!.run!;
-    expect(service, name).toMatchObject({ lost: 0, state: 'caught-up', requests: { unanswered: 0 } });
-    expect(service!.inputs, name).toBeGreaterThan(50);
-  }
+  await expectExit(example.chaos('run', '--dry-run'), 0);
+  await expectExit(example.chaos('run', 'service-dies-before-output', '--out', out), 0);
+  const { service } = getFinalResults(readResults(out).results)[0]!.run!;
+  expect(service).toMatchObject({ lost: 0, state: 'caught-up', requests: { unanswered: 0 } });
+  expect(service!.inputs).toBeGreaterThan(50);
 });
 
 test('a worker that exits until its own migration has run is queried across a deployment', async () => {

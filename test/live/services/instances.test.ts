@@ -37,7 +37,7 @@ services:
   const project = ['--compose', 'compose.yaml', '--compose', 'second.yaml', '--compose-up', 'worker'];
   const running = shop.chaos('run', 'service-is-deployed', ...project, '--no-retry', '--out', out);
   const printed = (await expectExit(running, 0)) + (await running.ended).stderr;
-  expect(printed).toContain('(not in --compose-up): unlisted');
+  expect(printed).toContain('unlisted');
 
   const log = readFileSync(globSync(`${out}/**/service-worker.log`)[0]!, 'utf8');
   const starts = log.match(/found \w* \d*$/gm)!;

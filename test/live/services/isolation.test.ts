@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { docker, listResources } from '../engine.ts';
 import { resultsFolder } from '../program.ts';
-import { copyShop } from './shop.ts';
+import { announceFault, copyShop } from './shop.ts';
 
 test.each(['SIGINT', 'SIGKILL'] as const)('after %s, only the unchanged original is left', async (signal) => {
   const { chaos, compose } = await copyShop(['compose.yaml', 'shop-invoices', 'original-shop-invoices']);
@@ -19,7 +19,7 @@ test.each(['SIGINT', 'SIGKILL'] as const)('after %s, only the unchanged original
   const before = await describeOriginal();
 
   const running = chaos('run', 'service-dies-before-output', '--out', resultsFolder());
-  await running.says(/froze the store/);
+  await running.says(announceFault('hold-output'));
   expect((await listResources()).join()).toMatch(/project-db-1.*project_default.*project_invoices/);
   running.process.kill(signal);
   await running.ended;

@@ -1,5 +1,6 @@
 /** The example shop without a broker in its Compose file, and with its worker as a command. */
 import { once } from 'node:events';
+import { globSync, readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -17,7 +18,7 @@ const useFile = (text: string): Edit[] => [
 const extend = (service: string): string => `extends: { file: compose.yaml, service: ${service} }`;
 const volumes = 'volumes: { invoices: }';
 
-test('the test cluster is added to a project without a broker', async () => {
+test('a project without a broker gets the test cluster, and keeps its own stop_grace_period', async () => {
   const shop = await copyShop(
     ...useFile(`
 services:
@@ -28,10 +29,18 @@ services:
     environment: { KAFKA: "bus.example.com:29092" }
 ${volumes}`),
     ['kafka-chaos.yaml', 'http://api:8080/orders', 'orders'],
+    ['compose.yaml', 'command: python3 worker.py', '$&\n    stop_grace_period: 1s'],
+    [
+      'worker.py',
+      'consumer.close()',
+      '$&; logging.warning("closing"); time.sleep(4); logging.warning("closed")',
+    ],
   );
   const out = resultsFolder();
   await expectExit(shop.chaos('run', 'service-is-deployed', ...small, '--out', out), 0);
   expect(readResults(out, 'not run').results[0]!.run!.service).toMatchObject({ violations: 0 });
+  const log = readFileSync(globSync(`${out}/**/service-worker.log`)[0]!, 'utf8');
+  expect(log.match(/(?<=WARNING:root:)(closing|closed)/g)).toEqual(['closing']);
 });
 
 test('a command finds Kafka and the copy of its store at their published ports', async () => {
@@ -62,7 +71,7 @@ ${volumes}`),
 
   const refused = run();
   await expectExit(refused, 64);
-  expect((await refused.ended).stderr).toMatch(/another program listens/);
+  expect((await refused.ended).stderr).toContain(`localhost:${dbPort}`);
 
   for (const server of servers) server.close();
   await expectExit(run(), 1);

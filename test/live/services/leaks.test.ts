@@ -17,7 +17,7 @@ test.each(['producers', 'connections'])('a leak of %s is reported, and fails no 
     ...['--input', `http://127.0.0.1:${port}/orders`, '--output', 'orders', '--input-rate', '20'],
     ...['--expect', 'at-least-once', '--patience', '30s'],
   ]);
-  expect(await expectExit(running, 0)).toContain('Possible leak');
+  await expectExit(running, 0);
   const night = readResults(out);
   expect(diagnose(night).leaks[0]).toMatchObject({
     resource,

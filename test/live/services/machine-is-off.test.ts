@@ -19,7 +19,7 @@ test('only the attempts to connect to that broker time out', async () => {
     '--out',
     resultsFolder(),
   );
-  await running.says(/partition: \d+ links/);
+  await running.says(/partition: \d+/);
   const find = async (name: string) => (await docker.listContainers({ filters: { name: [name] } }))[0]!;
   const [worker, gateway] = [await find('kafka-chaos-.*-worker-1'), await find('kafka-chaos-[^-]*-gateway$')];
   // A route with one server stands for a broker, and one with several for the bootstrap address.

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createFolder, readFolder } from '../../jobs/init/folder.ts';
 import { docker, listResources } from '../engine.ts';
 import { resultsFolder } from '../program.ts';
-import { copyShop, expectExit } from './shop.ts';
+import { announceFault, copyShop, expectExit } from './shop.ts';
 
 /** Sends the name of each way that works. The machine has the first address of a bridge network. */
 const dial = `
@@ -61,7 +61,7 @@ test('the original reaches this machine in five ways, and the copy in none; its 
 
   const out = resultsFolder();
   const running = chaos('run', 'store-is-away', '--out', out);
-  await running.says(/shut down the store/);
+  await running.says(announceFault('stop-store'));
   await listen({ path: join(folder, 'late') });
   await expectExit(running, 0);
   const { stdout, stderr } = await running.ended;

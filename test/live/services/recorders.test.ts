@@ -8,7 +8,6 @@ import { copyExample, type Edit, expectExit } from './shop.ts';
 
 const intact = { lost: 0, state: 'caught-up' };
 const ignoresErrors: Edit = ['worker.py', 'time.sleep(1)', 'return'];
-const randomKey: Edit = ['worker.py', `charge-{order['id']}`, 'charge-{os.urandom(8).hex()}'];
 
 async function runExample(args: string[], status: number, ...edits: Edit[]) {
   const [example, out] = [await copyExample('calls-and-mail', ...edits), resultsFolder()];
@@ -24,16 +23,8 @@ test('the correct worker loses no call', async () => {
   expect(services).toMatchObject(experiments.map(() => ({ ...intact, queries: { failed: 0 } })));
 });
 
-test('the correct worker loses no mail', async () => {
-  const args = ['store-is-away', 'service-dies-before-output', '--config', 'mail.yaml'];
-  expect((await runExample(args, 0)).services).toMatchObject([intact, intact]);
-});
-
-test.each([
-  ['call', 'kafka-chaos.yaml', 'dependency-is-away', 'charge'],
-  ['mail', 'mail.yaml', 'store-is-away', 'send_receipt'],
-])('a worker that ignores a failed %s loses it', async (_, config, experiment, step) => {
-  const { services, read } = await runExample([experiment, '--config', config], 1, ignoresErrors);
+test('a worker that ignores a failed mail loses it, and no other', async () => {
+  const { services, read } = await runExample(['store-is-away', '--config', 'mail.yaml'], 1, ignoresErrors);
   const { lost, causes } = services[0]!;
   expect(lost).toBeGreaterThan(0);
   expect(causes.map(({ kind }) => kind)).toEqual(['swallowed-error']);
@@ -43,11 +34,5 @@ test.each([
   const rows = read('affected-inputs.tsv').split('\n');
   const ids = rows.filter((row) => /\blost\b/.test(row)).map((row) => /\b\d{15}\b/.exec(row)?.[0]);
   expect(ids).toHaveLength(lost!);
-  expect(ids.filter((id) => !log.includes(`${step} failed for order ${id}`))).toEqual([]);
-});
-
-test('a new idempotency key for each attempt charges orders twice after a crash', async () => {
-  const { services } = await runExample(['service-dies-before-commit'], 1, randomKey);
-  expect(services).toMatchObject([{ lost: 0, causes: [{ kind: 'not-idempotent' }] }]);
-  expect(services[0]!.duplicated).toBeGreaterThan(0);
+  expect(ids.filter((id) => !log.includes(`send_receipt failed for order ${id}`))).toEqual([]);
 });

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import { describeServiceFault } from '../../../src/features/service/describe-fault.ts';
 import { createFolder, readFolder } from '../../jobs/init/folder.ts';
 import { userDockerHost } from '../engine.ts';
 import { addToPath, findCompose } from '../find-compose.ts';
@@ -48,6 +49,10 @@ export async function copyExample(name: string, ...edits: Edit[]): Promise<Shop>
     compose: (...args) => expectExit(start(...found.command, ...args), 0),
   };
 }
+
+/** @returns the line of the progress that says that this fault has hit the store */
+export const announceFault = (kind: 'stop-store' | 'hold-output'): string =>
+  describeServiceFault({ kind, nodes: [], links: [], evidence: { of: 'store' } })!;
 
 /** @returns the standard output, on one line */
 export async function expectExit({ ended }: Running, expected: number): Promise<string> {

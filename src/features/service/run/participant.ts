@@ -37,6 +37,8 @@ import { listTopics, requireTopic } from './topics.ts';
 import { hasVisibleSetting } from './used-settings.ts';
 import { describeToEngine } from './user-service.ts';
 
+export const catchUpMessage = 'waiting for the remaining output, and for late duplicates (see --patience)';
+
 interface KeptService extends AsyncDisposable {
   running: RunningService;
   /** The experiments that it has been through. */
@@ -113,7 +115,7 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
       controls: { service: running, userService: describeToEngine(running) },
       prepareForFault: () => running.prepareForFault(endsInstance),
       async catchUp() {
-        report.progress('waiting for the remaining output, and for late duplicates (see --patience)');
+        report.progress(catchUpMessage);
         await running.finish(cluster.keepService && scene.revise).catch(({ message }: Error) => {
           signal.throwIfAborted();
           emit({ kind: 'trouble', what: `the service could not be checked: ${message}` });
