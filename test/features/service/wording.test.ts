@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { drawService } from '../../../src/features/service/draw.ts';
 import { listProxyGaps } from '../../../src/features/service/failure.ts';
 import { checkService } from '../../../src/features/service/measure/index.ts';
+import { summarizeService } from '../../../src/features/service/summary.ts';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { checkRecords } from '../../../src/judge/verdicts/checks/cluster.ts';
 import { judgeExpectations } from '../../../src/judge/verdicts/expectations.ts';
@@ -42,10 +43,15 @@ test.each([
 });
 
 test.each([
-  [{ request: 'lose-request for Produce', of: 'service' }, "dropped the service's Produce requests"],
-  [{ request: 'lose-answer for EndTxn' }, 'dropped the responses to EndTxn requests'],
-  [{ request: 'NOT_COORDINATOR for Heartbeat' }, 'rejected Heartbeat requests with NOT_COORDINATOR'],
-])('describes %o in plain words', (evidence, text) => {
+  [{ action: 'lose-request', api: 'Produce', of: 'service' }, "dropped the service's Produce requests"],
+  [{ action: 'lose-answer', api: 'EndTxn' }, 'dropped the responses to EndTxn requests'],
+  [
+    { action: 'error', api: 'Heartbeat, JoinGroup', error: 'NOT_COORDINATOR' },
+    'rejected Heartbeat, JoinGroup requests with NOT_COORDINATOR',
+  ],
+  [{}, 'as it was stored'],
+])('describes %o in plain words', (facts, text) => {
+  const evidence = { request: 'as it was stored', ...facts };
   const fault = { ...literalRun().faults[0]!, kind: 'request', evidence };
   expect(listFaultRows(literalRun({ faults: [fault] }))).toEqual([['Fault', text]]);
 });
@@ -81,4 +87,18 @@ test.each([
   run.cluster.images = { toxiproxy: 'kafka-chaos/toxiproxy' };
   run.workload = { ...run.workload, service: { ...run.workload.service!, command } };
   expect(listProxyGaps({ ...service, restarts: 2, errors, clients: [] }, run)).toHaveLength(gaps);
+});
+
+const summarize = (changes: object): string =>
+  JSON.stringify(summarizeService({ ...service, ...changes }, literalRun(), {}));
+
+test('the times of polled results come with their precision', () => {
+  const queries = { complete: 9, failed: 0, resolutionMs: 600, worstResolutionMs: 900 };
+  expect(summarize({ queries })).toContain('can be 600 ms too long (at worst 900 ms)');
+});
+
+test('an input command is not called an API', () => {
+  const requests = { accepted: 9, refused: 1, unanswered: 1, timedOut: 0, longestMs: 2_000 };
+  expect(summarize({ requests, input: 'POST http://api/orders' })).toMatch(/\bAPI\b|HTTP/);
+  expect(summarize({ requests, input: 'the input command' })).not.toMatch(/\bAPI\b|HTTP/);
 });

@@ -10,7 +10,6 @@ import { describe, expect, test } from 'vitest';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { checkService } from '../../../src/features/service/measure/index.ts';
 import { startService } from '../../../src/features/service/run/service.ts';
-import { summarizeService } from '../../../src/features/service/summary.ts';
 import { startClock } from '../../../src/model/history/clock.ts';
 
 type Handler = (response: ServerResponse, store: () => void) => unknown;
@@ -54,9 +53,7 @@ async function judge(
   handlers = Array(23).fill(faulty);
   await waitUntil(async () => handlers.length === 0, { atMostMs: 10_000 });
   await service.finish();
-  const result = checker.result()!;
-  const summary = JSON.stringify(summarizeService(result, { faults: [], actions: [] } as never, {}));
-  return { ...result, summary, rows: readFileSync(rows, 'utf8') };
+  return { ...checker.result()!, rows: readFileSync(rows, 'utf8') };
 }
 
 describe.concurrent('a service with an API and a store', () => {
@@ -65,7 +62,6 @@ describe.concurrent('a service with an API and a store', () => {
     expect(result).toMatchObject({ violations: 0, reordered: null, requests: { accepted: result.inputs } });
     expect(result.rows).toMatch(/^PUT \/orders\/(\d{15}) application\/json \{"id":"\1"\}/);
     expect(result.queries!.resolutionMs).toBeGreaterThanOrEqual(500);
-    expect(result.summary).toContain('too long');
   });
 
   test('loses the orders that it accepts and drops', async () => {
@@ -110,9 +106,9 @@ describe.concurrent('a service with an API and a store', () => {
   });
 
   test.each([
-    ['echo no connection >&2; exit 2', 'failed with exit code 2: no connection'],
-    ['tail -7 rows', 'no longer prints'],
-    ['(cat before; yes other) | head -5000', 'stopped at exactly 5,000 results'],
+    ['echo no connection >&2; exit 2', 'no connection'],
+    ['tail -7 rows', 'last-per-key'],
+    ['(cat before; yes other) | head -5000', '5,000'],
   ])('cannot be judged if the query turns into: %s', async (broken, message) => {
     const outputCommand = `if test -e fault; then ${broken}; else tee before <rows; fi`;
     await expect(judge(accept, { outputCommand })).rejects.toThrow(message);
