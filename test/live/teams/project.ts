@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, inject, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import type { ClusterStatus } from '../../../src/entry/library/background.ts';
-import { userDockerHost } from '../engine.ts';
+import { listResources, userDockerHost } from '../engine.ts';
 import { follow, type Running } from '../follow.ts';
 import { copyTeam, linkLibrdkafka, teamResults } from './copy-team.ts';
 
@@ -40,6 +40,11 @@ export async function openProject(team: string, step: string): Promise<Project> 
   }
 
   return { folder, file, out: join(kept, 'results'), start };
+}
+
+/** For `beforeEach`. The callbacks run in reverse order, so this one follows the clean-up of the test. */
+export function expectNoLeftovers(): void {
+  onTestFinished(async () => expect(await listResources()).toEqual([]));
 }
 
 /** Ends the command if the test ends first. @returns its standard output */
