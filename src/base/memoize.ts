@@ -16,6 +16,12 @@ export function memoize<T>(compute: (text: string) => T): (text: string) => T {
   };
 }
 
+/** Remembers the result of a pure function for each object. The object must not change. */
+export function memoizeByObject<Key extends object, T>(compute: (key: Key) => T): (key: Key) => T {
+  const results = new WeakMap<Key, T>();
+  return (key) => results.getOrInsertComputed(key, compute);
+}
+
 /** Computes a value when it is first needed. */
 export function once<T>(compute: () => T): () => T {
   let result: { value: T } | undefined;

@@ -2,6 +2,7 @@
  * Estimates the longest outage of each failure from the timeouts that clients wait for. A test compares the
  * estimates with the runs in results/reference/timeout-advice.
  */
+import { memoizeByObject } from '../../base/memoize.ts';
 import { getDetectionMs, getSilenceMs, getSurvivedPauseMs } from '../../model/cluster/failover.ts';
 import { type ClientRole, getRecovery, getTickMs, type Situation, setting } from './situation.ts';
 
@@ -35,14 +36,18 @@ const reconnectMs = 1_000;
 const rebalanceMs = 2_000;
 export const freshMetadataMs = 5_000;
 
+const readZooKeeperSession = memoizeByObject((situation: Situation) => ({
+  written: setting('broker', 'zookeeper.session.timeout.ms', 18_000)(situation).current,
+  maxMs: setting('zookeeper', 'maxSessionTimeout', 20 * getTickMs(situation))(situation).current,
+}));
+
 /**
  * ZooKeeper shortens a session to its `maxSessionTimeout`. The advice raises that limit only together with
  * the session timeout, or if a pause needs it.
  */
 export const estimateGrantedSessionMs: Estimate = ({ brokerSession }, situation) => {
   if (situation.mode !== 'zk') return brokerSession;
-  const written = setting('broker', 'zookeeper.session.timeout.ms', 18_000)(situation).current;
-  const maxMs = setting('zookeeper', 'maxSessionTimeout', 20 * getTickMs(situation))(situation).current;
+  const { written, maxMs } = readZooKeeperSession(situation);
   const isLimitKept = brokerSession === written && getSurvivedPauseMs(maxMs) > (situation.pauseMs ?? 0);
   return isLimitKept ? Math.min(brokerSession, maxMs) : brokerSession;
 };
@@ -74,9 +79,11 @@ function estimateSilenceMs(role: ClientRole, values: Values, situation: Situatio
 /** The leader checks its followers at intervals of half the setting. */
 const estimateIsrShrinkMs = ({ replicaLag }: Values): number => 1.5 * replicaLag;
 
+const findFollowerBackoff = memoizeByObject(setting('broker', 'replica.fetch.backoff.ms', 1_000));
+
 /** A follower that asks the new leader too early backs off, as clients do. */
 function estimateRetryMs({ producerBackoff, consumerBackoff }: Values, situation: Situation): number {
-  const followerMs = setting('broker', 'replica.fetch.backoff.ms', 1_000)(situation).current;
+  const followerMs = findFollowerBackoff(situation).current;
   return Math.max(producerBackoff, consumerBackoff, followerMs) + reconnectMs;
 }
 

@@ -1,5 +1,6 @@
 /** Finds the values that meet the team's limits, and that are as close to its current values as possible. */
 
+import { memoizeByObject } from '../../base/memoize.ts';
 import { readsClientFile } from '../../model/cluster/libraries/index.ts';
 import { librdkafkaHomonyms } from '../../model/cluster/libraries/librdkafka.ts';
 import { findFixedMaximumMs } from './cluster-rules.ts';
@@ -138,10 +139,13 @@ function listGroups(situations: readonly Situation[]): Group[] {
 const nameLine = ({ library, key, name }: Setting): string =>
   library === 'librdkafka' && librdkafkaHomonyms.includes(key) ? name : key;
 
-const isWithheld = ({ timeout, situation }: Slot): boolean =>
-  listHazards(timeout.needs, situation).length > 0;
+const isWithheld = memoizeByObject(
+  ({ timeout, situation }: Slot): boolean => listHazards(timeout.needs, situation).length > 0,
+);
 
-const isChosen = ({ timeout, found, situation }: Slot): boolean => isDeliberate(timeout, found, situation);
+const isChosen = memoizeByObject(({ timeout, found, situation }: Slot): boolean =>
+  isDeliberate(timeout, found, situation),
+);
 
 /** The same line can be far from the default of only one library, or be unsafe for only one client. */
 const isKept = ({ found }: Slot, group: Group): boolean =>

@@ -1,5 +1,6 @@
 /** What advice about timeouts starts from, and how a setting is found in it. */
 import { UsageError } from '../../base/errors.ts';
+import { memoizeByObject } from '../../base/memoize.ts';
 import { type AdvisedLibrary, getLibrary, readsClientFile } from '../../model/cluster/libraries/index.ts';
 import { type ClientRole, isFlag, type Recovery } from '../../model/cluster/libraries/library.ts';
 import { librdkafkaHomonyms } from '../../model/cluster/libraries/librdkafka.ts';
@@ -14,7 +15,10 @@ export type { ClientRole };
 /** By key. A role is missing if the service has no such client. */
 export type SeenValues = Partial<Record<ClientRole, Record<string, number | undefined>>>;
 
-/** The team's cluster with one of its client libraries. */
+/**
+ * The team's cluster with one of its client libraries. It never changes, so what follows from it is memoized:
+ * the search for advice asks for that thousands of times.
+ */
 export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
   mode: StandingMode;
   /** Of the brokers. Missing if nothing tells it. */
@@ -114,8 +118,10 @@ export const canChange = (
 export const isTestKafkajs = (situation: Situation): boolean =>
   situation.library === 'kafkajs' && !isService(situation);
 
-export const getRecovery = (situation: Situation): Recovery =>
-  (!isTestKafkajs(situation) && getLibrary(situation.library, situation.version).recovery) || {};
+export const getRecovery = memoizeByObject(
+  (situation: Situation): Recovery =>
+    (!isTestKafkajs(situation) && getLibrary(situation.library, situation.version).recovery) || {},
+);
 
 export const isService = ({ owners }: Situation): boolean => owners.includes('service');
 
@@ -166,8 +172,9 @@ export function isIdempotent(situation: Situation): boolean {
 }
 
 /** The default is that of ZooKeeper's sample configuration. */
-export const getTickMs = (situation: Situation): number =>
-  setting('zookeeper', 'tickTime', 2_000)(situation).current;
+export const getTickMs = memoizeByObject(
+  (situation: Situation): number => setting('zookeeper', 'tickTime', 2_000)(situation).current,
+);
 
 /** A team raises it only if it has slow handlers. */
 export function findPollInterval(situation: Situation): Setting | undefined {

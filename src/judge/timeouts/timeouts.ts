@@ -1,5 +1,6 @@
 /** The timeouts that decide how long outages last: where each is set, its limits, its gain and its cost. */
 
+import { memoizeByObject } from '../../base/memoize.ts';
 import {
   defaultBrokerHeartbeatMs,
   getLeastSessionMs,
@@ -91,15 +92,17 @@ function findHighestDefault({ library, role, key, byDefault }: Setting): number 
 }
 
 /** The longest pause that the present session of the brokers survives. */
-export function findToleratedPauseMs(situation: Situation): number {
+export const findToleratedPauseMs = memoizeByObject((situation: Situation): number => {
   const read = (id: TimeoutId): number | undefined => getTimeout(id).find(situation)?.current;
   const sessionMs = estimateGrantedSessionMs({ brokerSession: read('brokerSession') } as Values, situation);
   return getSurvivedPauseMs(sessionMs, read('brokerHeartbeat'));
-}
+});
 
 /** A process needs a moment after a pause until it works again. */
 const outlastPause = (situation: Situation): number =>
   (situation.pauseMs ?? findToleratedPauseMs(situation)) + 1_000;
+
+const removePause = memoizeByObject((situation: Situation): Situation => ({ ...situation, pauseMs: 0 }));
 
 /**
  * The lowest value that the advice may give a timeout. If the longest pause is unknown, it can be as long as
@@ -108,7 +111,7 @@ const outlastPause = (situation: Situation): number =>
 export function findLeast({ least, find }: Timeout, values: Values, situation: Situation): number {
   if (least === undefined) return 0;
   if (situation.pauseMs !== undefined) return least(values, situation);
-  const withoutPause = least(values, { ...situation, pauseMs: 0 });
+  const withoutPause = least(values, removePause(situation));
   return Math.min(least(values, situation), Math.max(find(situation)?.current ?? 0, withoutPause));
 }
 
@@ -200,18 +203,27 @@ const outlastJoin: Estimate = (values, situation) => {
 
 export const getTimeout = (id: TimeoutId): Timeout => timeouts.find((each) => each.id === id)!;
 
-export const readValues = (situation: Situation): Values =>
-  Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values;
+export const readValues = memoizeByObject(
+  (situation: Situation): Values =>
+    Object.fromEntries(timeouts.map(({ id, find }) => [id, find(situation)?.current ?? 0])) as Values,
+);
+
+/** The failures of a broker that a transaction outlasts today, with the time that it has left. */
+const listOutlasted = memoizeByObject((situation: Situation): { estimate: Estimate; spareMs: number }[] => {
+  const today = readValues(situation);
+  return listLimitedFailures(situation).flatMap(({ estimate, isOfConsumer }) => {
+    const spareMs = today.transaction - roundUp(estimate(today, situation));
+    return isOfConsumer || spareMs < 0 ? [] : { estimate, spareMs };
+  });
+});
 
 /** A transaction that outlasts the failure of a broker today must still do so, with its commit interval. */
 const outlastAsToday: Estimate = (values, situation) => {
-  const today = readValues(situation);
-  const outlasted = listLimitedFailures(situation).flatMap(({ estimate, isOfConsumer }) => {
-    const spareMs = today.transaction - roundUp(estimate(today, situation));
-    if (isOfConsumer || spareMs < 0) return [];
-    const outageMs = roundUp(estimate({ ...values, transaction: Infinity }, situation));
-    return outageMs + Math.min(values.streamsCommit, spareMs);
-  });
+  const unlimited = { ...values, transaction: Infinity };
+  const outlasted = listOutlasted(situation).map(
+    ({ estimate, spareMs }) =>
+      roundUp(estimate(unlimited, situation)) + Math.min(values.streamsCommit, spareMs),
+  );
   return Math.max(0, ...outlasted);
 };
 

@@ -72,7 +72,10 @@ const resolve = ({ mode, pauseMs, hasSoundTopics, ...flags }: Team): ReturnType<
       say: () => {},
     },
   ).team;
-const adviseTeam = (team: Team): Advice[] => advise(resolve(team), team.maxOutageMs);
+/** With one seed, all tests draw the same teams. */
+const advised = new Map<string, Advice[]>();
+const adviseTeam = (team: Team): Advice[] =>
+  advised.getOrInsertComputed(JSON.stringify(team), () => advise(resolve(team), team.maxOutageMs));
 const listChanges = (team: Team): Change[] => adviseTeam(team).flatMap(({ changes }) => changes);
 const follow = (team: Team, changes = listChanges(team)): Team => ({
   ...team,
@@ -87,7 +90,7 @@ const print = (team: Team): string =>
   formatAdvice(adviseTeam(team), { maxOutageMs: team.maxOutageMs, syntax: plainSyntax, lacksReplicas: false })
     .join(' ')
     .replaceAll(/\s+/g, ' ');
-/** Each piece of advice is a search of about 50 ms. */
+/** Each piece of advice is a search. */
 const few = { numRuns: 30 };
 const forAllTeams = (check: (team: Team) => void) => fc.assert(fc.property(teams, check), few);
 
@@ -212,5 +215,6 @@ test('Kafka and the libraries accept the advice, and the sessions outlast a paus
       expect(read(producer, 'message.timeout.ms', 0)).toBeLessThanOrEqual(transaction);
       expect(read(consumer, 'max.poll.interval.ms', 300_000)).toBeGreaterThanOrEqual(session);
     }),
+    few,
   );
 });

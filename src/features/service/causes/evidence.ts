@@ -3,6 +3,7 @@
  * timeline of the report draws too. The requests add what failed or was slow, if kafka-chaos has seen them.
  */
 
+import { memoizeByObject } from '../../../base/memoize.ts';
 import type { WaitingInput } from '../events.ts';
 import type { GroupHistory } from '../measure/group-history.ts';
 import type { HandlerHistory } from '../measure/handler-history.ts';
@@ -58,10 +59,8 @@ export function dropGuesses(evidence: RecordedEvidence): RecordedEvidence {
 const hasRequests = (evidence: CauseEvidence): evidence is WireEvidence => evidence.wire !== undefined;
 
 /** Makes a search run once, however many causes share it. */
-export function searchOnce<Result>(search: (evidence: CauseEvidence) => Result): typeof search {
-  const results = new WeakMap<CauseEvidence, Result>();
-  return (evidence) => results.getOrInsertComputed(evidence, search);
-}
+export const searchOnce = <Result>(search: (evidence: CauseEvidence) => Result): typeof search =>
+  memoizeByObject(search);
 
 /** Makes a search that needs the service's requests. */
 export const searchRequests = <Result>(search: (evidence: WireEvidence) => Result) =>
