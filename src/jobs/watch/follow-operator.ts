@@ -26,6 +26,7 @@ export interface FollowedOperator extends Disposable {
 /** Two periodic reconciliations, with time to spare. */
 export const operatorBeginsWithinMs = 300_000;
 const pollMs = 3_000;
+export const waitingMessage = "waiting for Strimzi's operator";
 
 /** @throws UsageError or EnvironmentError if the resources cannot be read, or belong to another cluster */
 export async function findOperator(kubernetes: KubernetesSection, clusterId: string): Promise<Operator> {
@@ -72,7 +73,7 @@ export function followOperator(
       if (end.signal.aborted) return;
       if (current === undefined) continue;
       if (isNeedless() || progress.isOver(current.sinceMs + current.beginsWithinMs)) return;
-      if (reported !== progress.describe()) mark(`waiting for Strimzi's operator: ${progress.describe()}`);
+      if (reported !== progress.describe()) mark(`${waitingMessage}: ${progress.describe()}`);
       reported = progress.describe();
     }
   };

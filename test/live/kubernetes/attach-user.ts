@@ -1,6 +1,8 @@
 /** What users of the plain StatefulSet do first. */
+
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { type ClusterFile, readClusterFile } from '../../../src/drivers/attached/cluster-file.ts';
 import type { defineExperiment } from '../../../src/index.ts';
 import { helperImage } from './images.ts';
 import type { Namespace } from './namespace.ts';
@@ -9,17 +11,19 @@ import type { User } from './user.ts';
 
 export const onCluster = ['--cluster', 'cluster.yaml', '--yes', '--out', 'results'];
 
-/** Writes cluster.yaml. @returns the output */
+export const readCluster = (user: User): ClusterFile => readClusterFile(join(user.folder, 'cluster.yaml'));
+
+/** Writes cluster.yaml. @returns the pods that it has found, in the order of their nodes */
 export async function attach(
   user: User,
   { name }: Namespace,
   kafka: Kafka,
   ...options: string[]
-): Promise<string> {
+): Promise<(string | undefined)[]> {
   const where = ['--namespace', name, '--helper-image', helperImage];
-  const { status, text } = await user.run('attach', kafka.bootstrapServers[0]!, ...where, ...options);
+  const { status } = await user.run('attach', kafka.bootstrapServers[0]!, ...where, ...options);
   expect(status).toBe(0);
-  return text;
+  return readCluster(user).nodes.map(({ pod }) => pod?.name);
 }
 
 /** @returns the name of the file */

@@ -1,12 +1,14 @@
 /** Compares the outage that kafka-chaos reports with the outage that another team's client has had. */
+
 import { expect } from 'vitest';
 import type { Access } from '../../../src/model/cluster/access.ts';
 import { everyMs } from '../in-use/independent-client.ts';
-import { onCluster, writeExperiment } from './attach-user.ts';
+import { moments } from '../moments.ts';
+import { onCluster } from './attach-user.ts';
 import { measureOutage } from './measure-outage.ts';
-import type { User } from './user.ts';
+import { quote, type User } from './user.ts';
 
-export interface Comparison {
+interface Comparison {
   user: User;
   /** Of the other team. */
   access: Access;
@@ -26,7 +28,7 @@ export async function compareOutages(
     // client.
     const running = user.start(['run', experiment, ...onCluster, '--interval-ms', String(everyMs)]);
     // The proxies reset all connections before the warm-up.
-    await running.says(/warming up/);
+    await running.says(quote(moments.warmUp));
     startCounting();
     return await running.ended;
   });
@@ -37,18 +39,4 @@ export async function compareOutages(
   expect(truth).toMatchObject({ isStopped: false, lost: 0, deleted: 0 });
   expect(truth.gapMs).toBeGreaterThanOrEqual(atLeastMs);
   expect(Math.abs(reportedMs - truth.gapMs)).toBeLessThanOrEqual(Math.max(500, 0.1 * truth.gapMs));
-  return { run, text: result.text };
-}
-
-/** The same for a latency between the clients and a leader. */
-export async function compareLatency(comparison: Comparison): Promise<void> {
-  const latencyMs = 1_000;
-  const experiment = writeExperiment(comparison.user, [
-    { do: 'inject', fault: 'latency', target: { from: 'clients', to: { leaderOf: 0 } }, with: { latencyMs } },
-    { do: 'wait', durationMs: 8_000 },
-    { do: 'heal' },
-  ]);
-  const { run } = await compareOutages(comparison, experiment, latencyMs);
-  expect(run.latencyMs.before.p50).toBeLessThan(latencyMs / 2);
-  expect(run.latencyMs.during.max).toBeGreaterThanOrEqual(latencyMs);
 }

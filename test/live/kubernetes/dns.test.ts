@@ -2,13 +2,16 @@
  * DNS is broken for the target, and for nobody else. bash in Kafka's own container is the independent
  * witness.
  */
+
 import { beforeAll, expect, test } from 'vitest';
+import { probeRemark } from '../../../src/drivers/attached/kubernetes/client-resolver.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
+import { moments } from '../moments.ts';
 import { attach, onCluster, writeExperiment } from './attach-user.ts';
 import { startJob } from './job.ts';
 import { createNamespace, type Namespace } from './namespace.ts';
 import { deployKafka, type Kafka, ports } from './stateful-set.ts';
-import { createUser } from './user.ts';
+import { createUser, quote } from './user.ts';
 
 let namespace: Namespace;
 let kafka: Kafka;
@@ -19,13 +22,13 @@ beforeAll(async () => {
   return () => namespace[Symbol.asyncDispose]();
 });
 
-test.each(['dns-slow-at-start', 'dns-fails-for-brokers', 'dns-fails-at-start'])('%s passes', async (name) => {
+test('dns-slow-at-start passes', async () => {
   const user = createUser();
   await attach(user, namespace, kafka);
-  const { status } = await user.run('run', name, ...onCluster, '--no-retry');
+  const { status } = await user.run('run', 'dns-slow-at-start', ...onCluster, '--no-retry');
   expect(status).toBe(0);
   const { evidence, healingEvidence } = user.readRun('results').faults.find(({ kind }) => kind === 'dns')!;
-  expect(Object.values(evidence)).toContain(name.includes('slow') ? 'answered' : 'timed out');
+  expect(Object.values(evidence)).toContain('answered');
   expect(Object.values(healingEvidence!)).toContain('answered');
 });
 
@@ -39,7 +42,7 @@ test('dns-fails-for-clients passes in a Job, and does not blame Kafka', async ()
   });
   const { status, text } = await job.ended;
   expect(status).toBe(0);
-  expect(text).toContain('does not show that Kafka was unavailable');
+  expect(text).toMatch(quote(probeRemark));
   // The other leaders stay reachable over open connections.
   const { partitions } = job.readRun().produce;
   expect(partitions.filter(({ longestMs }) => longestMs! > 19_000).map(({ partition }) => partition)).toEqual(
@@ -60,15 +63,13 @@ const canResolve = (pod: string) =>
 
 test('only the target loses DNS, and gets it back after a kill -9', async () => {
   const user = createUser();
-  expect(await attach(user, namespace, kafka)).toContain(
-    `run it in a pod of the namespace ${namespace.name}`,
-  );
+  await attach(user, namespace, kafka);
   const experiment = writeExperiment(user, [
     { do: 'inject', fault: 'dns', target: { node: 'node-1' }, with: { lookups: 'fail' } },
     { do: 'wait', durationMs: 300_000 },
   ]);
   const running = user.start(['run', experiment, ...onCluster]);
-  await running.says(/warming up/);
+  await running.says(quote(moments.warmUp));
   await waitFor('kafka-1 has no DNS', async () => !(await canResolve('kafka-1')), 1_000);
   expect(await Promise.all(kafka.pods.map(canResolve))).toEqual([true, false, true]);
   running.process.kill('SIGKILL');

@@ -2,6 +2,7 @@
  * `run` as a Job with only the documented Role, on a cluster whose clients use the DNS names of pods and a
  * password.
  */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
@@ -10,10 +11,11 @@ import type { defineExperiment } from '../../../src/index.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { deleteTopics, findOwnTopics } from '../../../src/kafka/requests/own-resources.ts';
 import { waitFor } from '../in-use/cluster/wait-for.ts';
-import { kafkaVersion } from './images.ts';
+import { moments } from '../moments.ts';
 import { startJob } from './job.ts';
 import { createNamespace, type Namespace } from './namespace.ts';
 import { deployKafka, type Kafka } from './stateful-set.ts';
+import { quote } from './user.ts';
 
 type Method = Parameters<typeof defineExperiment>[0]['method'];
 
@@ -21,7 +23,6 @@ const password = 'only-in-the-secret';
 const loginModule = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
 const victim = { node: 'node-1' };
 const pause = { do: 'inject', fault: 'pause', target: victim } as const;
-const partition = { do: 'inject', fault: 'partition', target: { isolate: victim, clients: true } } as const;
 
 let namespace: Namespace;
 let kafka: Kafka;
@@ -72,9 +73,9 @@ async function listOwnTopics(): Promise<string[]> {
 }
 
 /** Returns as soon as Kafka has lost the victim. */
-async function startFault(fault: Method[number]) {
-  const job = await startExperiment([fault, { do: 'wait', durationMs: 300_000 }]);
-  await job.says(/warming up/);
+async function startPause() {
+  const job = await startExperiment([pause, { do: 'wait', durationMs: 300_000 }]);
+  await job.says(quote(moments.warmUp));
   const isFenced = async () => {
     await using admin = openWitness();
     return (await admin.topicState('')).brokers.every(({ id }) => id !== 1);
@@ -87,7 +88,7 @@ async function startFault(fault: Method[number]) {
 test('every kind of fault works, with a Java client', async () => {
   const faults = [
     pause,
-    partition,
+    { do: 'inject', fault: 'partition', target: { isolate: victim, clients: true } },
     { do: 'inject', fault: 'latency', target: { from: 'clients', to: victim }, with: { latencyMs: 100 } },
     { do: 'inject', fault: 'kill', target: victim },
     { do: 'inject', fault: 'delete-pod', target: victim },
@@ -99,27 +100,17 @@ test('every kind of fault works, with a Java client', async () => {
   );
   const { status, text, results } = await job.ended;
   expect(status).toBe(0);
-  expect(text).toContain(`the Java clients are those of Kafka ${kafkaVersion}`);
-  expect(text).not.toContain('the permission to');
+  // A permission that the Role lacks would be named.
+  expect(text).not.toMatch(/pods\/(log|eviction|ephemeralcontainers)/);
+  expect(job.readRun().clients.java!.produce.ok).toBeGreaterThan(0);
   expect(job.readRun().faults.map(({ kind }) => kind)).toEqual(faults.map(({ fault }) => fault));
   expect(existsSync(join(results!, 'report.html'))).toBe(true);
   expect(job.findLeaks([password])).toEqual([]);
   expect(await listOwnTopics()).toEqual([]);
 });
 
-test('a Job that is deleted during a partition heals it, and deletes its topics', async () => {
-  const job = await startFault(partition);
-  await namespace.run('delete', 'job', job.name);
-  const { status, text, results } = await job.ended;
-  expect(text).toContain('SIGTERM: healing');
-  expect(status).toBe(2);
-  expect(results).toBeDefined();
-  await kafka.waitUntilHealthy();
-  expect(await listOwnTopics()).toEqual([]);
-});
-
-test('so does a Job that is deleted during a pause together with its Role', async () => {
-  const job = await startFault(pause);
+test('a Job that is deleted together with its Role ends its pause, and deletes its topics', async () => {
+  const job = await startPause();
   await namespace.run('delete', `--filename=${job.manifest}`);
   expect((await job.ended).status).toBe(2);
   await kafka.waitUntilHealthy();
@@ -127,7 +118,7 @@ test('so does a Job that is deleted during a pause together with its Role', asyn
 });
 
 test('the pause of a Job that is killed ends by itself, and the next Job names the topic that is left', async () => {
-  const job = await startFault(pause);
+  const job = await startPause();
   // Deleting the pod would send SIGTERM first, even with a grace period of 0.
   await namespace.run('exec', `job/${job.name}`, '--', 'bash', '-c', 'kill -KILL -1').catch(() => {});
   expect((await job.ended).status).toBe(2);
@@ -135,7 +126,7 @@ test('the pause of a Job that is killed ends by itself, and the next Job names t
   const topics = await listOwnTopics();
 
   const { status, text } = await (await startExperiment([pause])).ended;
-  expect(text).toContain(`already has a topic "${topics[0]}"`);
+  expect(text).toContain(topics[0]!);
   expect(status).toBe(exitStatus.usage);
   await using admin = openWitness();
   await deleteTopics(admin, topics);

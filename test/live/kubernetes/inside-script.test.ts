@@ -37,14 +37,14 @@ test('the results and the exit status of a failed command arrive', async () => {
 
 test('an image that cannot be pulled is named', async () => {
   const { status, text } = await startJob(namespace, 'run', {}, '127.0.0.1:1/missing:1').ended;
-  expect(text).toMatch(/did not start: .*127\.0\.0\.1:1\/missing:1/);
+  expect(text).toContain('127.0.0.1:1/missing:1');
   expect(status).toBe(2);
   expect(await namespace.list('jobs,pods')).toEqual([]);
 });
 
 test('a pod that Kubernetes refuses is explained', async () => {
   const { status, text } = await startJob(namespace, 'run', { 'runAsNonRoot: true': 'runAsUser: 0' }).ended;
-  expect(text).toMatch(/did not start: .*violates PodSecurity/);
+  expect(text).toContain('violates PodSecurity');
   expect(status).toBe(2);
 });
 
@@ -53,7 +53,7 @@ test('a second Job is refused, and after Ctrl-C the first one can finish its rep
   const job = startScript(`trap '${finish}' TERM; echo running; sleep 600 & wait`);
   await job.says(/running/);
   const second = await startScript('exit 0').ended;
-  expect(second).toMatchObject({ status: 2, text: expect.stringContaining('already exists') });
+  expect(second).toMatchObject({ status: 2, text: expect.stringContaining(`delete job ${job.name}`) });
 
   job.pressCtrlC();
   const { status, text, results } = await job.ended;
@@ -67,5 +67,9 @@ test('a pod that disappears is no verdict', async () => {
   const job = startScript(`trap '' TERM; echo running; sleep 600`);
   await job.says(/running/);
   await namespace.run('delete', 'pods', '--all', '--force', '--grace-period=0');
-  expect(await job.ended).toMatchObject({ status: 2, text: expect.stringContaining('without a result') });
+  expect(await job.ended).toMatchObject({
+    status: 2,
+    results: undefined,
+    text: expect.stringContaining('docs/guides/kubernetes.md'),
+  });
 });

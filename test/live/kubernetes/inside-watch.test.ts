@@ -73,18 +73,20 @@ async function watchRollout(afterRollout?: () => Promise<void>) {
   const before = await readPodUids();
   const job = startJob(namespace, 'watch');
   if (afterRollout) await job.says(/roll out complete/).then(afterRollout);
-  const { results, ...ended } = await job.ended;
+  const { results, status } = await job.ended;
   expect((await readPodUids()).filter((uid) => before.includes(uid))).toEqual([]);
   expect(readFileSync(join(results!, 'report.html'), 'utf8')).toContain('</html>');
-  return ended;
+  const { decision, change } = job.readRun();
+  const restarts = change!.findings.filter(({ statement }) => statement === 'safe-restarts');
+  return { status, verdict: decision!.verdict, restarts: restarts.map(({ state }) => state) };
 }
 
 test('No-go with a probe that only checks the port', async () => {
   // At the usual rate, the first broker can catch up before Kubernetes notices its open port.
   await throttleBroker(2, 1_000);
-  const { status, text } = await watchRollout(() => throttleBroker(2, catchUpRate));
-  expect(text).toMatch(/ No-go .*was stopped .* before \S+ was back in sync/);
-  expect(status).toBe(1);
+  const { restarts, ...ended } = await watchRollout(() => throttleBroker(2, catchUpRate));
+  expect(restarts).toContain('broken');
+  expect(ended).toEqual({ status: 1, verdict: 'no-go' });
 });
 
 test('Go with the probe that waits for the ISR, which also lets all brokers start at once', async () => {
@@ -103,7 +105,5 @@ test('Go with the probe that waits for the ISR, which also lets all brokers star
   await kafka.waitUntilHealthy();
   await throttleBrokers(catchUpRate);
 
-  const { status, text } = await watchRollout();
-  expect(text).toContain(' Go ');
-  expect(status).toBe(0);
+  expect(await watchRollout()).toMatchObject({ status: 0, verdict: 'go' });
 });

@@ -56,10 +56,9 @@ async function createAttachedUser() {
   const user = createUser({ KUBECONFIG: 'kubeconfig' });
   const config = await readKubeconfig();
   user.write('kubeconfig', JSON.stringify(config));
-  const output = await attach(user, namespace, kafka);
+  expect(await attach(user, namespace, kafka)).toEqual(kafka.pods);
   return {
     user,
-    output,
     changeKubeconfig: (change: (config: Resource) => void) => {
       change(config);
       user.write('kubeconfig', JSON.stringify(config));
@@ -73,19 +72,18 @@ function changeClusterFile(user: User, change: (text: string) => string): void {
   user.write('cluster.yaml', change(text));
 }
 
-async function expectRefusal(user: User, status: number, reason: string): Promise<void> {
+async function expectRefusal(user: User, status: number, reason: RegExp): Promise<void> {
   const pods = [...kafka.pods, ...neighbours];
   const before = await readAllTraces(pods);
   const refused = await user.run('run', 'kill-leader', ...onCluster);
-  expect(refused).toEqual({ status, text: expect.stringContaining(reason) });
+  expect(refused).toEqual({ status, text: expect.stringMatching(reason) });
   expect(await readAllTraces(pods)).toEqual(before);
 }
 
 const nowhere = { server: 'https://127.0.0.1:1' };
 
 test('attach finds the twin by its disk, although another pod has the same cluster id, node id and ports', async () => {
-  const output = await attach(createUser(), namespace, twin);
-  expect(output.match(/(?<=, )pod \S+/g)).toEqual(['pod twin-0']);
+  expect(await attach(createUser(), namespace, twin)).toEqual(twin.pods);
 });
 
 test('a context that no longer leads to this Kubernetes is refused', async () => {
@@ -93,30 +91,29 @@ test('a context that no longer leads to this Kubernetes is refused', async () =>
   changeKubeconfig((config) => {
     config.clusters[0].cluster = nowhere;
   });
-  await expectRefusal(user, 2, `cannot read the namespace ${namespace.name} with the context`);
+  await expectRefusal(user, 2, /kubectl: .*127\.0\.0\.1:1\b/);
 });
 
 test('a namespace with the same name and another UID, as in another Kubernetes, is refused', async () => {
   const { user } = await createAttachedUser();
   changeClusterFile(user, (text) => text.replace(/namespaceUid: .*/, `namespaceUid: ${crypto.randomUUID()}`));
-  await expectRefusal(user, 64, 'does not lead to the Kubernetes that the cluster file describes');
+  await expectRefusal(user, 64, /\bUID\b/);
 });
 
 test.each([
-  ['kafka-1', 64, ', so no fault was injected'],
-  ['twin-0', 64, ', so no fault was injected'],
+  ['kafka-1', 64],
+  ['twin-0', 64],
   // A pod without Kafka looks like one whose broker has not started yet.
-  [noBroker, 2, '; wait until the pod is ready'],
-])('a cluster.yaml that has node-0 in the pod %s is refused', async (pod, status, ending) => {
+  [noBroker, 2],
+])('a cluster.yaml that has node-0 in the pod %s is refused', async (pod, status) => {
   const { user } = await createAttachedUser();
   const swap: Record<string, string> = { 'kafka-0': pod, [pod]: 'kafka-0' };
   changeClusterFile(user, (text) => text.replaceAll(/\bkafka-\d\b/g, (name) => swap[name] ?? name));
-  await expectRefusal(user, status, `node-0 is not running in pod ${pod}${ending}`);
+  await expectRefusal(user, status, new RegExp(`node-0 [^,;]*${pod}`));
 });
 
 test('faults of node 0 leave the neighbours alone, and a new current context does not matter', async () => {
-  const { user, output, changeKubeconfig } = await createAttachedUser();
-  expect(output.match(/(?<=, )pod \S+/g)).toEqual(kafka.pods.map((pod) => `pod ${pod}`));
+  const { user, changeKubeconfig } = await createAttachedUser();
   changeKubeconfig((config) => {
     config.clusters.push({ name: 'other', cluster: nowhere });
     config.contexts.push({ name: 'other', context: { ...config.contexts[0].context, cluster: 'other' } });

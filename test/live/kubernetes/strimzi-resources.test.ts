@@ -20,18 +20,17 @@ beforeAll(async () => {
   return () => namespace[Symbol.asyncDispose]();
 });
 
-async function refuse(user: User, ...args: string[]): Promise<string> {
-  const { status, text } = await user.run('attach', '--namespace', namespace.name, ...args);
-  expect(status).not.toBe(0);
+async function refuse(user: User, status: number, ...args: string[]): Promise<string> {
+  const ended = await user.run('attach', '--namespace', namespace.name, ...args);
+  expect(ended.status).toBe(status);
   expect(existsSync(join(user.folder, 'cluster.yaml'))).toBe(false);
-  return text;
+  return ended.text;
 }
 
-test('without Strimzi, it asks for an address', async () => {
+// An error of kubectl that kafka-chaos does not recognize would end with status 2.
+test('without Strimzi, the command is a mistake', async () => {
   await removeDefinitions();
-  expect(await refuse(createUser())).toContain(
-    'Strimzi is not installed in this Kubernetes; specify the address of a broker',
-  );
+  expect(await refuse(createUser(), 64)).toContain('Strimzi');
 });
 
 describe.each(['v1', 'v1beta2'])('with the API version %s', (version) => {
@@ -45,21 +44,19 @@ describe.each(['v1', 'v1beta2'])('with the API version %s', (version) => {
 
   test('it explains no Kafka, a paused one, several, and one that is not reachable', async () => {
     const user = createUser();
-    expect(await refuse(user)).toContain('has no Kafka resource of Strimzi');
+    expect(await refuse(user, 64)).toContain('--namespace');
 
     await addKafka('billing', { conditions: [{ type: 'ReconciliationPaused', status: 'True' }] });
-    expect(await refuse(user)).toContain('because its reconciliation is paused');
+    expect(await refuse(user, 2)).toContain('strimzi.io/pause-reconciliation');
 
     const bootstrapServers = `${host}:${await findFreePort()}`;
     await addKafka('shop', { listeners: [{ name: 'plain', bootstrapServers }] });
-    expect(await refuse(user)).toContain('has several Kafka resources (billing, shop)');
-    expect(await refuse(user, 'shops')).toContain('has no Kafka named shops');
-    expect(await refuse(user, 'shop', '--kafka-user', 'chaos')).toContain('has no KafkaUser named chaos');
+    expect(await refuse(user, 64)).toContain('billing, shop');
+    expect(await refuse(user, 64, 'shops')).toMatch(/shops.*kafkas\.kafka/);
+    expect(await refuse(user, 64, 'shop', '--kafka-user', 'chaos')).toMatch(/chaos.*kafkausers\.kafka/);
     await namespace.apply(...describePoolResources(brokers, version));
-    const text = await refuse(user, 'shop');
-    expect(text).toContain(
-      `is reachable from here (plain at ${bootstrapServers}), so kafka-chaos must run inside`,
-    );
+    const text = await refuse(user, 2, 'shop');
+    expect(text).toContain(bootstrapServers);
     expect(text).toContain('kafka-chaos-jobs/run-job.sh kafka-chaos-jobs/watch.yaml');
     await namespace.run('apply', '--dry-run=server', '--filename', join(user.folder, 'kafka-chaos-jobs'));
   });
@@ -79,8 +76,6 @@ test('it names a missing permission', async () => {
   config.users[0].user = { token: (await namespace.run('create', 'token', 'default')).trim() };
   const user = createUser({ KUBECONFIG: 'kubeconfig' });
   user.write('kubeconfig', JSON.stringify(config));
-  expect(await refuse(user)).toContain(
-    `the permission to list kafkas.kafka.strimzi.io in the namespace ${namespace.name} is missing`,
-  );
-  expect(await refuse(user, 'shop')).toContain('the permission to get kafkas.kafka.strimzi.io/shop');
+  expect(await refuse(user, 2)).toContain('list kafkas.kafka.strimzi.io');
+  expect(await refuse(user, 2, 'shop')).toContain('get kafkas.kafka.strimzi.io/shop');
 });

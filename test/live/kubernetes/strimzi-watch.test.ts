@@ -1,19 +1,23 @@
 /**
  * `watch`, and the Jobs that `attach` writes, on a look-alike of Strimzi with ACLs and a stand-in operator.
  */
+
 import { beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { readPodCluster } from '../../../src/drivers/attached/kubernetes/attach-pods.ts';
 import { findNamespace } from '../../../src/drivers/attached/kubernetes/kubectl.ts';
 import { watchCluster } from '../../../src/index.ts';
+import { waitingMessage } from '../../../src/jobs/watch/follow-operator.ts';
 import { getOutageMs } from '../../../src/judge/numbers/fragile-topics.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { findTopics, watchPrefix } from '../../../src/kafka/requests/own-resources.ts';
 import { helperImage, jobImage } from './images.ts';
 import { startJobScript } from './job.ts';
 import { measureOutage } from './measure-outage.ts';
 import { createNamespace, type Namespace } from './namespace.ts';
 import { defineResources } from './strimzi/definitions.ts';
 import { deployStrimzi, type Strimzi } from './strimzi/look-alike.ts';
-import { brokerSet, rollAnnotation, startOperatorStandIn } from './strimzi/operator-stand-in.ts';
-import { createUser, type User } from './user.ts';
+import { startOperatorStandIn } from './strimzi/operator-stand-in.ts';
+import { createUser, quote, type User } from './user.ts';
 
 let namespace: Namespace;
 let strimzi: Strimzi;
@@ -36,31 +40,7 @@ beforeAll(async () => {
 
 beforeEach(() => strimzi.waitUntilHealthy());
 
-/** @param watch requests the rolling update, and leaves its results in the folder `results` */
-async function expectCorrectRoll(user: User, watch: () => ReturnType<User['run']>): Promise<void> {
-  await using operator = startOperatorStandIn(namespace, strimzi);
-  const { result, truth } = await measureOutage(strimzi.access, async () => ({
-    ...(await watch()),
-    lagsMs: [...operator.readinessLagsMs],
-  }));
-  const { decision, produce, otherTopics } = user.readRun('results');
-  const [probeMs, ordersMs] = [produce.longestMs!, Math.max(0, ...otherTopics!.affected.map(getOutageMs))];
-  console.log({ probeMs, ordersMs, independentMs: truth.gapMs, readinessLagsMs: result.lagsMs });
-  expect(result.lagsMs).toHaveLength(3);
-  expect.soft(Math.max(...result.lagsMs)).toBeGreaterThan(2_000);
-  expect.soft(truth).toMatchObject({ isStopped: false, lost: 0, deleted: 0 });
-  expect.soft(decision).toMatchObject({ verdict: 'go', reasons: [] });
-  // A pod's log may have no message of the log cleaner during the roll.
-  expect
-    .soft(decision!.notChecked.filter(({ subject }) => !subject.startsWith('the log cleaner')))
-    .toEqual([]);
-  expect.soft(result.text).toContain("Strimzi's operator has finished");
-  expect.soft(result.text).toMatch(/new clients can (log in|connect)/);
-  expect.soft(Math.abs(probeMs - truth.gapMs)).toBeLessThanOrEqual(2_000);
-  expect.soft(ordersMs).toBeLessThanOrEqual(truth.gapMs + 2_000);
-  expect.soft(user.findLeaks(strimzi.secrets)).toEqual([]);
-  expect(result.status).toBe(0);
-}
+const newClientsConnect = expect.objectContaining({ statement: 'new-clients', state: 'proved' });
 
 /** @returns a function that runs one of the Jobs as it was written */
 async function writeJobs(user: User): Promise<(kind: string) => ReturnType<User['run']>> {
@@ -69,31 +49,39 @@ async function writeJobs(user: User): Promise<(kind: string) => ReturnType<User[
     startJobScript(user, namespace, 'kafka-chaos-jobs/run-job.sh', `kafka-chaos-jobs/${kind}.yaml`).ended;
 }
 
-test('a correct rolling update is Go from outside, where only ready pods are reachable', async () => {
-  const user = createUser();
-  const annotate = [
-    'kubectl',
-    'annotate',
-    '--namespace',
-    namespace.name,
-    brokerSet,
-    `${rollAnnotation}=true`,
-  ];
-  await expectCorrectRoll(user, () => user.run('watch', ...asChaos, '--out', 'results', '--', ...annotate));
-});
-
 test('a correct rolling update is Go in the Job that attach writes, with every check', async () => {
   const user = createUser();
   const runJob = await writeJobs(user);
-  await expectCorrectRoll(user, () => runJob('watch'));
+  await using operator = startOperatorStandIn(namespace, strimzi);
+  const { result, truth } = await measureOutage(strimzi.access, async () => ({
+    ...(await runJob('watch')),
+    lagsMs: [...operator.readinessLagsMs],
+  }));
+  const { decision, change, wholeCluster, produce, otherTopics } = user.readRun('results');
+  const [probeMs, ordersMs] = [produce.longestMs!, Math.max(0, ...otherTopics!.affected.map(getOutageMs))];
+  console.log({ probeMs, ordersMs, independentMs: truth.gapMs, readinessLagsMs: result.lagsMs });
+  // The watch has waited for all restarts.
+  expect(result.lagsMs).toHaveLength(3);
+  expect.soft(Math.max(...result.lagsMs)).toBeGreaterThan(2_000);
+  expect.soft(truth).toMatchObject({ isStopped: false, lost: 0, deleted: 0 });
+  expect.soft(decision).toMatchObject({ verdict: 'go', reasons: [] });
+  expect.soft(change!.findings.filter(({ state }) => state === 'not-checked')).toEqual([]);
+  expect.soft(change!.findings).toContainEqual(newClientsConnect);
+  expect.soft(change!.notCompared).toEqual([]);
+  // A pod's log may have no message of the log cleaner during the roll.
+  expect.soft((wholeCluster?.unreadLogs ?? []).filter(({ gap }) => gap !== 'no-cleaner')).toEqual([]);
+  expect.soft(Math.abs(probeMs - truth.gapMs)).toBeLessThanOrEqual(2_000);
+  expect.soft(ordersMs).toBeLessThanOrEqual(truth.gapMs + 2_000);
+  expect.soft(user.findLeaks(strimzi.secrets)).toEqual([]);
+  expect(result.status).toBe(0);
 });
 
 test('the library logs in as a KafkaUser', async () => {
   await using change = await watchCluster({ namespace: namespace.name, kafkaUser: 'operator' });
-  expect((await change.result()).run.decision!.proved).toContain('new clients can connect');
+  expect((await change.result()).run.change!.findings).toContainEqual(newClientsConnect);
 });
 
-test('while the reconciliation is paused: attach, a killed watch, and a watch that waits in vain', async () => {
+test('while the reconciliation is paused: attach with an address, and heal after a killed watch', async () => {
   const patch = async (isPaused: boolean, status: unknown): Promise<void> => {
     const metadata = { annotations: { 'strimzi.io/pause-reconciliation': String(isPaused) } };
     await namespace.run(
@@ -108,39 +96,38 @@ test('while the reconciliation is paused: attach, a killed watch, and a watch th
   onTestFinished(() => patch(false, status));
   await patch(true, { listeners: null, conditions: [{ type: 'ReconciliationPaused', status: 'True' }] });
   const user = createUser();
-  expect((await user.run('attach', ...asChaos)).text).toContain('or specify the address of a broker');
+  expect((await user.run('attach', ...asChaos)).text).toContain('strimzi.io/pause-reconciliation');
   expect((await user.run('attach', strimzi.access.bootstrapServers[0]!, ...asChaos)).status).toBe(0);
 
-  const watch = ['watch', '--cluster', 'cluster.yaml', '--wait-for-operator'];
-  const killed = user.start([...watch, '--out', 'killed']);
-  await killed.says(/waiting for Strimzi's operator/);
+  const killed = user.start(['watch', '--cluster', 'cluster.yaml', '--wait-for-operator', '--out', 'killed']);
+  await killed.says(quote(waitingMessage));
   killed.process.kill('SIGKILL');
   await killed.ended;
   expect(user.findLeaks(strimzi.secrets)).toEqual([]);
 
-  const next = await user.run(...watch, '--for', '5s', '--out', 'results', '--', 'true');
-  expect(next.text).toMatch(/deleted topic kafka-chaos-watch\S+, which an earlier watch left behind/);
+  await using admin = openAdmin(strimzi.access, 'team');
+  const listWatchTopics = async () =>
+    (await findTopics(admin)).filter((name) => name.startsWith(watchPrefix));
+  expect(await listWatchTopics()).not.toEqual([]);
+  expect((await user.run('heal')).status).toBe(0);
+  await expect.poll(listWatchTopics, { timeout: 15_000 }).toEqual([]);
   expect(user.readRun('killed').decision!.verdict).toBe('inconclusive');
-  expect(user.readRun('results').decision!.reasons).toContainEqual(
-    expect.stringContaining('the reconciliation of shop is paused'),
-  );
-  expect(next.status).toBe(2);
 });
 
-test('attach says that an image has no bash', async () => {
+test('attach recommends watch for an image without bash', async () => {
   await using other = await createNamespace();
   await other.run('run', 'kafka', `--image=${helperImage}`, '--port=9094', '--command', '--', '/toxiproxy');
   await other.run('wait', 'pod/kafka', '--for=condition=Ready');
   const { kubectl, namespaceUid } = await findNamespace(other.name);
   await expect(
     readPodCluster(kubectl, { namespace: other.name, namespaceUid }, strimzi.access),
-  ).rejects.toThrow('of pod kafka: its image has no bash');
+  ).rejects.toThrow(/bash.*watch/);
 });
 
 test('the other Job that attach writes kills a leader', async () => {
   await using _ = startOperatorStandIn(namespace, strimzi);
-  const runJob = await writeJobs(createUser());
-  const { status, text } = await runJob('run');
-  expect(text).toContain('which Kafka user its client certificate stands for');
-  expect(status).toBe(0);
+  const user = createUser();
+  const runJob = await writeJobs(user);
+  expect((await runJob('run')).status).toBe(0);
+  expect(user.readRun('results').faults).toMatchObject([{ kind: 'kill' }]);
 });

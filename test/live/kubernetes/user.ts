@@ -9,3 +9,6 @@ export type User = ReturnType<typeof createUser>;
  */
 export const createUser = (variables: Record<string, string> = {}) =>
   createUserFolder({ KUBECONFIG: process.env.KUBECONFIG!, ...variables });
+
+/** Matches a message of the source, also at the beginning of a sentence. */
+export const quote = (text: string) => new RegExp(RegExp.escape(text), 'i');

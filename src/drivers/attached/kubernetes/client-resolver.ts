@@ -23,7 +23,7 @@ export interface Surroundings {
   apiHost: string | undefined;
 }
 
-const probeRemark =
+export const probeRemark =
   'the probe uses the same DNS as the other clients, so an outage during this fault does not show that Kafka was unavailable';
 
 /** @returns the resolver of the clients, or the reason why it cannot be broken */

@@ -45,6 +45,9 @@ export function controlLoadPods(kubectl: Kubectl): LoadPods {
   };
 }
 
+export const podExitedMessage =
+  'a pod of the load has exited; --load-image must name the image of this version of kafka-chaos';
+
 /** @returns the names of the pods; undefined while some are not running */
 async function findRunning(kubectl: Kubectl, job: string, count: number): Promise<string[] | undefined> {
   const selector = `--selector=job-name=${job.split('/')[1]}`;
@@ -57,10 +60,7 @@ async function findRunning(kubectl: Kubectl, job: string, count: number): Promis
     throw new StartError(
       `a pod of the load cannot start: ${stuck.waiting!.message ?? stuck.waiting!.reason}`,
     );
-  if (states.some(({ terminated }) => terminated !== undefined))
-    throw new StartError(
-      'a pod of the load has exited; --load-image must name the image of this version of kafka-chaos',
-    );
+  if (states.some(({ terminated }) => terminated !== undefined)) throw new StartError(podExitedMessage);
   return states.filter(({ running }) => running).length === count
     ? pods.map(({ metadata }) => metadata.name)
     : undefined;

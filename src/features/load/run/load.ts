@@ -57,6 +57,9 @@ interface LoadRequest {
 const spaceForSeconds = 10;
 const fillStallsAfterMs = 60_000;
 
+export const describeLoadStart = (bytesPerSecond: number): string =>
+  `starting a load of ${formatRate(bytesPerSecond)}`;
+
 /**
  * Returns when the topic is filled, and the cluster holds the rate.
  * @throws StartError if the disks are too small, or the rate is too high
@@ -143,7 +146,7 @@ export async function startLoad(
   });
   if (shape.capacity !== null) await withAbilities(cluster, 'capacity').capacity.limit(shape.capacity);
 
-  progress(`starting a load of ${formatRate(shape.bytesPerSecond)}`);
+  progress(describeLoadStart(shape.bytesPerSecond));
   emitQuietly({
     kind: 'load-began',
     ...shape,

@@ -19,8 +19,8 @@ import type { Namespace } from '../namespace.ts';
 import { describeSecret, type Strimzi, secretPrefix } from './look-alike.ts';
 import { reconcileSpecs, writeStatus } from './reconcile-specs.ts';
 
-export const rollAnnotation = 'strimzi.io/manual-rolling-update';
-export const brokerSet = 'strimzipodset/shop-brokers';
+const rollAnnotation = 'strimzi.io/manual-rolling-update';
+const brokerSet = 'strimzipodset/shop-brokers';
 export const replaceAnnotation = 'strimzi.io/force-replace';
 export const caKey = 'secret/shop-cluster-ca';
 const reconcilesEveryMs = 5_000;
