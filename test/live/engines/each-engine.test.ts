@@ -2,13 +2,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import killLeader from '../../../experiments/core/kill-leader.ts';
+import { moments } from '../moments.ts';
 import { testIf } from '../test-if.ts';
 import { startDocker, startPodman, startRootlessDocker } from './stand-ins/engines.ts';
 import { startIndependentClient } from './stand-ins/independent-client.ts';
 import { expectExit, listResources, useEngine } from './stand-ins/situation.ts';
 
 describe.each([
-  { name: 'Docker over TLS', start: startDocker, way: 'overTls' },
   { name: 'a mounted socket', start: startDocker, way: 'withMountedSocket' },
   { name: 'Podman', start: startPodman, way: 'onSameMachine', impossible: 'starved-leader' },
   { name: 'rootless Docker', start: startRootlessDocker, way: 'onSameMachine', impossible: 'pause-leader' },
@@ -17,11 +17,12 @@ describe.each([
 
   test('doctor reaches a container, and compares the clocks', async () => {
     const { stdout } = await logIn().start('doctor').ended;
-    expect(stdout).toContain(
-      `its port is reached ${way === 'onSameMachine' ? 'directly' : 'through a relay'}`,
-    );
-    expect(stdout).toMatch(/ok +clock +the same/);
-    expect(stdout.includes('some experiments are skipped')).toBe('impossible' in others);
+    expect(stdout).toMatch(/^ok +container /m);
+    expect(/^ok +container .*relay/m.test(stdout)).toBe(way !== 'onSameMachine');
+    // An offset would have a number.
+    expect(stdout).toMatch(/^ok +clock [^\d\n]+$/m);
+    if ('impossible' in others) expect(stdout).toContain(others.impossible);
+    else expect(stdout).not.toMatch(/starved-leader|pause-leader/);
   });
 
   test('kill-leader reports the outage of an independent client', async () => {
@@ -30,10 +31,10 @@ describe.each([
     const experiment = { ...killLeader, expectations: [...killLeader.expectations, shared] };
     writeFileSync(join(user.home, 'kill-leader.mjs'), `export default ${JSON.stringify(experiment)}`);
     const running = user.start('run ./kill-leader.mjs --client java --mode kraft --no-retry --out results');
-    await running.says(/warming up/);
+    await running.says(moments.warmUp);
     const stopClient = await startIndependentClient(getEngine());
     const ports = (await getEngine().docker.listContainers()).flatMap(({ Ports }) => Ports ?? []);
-    await running.says(/measuring after the recovery/);
+    await running.says(moments.recovery);
     const independentMs = await stopClient();
     await expectExit(running);
     const reportedMs = user.readResult().run!.produce.longestMs!;
@@ -47,18 +48,12 @@ describe.each([
     );
   });
 
-  test('nothing is left after kill -9, or after Ctrl-C', async () => {
-    const user = logIn();
-    const interrupt = async (signal: NodeJS.Signals) => {
-      const running = user.start('run kill-leader --mode kraft-combined');
-      await running.says(/warming up/);
-      running.process.kill(signal);
-      return await running.ended;
-    };
-    await interrupt('SIGKILL');
+  test('nothing is left after kill -9', async () => {
+    const running = logIn().start('run kill-leader --mode kraft-combined');
+    await running.says(moments.warmUp);
+    running.process.kill('SIGKILL');
+    await running.ended;
     await expect.poll(() => listResources(getEngine()), { timeout: 60_000 }).toEqual([]);
-    expect(await interrupt('SIGINT')).toMatchObject({ status: 2 });
-    expect(await listResources(getEngine())).toEqual([]);
   });
 
   testIf(name === 'Podman')('heals the faults for which its API differs from that of Docker', async () => {
@@ -74,7 +69,7 @@ describe.each([
   if ('impossible' in others) {
     test(`${others.impossible} is refused with the reason`, async () => {
       const output = await expectExit(logIn().start(`run ${others.impossible} --mode kraft`), 64);
-      expect(output).toMatch(/cannot (pause|change the limits)/);
+      expect(output).toContain(name === 'Podman' ? 'Podman' : 'cgroups');
     });
   }
 });

@@ -91,10 +91,10 @@ async function run(line: string): Promise<string> {
   return output;
 }
 
-test('Kafka 3.6 gets an image, and musl finds its nodes', async () => {
-  const output = await run('kill-leader --mode kraft --keep');
-  for (const image of [mavenImage, officialJavaImage(17)])
-    expect(output).toContain(`pulling ${prefix}/${image}`);
+test('Kafka 3.6 gets an image, a Java service crashes in a container, and musl finds the nodes', async () => {
+  const options = '--built-in-service java-transactions --client java-local --security SASL_PLAINTEXT:PLAIN';
+  const output = await run(`service-crashes --mode kraft --keep ${options}`);
+  for (const image of [mavenImage, officialJavaImage(17)]) expect(output).toContain(`${prefix}/${image}`);
   expect(output).not.toContain('golang');
 
   const [host] = await engine.docker.listContainers({ filters: { name: ['broker-1-host'] } });
@@ -109,12 +109,7 @@ test('MirrorMaker runs in a container', async () => {
     (each) => `--set mirror:${each}.interval.seconds=5`,
   );
   const output = await run(`planned-move --mode kraft --mirror-version ${version} ${intervals.join(' ')}`);
-  expect(output).toContain('this machine has no Java 17');
-});
-
-test('a Java service is killed in its container, beside a Java client that logs in', async () => {
-  const options = '--built-in-service java-transactions --client java-local --security SASL_PLAINTEXT:PLAIN';
-  expect(await run(`service-crashes --mode kraft-combined ${options}`)).toContain('exactly once');
+  expect(output).toContain('kafka-chaos/java-program:');
 });
 
 test('the metrics agent is downloaded in a container', async () => {

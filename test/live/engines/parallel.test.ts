@@ -1,9 +1,12 @@
 /** Two clusters of one node each. They may overload a small machine, so no test looks at a duration. */
+
 import { writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
+import { clusterLabel, ownerLabel } from '../../../src/drivers/docker/engine/ownership.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import type { ExperimentInput } from '../../../src/runner/experiment/experiment.ts';
 import { docker, listResources } from '../engine.ts';
+import { moments } from '../moments.ts';
 import { resultsFolder, start } from '../program.ts';
 
 /** Returns when both runs are probing. */
@@ -25,37 +28,34 @@ async function startTwoRuns(durationMs: number) {
     command.process.kill();
     await command.ended;
   });
-  await command.says(/probing each partition.*probing each partition/s);
+  await command.says(new RegExp(`(${RegExp.escape(moments.probing)}.*){2}`, 's'));
   const ours = await listResources();
-  const pids = (await docker.listContainers())
+  const labels = (await docker.listContainers())
     .filter(({ Names }) => ours.includes(`container ${Names[0]}`))
-    .map(({ Labels }): number => JSON.parse(Labels['kafka-chaos.owner']!).pid);
+    .map(({ Labels }) => Labels);
+  const pids = labels.map((each): number => JSON.parse(each[ownerLabel]!).pid);
   const workers = [...new Set(pids)].filter((pid) => pid !== command.process.pid);
   expect(workers).toHaveLength(2);
-  return { command, workers, out };
+  const clusters = [...new Set(labels.flatMap((each) => each[clusterLabel] ?? []))];
+  return { command, workers, clusters, out };
 }
 
 test('parallel runs have their own processes, and do not report each other as a disturbance', async () => {
-  const { command, out } = await startTwoRuns(10_000);
+  const { command, clusters, out } = await startTwoRuns(10_000);
   const { stderr } = await command.ended;
   const runs = readResults(out).results.map(({ run }) => run);
   expect(runs, stderr).toMatchObject([{ safety: { lost: 0 } }, { safety: { lost: 0 } }]);
   for (const run of runs) expect(run!.produce.ok).toBeGreaterThan(0);
-  expect(stderr).not.toContain('may disturb');
-  expect(await listResources()).toEqual([]);
-});
-
-test('nothing is left after Ctrl-C', async () => {
-  const { command, workers } = await startTwoRuns(300_000);
-  for (const pid of [command.process.pid!, ...workers]) process.kill(pid, 'SIGINT');
-  await command.ended;
+  // The note about another cluster has its id.
+  const notes = runs.flatMap((run) => run!.harness.notes);
+  expect(notes.filter(({ what }) => clusters.some((id) => what.includes(id)))).toEqual([]);
   expect(await listResources()).toEqual([]);
 });
 
 test('nothing is left after a kill -9 of one worker, and then of the command', async () => {
   const { command, workers } = await startTwoRuns(300_000);
   process.kill(workers[0]!, 'SIGKILL');
-  await command.says(/the process of this run was killed by SIGKILL/);
+  await command.says('SIGKILL');
   expect(await listResources()).not.toEqual([]);
   command.process.kill('SIGKILL');
   // The other worker keeps the output open until it has cleaned up.

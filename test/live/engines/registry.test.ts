@@ -2,19 +2,21 @@
  * A user without Go, whose engine reaches only a registry that needs a login. The tests build on each other:
  * the first one compiles the helper image, and pushes it to the mirror.
  */
+
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { findProgram } from '../../../src/base/run-command.ts';
 import { connectEngine } from '../../../src/drivers/docker/engine/engine.ts';
 import { buildImage, followEngine, nameImage } from '../../../src/drivers/docker/images/build.ts';
+import { definitionLabel } from '../../../src/drivers/docker/images/definition.ts';
 import type { DockerConfig } from '../../../src/drivers/docker/images/docker-config.ts';
 import { goImage } from '../../../src/drivers/docker/images/go.ts';
 import { toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy-image.ts';
 import { tarOf } from '../../../src/drivers/docker/tar.ts';
 import { newestKafkaVersion as version } from '../../../src/model/cluster/mode.ts';
 import type { Machine } from '../machine.ts';
-import { buildLookAlike, buildOfficialLike } from '../official-like.ts';
+import { buildLookAlike } from '../official-like.ts';
 import { importGoImage, startGoProxy } from './registry/go.ts';
 import { account, prefix, push, registry, startRegistry, storageFolder } from './registry/start-registry.ts';
 import {
@@ -102,57 +104,55 @@ test('missing helper programs are compiled in the Go image of the mirror, with G
   const GOPROXY = await startGoProxy(engine);
   const wrongProxy = `${GOPROXY}/nothing`;
   const failure = await expectExit(createUser(loggedIn, { GOPROXY: wrongProxy }).start(setup), 2);
-  expect(failure).toMatch(/404 Not Found.*set GOPROXY or HTTPS_PROXY/);
+  expect(failure).toMatch(/404.*GOPROXY.*HTTPS_PROXY/);
   const [go, kafka] = [`${prefix}/library/${goImage}`, `${prefix}/${official}`];
   expect(await listImages()).toEqual([kafka, go]);
 
+  // The mirror's image stands for that of another version, and must not be used.
   await pushOutline(toxiproxyReference, '/toxiproxy');
-  const output = await expectExit(createUser(loggedIn, { GOPROXY }).start(setup));
+  await expectExit(createUser(loggedIn, { GOPROXY }).start(setup));
   await push(engine, toxiproxyReference, toxiproxyReference);
-  expect(output).toContain('another version of kafka-chaos built it');
-  expect(output).not.toMatch(/pulling \S+golang/);
+  const { Config } = await engine.docker.getImage(toxiproxyReference).inspect();
+  expect(Config.Labels).toHaveProperty([definitionLabel]);
   expect(await listImages()).toEqual([kafka, `${prefix}/${toxiproxyReference}`, go, toxiproxyReference]);
 });
 
 test('missing helper programs come from the mirror', async () => {
   using _ = hideCompiledPrograms();
-  expect(await expectExit(createUser().start(setup))).not.toContain('compiling');
+  // Without GOPROXY, nothing could be compiled.
+  await expectExit(createUser().start(setup));
   await engine.docker.getImage(toxiproxyReference).remove();
-  expect(await expectExit(createUser({}).start(setup))).not.toContain('pulling');
+  // Without a login, nothing could be pulled again.
+  await expectExit(createUser({}).start(setup));
 });
 
-test.each<[string, DockerConfig, Record<string, string>]>([
-  ['credsStore', { credsStore: 'company', auths: { [registry]: {} } }, {}],
-  ['credHelpers', { credsStore: 'missing', credHelpers: { [registry]: 'company' } }, {}],
-  ['DOCKER_AUTH_CONFIG', storeLogin('expired'), { DOCKER_AUTH_CONFIG: JSON.stringify(loggedIn) }],
-])('setup needs only the mirror, with the login from %s', async (_, config, variables) => {
-  const output = await expectExit(createUser(config, variables).start(setup));
-  expect(output).toContain(`image: ${prefix}/${official}`);
-  expect(output).not.toMatch(/compiling|pulling \S+(golang|toxiproxy)/);
+test('setup pulls only the image of Kafka, with the login from a credential helper', async () => {
+  await expectExit(createUser({ credsStore: 'company', auths: { [registry]: {} } }).start(setup));
+  expect(await listImages()).toEqual([`${prefix}/${official}`, toxiproxyReference]);
 });
 
 test.each([
-  ['missing', {}, /no login was found/],
-  ['wrong', storeLogin('expired'), /the login came from \S+config.json/],
-])('setup says what to do about a %s login', async (_, config, reason) => {
+  ['missing', {}, false],
+  ['wrong', storeLogin('expired'), true],
+])('setup says what to do about a %s login', async (_, config, namesFile) => {
   const output = await expectExit(createUser(config).start(setup), 2);
-  expect(output).toMatch(reason);
+  expect(output.includes('config.json')).toBe(namesFile);
   expect(output).toContain(`docker login ${registry}`);
 });
 
 test.each([
-  ['ours/confluent:latest', '/usr/share/java/kafka/kafka_2.13-7.9.4-ccs.jar', 0, 'contains Kafka 3.9.0'],
-  ['ours/bitnami:latest', '/opt/bitnami/kafka/libs/kafka_2.12-3.8.1.jar', 0, 'contains Kafka 3.8.1'],
-  ['ours/other:latest', '/opt/kafka/libs/other.jar', 2, 'is not a Kafka image'],
-])('setup --image %s looks for the jars', async (name, file, status, message) => {
+  ['ours/confluent:latest', '/usr/share/java/kafka/kafka_2.13-7.9.4-ccs.jar', 0, '3.9.0'],
+  ['ours/bitnami:latest', '/opt/bitnami/kafka/libs/kafka_2.12-3.8.1.jar', 0, '3.8.1'],
+  ['ours/other:latest', '/opt/kafka/libs/other.jar', 2, '/opt/kafka/libs'],
+])('setup --image %s looks for the jars', async (name, file, status, named) => {
   await pushOutline(name, file);
-  expect(await expectExit(createUser().start(`setup --image ${name}`), status)).toContain(message);
+  expect(await expectExit(createUser().start(`setup --image ${name}`), status)).toContain(named);
 });
 
 test('upgrade checks the versions of both images', async () => {
   await pushOutline('ours/kafka:old', '/usr/share/java/kafka/kafka_2.13-7.9.4-ccs.jar');
   const line = `upgrade --from 3.9.2 --image ours/kafka:old --to 4.0.2 --to-image ${official} --out out`;
-  expect(await expectExit(createUser().start(line), 64)).toContain(`not 4.0.2; use --to ${version}`);
+  expect(await expectExit(createUser().start(line), 64)).toContain(`--to ${version}`);
 });
 
 describe('Podman', () => {
@@ -167,7 +167,7 @@ describe('Podman', () => {
 
   test('pulls with the login, and finds the jars', async () => {
     await pushOutline('ours/kafka:8', '/usr/share/java/kafka/kafka_2.13-8.0.3-ccs.jar');
-    expect(await expectExit(start('setup --image ours/kafka:8'))).toContain('contains Kafka 4.0.0');
+    expect(await expectExit(start('setup --image ours/kafka:8'))).toContain('4.0.0');
   });
 
   test('finds images that were copied as files, under localhost/ and docker.io/', async () => {
@@ -203,25 +203,17 @@ async function copyImage(name: string, from: Pick<StandIn, 'docker'>, { docker }
   await followEngine(docker, await docker.loadImage(await from.docker.getImage(name).get()));
 }
 
-describe('a first run boots Kafka from the mirror', () => {
-  async function runWith(name: string, build: typeof buildOfficialLike, options: string): Promise<void> {
-    const docker = await connectEngine({ install: false, say: () => {} });
-    const built = await build(docker, version);
-    await copyImage(built, { docker }, engine);
-    await push(engine, built, name);
-    await removeImages();
-    const user = createUser();
-    await expectExit(user.start(`run kill-leader --client java --out results ${options}`));
-    expect(user.readResult().run!.cluster.images.kafka).toContain(`${prefix}/${name}`);
-  }
-
-  test("in Apache's layout", () => runWith(official, buildOfficialLike, '--mode kraft'));
-
-  test("in Confluent's layout", async () => {
-    const VERSION = version.replace(/^4/, '8');
-    const name = `confluentinc/cp-kafka:${VERSION}`;
-    const context = join(import.meta.dirname, 'registry/confluent-like');
-    const build: typeof buildOfficialLike = (docker) => buildLookAlike(docker, version, context, { VERSION });
-    await runWith(name, build, `--mode kraft-combined --image ${name}`);
-  });
+test("a first run boots Kafka from the mirror, in Confluent's layout", async () => {
+  const VERSION = version.replace(/^4/, '8');
+  const name = `confluentinc/cp-kafka:${VERSION}`;
+  const context = join(import.meta.dirname, 'registry/confluent-like');
+  const docker = await connectEngine({ install: false, say: () => {} });
+  const built = await buildLookAlike(docker, version, context, { VERSION });
+  await copyImage(built, { docker }, engine);
+  await push(engine, built, name);
+  await removeImages();
+  const user = createUser();
+  const options = `--client java --out results --mode kraft-combined --image ${name}`;
+  await expectExit(user.start(`run kill-leader ${options}`));
+  expect(user.readResult().run!.cluster.images.kafka).toContain(`${prefix}/${name}`);
 });

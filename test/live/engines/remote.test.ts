@@ -1,14 +1,20 @@
 /** An engine on another machine, as with docker:dind. */
+
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { remoteHost, startDocker } from './stand-ins/engines.ts';
-import { expectExit, useEngine } from './stand-ins/situation.ts';
+import { describeOffset } from '../../../src/model/cluster/clock-offset.ts';
+import { moments } from '../moments.ts';
+import { shiftClock } from '../shift-clock.ts';
+import { install, remoteHost, startDocker } from './stand-ins/engines.ts';
+import { expectExit, listResources, useEngine } from './stand-ins/situation.ts';
 import { logIn } from './stand-ins/user.ts';
 
+// Installed, because the user cannot read root's cache.
+await install({ faketime: 'faketime' });
 const { getEngine, getUserMachine, overTls } = useEngine(startDocker);
 
 test('doctor uses a Docker context with its certificates', async () => {
@@ -21,7 +27,41 @@ test('doctor uses a Docker context with its certificates', async () => {
     join(contexts, 'meta', id, 'meta.json'),
     JSON.stringify({ Endpoints: { docker: { Host: remoteHost } } }),
   );
-  expect((await user.start('doctor').ended).stdout).toMatch(/context "far".*through a relay/s);
+  expect((await user.start('doctor').ended).stdout).toMatch(
+    /^ok +engine .*"far".*^ok +container [^\n]*relay/ms,
+  );
+});
+
+test('with a clock that is an hour off, the steps of the recovery keep their order', async () => {
+  const user = overTls(await shiftClock('+1h'));
+  const output = await expectExit(user.start('run kill-leader --client java --mode kraft --out results'));
+  expect(output).toContain(describeOffset(-3_600_000));
+  const { recovery, faults, clients, produce } = user.readResult().run!;
+  const { detectedMs, electedMs, firstAckMs } = recovery!;
+  const [ofProbe, ofJava] = [produce, clients.java!.produce].map(
+    ({ partitions }) => partitions[0]!.windows.toSorted((a, b) => b.atMostMs - a.atMostMs)[0]!,
+  );
+  const javaMs = Math.round(ofJava!.fromMs + ofJava!.atMostMs - faults[0]!.injectedAtMs);
+  const startsApartMs = Math.round(Math.abs(ofJava!.fromMs - ofProbe!.fromMs));
+  console.log({ detectedMs, electedMs, firstAckMs, javaMs, startsApartMs });
+  // In the reference runs, the election follows within 0.6 s. Writes follow within 1.8 s, because a follower
+  // that asks the new leader too early backs off for a second.
+  for (const [atMs, withinMs] of [
+    [electedMs, 800],
+    [firstAckMs, 2_000],
+  ]) {
+    expect(atMs).toBeGreaterThanOrEqual(detectedMs!);
+    expect(atMs).toBeLessThan(detectedMs! + withinMs!);
+  }
+  // The Java client has the engine's clock. Its outage starts with that of the probe, but it can end later,
+  // because the client backs off and then sends its backlog.
+  expect(startsApartMs).toBeLessThan(500);
+  expect(javaMs).toBeGreaterThanOrEqual(detectedMs!);
+});
+
+test('doctor objects to a clock that is two hours off', async () => {
+  const output = await expectExit(overTls(await shiftClock('+2h')).start('doctor'), 2);
+  expect(output).toContain(`FIX clock ${describeOffset(-7_200_000)}`);
 });
 
 test.each(['kill-leader --built-in-service kafkajs-loop', 'clients-cut-off --security SSL'])(
@@ -30,6 +70,14 @@ test.each(['kill-leader --built-in-service kafkajs-loop', 'clients-cut-off --sec
     await expectExit(overTls().start(`run ${line} --mode kraft`));
   },
 );
+
+test('nothing is left after Ctrl-C', async () => {
+  const running = overTls().start('run kill-leader --mode kraft-combined');
+  await running.says(moments.warmUp);
+  running.process.kill('SIGINT');
+  await expectExit(running, 2);
+  expect(await listResources(getEngine())).toEqual([]);
+});
 
 test('the cluster of "up" stays reachable after the command has ended', async () => {
   const user = overTls();
@@ -43,15 +91,19 @@ test('the cluster of "up" stays reachable after the command has ended', async ()
 test.each([
   { what: 'was closed', damage: (relay: Docker.Container) => relay.kill() },
   { what: 'stopped responding', damage: (relay: Docker.Container) => relay.pause() },
-])('a relay that $what is not an outage of Kafka', async ({ what, damage }) => {
+])('a relay that $what is not an outage of Kafka', async ({ damage }) => {
   const user = overTls();
   const running = user.start('run none --mode kraft-combined --no-retry --out results');
-  await running.says(/probing each/);
+  await running.says(moments.probing);
   const { docker } = getEngine();
   const [relay] = await docker.listContainers({ filters: { name: ['-relay'] } });
   await damage(docker.getContainer(relay!.Id));
-  expect(await expectExit(running, 2)).toContain(`the relay to the engine ${what}`);
-  expect(user.readResult().run!.produce.partitions.flatMap(({ windows }) => windows)).toEqual([]);
+  await expectExit(running, 2);
+  const { harness, produce } = user.readResult().run!;
+  expect(harness.troubles).toContainEqual(
+    expect.objectContaining({ task: 'environment', what: expect.stringContaining('relay') }),
+  );
+  expect(produce.partitions.flatMap(({ windows }) => windows)).toEqual([]);
 });
 
 test('the commands of the GitLab example run a night, and keep its results', async () => {

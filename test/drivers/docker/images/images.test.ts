@@ -106,6 +106,15 @@ test.each([
   expect(describePullError('apache/kafka:9', message)).toBe(shortened);
 });
 
+test.each([
+  [undefined, 'no login was found'],
+  ['DOCKER_AUTH_CONFIG', 'the login came from DOCKER_AUTH_CONFIG'],
+])('a refused pull says which login it had (%s)', (origin, login) => {
+  expect(describePullError('a.example/kafka:9', 'unauthorized', origin)).toContain(
+    `(${login}; check the name of the image, and run "docker login a.example")`,
+  );
+});
+
 test('a pull counts the bytes of all layers', () => {
   const amounts: string[] = [];
   const count = countDownload((amount) => amounts.push(amount));
