@@ -104,6 +104,16 @@ test.each([
   expect((await planSuite([name])).skipped).toEqual({});
 });
 
+test.each([
+  ['no such device', 'the engine has no /dev/fuse'],
+  ['operation not permitted', 'the engine does not allow containers to mount FUSE'],
+])('a suite skips slow disks if the mount fails with "%s"', async (error, reason) => {
+  engine.failure = { status: 1, lines: [`could not mount the file system: ${error}`] };
+  expect((await planSuite(['slow-disk-leader', 'kill-leader'])).skipped).toEqual({
+    'slow-disk-leader': `${reason}, which slow and failing disks need`,
+  });
+});
+
 test('a dry run builds no image for a trial, and says so', async () => {
   engine.hasImage = false;
   expect((await planSuite(['kill-leader'], { dryRun: true })).warnings).toEqual([]);

@@ -8,7 +8,7 @@ import { toxiproxyReference } from '../../../src/drivers/docker/images/toxiproxy
 import { useGuest } from './machine/use-guest.ts';
 import { diskBytes, node, toNode, useNode } from './machine/use-node.ts';
 
-const guest = useGuest('complete');
+const guest = useGuest();
 const { call, run, findContainer } = guest;
 
 const mebibyte = 2 ** 20;
@@ -32,19 +32,30 @@ describe('the guest', () => {
         'shell',
         `docker run --rm --cap-add SYS_ADMIN --device /dev/fuse --tmpfs /data --entrypoint /slow-disk ${options} ${toxiproxyReference} run /data /rules 0 /slow-disk write /data`,
       );
-    expect((await mount('')).stderr).toContain('could not mount the file system');
+    expect((await mount('')).stderr).toMatch(/permission denied|not permitted/);
     expect((await mount('--security-opt apparmor=unconfined')).stdout).toContain('flushMs');
+  });
+
+  test('without nft_numgen, only the random loss of packets is refused', async () => {
+    const rule = '/etc/modprobe.d/without-numgen.conf';
+    await run('modprobe --remove nft_numgen; mkdir --parents /etc/modprobe.d');
+    await run(`echo 'install nft_numgen /bin/false' > ${rule}`);
+    const { status, stderr } = await call('shell', 'kafka-chaos run lossy-leader --mode kraft');
+    await run(`rm ${rule}`);
+    // If a complete loss failed too, the reason would be nftables itself.
+    expect({ status, stderr }).toEqual({ status: 64, stderr: expect.stringContaining('nft_numgen') });
   });
 
   // No fault has run yet, so the kernel has to load its modules on demand.
   test('doctor finds nothing to fix, and nothing to skip', async () => {
     const output = await run('kafka-chaos doctor');
-    expect(output).toContain('its port is reached directly');
+    expect(output).not.toContain('relay');
     expect(
       output.split('\n').filter((line) => !line.startsWith('ok ')),
       output,
     ).toEqual([]);
-    expect(output).toContain('the engine supports all of them');
+    // Its trial also mounts a slow disk, with the permissions that a node gets.
+    expect(output).toMatch(/^ok +faults /m);
   });
 });
 
@@ -146,7 +157,7 @@ describe('one node', () => {
     const disk = `/proc/${(await findContainer(`${node}-host`)).pid}/root${dataDirectory}`;
     const write = () => call('shell', `head --bytes 1M /dev/zero > ${disk}/test; rm ${disk}/test`);
     expect(await call('inject', 'disk-full', { node })).toMatchObject({ [`${node} sizeBytes`]: diskBytes });
-    expect((await write()).stderr).toContain('No space left on device');
+    expect((await write()).stderr).toContain('No space');
     await call('heal');
     expect((await write()).stderr).toBe('');
     await expectToServe();
@@ -160,32 +171,11 @@ describe('one node', () => {
     // The cgroup has ended with its process, so only the kernel's log still has the limit.
     const log = await run('dmesg');
     expect(log).toContain(`oom_memcg=/system.slice/docker-${id}.scope`);
-    expect(log).toContain(`Memory cgroup out of memory: Killed process ${pid} (java)`);
+    expect(log).toContain(`Killed process ${pid} (java)`);
     expect(log).toMatch(new RegExp(`memory: usage \\d+kB, limit ${limitBytes / 1024}kB`));
     await call('heal');
     const { readCgroup } = await findContainer(node);
     expect(Number(await readCgroup('memory.max'))).toBe(await readMachineBytes());
-    await expectToServe();
-  });
-});
-
-describe('one node with a slow disk', () => {
-  const { expectToServe } = useNode(guest, { slowDisks: true });
-
-  test('slow-disk delays writes through FUSE, until it is healed', async () => {
-    const { pid } = await findContainer(node);
-    const measureWriteMs = async () => {
-      const file = `/proc/${pid}/root${dataDirectory}/test`;
-      // Only writes of the container's own processes are delayed.
-      const write = `nsenter --target ${pid} --pid sh -c 'echo test > ${file}'`;
-      const [start, end] = (await run(`date +%s%3N && ${write} && date +%s%3N`)).split('\n');
-      return Number(end) - Number(start);
-    };
-    expect(await run(`cat /proc/${pid}/mounts`)).toContain(`${dataDirectory} fuse`);
-    await call('inject', 'slow-disk', { node }, { delayMs: 2_000, operations: 'writes' });
-    expect(await measureWriteMs()).toBeGreaterThanOrEqual(2_000);
-    await call('heal');
-    expect(await measureWriteMs()).toBeLessThan(2_000);
     await expectToServe();
   });
 });

@@ -1,6 +1,6 @@
 /**
  * A virtual machine in QEMU, with software emulation and without a network. After a first run of the tests,
- * `node guest.ts complete` starts a guest that later runs use instead of booting their own.
+ * `node guest.ts` starts a guest that later runs use instead of booting their own.
  */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -21,32 +21,25 @@ export interface Guest extends AsyncDisposable {
   ): Promise<Awaited<ReturnType<Calls[Name]>>>;
 }
 
-const kernelOptions = {
-  complete: '',
-  // FUSE is built into Debian's kernel, so its initialization is skipped.
-  reduced: 'module_blacklist=nft_numgen initcall_blacklist=fuse_init',
-};
-export type Kernel = keyof typeof kernelOptions;
-
-const locateSocket = (kernel: Kernel) => join(guestFolder, `${kernel}.sock`);
-const locateLog = (kernel: Kernel) => join(guestFolder, `${kernel}.log`);
+const agentSocket = join(guestFolder, 'agent.sock');
+const consoleLog = join(guestFolder, 'console.log');
 
 /** Boots a guest, unless one is running. */
-export async function provideGuest(kernel: Kernel): Promise<Guest> {
+export async function provideGuest(): Promise<Guest> {
   await using undo = new AsyncDisposableStack();
-  const socket = await connectAgent(kernel).catch(async () => {
-    undo.use(await boot(kernel));
-    return await waitFor('QEMU listens', () => connectAgent(kernel));
+  const socket = await connectAgent().catch(async () => {
+    undo.use(await boot());
+    return await waitFor('QEMU listens', () => connectAgent());
   });
   undo.defer(() => void socket.destroy());
-  const call = callOver(socket, locateLog(kernel));
+  const call = callOver(socket);
   // QEMU holds the call back until the agent has opened its port.
   await call('shell', 'true');
   const cleanUp = undo.move();
   return { call, [Symbol.asyncDispose]: () => cleanUp.disposeAsync() };
 }
 
-async function boot(kernel: Kernel): Promise<AsyncDisposable> {
+async function boot(): Promise<AsyncDisposable> {
   await install({ 'qemu-system-x86_64': 'qemu-system-x86' });
   const system = await provideSystem();
   const disks = [system.disk, imageDisk, packageDisk];
@@ -55,11 +48,11 @@ async function boot(kernel: Kernel): Promise<AsyncDisposable> {
     // The guest's clock advances by a nanosecond for each instruction. So the timeouts of Kafka and of
     // kafka-chaos hold, however slow or busy this machine is.
     ['-icount', 'shift=0'],
-    ['-nodefaults', '-nic', 'none', '-display', 'none', '-no-reboot', '-serial', `file:${locateLog(kernel)}`],
+    ['-nodefaults', '-nic', 'none', '-display', 'none', '-no-reboot', '-serial', `file:${consoleLog}`],
     ['-kernel', system.kernel, '-initrd', system.initrd],
-    ['-append', `root=/dev/vda rw console=ttyS0 quiet panic=-1 ${kernelOptions[kernel]}`],
+    ['-append', 'root=/dev/vda rw console=ttyS0 quiet panic=-1'],
     ...disks.map((file) => ['-drive', `file=${file},format=raw,if=virtio,snapshot=on`]),
-    ['-chardev', `socket,id=agent,path=${locateSocket(kernel)},server=on,wait=off`],
+    ['-chardev', `socket,id=agent,path=${agentSocket},server=on,wait=off`],
     ['-device', 'virtio-serial', '-device', 'virtserialport,chardev=agent,name=agent'],
   ].flat();
   // QEMU ends with this process, even after a kill -9.
@@ -70,13 +63,13 @@ async function boot(kernel: Kernel): Promise<AsyncDisposable> {
   return { [Symbol.asyncDispose]: () => qemu.end() };
 }
 
-async function connectAgent(kernel: Kernel): Promise<Socket> {
-  const socket = connect(locateSocket(kernel));
+async function connectAgent(): Promise<Socket> {
+  const socket = connect(agentSocket);
   await once(socket, 'connect');
   return socket;
 }
 
-function callOver(socket: Socket, consoleLog: string): Guest['call'] {
+function callOver(socket: Socket): Guest['call'] {
   const waiting = new Map<string, PromiseWithResolvers<never>>();
   createInterface({ input: socket }).on('line', (line) => {
     const { id, result, error } = JSON.parse(line);
@@ -96,4 +89,4 @@ function callOver(socket: Socket, consoleLog: string): Guest['call'] {
   };
 }
 
-if (import.meta.main) await boot(process.argv[2] as Kernel);
+if (import.meta.main) await boot();

@@ -1,14 +1,14 @@
 /** A guest for the tests of a file, and what its own kernel says about containers. */
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { defaultKafkaVersion } from '../../../../src/model/cluster/mode.ts';
-import { type Guest, type Kernel, provideGuest } from './guest.ts';
+import { type Guest, provideGuest } from './guest.ts';
 
 export type UsedGuest = ReturnType<typeof useGuest>;
 
-export function useGuest(kernel: Kernel) {
+export function useGuest() {
   let guest: Guest | undefined;
   beforeAll(async () => {
-    guest = await provideGuest(kernel);
+    guest = await provideGuest();
   });
   // The package builds its helper image in the guest.
   beforeAll(async () => void (await run(`kafka-chaos setup --kafka ${defaultKafkaVersion}`)));

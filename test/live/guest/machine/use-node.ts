@@ -1,7 +1,6 @@
 /** One Kafka node in the guest, for a group of tests. */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect } from 'vitest';
-import type { ClusterOptions } from '../../../../src/index.ts';
 import { clients, createTopology } from '../../../../src/model/cluster/topology.ts';
 import type { UsedGuest } from './use-guest.ts';
 
@@ -14,8 +13,8 @@ const sizes = { brokers: 1, controllers: 1 };
 const { links } = createTopology(mode, { ...sizes, zookeepers: 0 });
 const clientPort = links.find(({ source }) => source === clients)!.port;
 
-export function useNode({ call, run, findContainer }: UsedGuest, options: ClusterOptions = {}) {
-  beforeAll(() => call('startCluster', { mode, ...sizes, diskBytes, ...options }));
+export function useNode({ call, run, findContainer }: UsedGuest) {
+  beforeAll(() => call('startCluster', { mode, ...sizes, diskBytes }));
   afterAll(async () => {
     await call('removeCluster');
     expect(await run('docker ps --all --quiet; docker volume ls --quiet')).toBe('');
