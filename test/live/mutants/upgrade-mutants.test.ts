@@ -7,7 +7,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { executeIn, resultsFolder } from '../program.ts';
+import { readChecklist } from '../upgrades/checklist.ts';
 import { upgradeMutants } from './upgrade-mutants.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -30,12 +32,11 @@ function broken(file: string, text: string, instead: string): string {
   return copy;
 }
 
-test.each(upgradeMutants)('$mutant: no-go', async ({ file, text, instead, mode, reason }) => {
+test.each(upgradeMutants)('$mutant: no-go', async ({ file, text, instead, mode, checks }) => {
   const copy = broken(file, text, instead);
   const args = ['upgrade', '--from', '3.9.2', '--to', '4.3.1', '--mode', mode, '--no-retry'];
-  const { status, stdout, stderr } = await executeIn(copy, [...args, '--out', resultsFolder()]);
-  const [headline] = /^No-go, [\s\S]*?(?=\n\n)/m.exec(stdout) ?? [stdout + stderr];
-  expect(headline).toMatch(/^No-go, /);
-  expect(headline.replaceAll(/\s+/g, ' ')).toMatch(reason);
-  expect(status).toBe(1);
+  const out = resultsFolder();
+  const { status, stdout, stderr } = await executeIn(copy, [...args, '--out', out]);
+  expect(status, stderr + stdout).toBe(1);
+  expect(readChecklist(readResults(out).results.at(-1)!.run!), stdout).toMatchObject(checks);
 });

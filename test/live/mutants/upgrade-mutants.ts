@@ -8,7 +8,7 @@ export const upgradeMutants = [
     instead:
       "await cluster.replacement.exchange(node, change); context.recordAction({ ...action, node: node.name, detail: '' }); return;",
     mode: 'kraft-combined',
-    reason: /Replicas were out of sync after/,
+    checks: { 'replicas-in-sync': false },
   },
   {
     mutant: 'a skipped broker',
@@ -16,7 +16,7 @@ export const upgradeMutants = [
     text: 'for (const node of order) {',
     instead: 'for (const node of order.slice(1)) {',
     mode: 'kraft-combined',
-    reason: /node-\d/,
+    checks: { versions: false },
   },
   {
     mutant: 'features upgraded too early',
@@ -25,6 +25,6 @@ export const upgradeMutants = [
     text: '...steps.slice(preparation.length)',
     instead: "{ do: 'finalize' }, ...steps.slice(preparation.length)",
     mode: 'kraft',
-    reason: /feature/,
+    checks: { steps: false, versions: true, features: true },
   },
 ];

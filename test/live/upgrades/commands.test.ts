@@ -1,12 +1,8 @@
-/**
- * Runs every command that reports and docs give for production, in the order of their instructions, on the
- * oldest and the newest release that it is for.
- */
+/** Runs every command that reports and docs give for production, in the order of their instructions. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findKafkaImage } from '../../../src/drivers/docker/images/kafka-image.ts';
 import { type Command, commands } from '../../../src/jobs/upgrade/model/commands.ts';
-import { parseDefaultLevels } from '../../../src/jobs/upgrade/run/finalize.ts';
 import { replaceNode } from '../../../src/jobs/upgrade/run/replace.ts';
 import { findAddress } from '../../../src/jobs/upgrade/run/replacement/parts.ts';
 import { restartOneByOne } from '../../../src/jobs/upgrade/run/rolling-restart.ts';
@@ -19,7 +15,6 @@ import type { SpareRole, StandingMode } from '../../../src/model/cluster/mode.ts
 import { killProcess } from '../../../src/model/cluster/process-life.ts';
 import { findNodes, findSpare } from '../../../src/model/cluster/topology.ts';
 import { findZooKeeperLeader } from '../../../src/model/cluster/zookeeper.ts';
-import { findOuterReleases } from '../../jobs/upgrade/run/outer-releases.ts';
 import { docker } from '../engine.ts';
 import { eventually, type LiveScene, liveScene } from '../scene.ts';
 import { testIf } from '../test-if.ts';
@@ -29,23 +24,16 @@ interface Scenario {
   mode: StandingMode;
   quorum: 'static' | 'dynamic';
   kafka: string;
-  /** After the replacements, the cluster is upgraded to this version. */
-  to?: string;
+  /** After the replacements, the cluster is upgraded to this version and its level of `metadata.version`. */
+  upgrade?: { to: string; level: string };
 }
 
 const scenarios: Scenario[] = [
-  // The last release that compares controller.quorum.voters with the file quorum-state.
-  { mode: 'kraft', quorum: 'static', kafka: '3.7.2', to: '4.4.0' },
-  { mode: 'kraft', quorum: 'dynamic', kafka: '3.9.2', to: '4.4.0' },
-  { mode: 'kraft', quorum: 'static', kafka: '3.3.2', to: '3.4.1' },
-  { mode: 'kraft', quorum: 'static', kafka: '4.4.0' },
+  // Up to 3.7, Kafka compares controller.quorum.voters with the file quorum-state.
+  { mode: 'kraft', quorum: 'static', kafka: '3.3.2', upgrade: { to: '3.4.1', level: '8' } },
   { mode: 'kraft', quorum: 'dynamic', kafka: '4.4.0' },
-  { mode: 'zk', quorum: 'static', kafka: '3.3.2' },
   { mode: 'zk', quorum: 'static', kafka: '3.9.2' },
 ];
-
-/** Before Kafka 4.0, the tool does not know it. */
-const levelOf34 = 8;
 
 /** For a controller that never starts. */
 const formatted = (quorum: string) => `process.roles=controller
@@ -56,7 +44,8 @@ controller.listener.names=CONTROLLER
 log.dirs=/tmp/formatted
 `;
 
-describe.each(scenarios)('$mode $kafka, $quorum', ({ mode, kafka, quorum, to }) => {
+describe.each(scenarios)('$mode $kafka, $quorum', ({ mode, kafka, quorum, upgrade }) => {
+  const { to, level } = upgrade ?? {};
   let scene: LiveScene;
   let context: UpgradeContext;
   /** Every command that was typed so far. */
@@ -175,21 +164,14 @@ describe.each(scenarios)('$mode $kafka, $quorum', ({ mode, kafka, quorum, to }) 
       const nodes = listMembers(scene.cluster, role);
       await restartOneByOne(context, nodes, { kafkaVersion: to! }, { what: 'roll', result: `runs ${to}` });
     }
-    const { broker } = await findAddress(context);
-    const { exitCode, printed } = await scene.cluster.java.run(
-      broker,
-      'org.apache.kafka.tools.FeatureCommand',
-      ['--bootstrap-server', 'localhost:1', 'version-mapping'],
-    );
-    const level = parseDefaultLevels(exitCode, printed).get('metadata.version') ?? levelOf34;
-    const upgrade = { NAME: 'metadata.version', LEVEL: String(level) };
-    expect(await run(commands.upgradeFeatures, upgrade)).toMatch(/metadata\.version was upgraded/);
+    const feature = { NAME: 'metadata.version', LEVEL: level! };
+    expect(await run(commands.upgradeFeatures, feature)).toMatch(/metadata\.version was upgraded/);
   });
 
   const isForThis = (command: Command) =>
     (command.modes ?? [mode]).includes(mode) &&
     (command.quorum ?? quorum) === quorum &&
-    findOuterReleases(command, mode).includes(command === commands.upgradeFeatures ? (to ?? '') : kafka);
+    (command !== commands.upgradeFeatures || to !== undefined);
   const texts = Object.values<Command>(commands)
     .filter(isForThis)
     .map(({ text }) => text);

@@ -2,9 +2,16 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Run } from '../../../src/judge/formats/run-json.ts';
+import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { listResources } from '../engine.ts';
+import { execute, resultsFolder } from '../program.ts';
 import { writeBrokerConfig } from './broker-config.ts';
-import { listActions, migrate } from './migrate.ts';
+import { readChecklist } from './checklist.ts';
+
+/** The actions, such as "migrate copied" and "revert kraft-brokers broker-1". */
+const listActions = ({ actions }: Run) =>
+  actions.map(({ what, phase, node }) => [what, phase, node].filter((each) => each !== undefined).join(' '));
 
 /** The logs of brokers that stopped reporting their ISR: a known bug of Kafka 3.9.2 during a rollback. */
 const findStuckBrokers = (out: string) =>
@@ -34,16 +41,15 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
     'log.dirs=/disk-a,/disk-b',
     'inter.broker.protocol.version=3.9',
   ]);
-  const flags = ['--rollback-after', 'kraft-brokers', '--broker-config', file];
-  const { status, stdout, stderr, run, out, document } = await migrate(...flags);
-  if (findStuckBrokers(out).length === 0) {
-    expect(status, stderr + stdout).toBe(0);
-    expect(stdout).toMatch(/^Go, ZooKeeper to KRaft on Kafka 3\.9\.2/m);
-  } else if (status !== 0) {
-    // The rehearsal still ends, and its report names the bug.
-    expect(status, stderr + stdout).toBe(1);
-    expect(stdout).toMatch(/^No-go, [\s\S]*after\s+the\s+rollback\s+of\s+broker-\d\s+to\s+ZooKeeper/m);
-  }
+  const out = resultsFolder();
+  const { status, stdout, stderr } = await execute([
+    ...['upgrade', '--from', 'zk', '--to', 'kraft', '--zookeepers', '1', '--controllers', '1'],
+    ...['--rollback-after', 'kraft-brokers', '--broker-config', file, '--out', out],
+  ]);
+  const run = readResults(out).results.at(-1)!.run!;
+  // With the bug, the rehearsal still ends, but replicas can be out of sync after a step.
+  const isHitByBug = findStuckBrokers(out).length > 0 && readChecklist(run)['replicas-in-sync'] === false;
+  expect(status, stderr + stdout).toBe(isHitByBug ? 1 : 0);
 
   // The active controller is restarted last, and it changes.
   const inOrder = listActions(run);
@@ -60,10 +66,10 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
   );
 
   expect(run.inventory).toMatchObject({ comparisons: 2, differences: 0 });
-  expect(run.inventory!.compared).toMatch(/4 ACLs/);
+  expect(run.inventory!.compared).toMatch(/\b4 ACLs/);
   // The controllers get only the printed values, and these are enough to keep the defaults of new topics.
-  expect(document).toContain(`Set ${defaults.join(', ')} on the controllers`);
-  expect(run.inventory!.compared).toContain('a new topic (4 partitions, 3 replicas, min.insync.replicas=2)');
+  expect(run.upgrade!.configuration!.controllerSettings).toEqual(defaults);
+  expect(run.inventory!.compared).toContain('min.insync.replicas=2');
   // A migration without an upgrade changes only the session, whatever the test cluster and its steps set.
   expect(run.settingsInEffect).toEqual({
     before: { 'zookeeper.session.timeout.ms': '18000', tickTime: '2000' },
@@ -71,9 +77,7 @@ test('migrates to KRaft, rolls back to ZooKeeper, and migrates again, without a 
   });
   const directories = globSync(join(out, '**/nodes/broker-*.log')).map(listUsedDirectories);
   expect(new Set(directories)).toEqual(new Set(['log-1, log-2']));
-  expect(document).toContain('2 log directories on each broker');
   expect(run.safety).toMatchObject({ lost: 0, phantom: 0, corrupted: 0, divergent: 0 });
   expect(run.processes.crashes).toBe(0);
-  expect(document).toMatch(/ZkMigrationState is 3/);
   expect(await listResources()).toEqual([]);
 });

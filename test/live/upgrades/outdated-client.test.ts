@@ -2,8 +2,10 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
+import { findFinalOutage } from '../../../src/judge/verdicts/checks/stopped-clients.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { writeBrokerConfig } from './broker-config.ts';
+import { readChecklist } from './checklist.ts';
 
 test('rehearses without the removed settings, and names the client that Kafka 4 locks out', async () => {
   const out = resultsFolder();
@@ -17,17 +19,22 @@ test('rehearses without the removed settings, and names the client that Kafka 4 
     ...['--client', join(import.meta.dirname, 'outdated.ts'), '--no-retry', '--out', out],
   ]);
   expect(status, stderr + stdout).toBe(1);
-  expect(stdout).toContain('-offsets.commit.required.acks=-1');
-  expect(stdout).toContain('+log.message.timestamp.before.max.ms=7200000');
-  expect(stdout).toContain('+log.message.timestamp.after.max.ms=7200000');
-  expect(stdout).toContain('No-go, Kafka 3.9.2 to 4.4.0 in KRaft combined');
 
-  const { decision, clients, groups } = readResults(out).results.at(-1)!.run!;
-  expect(clients.outdated!.produce!.ok).toBeGreaterThan(0);
-  expect(groups.outdated!.ok).toBeGreaterThan(0);
-  expect(decision!.reasons).toEqual([
-    expect.stringContaining('the outdated producer stopped working'),
-    expect.stringContaining('the outdated consumer group stopped working'),
-    'the brokers do not support Fetch v3, Produce v2',
-  ]);
+  const run = readResults(out).results.at(-1)!.run!;
+  const { upgrade, clients, groups, harness } = run;
+  expect(upgrade).toMatchObject({ mode: 'kraft-combined' });
+  expect(upgrade!.configuration!.preflight!.diff).toEqual(
+    expect.arrayContaining([
+      '-offsets.commit.required.acks=-1',
+      '+log.message.timestamp.before.max.ms=7200000',
+      '+log.message.timestamp.after.max.ms=7200000',
+    ]),
+  );
+  expect(readChecklist(run)).toMatchObject({ 'clients-work': false, steps: true, versions: true });
+  for (const availability of [clients.outdated!.produce!, groups.outdated!]) {
+    expect(availability.ok).toBeGreaterThan(0);
+    expect(findFinalOutage(availability)).toBeDefined();
+  }
+  const refused = harness.notes.flatMap(({ refusedRequest }) => refusedRequest ?? []);
+  expect(refused.toSorted()).toEqual(['Fetch v3', 'Produce v2']);
 });

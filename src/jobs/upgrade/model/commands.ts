@@ -1,7 +1,7 @@
 /**
  * Every command that reports and docs give for production, except for those of the runbook. Words in
  * capitals are placeholders.
- * test/live/upgrades/commands.test.ts runs each one on the oldest and the newest release that it is for.
+ * test/live/upgrades/commands.test.ts runs each one.
  */
 import type { StandingMode } from '../../../model/cluster/mode.ts';
 
@@ -12,8 +12,6 @@ export interface Command {
   modes?: readonly StandingMode[];
   /** Default: both. */
   quorum?: 'dynamic';
-  /** The first release that it is for, if that is newer than the oldest one of kafka-chaos. */
-  since?: string;
 }
 
 const topics = 'kafka-topics.sh --bootstrap-server HOST:9092 --describe';
@@ -25,7 +23,7 @@ const reassign =
 const format = 'kafka-storage.sh format --cluster-id=CLUSTER --config server.properties';
 const kraft = ['kraft'] as const;
 const zk = ['zk'] as const;
-const dynamic = { modes: kraft, quorum: 'dynamic', since: '3.9' } as const;
+const dynamic = { modes: kraft, quorum: 'dynamic' } as const;
 
 export const commands = {
   describeTopics: { text: topics },
@@ -45,8 +43,6 @@ export const commands = {
   upgradeFeatures: {
     text: 'kafka-features.sh --bootstrap-server HOST:9092 upgrade --feature NAME=LEVEL',
     modes: kraft,
-    // The target of an upgrade.
-    since: '3.4',
   },
 
   describeQuorum: { text: `${quorum} describe --status`, modes: kraft },

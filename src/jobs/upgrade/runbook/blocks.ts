@@ -47,14 +47,19 @@ export interface Check {
 export const text = (sentences: string): Block =>
   paragraph(...sentences.split('`').map((part, i) => (i % 2 === 0 ? part : code(part))));
 
+/** In a place, for commands that must not wait for the previous machine. */
+export const atOnce = 'all at once';
+
 /** Says on which machines the following blocks are executed. */
 export const place = (where: string): Block => styled('place', paragraph(bold(`On ${where}`)));
 
 export const shell = (...lines: string[]): Block => command(lines, 'sh');
 
+export const noOutput = 'nothing';
+
 export function check(...checks: Check[]): Content {
   const lines = checks.flatMap(({ meaning, command, output }) => [
-    `# ${meaning} Prints ${output || 'nothing'}.`,
+    `# ${meaning} Prints ${output || noOutput}.`,
     command,
   ]);
   return lines.length > 0 && ['Check:', shell(...lines)];

@@ -1,5 +1,5 @@
 /**
- * The commands of the runbook, for a POSIX shell on Linux. test/live/upgrades/runbook.test.ts executes them.
+ * The commands of the runbook, for a POSIX shell on Linux. The tests in test/live/upgrades execute them.
  */
 
 import { migrationGates } from '../../../model/cluster/migration.ts';

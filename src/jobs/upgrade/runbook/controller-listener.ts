@@ -27,7 +27,7 @@ export interface ControllerListener {
 }
 
 export const newPassword = '<a new password>';
-const storePassword = '<the password of this store>';
+export const storePassword = '<the password of this store>';
 export const nodeUser = 'kraft-node';
 const mechanismKey = 'sasl.mechanism.controller.protocol';
 const mapKey = 'listener.security.protocol.map';

@@ -6,6 +6,7 @@ import { applyEdit, type Properties } from '../model/edit.ts';
 import { suggestSession } from '../pages/behaviour.ts';
 import { compareAccess, saveAccess } from './access-listing.ts';
 import {
+  atOnce,
   type Check,
   check,
   type Instructions,
@@ -245,7 +246,7 @@ const returnToZooKeeper = (): Content => [
   text(
     'From the next command until `/controller` is deleted, the cluster has no controller and cannot elect leaders. Disable the automatic restart of the controllers, open a shell on a broker now, and have its commands ready.',
   ),
-  place('each controller, all at once'),
+  place(`each controller, ${atOnce}`),
   shell(stopKafka('controller')),
   place('one broker, immediately'),
   "Raise ZooKeeper's controller epoch above that of KRaft, or partitions may be left without a leader (KAFKA-20488). Then delete the two znodes, so that a broker becomes the controller:",

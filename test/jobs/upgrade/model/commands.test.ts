@@ -3,7 +3,6 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { commands, fillIn } from '../../../../src/jobs/upgrade/model/commands.ts';
-import { findOuterReleases } from '../run/outer-releases.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const texts = Object.values(commands).map(({ text }) => text);
@@ -51,11 +50,5 @@ describe('a command', () => {
     expect(fillIn(commands.removeVoter, values)).toBe(
       'kafka-metadata-quorum.sh --bootstrap-server b1:9092 remove-controller --controller-id 101 --controller-directory-id xIDx',
     );
-  });
-
-  test('is for all releases of its mode, or since one', () => {
-    expect(findOuterReleases(commands.describeTopics, 'zk')).toEqual(['3.3.2', '3.9.2']);
-    expect(findOuterReleases(commands.describeTopics, 'kraft')).toEqual(['3.3.2', '4.4.0']);
-    expect(findOuterReleases(commands.addVoter, 'kraft')).toEqual(['3.9.2', '4.4.0']);
   });
 });

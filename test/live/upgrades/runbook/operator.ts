@@ -1,6 +1,10 @@
 /** An operator who knows the machines, and otherwise does exactly what runbook.md says. */
 import { parse, stringify } from 'dot-properties';
 import { expect } from 'vitest';
+import { atOnce, noOutput } from '../../../../src/jobs/upgrade/runbook/blocks.ts';
+import { areReplicasInSync } from '../../../../src/jobs/upgrade/runbook/commands.ts';
+import * as placeholders from '../../../../src/jobs/upgrade/runbook/controller-listener.ts';
+import type { OutlinedStep, StepId } from '../../../../src/jobs/upgrade/runbook/outline.ts';
 import { storePassword } from './certificates.ts';
 import type { Machine } from './machines.ts';
 
@@ -11,12 +15,17 @@ export interface Node {
   variables: Record<string, string>;
 }
 
+export interface Runbook {
+  markdown: string;
+  outline: OutlinedStep[];
+}
+
 const checkWithinMs = 120_000;
 
-export async function hireOperator(runbook: string, nodes: Node[]) {
-  const sections = runbook.split(/^## /m);
-  const findSection = (title: RegExp) => sections.find((section) => title.test(section.split('\n')[0]!))!;
-  const declarations = listCode(findSection(/^Variables/))[0]!.code;
+export async function hireOperator({ markdown, outline }: Runbook, nodes: Node[]) {
+  // The variables are section 0, so each step has the section of its number.
+  const sections = markdown.split(/^## /m).slice(1);
+  const declarations = listCode(sections[0]!)[0]!.code;
   for (const { machine, variables } of nodes) {
     const filled = declarations.replaceAll(/^(\w+)=''/gm, (empty, name) =>
       name in variables ? `${name}='${variables[name]}'` : empty,
@@ -26,41 +35,48 @@ export async function hireOperator(runbook: string, nodes: Node[]) {
   const firstBroker = nodes.find(({ role }) => role === 'broker')!;
 
   async function follow(instructions: string) {
-    for (const task of instructions.split(/^\*\*On /m).slice(1)) {
-      const [, howMany, role] = /^(each|one) (broker|controller|ZooKeeper server)/.exec(task)!;
+    for (const task of instructions.split(/^(?=\*\*.*\*\*$)/m).slice(1)) {
+      const place = task.split('\n')[0]!;
+      const [, howMany, role] = /(each|one) (broker|controller|ZooKeeper server)/.exec(place)!;
       const ofRole = nodes.filter((node) => node.role === role).slice(0, howMany === 'one' ? 1 : undefined);
       const execute = async (node: Node) => {
         for (const block of listCode(task)) await executeBlock(block, node, firstBroker);
       };
-      if (/^[^*]*all at once/.test(task)) await Promise.all(ofRole.map(execute));
-      else await executeInTurn(ofRole, execute, /search the logs .* for "(.+?)"/.exec(task)?.[1]);
+      if (place.includes(atOnce)) await Promise.all(ofRole.map(execute));
+      else await executeInTurn(ofRole, execute, findQuotation(task));
     }
   }
 
-  const titles = sections.map((section) => section.split('\n')[0]!).filter((title) => /^Step/.test(title));
-  const findStep = (title: RegExp) => titles.findIndex((each) => title.test(each)) + 1;
-  const readStep = (number: number) => findSection(new RegExp(`^Step ${number}:`)).split('### Way back');
+  const findStep = (wanted: StepId) => outline.find(({ id }) => id === wanted)!.number;
+  const readStep = (number: number) => {
+    const [forward, wayBack] = sections[number]!.split(/^### .*/m);
+    return { title: outline[number - 1]!.title, forward: forward!, wayBack };
+  };
 
   async function followWayBack(number: number, toStep: number) {
-    console.log(`Way back of ${titles[number - 1]}`);
-    const wayBack = readStep(number)[1]!;
-    await follow(wayBack);
-    const further = Number(/ollow the way back of step (\d+)/.exec(wayBack)?.[1]);
+    const { title, wayBack } = readStep(number);
+    console.log(`Way back of step ${number}: ${title}`);
+    await follow(wayBack!);
+    // Its last line can refer to an earlier step.
+    const further = Number(/step (\d+).*\s*$/.exec(wayBack!)?.[1]);
     if (further >= toStep) await followWayBack(further, toStep);
   }
 
   return {
     /** Both steps are included. */
-    async followSteps(first: RegExp, last: RegExp) {
-      expect([findStep(first), findStep(last)]).not.toContain(0);
+    async followSteps(first: StepId, last: StepId) {
       for (let number = findStep(first); number <= findStep(last); number++) {
-        console.log(titles[number - 1]);
-        await follow(readStep(number)[0]!);
+        const { title, forward } = readStep(number);
+        console.log(`Step ${number}: ${title}`);
+        await follow(forward);
       }
     },
-    goBack: (from: RegExp, to: RegExp) => followWayBack(findStep(from), findStep(to)),
+    goBack: (from: StepId, to: StepId) => followWayBack(findStep(from), findStep(to)),
   };
 }
+
+/** The text between the code blocks quotes only Kafka's logs. */
+const findQuotation = (task: string) => /"(.+?)"/.exec(task.replaceAll(/^```.*?^```$/gms, ''))?.[1];
 
 /** @param symptom if replicas stay out of sync, the broker that has logged this text is the next in turn */
 async function executeInTurn(nodes: Node[], execute: (node: Node) => Promise<void>, symptom?: string) {
@@ -69,7 +85,7 @@ async function executeInTurn(nodes: Node[], execute: (node: Node) => Promise<voi
     try {
       await execute(waiting.shift()!);
     } catch (error) {
-      if (symptom === undefined || !`${error}`.includes('All replicas are in sync')) throw error;
+      if (symptom === undefined || !`${error}`.includes(areReplicasInSync.meaning)) throw error;
       const stuck = await findNodeThatLogged(waiting, symptom);
       if (stuck === undefined) throw error;
       console.log(`${stuck.machine.name} has logged "${symptom}", so it is restarted next`);
@@ -105,8 +121,8 @@ async function executeBlock(
 }
 
 async function check(code: string, node: Node) {
-  for (const [, comment, output, command] of code.matchAll(/^# (.* Prints (\S+))\.\n(.*)$/gm)) {
-    const expected = output === 'nothing' ? '' : await runInShell(node, `printf %s ${output}`);
+  for (const [, comment, output, command] of code.matchAll(/^# (.* (\S+))\.\n(.*)$/gm)) {
+    const expected = output === noOutput ? '' : await runInShell(node, `printf %s ${output}`);
     // A tool that fails also prints nothing.
     const print = () => runInShell(node, command!).catch((error) => error.stdout || `${error.message}`);
     await expect
@@ -126,8 +142,8 @@ async function fillIn(code: string, node: Node, broker: Node) {
   const ofBroker = await readFile(broker);
   return code
     .replaceAll(/\$\{([A-Z_]+)\}/g, (_, name) => values.get(name)!)
-    .replaceAll('<a new password>', 'quorum-secret')
-    .replaceAll('<the password of this store>', storePassword)
+    .replaceAll(placeholders.newPassword, 'quorum-secret')
+    .replaceAll(placeholders.storePassword, storePassword)
     .replaceAll(/<your ([\w.-]+)>/g, (_, key) => ofBroker[key] ?? expect.fail(`no broker has ${key}`));
 }
 
