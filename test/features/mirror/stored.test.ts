@@ -10,3 +10,15 @@ test('the stored runs with the advice have the settings that are advised today, 
   expect(new Set(listAdvice('defaults'))).toEqual(new Set(followed.map((each) => `--set ${each}`)));
   expect(listAdvice('advice')).toEqual([]);
 });
+
+test.each([
+  ['3.4.0', true],
+  ['3.4.1', false],
+])('in the stored failovers with MirrorMaker %s, KAFKA-12468 makes groups skip: %s', (version, hasBug) => {
+  const mirrors = readFolder(`regions/${version}`).map(({ run }) => run!.mirror!);
+  expect(mirrors).toHaveLength(3);
+  for (const mirror of mirrors) {
+    expect(mirror.failover!.skipped! > 0).toBe(hasBug);
+    expect(listCauses(mirror).some(({ id }) => id === 'offsets-beyond-end')).toBe(hasBug);
+  }
+});

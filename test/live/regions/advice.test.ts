@@ -4,6 +4,7 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { listCauses, spellChanges } from '../../../src/features/mirror/explain.ts';
 import { execute, resultsFolder } from '../program.ts';
 import { beside, readRun } from './run-folder.ts';
 
@@ -41,9 +42,11 @@ replication.policy.class = org.apache.kafka.connect.mirror.IdentityReplicationPo
   expect(before).toMatchObject({ aborted: 10, differentSettings: 2, copy: before.topic });
   expect(before.failover!.groups.lagging.skipped).toBeGreaterThan(1_000);
 
-  const advice = first.stdout.slice(first.stdout.indexOf('What to do'));
-  appendFileSync(file, advice.match(/(east|west)\S+=\S+/g)!.join('\n'));
-  const [, ofBrokers] = /set\s+(\S+)\s+on\s+the\s+standby\s+brokers/.exec(advice)!;
+  const advised = spellChanges(before, listCauses(before)).filter((line) => first.stdout.includes(line));
+  appendFileSync(file, advised.join('\n'));
+  const minIsr = before.differences.find(({ name }) => name === 'min.insync.replicas')!;
+  const ofBrokers = `${minIsr.name}=${minIsr.primary}`;
+  expect(first.stdout).toContain(ofBrokers);
   const second = await run(`${out}-advised`, '--set', `broker:${ofBrokers}`);
   console.log(second.stdout);
   expect(second.status, second.stderr).toBe(0);

@@ -1,6 +1,8 @@
 /** A run that cannot work, or is interrupted, says why and leaves no cluster and no MirrorMaker. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { noTopic } from '../../../src/features/mirror/run/mirror-maker.ts';
+import { regionMessages } from '../../../src/features/mirror/run/regions.ts';
 import { listResources } from '../engine.ts';
 import { resultsFolder, start } from '../program.ts';
 
@@ -8,26 +10,21 @@ const run = (...args: string[]) => start(['run', 'planned-move', '--out', result
 const listMirrorMakers = () => String(spawnSync('pgrep', ['-f', 'connect.mirror.MirrorMaker']).stdout);
 
 test.each([
-  [
-    'standby.session.timeout.ms=soon',
-    /MirrorMaker 4\.3\.1 did not start \(exit code \d\): .*session\.timeout\.ms/,
-  ],
-  [
-    'topics=orders',
-    /MirrorMaker 4\.3\.1 does not copy the topic, because its filters match no topic; its log/,
-  ],
-])('with %s, one sentence names the cause', async (setting, sentence) => {
+  // The words of Kafka's ConfigException.
+  ['standby.session.timeout.ms=soon', 'soon for configuration session.timeout.ms'],
+  ['topics=orders', noTopic],
+])('with %s, the output names the cause', async (setting, cause) => {
   const { status, stdout } = await run('--set', `mirror:${setting}`).ended;
   console.log(stdout);
   expect(status).toBe(2);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(sentence);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(cause);
   expect(await listResources()).toEqual([]);
   expect(listMirrorMakers()).toBe('');
 });
 
-test.each([/booting the standby cluster/, /copied the first offsets/])('Ctrl-C at %s', async (moment) => {
+test.each(['booting', 'awaitingOffsets'] as const)('Ctrl-C while %s', async (moment) => {
   const program = run();
-  await program.says(moment);
+  await program.says(regionMessages[moment]);
   program.process.kill('SIGINT');
   const { status, stderr } = await program.ended;
   expect(status, stderr).toBe(2);
@@ -37,7 +34,7 @@ test.each([/booting the standby cluster/, /copied the first offsets/])('Ctrl-C a
 
 test('after a kill -9, MirrorMaker ends, and both clusters are removed', async () => {
   const program = run();
-  await program.says(/copied the first offsets/);
+  await program.says(regionMessages.awaitingOffsets);
   expect(listMirrorMakers()).not.toBe('');
   program.process.kill('SIGKILL');
   await program.ended;

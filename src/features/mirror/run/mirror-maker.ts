@@ -45,7 +45,7 @@ export interface MirrorMaker extends AsyncDisposable {
 /** On two busy CPUs, versions before 3.6 need a minute to search for plugins. */
 const startsWithinMs = 150_000;
 const foundNoTopic = /Started MirrorSourceConnector with 0 topic-partitions/;
-const noTopic = 'does not copy the topic, because its filters match no topic';
+export const noTopic = 'does not copy the topic, because its filters match no topic';
 const gaveUp =
   /Task threw an uncaught and unrecoverable exception|Failed to start task|Error while starting connector|Failed to configure \w+ connector|Connector configuration is invalid/;
 

@@ -69,6 +69,12 @@ const observedAtLeastMs = 20_000;
 /** Up to this interval, a run waits for the offsets of the new group. Otherwise luck would decide. */
 const awaitedRefreshMs = 120_000;
 
+export const regionMessages = {
+  booting: 'booting the standby cluster',
+  awaitingOffsets: 'waiting until MirrorMaker has copied the first offsets',
+  observing: 'observing MirrorMaker',
+};
+
 /**
  * Returns when MirrorMaker has been observed for one whole cycle of copying offsets.
  * @throws StartError if MirrorMaker does not start, or does not copy the topic
@@ -82,7 +88,7 @@ export async function startRegions(context: MirrorContext, request: MirrorReques
   const groupIds = mapGroups((group) => `${prefix}-${group}`);
   const brokers = findNodes(cluster.topology, 'broker').length;
 
-  progress('booting the standby cluster');
+  progress(regionMessages.booting);
   const [standby] = await allSettledOrThrow([
     bootStandby(context, brokers, cleanUp),
     createMirroredTopic(context, { ...request.shape, name: topic, partitions: mirrorPartitions }),
@@ -172,7 +178,7 @@ async function waitUntilSettled(
 
   const intervals = getSyncIntervals(settings);
   if (intervals === undefined) return;
-  progress('waiting until MirrorMaker has copied the first offsets');
+  progress(regionMessages.awaitingOffsets);
   const atMostMs = intervals.checkpointMs + intervals.syncMs + offsetsSlackMs;
   await waitUntil(() => haveOffsets(copy, 'current', 'lagging'), { atMostMs, pollMs: 500, signal });
 }
@@ -186,7 +192,7 @@ async function observe(
   const intervals = getSyncIntervals(settings);
   const { checkpointMs = 0, syncMs = 0 } = intervals ?? {};
   const observedMs = Math.max(observedAtLeastMs, checkpointMs, syncMs);
-  progress(`observing MirrorMaker for at least ${observedMs / 1_000} s`);
+  progress(`${regionMessages.observing} for at least ${observedMs / 1_000} s`);
   await sleep(observedMs, undefined, { signal });
   const refreshMs = getRefreshMs(settings);
   if (intervals === undefined || refreshMs > awaitedRefreshMs) return;
