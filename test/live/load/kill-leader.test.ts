@@ -1,10 +1,12 @@
 /** The numbers of a run under load, against witnesses that kafka-chaos does not control. */
 import { expect, onTestFinished, test } from 'vitest';
 import { executeIn } from '../../../src/drivers/docker/execute.ts';
+import { describeLoadStart } from '../../../src/features/load/run/load.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { docker } from '../engine.ts';
 import { bootstrapServers } from '../independent-producer.ts';
 import { measureOutage } from '../kubernetes/measure-outage.ts';
+import { moments } from '../moments.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 
 /** The size of the load's log segments on each broker, from the file system. */
@@ -34,16 +36,16 @@ test('at 10 MB/s, the outage is that of an independent client, and the logs grow
     out,
   ]);
   onTestFinished(async () => void (await execute(['down'])));
-  await program.says(/starting a load/);
+  await program.says(describeLoadStart(10e6));
   // The gaps of Kafka's Java producer include its own backoff, which grows to a second. This client retries
   // at once.
   const { result, truth } = await measureOutage(
     { bootstrapServers: await bootstrapServers() },
     async (startCounting) => {
-      await program.says(/probing each partition/);
+      await program.says(moments.probing);
       startCounting();
       const first = { sizes: await measureLogs(), atMs: performance.now() };
-      await program.says(/reading all records/);
+      await program.says(moments.finalRead);
       const last = { sizes: await measureLogs(), atMs: performance.now() };
       return { first, last, ...(await program.ended) };
     },

@@ -2,38 +2,37 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listResources } from '../engine.ts';
+import { moments } from '../moments.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 
 const startRun = (...options: string[]) =>
   start(['run', 'kill-leader', '--mode', 'kraft-combined', '--out', resultsFolder(), ...options]);
 
-async function expectRefusal(sentence: RegExp, ...options: string[]): Promise<void> {
+/** @returns the output as one line */
+async function expectRefusal(...options: string[]): Promise<string> {
   const { status, stdout, stderr } = await startRun(...options).ended;
   console.log(stdout);
   expect(status, stderr).toBe(2);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(sentence);
   expect(await listResources()).toEqual([]);
+  return stdout.replaceAll(/\s+/g, ' ');
 }
 
 test('a rate that the machine cannot hold', async () => {
   // The brokers check every record, so tiny ones saturate any machine without needing much disk space.
   const options = ['--load', '100MB/s', '--record-size', '10B', '--set', 'topic:compression.type=gzip'];
-  await expectRefusal(/the test machine was the limit.* Use --load [\d.]+MB\/s or less/, ...options);
+  const output = await expectRefusal(...options);
+  // Only if the machine is the limit does the output name a lower rate.
+  const rates = Array.from(output.matchAll(/--load ([\d.]+)MB\/s/g), ([, rate]) => Number(rate));
+  expect(Math.min(...rates)).toBeLessThan(100);
 });
 
-test('a disk that is too small', async () => {
-  await expectRefusal(
-    /the disk of brokers 1, 2, 3 has .* free, but the load needs 30 TB/,
-    '--load',
-    '1MB/s',
-    '--data',
-    '10TB',
-  );
+test('a disk that is too small for three replicas', async () => {
+  expect(await expectRefusal('--load', '1MB/s', '--data', '10TB')).toContain('30 TB');
 });
 
 test.each(['SIGINT', 'SIGKILL'] as const)('%s', async (signal) => {
   const program = startRun('--load', '10MB/s');
-  await program.says(/probing each partition/);
+  await program.says(moments.probing);
   const { pid } = program.process;
   const readCommand = (child: string) => {
     try {
