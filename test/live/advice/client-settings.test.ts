@@ -3,6 +3,7 @@ import { globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { isJavaSetting } from '../../../src/kafka/clients/java-settings.ts';
 import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
 import { execute } from '../../entry/commands/execute.ts';
@@ -30,7 +31,7 @@ test.each([
     kafka: '3.9.2',
     protocol: 'classic',
     logged: `partition.assignment.strategy = [${assignor}]`,
-    differences: ['the java consumer ignores metadata.recovery.rebootstrap.trigger.ms'],
+    differences: [expect.stringContaining('metadata.recovery.rebootstrap.trigger.ms')],
   },
 ])(
   'settings are in effect or reported with Kafka $kafka',
@@ -50,10 +51,11 @@ test.each([
     expect(readLog('consumer')).toMatch(logged);
     expect(readLog('consumer')).toContain('enable.auto.commit = false');
     expect(readLog('producer')).toContain('linger.ms = 13');
-    expect(stderr).toContain('java ignores auto.offset.reset, because');
-    expect(
-      stdout.replaceAll(/\s+/g, ' ').match(/the java \w+ (ignores|uses|did not log) [^,]+/g) ?? [],
-    ).toEqual(differences);
+    // The run overrides this setting, and says so.
+    expect(stderr).toContain('auto.offset.reset');
+    const { notes } = readResults(join(folder.path, 'out')).results.at(-1)!.run!.harness;
+    const ofClient = notes.filter(({ what, qualifiesFault }) => qualifiesFault && what.includes('java'));
+    expect(ofClient.map(({ what }) => what)).toEqual(differences);
     for (const role of ['producer', 'consumer'] as const) {
       const names = readLog(role).match(/(?<=\t)\S+(?= = )/g)!;
       expect(names.filter((name) => !isJavaSetting(role, name))).toEqual([]);

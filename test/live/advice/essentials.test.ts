@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
-import { explainOutcome } from '../../../src/judge/verdicts/reasons.ts';
 import { execute, resultsFolder } from '../program.ts';
 
 const files = {
@@ -12,7 +12,7 @@ const files = {
 topics: topics.yaml
 accept: { all: { topics: [scratch], why: nobody needs it } }`,
   'server.properties': 'process.roles=broker,controller\nbroker.session.timeout.ms=7000\nvendor.setting=1',
-  'topics.yaml': `- { name: orders, partitions: 3, replicationFactor: 3 }
+  'topics.yaml': `- { name: orders, partitions: 3, replicationFactor: 3, config: { min.insync.replicas: 2 } }
 - { name: ledger, partitions: 1, replicationFactor: 1 }
 - { name: scratch, partitions: 1, replicationFactor: 1 }`,
 };
@@ -33,12 +33,18 @@ test("the brokers have the team's settings, and a topic with one replica fails u
   ]);
 
   expect(status, stderr + stdout).toBe(1);
-  const answer = stdout.replaceAll(/\s+/g, ' ');
-  expect(answer).toMatch(/ 1\. Give each partition .* writes to ledger fail .* \(too-few-replicas\)\./);
-  expect(answer).toMatch(/[Nn]ot checked:.*vendor\.setting/);
-  const result = readResults(out).results.at(-1)!;
-  expect(explainOutcome(result)).toBe('your own cluster does not survive this failure (too-few-replicas)');
-  expect(result.run!.cluster.effectiveConfig['node-1']).toMatchObject({
+  const night = readResults(out);
+  expect(diagnose(night).causes[0]).toMatchObject({
+    id: 'risk/too-few-replicas',
+    evidence: { fragileTopics: ['ledger'] },
+  });
+  const { objectives, cluster, expectations } = night.results.at(-1)!.run!;
+  expect(expectations.filter(({ outcome }) => outcome === 'failed')).toMatchObject([
+    { measure: 'risks.triggered' },
+  ]);
+  expect(objectives!.risks!.triggered).toEqual(['too-few-replicas']);
+  expect(night.assessment!.notChecked.map(({ subject }) => subject).join()).toContain('vendor.setting');
+  expect(cluster.effectiveConfig['node-1']).toMatchObject({
     'broker.session.timeout.ms': '7000',
   });
 });

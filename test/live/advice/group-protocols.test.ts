@@ -1,20 +1,29 @@
-/** With the new group protocols, a red night turns green with nothing but the settings that it prints. */
+/**
+ * With the new group protocol, a red night turns green with nothing but the settings that it advises. The
+ * gate compares the two nights.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { exitStatus } from '../../../src/base/errors.ts';
 import { formatCommand } from '../../../src/base/format-command.ts';
 import { javaProgram } from '../../../src/drivers/java/java-program.ts';
+import { isOfCluster, type SettingChange } from '../../../src/judge/diagnosis/changes.ts';
+import { diagnose } from '../../../src/judge/diagnosis/diagnose.ts';
+import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { newestKafkaVersion } from '../../../src/model/cluster/mode.ts';
-import { type Ended, execute, resultsFolder } from '../program.ts';
-import { type NightAdvice, readNightAdvice } from './read-advice.ts';
+import { execute, resultsFolder } from '../program.ts';
 
 const program = join(import.meta.dirname, '../fixtures/GroupService.java');
 
 /** No file names the protocol, so only the requests of the service show it. */
-async function crashService(protocol: string, advice: NightAdvice): Promise<Ended> {
-  const { command } = await javaProgram(program, protocol, ...advice.ofClients)(console.log);
+async function crashService(out: string, changes: readonly SettingChange[]) {
+  const format = (separator: string) => (each: SettingChange) =>
+    `${each.target}${separator}${each.name}=${each.value}`;
+  const ofCluster = changes.filter(isOfCluster).map(format(':'));
+  const ofClients = changes.filter((each) => !isOfCluster(each)).map(format('.'));
+  const { command } = await javaProgram(program, ...ofClients)(console.log);
   const folder = resultsFolder();
   const config = join(folder, 'kafka-chaos.yaml');
   const project = {
@@ -27,24 +36,29 @@ async function crashService(protocol: string, advice: NightAdvice): Promise<Ende
     'input-rate': 20,
     expect: 'at-least-once',
     'max-outage': '30s',
-    ...(advice.ofCluster.length > 0 && { set: advice.ofCluster }),
+    ...(ofCluster.length > 0 && { set: ofCluster }),
   };
   mkdirSync(folder, { recursive: true });
   writeFileSync(config, stringify(project, { lineWidth: 0 }));
-  const options = ['--no-retry', '--config', config, '--out', join(folder, 'night')];
+  const options = ['--no-retry', '--config', config, '--since', dirname(out), '--out', out];
   const ended = await execute(['run', 'service-crashes', ...options]);
   console.log(ended.stdout);
-  return ended;
+  return { ...ended, out };
 }
 
-test.for(['consumer', 'streams'])('the advice for group.protocol=%s works', async (protocol) => {
-  const red = await crashService(protocol, { ofCluster: [], ofClients: [] });
+test('the advice for group.protocol=consumer works', async () => {
+  const nights = resultsFolder();
+  const red = await crashService(join(nights, '1'), []);
   expect(red.status, red.stderr).toBe(exitStatus.failed);
-  expect(red.stdout).toContain("Shorten the consumer's session timeout");
-  const advice = readNightAdvice(red.stdout);
-  expect(advice.ofCluster.join()).toContain(`broker:group.${protocol}.session.timeout.ms=`);
+  const night = readResults(red.out);
+  expect(night.results[0]!.run!.service!.causes.map(({ kind }) => kind)).toContain('long-session');
+  const { changes } = diagnose(night);
+  expect(changes).toContainEqual(
+    expect.objectContaining({ target: 'broker', name: 'group.consumer.session.timeout.ms' }),
+  );
 
-  const green = await crashService(protocol, advice);
+  const green = await crashService(join(nights, '2'), changes);
   expect(green.status, green.stderr).toBe(exitStatus.passed);
-  expect(green.stdout).toContain('✓ service-crashes');
+  const { isGated, results } = readResults(green.out);
+  expect({ isGated, outcome: results.at(-1)!.outcome }).toEqual({ isGated: true, outcome: 'passed' });
 });

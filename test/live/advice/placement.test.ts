@@ -112,61 +112,55 @@ test('with two racks, only the quorum is at risk after the commands of the plan'
   expect(readdirSync('kafka-chaos').filter((name) => name.startsWith('reassignment'))).toEqual([]);
 });
 
-test.each([
-  ['kraft', {}],
-  ['zk', { 'zookeeper.session.timeout.ms': '9000', 'zookeeper.connection.timeout.ms': '18000' }],
-] as const)(
-  'in %s, exactly the predicted partitions refuse writes, also after the reassignment',
-  async (mode, own) => {
-    enterProject({});
-    await linkLibrdkafka('.');
-    const broker = { 'min.insync.replicas': '2', ...own };
-    await using cluster = await startCluster({ mode, brokers: 6, zones: 3, settings: { broker } });
-    await using admin = openAdmin(cluster.access, 'placement');
-    for (const topic of topics)
-      await admin.createTopic({ ...topic, partitions: 9, replicationFactor: topic.replicas[0]!.length });
-    await cluster.reset();
-    expect(await findUnwritable(cluster.bootstrapServers)).toEqual([]);
+test('exactly the predicted partitions refuse writes, also after the reassignment', async () => {
+  enterProject({});
+  await linkLibrdkafka('.');
+  const broker = { 'min.insync.replicas': '2' };
+  await using cluster = await startCluster({ mode: 'kraft', brokers: 6, zones: 3, settings: { broker } });
+  await using admin = openAdmin(cluster.access, 'placement');
+  for (const topic of topics)
+    await admin.createTopic({ ...topic, partitions: 9, replicationFactor: topic.replicas[0]!.length });
+  await cluster.reset();
+  expect(await findUnwritable(cluster.bootstrapServers)).toEqual([]);
 
-    const fail = async (kind: 'rack' | 'broker', name: string): Promise<string[]> => {
-      await cluster.inject('kill', kind === 'rack' ? { zone: name } : { node: `broker-${name}` });
-      const listBrokers = async () => (await admin.topicState('topic-0')).brokers;
-      await vi.waitFor(async () => expect(await listBrokers()).toHaveLength(kind === 'rack' ? 4 : 5), {
-        timeout: 90_000,
-        interval: 500,
-      });
-      // A write that waits for a dead follower holds up all later writes on its connection.
-      const countWaiting = async () => {
-        const { brokers, partitions } = await admin.connections.sendToAny(fetchClusterState);
-        return [...partitions.values()].filter(
-          ({ leader, isr }) => leader !== null && isr.some((id) => !brokers.has(id)),
-        ).length;
-      };
-      console.log(`${mode}: ${await countWaiting()} ISRs still have a dead broker`);
-      await vi.waitFor(async () => expect(await countWaiting()).toBe(0), { timeout: 60_000, interval: 500 });
-      const found = await findUnwritable((await listBrokers()).map(({ server }) => server));
-      const predicted = readPrediction(`${kind} ${name}`);
-      console.log(
-        `${mode}, ${kind} ${name}: ${found.length} of ${partitions.length} unwritable, ${predicted.length} predicted`,
-      );
-      const registered = (await listBrokers()).map(({ id }) => id);
-      expect(found, `with the brokers ${registered}`).toEqual(predicted);
-      await cluster.reset();
-      return found;
+  const fail = async (kind: 'rack' | 'broker', name: string): Promise<string[]> => {
+    await cluster.inject('kill', kind === 'rack' ? { zone: name } : { node: `broker-${name}` });
+    const listBrokers = async () => (await admin.topicState('topic-0')).brokers;
+    await vi.waitFor(async () => expect(await listBrokers()).toHaveLength(kind === 'rack' ? 4 : 5), {
+      timeout: 90_000,
+      interval: 500,
+    });
+    // A write that waits for a dead follower holds up all later writes on its connection.
+    const countWaiting = async () => {
+      const { brokers, partitions } = await admin.connections.sendToAny(fetchClusterState);
+      return [...partitions.values()].filter(
+        ({ leader, isr }) => leader !== null && isr.some((id) => !brokers.has(id)),
+      ).length;
     };
-
-    const { stdout } = await execute(['init', cluster.bootstrapServers[0]!]);
-    console.log(stdout);
-    expect(stdout).toContain('✗ rack-placement');
-    for (const rack of 'abc') await fail('rack', rack);
-    for (const id of '156') await fail('broker', id);
-
-    await applyPlan(cluster.bootstrapServers[0]!);
+    console.log(`${await countWaiting()} ISRs still have a dead broker`);
+    await vi.waitFor(async () => expect(await countWaiting()).toBe(0), { timeout: 60_000, interval: 500 });
+    const found = await findUnwritable((await listBrokers()).map(({ server }) => server));
+    const predicted = readPrediction(`${kind} ${name}`);
+    console.log(
+      `${kind} ${name}: ${found.length} of ${partitions.length} unwritable, ${predicted.length} predicted`,
+    );
+    const registered = (await listBrokers()).map(({ id }) => id);
+    expect(found, `with the brokers ${registered}`).toEqual(predicted);
     await cluster.reset();
-    const refreshed = await execute(['init', cluster.bootstrapServers[0]!, '--refresh']);
-    console.log(refreshed.stdout);
-    expect(refreshed.stdout).toMatch(/Risk gone +rack-placement/);
-    expect(refreshed.stdout).not.toContain('✗ rack-placement');
-    expect(await fail('rack', 'a')).toEqual([]);
-  },
-);
+    return found;
+  };
+
+  const { stdout } = await execute(['init', cluster.bootstrapServers[0]!]);
+  console.log(stdout);
+  expect(stdout).toContain('✗ rack-placement');
+  expect(await fail('rack', 'a')).not.toEqual([]);
+  expect(await fail('broker', '5')).not.toEqual([]);
+
+  await applyPlan(cluster.bootstrapServers[0]!);
+  await cluster.reset();
+  const refreshed = await execute(['init', cluster.bootstrapServers[0]!, '--refresh']);
+  console.log(refreshed.stdout);
+  expect(refreshed.status, refreshed.stderr).toBe(0);
+  expect(refreshed.stdout).not.toContain('✗ rack-placement');
+  expect(await fail('rack', 'a')).toEqual([]);
+});

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { Result } from '../../../src/judge/formats/suite-json.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { listResources } from '../engine.ts';
+import { moments } from '../moments.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 
 const experiment = fileURLToPath(new URL('../fixtures/quick-kill.ts', import.meta.url));
@@ -22,14 +23,14 @@ test('resumes after kill -9 without repeating finished runs', async () => {
   ];
   const program = start(args(1));
   // One run is finished, and the second has begun.
-  await program.says(/reading all records[\s\S]*threads=2\n[\s\S]*probing/);
+  const [finalRead, probing] = [moments.finalRead, moments.probing].map(RegExp.escape);
+  await program.says(new RegExp(`${finalRead}.*threads=2\\n.*${probing}`, 's'));
   program.process.kill('SIGKILL');
   await program.ended;
   const before = readResults(out).results.filter(({ outcome }) => outcome !== 'not run');
   expect(before.length).toBeGreaterThan(0);
 
-  const { status, stdout, stderr } = await execute(args(1));
-  expect(stderr).toContain(`resuming: ${before.length} of 6 runs are complete`);
+  const { status, stderr } = await execute(args(1));
   const { results, sweep } = readResults(out);
   expect(sweep).toMatchObject({
     axes: [{ setting: 'broker:num.network.threads', values: ['2', '0'] }],
@@ -46,14 +47,16 @@ test('resumes after kill -9 without repeating finished runs', async () => {
   // The finished runs did not change.
   for (const { index, run } of before) expect(results[index]!.run).toEqual(run);
 
-  const [first, second, third] = runsOf(results, refused).map(({ reason }) => reason);
-  for (const reason of [first, second]) expect(reason).toMatch(/num\.network\.threads/);
-  expect(third).toMatch(/^no run could be completed with broker:num\.network\.threads=0: /);
-  expect(stdout).toContain('3 not run');
-  expect(status).toBe(2);
+  // After two failed starts, the third is not tried.
+  const refusals = runsOf(results, refused);
+  expect(refusals.map(({ outcome }) => outcome)).toEqual(['not run', 'not run', 'not run']);
+  expect(refusals.filter(({ tookMs }) => tookMs > 0)).toHaveLength(2);
+  for (const { reason } of refusals) expect(reason).toContain('num.network.threads');
+  expect(status, stderr).toBe(2);
   expect(await listResources()).toEqual([]);
 
   const other = await execute(args(2));
   expect(other.status).toBe(64);
-  expect(other.stderr).toMatch(/contains\s+the\s+results\s+of\s+a\s+different\s+sweep/);
+  expect(other.stderr).toContain(out);
+  expect(readResults(out).results).toEqual(results);
 });

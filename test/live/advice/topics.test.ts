@@ -4,24 +4,7 @@ import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, test, vi } from 'vitest';
 import '../../../src/kafka/clients/kafkajs-fixes.ts';
 import { startCluster } from '../../../src/index.ts';
-import { adviseOnTopic } from '../../../src/jobs/upgrade/pages/verdict.ts';
-
-type Shape = [replicas: number, minIsr: number];
-
-const fragile: Shape[] = [
-  [1, 1],
-  [2, 2],
-  [2, 3],
-  [3, 3],
-];
-
-function followAdvice([replicas, minIsr]: Shape): Shape {
-  const advice = adviseOnTopic(replicas, minIsr);
-  return [
-    Number(/replication factor to (\d+)/.exec(advice)?.[1] ?? replicas),
-    Number(/min\.insync\.replicas to (\d+)/.exec(advice)?.[1] ?? minIsr),
-  ];
-}
+import { advisedShapes, type Shape } from '../../jobs/upgrade/pages/topic-shapes.ts';
 
 const nameTopic = (shape: Shape): string => `advice-${shape.join('-')}`;
 
@@ -42,7 +25,8 @@ test('topics with the advised replicas and min.insync.replicas are writable with
   await using cluster = await startCluster({ mode: 'kraft-combined' });
   // kafkajs never gets past a bootstrap address at which a proxy closes the connection.
   const write = (shape: Shape) => writeToAllPartitions(cluster.bootstrapServers.slice(1), shape);
-  const corrected = fragile.map(followAdvice);
+  const fragile = advisedShapes.map((each) => each.fragile);
+  const corrected = advisedShapes.map((each) => each.advised);
   // The advice for several shapes leads to the same one.
   const byName = new Map([...fragile, ...corrected].map((shape) => [nameTopic(shape), shape]));
   for (const [name, shape] of byName) {

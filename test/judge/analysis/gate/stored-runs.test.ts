@@ -66,6 +66,18 @@ test('a doubled session timeout is worse, with both numbers and the setting', ()
   expect(judge(only(at(9_000)[0]!), only(at(18_000)[0]!)).outcome).toBe('failed');
 });
 
+test('the spread of a ZooKeeper session is no regression, and a doubled session is', () => {
+  const runs = read('zookeeper-session-timeout').results.filter(
+    ({ experiment }) => experiment === 'kill-leader',
+  );
+  const at = (ms: number) => runs.filter(({ set }) => set!.some((each) => each.endsWith(`timeout.ms=${ms}`)));
+  const judgeEach = (before: Result[], now: Result[]) =>
+    before.flatMap((base) => now.map((head) => judge(only(base), only(head)).outcome));
+  // These outages lasted 17.7 to 20.3 s.
+  expect(judgeEach(at(18_000), at(18_000))).toEqual(Array(9).fill('passed'));
+  expect(judge(only(...at(6_000)), only(...at(12_000))).outcome).toBe('failed');
+});
+
 test('a service that had duplicates is worse when it loses orders', () => {
   const failed = read('pipelines').results.find(({ run }) => run!.service!.lost === 0)!;
   const run: Run = {
