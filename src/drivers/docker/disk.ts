@@ -19,11 +19,7 @@ export async function controlDisk(
   { node, container, disk }: Host,
   command: 'fill' | 'free' | 'clear' | 'space',
 ): Promise<DiskSpace> {
-  if (disk === undefined) {
-    throw new EnvironmentError(
-      `${node.name} has no disk of its own that kafka-chaos can fill or clear: it uses the host's disk, because this cluster was started without size-limited disks`,
-    );
-  }
+  if (disk === undefined) throw new EnvironmentError(describeSharedDisk(node.name));
   return (await runHostProgram(container, [command, dataDirectory])) as DiskSpace;
 }
 
@@ -75,3 +71,6 @@ export function accessFiles(containerOf: FindContainer): Files {
     },
   };
 }
+
+export const describeSharedDisk = (node: string): string =>
+  `${node} has no disk of its own that kafka-chaos can fill or clear: it uses the host's disk, because this cluster was started without size-limited disks`;

@@ -8,6 +8,7 @@ import { runOnce } from '../../../src/drivers/docker/run-once.ts';
 import { findPrometheusImage } from '../../../src/features/alerts/run/prometheus-image.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { killContainer, listResources } from '../engine.ts';
+import { moments } from '../moments.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kafka-chaos-alerts-'));
@@ -45,10 +46,9 @@ test('an alert fires when a broker dies, and an alert without its metric is name
   const { alerts } = readResults(out).results[0]!.run!;
   const states = Object.fromEntries(alerts!.rules.map(({ name, state }) => [name, state]));
   expect(states, stderr + stdout).toEqual({ BrokerDown: 'fired', Lasting: 'pending', Misspelt: 'no data' });
-  expect(stdout).toMatch(/fired: BrokerDown after/);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
-    'did you mean kafka_server_replicamanager_underreplicatedpartitions',
-  );
+  expect(alerts!.rules.flatMap(({ missing }) => missing)).toEqual([
+    expect.stringContaining('kafka_server_replicamanager_underreplicatedpartitions'),
+  ]);
   expect(await listResources()).toEqual([]);
 });
 
@@ -56,12 +56,12 @@ test('a run keeps its other results if Prometheus dies', async () => {
   const rules = writeRules('up.yml', "      - { alert: BrokerDown, expr: 'up == 0' }\n");
   const out = resultsFolder();
   const program = start(['run', experiment, '--mode', 'kraft-combined', '--alerts', rules, '--out', out]);
-  await program.says(/probing/);
+  await program.says(moments.probing);
   await killContainer(/-prometheus$/);
   const { stdout, stderr } = await program.ended;
-  expect(stderr).toContain('the alerts could not be checked, because Prometheus does not respond');
   const { outcome, run } = readResults(out).results[0]!;
   expect({ outcome, alerts: run!.alerts }, stderr + stdout).toEqual({ outcome: 'passed', alerts: null });
+  expect(run!.harness.notes.map(({ what }) => what).join()).toContain('Prometheus');
 });
 
 test('a rule that Prometheus refuses is refused before a cluster boots', async () => {

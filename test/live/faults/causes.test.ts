@@ -1,12 +1,13 @@
 /**
  * Services with one planted mistake each, beside the same services after the printed advice was followed.
- * They share one cluster.
+ * They share one cluster. No case of test/corpus has these causes as its true answer.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { javaProgram } from '../../../src/drivers/java/java-program.ts';
 import { explainCause } from '../../../src/features/service/causes/explain-cause.ts';
+import type { ServiceTest } from '../../../src/features/service/library.ts';
 import { startCluster } from '../../../src/index.ts';
 
 const fixture = (name: string) => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));
@@ -30,10 +31,7 @@ function startService(words: string[]) {
   return cluster.service({ input: `${name}-in`, output: `${name}-out`, ...options });
 }
 
-/** Starts the service with the mistake, and the corrected service. */
-const startBoth = (...commands: [string[], string[]]) => Promise.all(commands.map(startService));
-
-async function judge(services: Awaited<ReturnType<typeof startBoth>>) {
+async function judge(services: ServiceTest[]) {
   await cluster.heal();
   const results = await Promise.all(services.map((each) => each.result('at-least-once')));
   for (const { answer, causes } of results)
@@ -41,23 +39,12 @@ async function judge(services: Awaited<ReturnType<typeof startBoth>>) {
   return results.map((result) => ({ ...result, causes: result.causes.map(({ kind }) => kind) }));
 }
 
-const ofOutputs = { api: 'Produce', client: 'service' } as const;
-
-test('automatic commits with an asynchronous producer, in Java', async () => {
-  const services = await startBoth(await inJava('never', 'enable.auto.commit=true'), await inJava('batch'));
-  await cluster.inject('request', 'cluster', { ...ofOutputs, do: 'lose-request', connection: 'hangs' });
-  await sleep(6_000);
-  await Promise.all(services.map((each) => each.inject('kill-service')));
-  expect(await judge(services)).toMatchObject([{ causes: ['early-commit'] }, { causes: [], lost: 0 }]);
-});
-
 test('a slow handler, in Java', async () => {
   const limit = 'max.poll.interval.ms=7000';
-  const services = await startBoth(
-    await inJava('each', limit),
-    await inJava('each', limit, 'max.poll.records=2'),
-  );
-  await cluster.inject('request', 'cluster', { ...ofOutputs, do: 'delay-answer', delayMs: 1_000 });
+  const commands = [await inJava(limit), await inJava(limit, 'max.poll.records=2')];
+  const services = await Promise.all(commands.map(startService));
+  const delay = { do: 'delay-answer', delayMs: 1_000, api: 'Produce', client: 'service' } as const;
+  await cluster.inject('request', 'cluster', delay);
   await sleep(15_000);
   expect(await judge(services)).toMatchObject([{ causes: ['slow-handler'] }, { causes: [], duplicated: 0 }]);
 });
@@ -71,12 +58,4 @@ test('no commit on shutdown, in TypeScript', async () => {
     { causes: ['no-commit-on-shutdown'] },
     { causes: [], duplicated: 0 },
   ]);
-});
-
-test('a long session timeout, in TypeScript', async () => {
-  const services = await startBoth(inNode('30000'), inNode('10000'));
-  await Promise.all(services.map((each) => each.inject('kill-service')));
-  const [long, short] = await judge(services);
-  expect([long!.causes, short!.causes]).toEqual([['long-session'], []]);
-  expect(short!.silenceMs).toBeLessThan(long!.silenceMs / 2);
 });

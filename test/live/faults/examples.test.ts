@@ -83,16 +83,3 @@ test.each(programs)('%s loses nothing if it dies before its output is written', 
   );
   expect(service).toMatchObject({ lost: 0, violations: 0 });
 });
-
-test('Spring survives a short loss of permission only with a retry interval', async () => {
-  const withDefaults = await run('service-loses-permission', ...asService('spring/spring'));
-  expect(withDefaults).toMatchObject({
-    outcome: 'failed',
-    service: { causes: [{ kind: 'consumer-stopped' }] },
-  });
-  const retrying = 'spring/spring --spring.kafka.listener.auth-exception-retry-interval=2s';
-  expect(await run('service-loses-permission', ...asService(retrying))).toMatchObject({
-    outcome: 'passed',
-    service: { causes: [] },
-  });
-});

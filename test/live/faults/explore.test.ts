@@ -1,6 +1,6 @@
 /** A search on real clusters, killed in the middle. */
-import { expect, test } from 'vitest';
-import { readSearch } from '../../../src/jobs/explore/search-file.ts';
+import { expect, test, vi } from 'vitest';
+import { hasSearch, readSearch } from '../../../src/jobs/explore/search-file.ts';
 import { execute, resultsFolder, start } from '../program.ts';
 
 test('continues after kill -9 without repeating finished schedules', async () => {
@@ -10,14 +10,18 @@ test('continues after kill -9 without repeating finished schedules', async () =>
     ...['--for', duration, '--out', out],
   ];
   const program = start(search('1h'));
-  await program.says(/\n1: /);
+  await vi.waitUntil(() => hasSearch(out) && readSearch(out).runs.length > 0, {
+    timeout: 500_000,
+    interval: 500,
+  });
   program.process.kill('SIGKILL');
   await program.ended;
+  const { runs } = readSearch(out);
 
   // The first schedule took longer than that.
-  const { status, stdout, stderr } = await execute(search('1s'));
-  expect(stderr).toContain('resuming after 1 schedule');
-  expect(stdout).toMatch(/No check failed\.\n\n1 schedule in /);
+  const { status, stderr } = await execute(search('1s'));
   expect(status, stderr).toBe(0);
-  expect(readSearch(out, '{"mode":"kraft-combined","kafka":"4.4.0"}').runs).toHaveLength(1);
+  const resumed = readSearch(out, '{"mode":"kraft-combined","kafka":"4.4.0"}');
+  expect(resumed).toMatchObject({ runs: [{ judgement: 'intact' }], findings: [] });
+  expect(resumed.runs).toEqual(runs);
 }, 600_000);

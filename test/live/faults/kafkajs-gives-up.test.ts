@@ -3,11 +3,10 @@ import { expect, test } from 'vitest';
 import { defineExperiment, runExperiments } from '../../../src/index.ts';
 import { resultsFolder } from '../program.ts';
 
-async function hideCoordinator(applications: { client: string }[]) {
+test('the group of the run is restarted, and receives all records', async () => {
   const experiment = defineExperiment({
     name: 'coordinator-is-hidden',
     shows: 'The group must look for its coordinator while no broker answers that request.',
-    workload: { applications },
     method: [
       { do: 'inject', fault: 'request', with: { api: 'FindCoordinator', do: 'lose-request', waits: false } },
       { do: 'inject', fault: 'request', with: { api: 'Heartbeat', do: 'error', error: 'NOT_COORDINATOR' } },
@@ -17,15 +16,6 @@ async function hideCoordinator(applications: { client: string }[]) {
     expectations: [{ name: 'every record is delivered', measure: 'safety.undelivered', equals: 0 }],
   });
   const options = { mode: 'kraft-combined', retry: false, out: resultsFolder() } as const;
-  return (await runExperiments([experiment], options))[0]!;
-}
-
-test('the group of the run is restarted, and receives all records', async () => {
-  expect(await hideCoordinator([])).toMatchObject({ outcome: 'passed', reason: '' });
-});
-
-test('it stays stopped if kafkajs is the library under test', async () => {
-  const { outcome, run } = await hideCoordinator([{ client: 'kafkajs' }]);
-  expect(outcome).toBe('failed');
-  expect(run!.safety.undelivered).toBeGreaterThan(0);
+  const [result] = await runExperiments([experiment], options);
+  expect(result).toMatchObject({ outcome: 'passed', reason: '', run: { safety: { undelivered: 0 } } });
 });

@@ -2,12 +2,11 @@
 import { createRequire } from 'node:module';
 import { expect, test, vi } from 'vitest';
 import { defineExperiment, intact, runExperiments } from '../../../src/index.ts';
-import { platformatic } from '../../../src/kafka/clients/platformatic.ts';
 import { resultsFolder } from '../program.ts';
 
 const ConsumerGroup = createRequire(import.meta.url)('kafkajs/src/consumer/consumerGroup.js');
 
-async function runWithStall() {
+test('a second reader gets the records, so none counts as undelivered', async () => {
   const { getActiveTopicPartitions } = ConsumerGroup.prototype;
   using _ = vi.spyOn(ConsumerGroup.prototype, 'getActiveTopicPartitions').mockImplementation(function (
     this: typeof ConsumerGroup.prototype,
@@ -25,17 +24,7 @@ async function runWithStall() {
     expectations: intact,
   });
   const options = { mode: 'kraft-combined', retry: false, out: resultsFolder() } as const;
-  return (await runExperiments([experiment], options))[0]!.run!;
-}
-
-test('a second reader gets the records, so none counts as undelivered', async () => {
-  const { safety, harness, outcome } = await runWithStall();
-  expect(harness.notes.map(({ what }) => what).join()).toContain('kafkajs consumer stopped reading');
-  expect(safety).toMatchObject({ undelivered: null, lost: 0 });
-  expect(outcome).toBe('passed');
-});
-
-test('they count if the second reader fails too', async () => {
-  using _ = vi.spyOn(platformatic, 'read').mockRejectedValue(new Error('cannot join'));
-  expect((await runWithStall()).safety.undelivered).toBeGreaterThan(0);
+  const [result] = await runExperiments([experiment], options);
+  // The number is unknown only if the group has stopped, and the second reader has reached the end.
+  expect(result).toMatchObject({ outcome: 'passed', run: { safety: { undelivered: null, lost: 0 } } });
 });

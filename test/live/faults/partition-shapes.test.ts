@@ -30,10 +30,12 @@ const electedWithinMs = 20_000;
 
 // A migration begins with ZooKeeper and without controllers.
 describe.each(standingModes)('%s', (mode) => {
+  // Combined nodes elect and replicate like separate ones, so they get only what differs.
+  const isCombined = mode === 'kraft-combined';
   let scene: LiveScene;
   beforeAll(async () => {
     // A ring needs at least four nodes. Combined nodes need the fewest processes.
-    const sizes = mode === 'kraft-combined' ? { brokers: 4 } : {};
+    const sizes = isCombined ? { brokers: 4 } : {};
     // Brokers forward requests to a controller that is cut off for 30 s by default.
     const passingOn: Settings = { broker: { 'controller.socket.timeout.ms': '3000' } };
     scene = await liveScene(mode, { settings: mergeSettings(soonGivenUp(mode), passingOn), sizes });
@@ -82,44 +84,46 @@ describe.each(standingModes)('%s', (mode) => {
       });
     });
 
-  test('a minority with the leader: the majority elects a new one, and the old one resigns', async () => {
-    const since = Date.now() / 1000;
-    const old = (await head())!;
-    const target = mode === 'zk' ? 'zookeeper-leader' : 'active-controller';
-    const links = await linksOf({ isolate: target, clients: false });
-    expect(links.every(({ source, destination }) => source === old.name || destination === old.name)).toBe(
-      true,
-    );
-    const active = await partition.inject(scene, links, { as: 'silence' });
+  testIf(!isCombined)(
+    'a minority with the leader: the majority elects a new one, and the old one resigns',
+    async () => {
+      const since = Date.now() / 1000;
+      const old = (await head())!;
+      const target = mode === 'zk' ? 'zookeeper-leader' : 'active-controller';
+      const links = await linksOf({ isolate: target, clients: false });
+      expect(links.every(({ source, destination }) => source === old.name || destination === old.name)).toBe(
+        true,
+      );
+      const active = await partition.inject(scene, links, { as: 'silence' });
 
-    const majority = findMembers('quorum', scene.cluster.topology).filter((node) => node !== old);
-    await eventually(
-      'a new leader',
-      async () => {
-        const logs = await Promise.all(majority.map((node) => logOf(scene, node, since)));
-        return logs.some((log) =>
-          /Completed transition to Leader\(|LEADING - LEADER ELECTION TOOK/.test(log),
-        );
-      },
-      electedWithinMs,
-    );
-    await eventually('the old one leads no more', async () =>
-      mode === 'zk'
-        ? !(await isServing(scene.cluster, old))
-        : /Completed transition to ResignedState\(/.test(await logOf(scene, old, since)),
-    );
-    const others = findNodes(scene.cluster.topology, 'broker').filter((node) => node !== old);
-    await eventually('brokers know who leads', async () => majority.includes((await head(others))!));
-    await create('by-the-majority', others);
-    await heal(scene, active);
-  });
+      const majority = findMembers('quorum', scene.cluster.topology).filter((node) => node !== old);
+      await eventually(
+        'a new leader',
+        async () => {
+          const logs = await Promise.all(majority.map((node) => logOf(scene, node, since)));
+          return logs.some((log) =>
+            /Completed transition to Leader\(|LEADING - LEADER ELECTION TOOK/.test(log),
+          );
+        },
+        electedWithinMs,
+      );
+      await eventually('the old one leads no more', async () =>
+        mode === 'zk'
+          ? !(await isServing(scene.cluster, old))
+          : /Completed transition to ResignedState\(/.test(await logOf(scene, old, since)),
+      );
+      const others = findNodes(scene.cluster.topology, 'broker').filter((node) => node !== old);
+      await eventually('brokers know who leads', async () => majority.includes((await head(others))!));
+      await create('by-the-majority', others);
+      await heal(scene, active);
+    },
+  );
 
   test('no majority: topics cannot be created, but writes continue', async () => {
     // With combined nodes, the service keeps the links between brokers.
-    const target: LinkTarget =
-      mode === 'kraft-combined'
-        ? { isolate: { any: 2, of: 'quorum' }, clients: false, service: 'quorum' }
-        : { isolate: { majorityOf: 'quorum' }, clients: false };
+    const target: LinkTarget = isCombined
+      ? { isolate: { any: 2, of: 'quorum' }, clients: false, service: 'quorum' }
+      : { isolate: { majorityOf: 'quorum' }, clients: false };
     await create('before');
     const producer = await producerOf(scene, scene.topic);
     const active = await partition.inject(scene, await linksOf(target), { as: 'silence' });
@@ -144,7 +148,7 @@ describe.each(standingModes)('%s', (mode) => {
   });
 
   // With four voters, each run is different.
-  testIf(mode !== 'kraft-combined')('a bridge of the quorum', async () => {
+  testIf(!isCombined)('a bridge of the quorum', async () => {
     const old = (await head())!;
     const { bridge, links } = await bridgeOf({ bridge: 'quorum' }, (node) => node !== old);
     const active = await partition.inject(scene, links, { as: 'silence' });
@@ -167,18 +171,21 @@ describe.each(standingModes)('%s', (mode) => {
     await heal(scene, active);
   });
 
-  test('a bridge of brokers: replicas are in sync with the leaders that they reach', async () => {
-    // With ZooKeeper, the controller has to reach every broker to shrink an ISR.
-    const controller = await viewOfAll(scene).activeController();
-    const fits: Fit = (node) => mode !== 'zk' || node === controller;
-    const { bridge, links } = await bridgeOf({ bridge: 'broker', service: 'replication' }, fits);
-    const sizes = await inSyncWithWhomTheySee(scene, links, 'bridged');
-    const { length } = findNodes(scene.cluster.topology, 'broker');
-    expect(sizes.get(bridge.id)).toBe(length);
-    expect([...sizes.values()].filter((size) => size < length)).toHaveLength(length - 1);
-  });
+  testIf(!isCombined)(
+    'a bridge of brokers: replicas are in sync with the leaders that they reach',
+    async () => {
+      // With ZooKeeper, the controller has to reach every broker to shrink an ISR.
+      const controller = await viewOfAll(scene).activeController();
+      const fits: Fit = (node) => mode !== 'zk' || node === controller;
+      const { bridge, links } = await bridgeOf({ bridge: 'broker', service: 'replication' }, fits);
+      const sizes = await inSyncWithWhomTheySee(scene, links, 'bridged');
+      const { length } = findNodes(scene.cluster.topology, 'broker');
+      expect(sizes.get(bridge.id)).toBe(length);
+      expect([...sizes.values()].filter((size) => size < length)).toHaveLength(length - 1);
+    },
+  );
 
-  testIf(mode === 'kraft-combined')('a ring of brokers: each is in sync with its neighbours', async () => {
+  testIf(isCombined)('a ring of brokers: each is in sync with its neighbours', async () => {
     const links = await linksOf({ ring: 'broker', service: 'replication' });
     const sizes = await inSyncWithWhomTheySee(scene, links, 'ringed');
     expect([...sizes.values()]).toEqual([3, 3, 3, 3]);

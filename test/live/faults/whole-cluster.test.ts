@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Run } from '../../../src/judge/formats/run-json.ts';
 import { readResults } from '../../../src/judge/storage/read-results.ts';
 import { execute, resultsFolder } from '../program.ts';
 
@@ -23,32 +24,43 @@ async function runControl(fields: object, options: string[] = []) {
   writeFileSync(path, `export default ${JSON.stringify(experiment)};`);
   const { status, stdout, stderr } = await execute(['run', path, ...options, '--no-retry', '--out', out]);
   expect(status, stderr + stdout).toBe(1);
-  return readResults(out).results[0]!.run!;
+  const run = readResults(out).results[0]!.run!;
+  expect(run.decision!.reasons).toHaveLength(1);
+  return run;
 }
 
+const listBrokenChecks = ({ decision }: Run) =>
+  decision!.checklist.filter(({ passed }) => passed === false).map(({ id }) => id);
+
 test('a record that nobody in the run wrote fails it', async () => {
-  const { decision } = await runControl({ method: [{ do: 'command', run: plant, atMostMs: 60_000 }] });
-  expect(decision!.reasons).toEqual(['the log has 1 record that no producer of the run has sent']);
+  const run = await runControl({ method: [{ do: 'command', run: plant, atMostMs: 60_000 }] });
+  expect(listBrokenChecks(run)).toContain('consistent-records');
+  expect(run.safety.foreign).toBe(1);
 });
 
 test('a hanging transaction fails the run', async () => {
-  const { decision } = await runControl({
+  const run = await runControl({
     settings: { broker: { 'transaction.partition.verification.enable': 'false' } },
     method: [{ do: 'command', run: `${plant} transactional`, atMostMs: 60_000 }],
   });
-  expect(decision!.reasons).toEqual(['a hanging transaction blocks read_committed consumers on 1 partition']);
+  expect(listBrokenChecks(run)).toContain('consistent-records');
+  expect(run.safety.hangingTransactions).toBe(1);
 });
 
 test('a node that cannot start fails the run within seconds, with the cause from its log', async () => {
   // Kafka 3.9 cannot read the metadata of Kafka 4.
-  const { decision, wholeCluster, durationMs } = await runControl(
+  const run = await runControl(
     {
       method: [{ do: 'roll', role: 'broker', kafka: '3.9.2' }],
     },
     ['--kafka', '4.4.0'],
   );
-  expect(decision!.reasons).toEqual([
-    expect.stringMatching(/^node-1 crashed after its restart, .*UnsupportedVersionException/),
-  ]);
-  expect(durationMs - wholeCluster!.deaths![0]!.atMs).toBeLessThan(10_000);
+  expect(listBrokenChecks(run)).toContain('no-crash');
+  const [death] = run.wholeCluster!.deaths!;
+  expect(death).toMatchObject({
+    node: 'node-1',
+    isAtStart: true,
+    logged: expect.stringContaining('UnsupportedVersionException'),
+  });
+  expect(run.durationMs - death!.atMs).toBeLessThan(10_000);
 });
