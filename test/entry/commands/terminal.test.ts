@@ -68,9 +68,9 @@ vi.mock('../../../src/drivers/docker/image-facts.ts', () => ({
   readDocumentedSettings: async () => new Map(),
 }));
 
-/** What the live tests saw of commands that need Docker, by command. */
+/** What test/live/terminal.test.ts has recorded of the commands that need Docker, by command. */
 const recorded = Map.groupBy(
-  readFileSync('test/live/terminal.txt', 'utf8').split(/\n(?=\$ )/),
+  readFileSync('test/entry/commands/terminal-with-docker.txt', 'utf8').split(/\n(?=\$ )/),
   (part) => part.slice(`$ ${programName} `.length).split(/\s/)[0]!,
 );
 
