@@ -54,7 +54,8 @@ const fault = defineFault({
     if ('obstacle' in aim) return skipFault(`a rejected ${api} request`, aim.obstacle);
     const { rule, clients } = await createRule(context, { ...parameters, ...aim });
     const switches = cluster.requests.add(links, rule);
-    const what = `${parameters.error ?? action} for ${[api].flat().join(', ')}`;
+    const apis = wanted.apis.join(', ');
+    const what = `${parameters.error ?? action} for ${apis}`;
 
     let tallies: Tally[] = [];
     let reports: RequestReport[] = [];
@@ -90,8 +91,13 @@ const fault = defineFault({
         onDamage?.(allLinks);
       },
       async proveEffect() {
-        const ofService = { of: 'service', api: [api].flat().join() };
-        const facts = { request: what, ...(parameters.client === 'service' && ofService) };
+        const facts = {
+          request: what,
+          action,
+          api: apis,
+          ...(parameters.error !== undefined && { error: parameters.error }),
+          ...(client === 'service' && { of: 'service' }),
+        };
         if (!waits) return facts;
         await read();
         const isDone = tallies.every(isHit) || performance.now() > missedAtMs;

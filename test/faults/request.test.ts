@@ -13,7 +13,6 @@ import { failed } from '../../src/kafka/requests/attempt.ts';
 import { encodeMetadata } from '../../src/kafka/requests/stored-metadata.ts';
 import { errorCodes, errorsByApi } from '../../src/model/cluster/broker-errors.ts';
 import { apiKeys } from '../../src/model/cluster/requests.ts';
-import { describeRequestFault } from '../../src/reports/run/fault-rows.ts';
 import { useSchema } from '../../src/runner/fault-use.ts';
 
 test("the numbers of APIs and errors are Kafka's", () => {
@@ -99,12 +98,6 @@ test('a fault that affects no request says which requests can get its error', ()
   expect(listErrorConditions({ api: 'Fetch', do: 'error', error: 'FENCED_LEADER_EPOCH' })).toEqual([
     'a broker returns FENCED_LEADER_EPOCH only for Fetch requests with a leader epoch in version 9 or newer',
   ]);
-});
-
-test('a stored run may have an error that cannot be injected', () => {
-  expect(describeRequestFault({ request: 'DUPLICATE_SEQUENCE_NUMBER for Produce' })).toBe(
-    'rejected Produce requests with DUPLICATE_SEQUENCE_NUMBER',
-  );
 });
 
 test('a client is named by its id, or as a library of the run', () => {

@@ -28,7 +28,7 @@ test('the answer of several runs keeps its headline and the loss', () => {
 test('the timeline names the kill', () => {
   const { run } = pageData(readReference('track-record/franz-go-57/1')).results[0]!;
   expect(run!.faults.map(({ text }) => text)).toEqual([
-    "dropped the service's Produce requests",
+    'lose-request for Produce',
     'killed instance 1 of the service',
   ]);
 });

@@ -40,7 +40,7 @@ export function listFaultRows({ faults, harness }: Pick<Run, 'faults' | 'harness
 
 export function describeFault(fault: DescribedFault): string {
   const { kind, evidence } = fault;
-  if ('request' in evidence) return describeRequestFault(evidence)!;
+  if ('request' in evidence) return describeRequestFault(evidence);
   if (kind === 'administer') return String(evidence.done ?? `began ${evidence.operation}`);
   if (hasEffect(kind, 'throttles'))
     return `throttled ${evidence['client ids']} with a quota (producer_byte_rate=${evidence.producer_byte_rate})`;
@@ -73,20 +73,19 @@ export function nameFault(fault: DescribedFault): string {
   return isDescribed ? describeFault(fault) : `${fault.kind} ${nameTargets(fault)}`.trim();
 }
 
-const verbs: Partial<Record<string, string>> = {
+const verbs: Record<RequestRule['do'], string> = {
   'lose-request': 'dropped',
   'lose-answer': 'dropped the responses to',
   'delay-request': 'delayed',
   'delay-answer': 'delayed the responses to',
   'repeat-request': 'duplicated',
+  error: 'rejected',
   'old-answer': 'sent outdated responses to',
-} satisfies Record<Exclude<RequestRule['do'], 'error'>, string>;
+};
 
-/** "dropped the service's Produce requests"; undefined for other faults than `request`. */
-export function describeRequestFault({ request, of }: Evidence): string | undefined {
-  if (request === undefined) return undefined;
-  // Histories store "lose-request for Produce", or an error in place of the action.
-  const [action = '', apis] = String(request).split(' for ');
-  const requests = `${of === 'service' ? "the service's " : ''}${apis} requests`;
-  return action in verbs ? `${verbs[action]} ${requests}` : `rejected ${requests} with ${action}`;
+/** "dropped the service's Produce requests". Earlier versions stored no action, only the text `request`. */
+function describeRequestFault({ request, action, api, error, of }: Evidence): string {
+  if (action === undefined) return String(request);
+  const requests = `${of === 'service' ? "the service's " : ''}${api} requests`;
+  return `${verbs[action as RequestRule['do']]} ${requests}${error === undefined ? '' : ` with ${error}`}`;
 }
