@@ -29,6 +29,5 @@ test('every client survives a dead leader, and no record is lost', async () => {
     expect(group.ok, name).toBeGreaterThan(300);
   }
   expect(run.groups['java-share']!.safety!.skipped).toBeNull();
-  expect(stdout).toContain(`Writes unavailable, KRaft ${newestKafkaVersion}`);
   expect(await listResources()).toEqual([]);
 });

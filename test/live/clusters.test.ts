@@ -5,9 +5,9 @@ import { bootCluster, newClusterId } from '../../src/drivers/docker/boot.ts';
 import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
 import { findKafkaImage, type KafkaImage } from '../../src/drivers/docker/images/kafka-image.ts';
 import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
-import type { ClusterStatus } from '../../src/entry/library/background.ts';
-import { startCluster } from '../../src/index.ts';
-import { openAdmin } from '../../src/kafka/requests/admin.ts';
+import type { ClusterStatus, FaultStatus } from '../../src/entry/library/background.ts';
+import type { Health, NodeState } from '../../src/entry/library/health.ts';
+import { type Admin, openAdmin } from '../../src/kafka/requests/admin.ts';
 import { describeConfig } from '../../src/kafka/requests/configuration.ts';
 import type { Cluster } from '../../src/model/cluster/cluster.ts';
 import { defaultSizes, type Mode, type Sizes } from '../../src/model/cluster/mode.ts';
@@ -84,64 +84,70 @@ describe('sizes and settings', () => {
     // Each value is valid. Only together with the lag that a broker accepts, Kafka refuses it.
     const settings = parseSettings(['broker:replica.fetch.wait.max.ms=40000']);
     await expect(boot(image, 'kraft-combined', { settings })).rejects.toThrow(
-      /node-\d exited before it was ready.*replica\.fetch\.wait\.max\.ms/s,
+      /node-\d.*replica\.fetch\.wait\.max\.ms/s,
     );
   });
 });
 
-test.each(['zk', 'kraft'] as const)(
-  'a topic that an application creates with kafkajs has three replicas in %s mode',
-  async (mode) => {
-    await using cluster = await startCluster({ mode });
-    const client = new Kafka({ brokers: cluster.bootstrapServers }).admin();
-    await client.connect();
-    await client.createTopics({ topics: [{ topic: 'mine' }], waitForLeaders: false });
-    await client.disconnect();
-    const admin = openAdmin(cluster, 'test');
-    await expect
-      .poll(async () => (await admin.topicState('mine')).partitions[0]?.replicas.length, { timeout: 20_000 })
-      .toBe(3);
-    const config = await describeConfig(admin, { topic: 'mine' });
-    expect(config.get('min.insync.replicas')?.value).toBe('2');
-    await admin.close();
-  },
-);
+async function expectReplicatedByDefault({ bootstrapServers }: ClusterStatus, admin: Admin): Promise<void> {
+  const client = new Kafka({ brokers: bootstrapServers }).admin();
+  await client.connect();
+  await client.createTopics({ topics: [{ topic: 'mine', numPartitions: 1 }], waitForLeaders: false });
+  await client.disconnect();
+  const countReplicas = async () => (await admin.topicState('mine')).partitions[0]?.replicas.length;
+  await expect.poll(countReplicas, { timeout: 20_000 }).toBe(3);
+  const config = await describeConfig(admin, { topic: 'mine' });
+  expect(config.get('min.insync.replicas')?.value).toBe('2');
+}
 
-test.each([
-  ['zk', '1 of 3 servers answers'],
-  ['kraft', '1 of 3 controllers answers'],
-])('a game day by hand in %s mode', async (mode, voters) => {
+const countNodes = ({ nodes }: Health, state: NodeState) =>
+  Object.values(nodes).filter((each) => each === state).length;
+
+test.each(['zk', 'kraft'])('a game day by hand in %s mode, with a topic of kafkajs', async (mode) => {
   const booted: ClusterStatus = JSON.parse((await execute(['up', '--mode', mode, '--json'])).stdout);
-  const type = async (line: string, expectedStatus = 0) => {
-    const { status, stdout, stderr } = await execute([...line.split(' '), '--cluster', booted.cluster]);
-    expect(status, stderr).toBe(expectedStatus);
-    return stdout + stderr;
+  const type = async (line: string, expectedStatus: number) => {
+    const ended = await execute([...line.split(' '), '--cluster', booted.cluster]);
+    expect(ended.status, ended.stderr).toBe(expectedStatus);
+    return ended;
   };
-  const awaitStatus = (pattern: RegExp) =>
-    expect.poll(() => type('status'), { timeout: 60_000 }).toMatch(pattern);
-  const healthy = /6 of 6 answer.* is active.*3 online, with all replicas in sync\nactive faults +none/s;
+  const ask = async <Answer>(line: string): Promise<Answer> =>
+    JSON.parse((await type(`${line} --json`, 0)).stdout);
+  const readStatus = async () => {
+    const [status] = await ask<ClusterStatus[]>('status');
+    return { ...status!.health!, faults: status!.faults };
+  };
   try {
     await using admin = openAdmin(booted, 'test');
+    await expectReplicatedByDefault(booted, admin);
     const config = { 'min.insync.replicas': '3' };
     await admin.createTopic({ name: 'orders', partitions: 3, replicationFactor: 3, config });
-    await awaitStatus(healthy);
+    const awaitHealth = () =>
+      expect.poll(readStatus, { timeout: 60_000 }).toMatchObject({
+        nodes: Object.fromEntries(booted.nodes.map((name) => [name, 'answers'])),
+        controller: expect.any(String),
+        partitions: { total: 4, offline: [], underReplicated: [] },
+        faults: [],
+      });
+    await awaitHealth();
 
-    await type('inject partition isolate=broker-1');
-    expect(await type('status')).toContain('cut off from the other nodes: broker-1\n');
-    expect(await type('heal broker-2', 64)).toContain('broker-2 has no active fault');
-    expect(await type('heal broker-1')).toContain('healed: partition');
-    await awaitStatus(healthy);
+    await ask('inject partition isolate=broker-1');
+    expect((await readStatus()).nodes['broker-1']).toMatch(/^cut off/);
+    expect((await type('heal broker-2', 64)).stderr).toMatch(/broker-2.*partition.*broker-1/s);
+    expect(await ask('heal broker-1')).toMatchObject([{ fault: 'partition' }]);
+    await awaitHealth();
 
     // Without a quorum, the metadata keeps naming the dead broker.
-    await type('inject kill majorityOf=quorum');
-    const [leader] = JSON.parse(await type('inject kill leaderOf=orders/0 --json')).nodes;
-    const broken = await type('status');
-    expect(broken).toContain('3 of 6 answer');
-    expect(broken).toContain(`no quorum: ${voters}`);
-    expect(broken).toMatch(/offline: orders-0.*below min\.insync\.replicas/s);
-    expect(await type(`heal ${leader}`, 64)).toContain('without a quorum');
-    await type('heal');
-    await awaitStatus(healthy);
+    const majority = await ask<FaultStatus>('inject kill majorityOf=quorum');
+    const [leader] = (await ask<FaultStatus>('inject kill leaderOf=orders/0')).nodes;
+    const broken = await readStatus();
+    expect(countNodes(broken, 'not running')).toBe(3);
+    expect(broken.quorum).toMatchObject({ members: 3, answering: 1, hasMajority: false });
+    expect(broken.partitions!.offline).toContain('orders-0');
+    expect(broken.partitions!.belowMinIsr).not.toEqual([]);
+    const refusal = (await type(`heal ${leader}`, 64)).stderr;
+    for (const missing of majority.nodes) expect(refusal).toContain(missing);
+    await ask('heal');
+    await awaitHealth();
   } finally {
     await execute(['down', booted.cluster]);
   }

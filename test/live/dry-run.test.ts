@@ -23,15 +23,15 @@ async function runBoth(args: string[]) {
 }
 
 test.each([
-  ['run kill-leader --set broker:num.io.thread=3', 'has no setting "num.io.thread"'],
-  ['run kill-leader --set broker:num.io.threads=many', 'num.io.threads: many'],
-  ['run kill-leader --client java --set producer:lingre.ms=5', 'has no such setting'],
-  ['sweep kill-leader --set broker:num.io.thread=4,8', 'has no setting'],
-  ['explore --set broker:num.io.thread=3', 'has no setting "num.io.thread"'],
-])('both refuse "%s" in the same words, and store nothing', async (command, reason) => {
+  ['run kill-leader --set broker:num.io.thread=3', /num\.io\.thread\b/],
+  ['run kill-leader --set broker:num.io.threads=many', /num\.io\.threads\b.*many/],
+  ['run kill-leader --client java --set producer:lingre.ms=5', /lingre\.ms/],
+  ['sweep kill-leader --set broker:num.io.thread=4,8', /num\.io\.thread\b/],
+  ['explore --set broker:num.io.thread=3', /num\.io\.thread\b/],
+])('both refuse "%s" in the same words, and store nothing', async (command, setting) => {
   const { dry, real, out } = await runBoth(command.split(' '));
   expect(real).toMatchObject({ status: 64, stderr: dry.stderr });
-  expect(dry.stderr).toContain(reason);
+  expect(dry.stderr).toMatch(setting);
   expect(existsSync(out)).toBe(false);
 });
 
@@ -58,5 +58,5 @@ test('the dry run of an upgrade finds what blocks the rehearsal', async () => {
     'broker:num.io.threads=0',
   ]);
   expect(dry.status).toBe(1);
-  for (const { stdout } of [dry, real]) expect(stdout).toContain('No broker starts with Kafka 4.4.0');
+  for (const { stdout } of [dry, real]) expect(stdout).toMatch(/4\.4\.0\W+num\.io\.threads=0/);
 });

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { killContainer, listResources } from './engine.ts';
+import { moments } from './moments.ts';
 import { resultsFolder, start } from './program.ts';
 
 const experiment = fileURLToPath(new URL('fixtures/quick-kill.ts', import.meta.url));
@@ -14,17 +15,17 @@ const isOwnEngine = !existsSync('/run/systemd/system');
 const deaths = [
   {
     kill: () => killContainer(/-toxiproxy$/),
-    reason: /Toxiproxy died \(exit code 137\) [\d.]+ s after the run began/,
+    reason: /Toxiproxy.*137/,
   },
   {
     kill: () => killContainer(/-node-2-host$/),
-    reason: /the host container of node-2 died \(exit code 137\) [\d.]+ s after/,
+    reason: /node-2.*137/,
   },
   ...(isOwnEngine
     ? [
         {
           kill: async () => void process.kill(Number(readFileSync('/var/run/docker.pid', 'utf8'))),
-          reason: /the Docker engine stopped [\d.]+ s after/,
+          reason: /Docker/,
         },
       ]
     : []),
@@ -34,18 +35,19 @@ test('runs whose Toxiproxy, host or engine dies say so within 10 s and keep thei
   const out = resultsFolder();
   const runs = ['--mode', 'kraft-combined', '--repeat', `${deaths.length + 1}`, '--no-retry'];
   const program = start(['run', experiment, ...runs, '--out', out]);
-  for (const [i, { kill, reason }] of deaths.entries()) {
-    await program.says(new RegExp(`(probing[^]*){${i + 1}}`));
+  const diedAt: number[] = [];
+  for (const [i, { kill }] of deaths.entries()) {
+    await program.says(new RegExp(`(${RegExp.escape(moments.probing)}[^]*){${i + 1}}`));
     await kill();
-    const diedMs = performance.now();
-    await program.says(reason);
-    expect(performance.now() - diedMs).toBeLessThan(10_000);
+    diedAt.push(Date.now());
   }
   const { stdout, stderr } = await program.ended;
   const { results } = readResults(out);
   for (const [i, { reason }] of deaths.entries()) {
-    const { harness, safety } = results[i]!.run!;
-    expect(harness.troubles.map(({ what }) => what).join(), stderr + stdout).toMatch(reason);
+    const { harness, safety, startedAt } = results[i]!.run!;
+    const trouble = harness.troubles.find(({ task, what }) => task === 'environment' && reason.test(what));
+    expect(trouble, stderr + stdout).toBeDefined();
+    expect(Date.parse(startedAt) + trouble!.atMs - diedAt[i]!).toBeLessThan(10_000);
     expect(safety.acknowledged).toBeGreaterThan(0);
   }
   expect(results.at(-1)!.outcome, stderr + stdout).toBe('passed');

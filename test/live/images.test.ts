@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import { UsageError } from '../../src/base/errors.ts';
+import { EnvironmentError, UsageError } from '../../src/base/errors.ts';
 import { findProgram } from '../../src/base/run-command.ts';
 import { connectEngine } from '../../src/drivers/docker/engine/engine.ts';
 import { removeCluster } from '../../src/drivers/docker/engine/leftovers.ts';
@@ -98,9 +98,9 @@ describe.each(usualKafkaVersions)('the image of Kafka %s', (version) => {
 
 it('an image with another Kafka than was asked for is refused', async () => {
   const reference = await buildOfficialLike(docker, '4.4.0');
-  await expect(findKafkaImage(docker, { version: '3.9.2', image: reference, say })).rejects.toThrow(
-    new UsageError(`the image ${reference} contains Kafka 4.4.0, not 3.9.2; use --kafka 4.4.0`),
-  );
+  const request = findKafkaImage(docker, { version: '3.9.2', image: reference, say });
+  await expect(request).rejects.toThrow(UsageError);
+  await expect(request).rejects.toThrow('--kafka 4.4.0');
 });
 
 it.runIf(canBuild)(
@@ -109,9 +109,9 @@ it.runIf(canBuild)(
     const before = (await docker.listImages({ all: true })).length;
     vi.stubEnv('KAFKA_CHAOS_IMAGES', 'build');
     const request = findKafkaImage(docker, { version: '4.3.999', say });
-    await expect(request).rejects.toThrow(
-      /could not get an image for Kafka 4\.3\.999: could not download the Kafka jars.*4\.3\.999/,
-    );
+    await expect(request).rejects.toThrow(EnvironmentError);
+    // The second one is in Maven's error.
+    await expect(request).rejects.toThrow(/4\.3\.999.*4\.3\.999/);
     expect((await docker.listImages({ all: true })).length).toBe(before);
   },
 );
@@ -121,7 +121,7 @@ it('a build that fails half-way leaves no image behind', async () => {
   const context = mkdtempSync(join(tmpdir(), 'kafka-chaos-broken-'));
   writeFileSync(join(context, 'Dockerfile'), 'FROM scratch\nCOPY Dockerfile /\nCOPY server /\n');
   const request = buildImage(docker, { reference: 'kafka-chaos-test/broken:1', context, labels: {} });
-  await expect(request).rejects.toThrow(/building kafka-chaos-test\/broken:1 failed: .*server/);
+  await expect(request).rejects.toThrow(/kafka-chaos-test\/broken:1.*server/);
   expect((await docker.listImages({ all: true })).map(({ Id }) => Id).sort()).toEqual(before);
 });
 

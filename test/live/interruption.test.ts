@@ -9,7 +9,9 @@ import { listTree } from '../../src/base/process-table.ts';
 import { findToxiproxyImage } from '../../src/drivers/docker/images/toxiproxy-image.ts';
 import { readHistory } from '../../src/judge/formats/read-history.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
+import { fullDiskReason, interruptionReason } from '../../src/runner/suite/run-suite.ts';
 import { docker, listResources } from './engine.ts';
+import { moments } from './moments.ts';
 import { execute, resultsFolder, start } from './program.ts';
 
 const fixture = (name: string) => fileURLToPath(new URL(`fixtures/${name}.ts`, import.meta.url));
@@ -18,14 +20,12 @@ const quickKill = (out: string) => start(['run', experiment, '--mode', 'kraft-co
 /** Three runs in a row. The second has begun when the output matches {@link second}. */
 const threeTimes = (out: string) =>
   start(['run', experiment, '--mode', 'kraft-combined', '--repeat', '3', '--no-retry', '--out', out]);
-const second = /reading all records.*booting.*warming up/s;
+const second = new RegExp([moments.finalRead, moments.warmUp].map(RegExp.escape).join('.*'), 's');
+/** The fault and its target. */
+const injection = /kill: node-/;
 
-/** The phases of a run, by their output. */
-const moments = {
-  boot: /booting/,
-  fault: /kill: node-/,
-  'final read': /reading all records/,
-};
+/** @returns the id of the cluster whose first node has a container */
+const findCluster = async () => /kafka-chaos-(\w+)-node-1/.exec((await listResources()).join())?.[1];
 
 /** The container of somebody else, which must keep running. */
 let foreign: Awaited<ReturnType<typeof docker.createContainer>>;
@@ -40,19 +40,19 @@ afterAll(async () => {
   await foreign.remove({ force: true });
 });
 
-describe.each(Object.entries(moments))('killed with SIGKILL at %s', (_, moment) => {
+describe.each(['boot', 'fault'])('killed with SIGKILL during the %s', (phase) => {
   test('its cluster is removed, and nothing else; the history is readable up to its end', async () => {
     const out = resultsFolder();
     const program = quickKill(out);
-    await program.says(moment);
-    await expect.poll(listResources, { timeout: 10_000 }).not.toEqual([]);
+    await expect.poll(findCluster, { timeout: 60_000 }).toBeDefined();
+    if (phase === 'fault') await program.says(injection);
     program.process.kill('SIGKILL');
     await program.ended;
 
     await expect.poll(listResources, { timeout: 60_000 }).toEqual([]);
     expect((await foreign.inspect()).State.Running).toBe(true);
 
-    if (moment === moments.boot) return;
+    if (phase === 'boot') return;
     const history = join(out, 'quick-kill', 'kraft-combined-4.4.0-1', 'history.ndjson');
     const entries = await Array.fromAsync(readHistory(history, { allowTruncated: true }));
     const attempts = entries.filter((each) => each.type === 'operation' && each.kind === 'produce');
@@ -62,13 +62,14 @@ describe.each(Object.entries(moments))('killed with SIGKILL at %s', (_, moment) 
 
 test('"clean" removes the leftovers if all processes were killed, and nothing else', async () => {
   const program = quickKill(resultsFolder());
-  await program.says(/warming up/);
+  await program.says(moments.warmUp);
+  const cluster = await findCluster();
   // The children first, so that none of them notices the end of the program.
   for (const pid of listTree(program.process.pid!).toReversed()) process.kill(pid, 'SIGKILL');
   await program.ended;
 
   const { status, stderr } = await execute(['clean']);
-  expect(stderr).toMatch(/removed cluster .* left by an interrupted run/);
+  expect(stderr).toContain(cluster);
   expect(status, stderr).toBe(0);
   expect(await listResources()).toEqual([]);
   expect((await foreign.inspect()).State.Running).toBe(true);
@@ -80,18 +81,18 @@ test('a suite goes on after a cluster that does not boot, and Ctrl-C keeps the r
   const program = start(['run', fixture('does-not-boot'), experiment, ...options]);
   await program.says(second);
   program.process.kill('SIGINT');
-  const { status, stdout, stderr } = await program.ended;
+  const { status, stderr } = await program.ended;
   expect(status, stderr).toBe(2);
-  expect(stdout).toContain('3 not run');
   const { results } = readResults(out);
+  expect(results.filter(({ outcome }) => outcome === 'not run')).toHaveLength(3);
   const [finished, interrupted] = results.filter(({ experiment }) => experiment === 'quick-kill');
   // The run is too short to warm up, so it may be inconclusive.
   expect(finished!.outcome).toMatch(/^(passed|inconclusive)$/);
-  expect(interrupted!.reason).toBe('kafka-chaos was interrupted during this run');
+  expect(interrupted!.reason).toBe(interruptionReason);
   for (const report of ['summary.md', 'junit.xml']) {
     const text = readFileSync(join(out, report), 'utf8');
     expect(text, report).toContain('log.segment.bytes');
-    expect(text, report).toContain('interrupted');
+    expect(text, report).toContain(interruptionReason);
   }
   expect(readdirSync(out)).toContain('report.html');
   expect(await listResources()).toEqual([]);
@@ -105,19 +106,15 @@ test.runIf(process.getuid?.() === 0)(
     const program = threeTimes(out);
     await program.says(second);
     fillDisk(dirname(out));
-    const { status, stdout, stderr } = await program.ended;
+    const { status, stderr } = await program.ended;
     expect(status, stderr).toBe(2);
-    expect(stdout).toContain('2 not run');
     const [first, ...rest] = readResults(out).results;
     expect(first!.outcome).toMatch(/^(passed|inconclusive)$/);
     expect(rest.map(({ outcome }) => outcome)).toEqual(['not run', 'not run']);
-    expect(rest[0]!.reason).toMatch(/no space left on device/);
-    expect(rest[1]!.reason).toMatch(/^the disk that holds the results is full \(quick-kill\/.*-2\)$/);
-    for (const report of ['summary.md', 'junit.xml']) {
-      expect(readFileSync(join(out, report), 'utf8'), report).toContain(
-        'the disk that holds the results is full',
-      );
-    }
+    expect(rest[0]!.reason).toMatch(/no space/);
+    expect(rest[1]!.reason).toContain(fullDiskReason);
+    for (const report of ['summary.md', 'junit.xml'])
+      expect(readFileSync(join(out, report), 'utf8'), report).toContain(fullDiskReason);
     expect(readFileSync(join(out, 'report.html'), 'utf8')).toMatch(/<\/html>\s*$/);
     expect(await listResources()).toEqual([]);
   },
@@ -125,7 +122,7 @@ test.runIf(process.getuid?.() === 0)(
 
 test('SIGTERM heals, removes everything, and ends with status 2', async () => {
   const program = quickKill(resultsFolder());
-  await program.says(moments.fault);
+  await program.says(injection);
   program.process.kill('SIGTERM');
   const { status, stderr } = await program.ended;
   expect(status, stderr).toBe(2);

@@ -35,12 +35,13 @@ const say = () => {};
 /** The result of a connection: refused or impossible, accepted and closed at once, or open. */
 type Fate = 'refused' | 'closed' | 'open';
 
-describe.each(['zk', 'kraft-combined'] as const)('%s', (mode) => {
+// This mode has the most kinds of links, and all modes build them in the same way.
+describe('with ZooKeeper', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     const image = await findKafkaImage(docker, { version: '3.9.2', say });
     const toxiproxyImage = await findToxiproxyImage(docker, { say });
-    const options = { topology: createTopology(mode, defaultSizes), image, toxiproxyImage, settings: {} };
+    const options = { topology: createTopology('zk', defaultSizes), image, toxiproxyImage, settings: {} };
     cluster = await bootCluster(docker, newClusterId(), options, new AbortController().signal);
   });
   afterAll(async () => {

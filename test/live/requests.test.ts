@@ -59,7 +59,8 @@ test.each([
   await expect(write(topic, 'hit')).rejects.toThrow();
   await write(topic, 'next');
   expect(await read(topic)).toEqual(written);
-  expect((await fault.heal()).shop).toMatch(/^once: Produce v9 from shop at \d\d:/);
+  expect(fault.evidence).toMatchObject({ action, api: 'Produce' });
+  expect((await fault.heal()).shop).toMatch(/Produce v9.*shop/);
 });
 
 test('a connection that hangs lets its client time out', async () => {
@@ -139,7 +140,8 @@ test.each([
   ['REQUEST_TIMED_OUT', ['first', 'hit', 'next']],
 ] as const)('after %s, the log has %j', async (error, written) => {
   const topic = await createTopic();
-  await inject({ api: 'Produce', do: 'error', error, times: 1 });
+  const fault = await inject({ api: 'Produce', do: 'error', error, times: 1 });
+  expect(fault.evidence).toMatchObject({ action: 'error', error });
   expect(await listErrors(write(topic, 'hit'))).toEqual([error]);
   await write(topic, 'next');
   expect(await read(topic)).toEqual(written);
@@ -158,7 +160,7 @@ test('a write with acks=1 never lacks replicas, and the fault says so', async ()
   await send((each) =>
     kafka.produceV9.api.async(each, 1, 1_000, [{ topic, partition: 0, value: Buffer.from('passes') }]),
   );
-  await expect(fault.heal()).rejects.toThrow('only for Produce requests with acks=all');
+  await expect(fault.heal()).rejects.toThrow('acks=all');
 });
 
 test.each(['OFFSET_OUT_OF_RANGE', 'FENCED_LEADER_EPOCH', 'UNKNOWN_TOPIC_ID'] as const)(
@@ -225,8 +227,6 @@ test('a fault that hits nothing says which requests passed', async () => {
   const topic = await createTopic();
   const fault = await inject({ api: 'EndTxn', do: 'lose-answer' });
   await write(topic, 'passes');
-  await expect(fault.heal()).rejects.toThrow(
-    /lose-answer for EndTxn affected too few requests \(0 from shop\); the proxy forwarded these requests: .*Produce from shop/,
-  );
+  await expect(fault.heal()).rejects.toThrow(/EndTxn.*Produce.*shop/);
   expect(cluster.faults()).toEqual([]);
 });

@@ -40,7 +40,8 @@ test('a secure cluster refuses strangers, each with its own error', async () => 
   using files = writeClientFiles(cluster.access);
   const project = await runInit(bootstrapServers[0]!, files.properties!);
   expect(project.options).toMatchObject({ brokers: 1, security: 'SASL_SSL:SCRAM-SHA-512' });
-  expect(project.all).toContain('Not checked: your broker settings');
+  // origin.json has the gap: this login may not read the settings of brokers.
+  expect(project.all).toMatch(/"needs":\s*"permissions"/);
   expect(project.all).toContain('Topic: orders\tPartitionCount: 1\tReplicationFactor: 1');
   expect(project.all).not.toContain(login.password);
 });

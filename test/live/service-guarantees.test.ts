@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import type { MeasuredService } from '../../src/features/service/measure/schema.ts';
 import { findBuiltInService } from '../../src/features/service/run/built-in/index.ts';
 import { type RecordFunctions, type ServiceTestOptions, startCluster } from '../../src/index.ts';
 
@@ -37,6 +38,10 @@ const start = (name: string, options: Partial<ServiceTestOptions> = {}) =>
     ...options,
   });
 
+const harms = ['lost', 'malformed', 'duplicated', 'reordered', 'aborted'] as const;
+/** The worst one, because a loss can come with duplicates. */
+const findHarm = (service: MeasuredService) => harms.find((harm) => service[harm]);
+
 test('each planted error is found, and a correct service raises no alarm', async () => {
   const { command } = await findBuiltInService('kafkajs-transactions').prepare(() => {});
   // Cold brokers that still create their internal topics are too slow for six services at once.
@@ -60,14 +65,23 @@ test('each planted error is found, and a correct service raises no alarm', async
       each.result('exactly-once'),
     ),
   );
-  expect(results.map(({ answer }) => answer)).toEqual([
-    expect.stringMatching(/^exactly once in this run: [\d,]+ inputs, in order for each key$/),
-    expect.stringMatching(/^lost \d+ of [\d,]+ inputs, all sent between/),
-    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs appeared in the output twice$/),
-    expect.stringMatching(/^3 inputs of an aborted transaction appeared in the output/),
-    expect.stringMatching(/^out of order: /),
-    expect.stringMatching(/^wrong output: key-[\d-]+: \d+ instead of \d+/),
+  const answers = results.map(({ answer }) => answer).join('\n');
+  expect(results.slice(0, -1).map(findHarm), answers).toEqual([
+    undefined,
+    'lost',
+    'duplicated',
+    'aborted',
+    'reordered',
   ]);
+  expect(results, answers).toMatchObject([
+    { state: 'caught-up', violations: 0, reordered: 0 },
+    { state: 'caught-up' },
+    { state: 'caught-up', maxCopies: 2 },
+    { state: 'caught-up', aborted: 3 },
+    { state: 'caught-up' },
+    { state: 'caught-up', problems: expect.arrayContaining([expect.stringMatching(/^key-/)]) },
+  ]);
+  expect(results[0]!.inputs).toBeGreaterThan(0);
 });
 
 test('a duplicate that comes seconds after the last output is found, and so are values that become empty', async () => {
@@ -82,48 +96,6 @@ test('a duplicate that comes seconds after the last output is found, and so are 
   await Promise.all(services.map((each) => each.untilFlowing()));
 
   const results = await Promise.all(services.map((each) => each.result('exactly-once')));
-  expect(results.map(({ answer }) => answer)).toEqual([
-    expect.stringMatching(/^at least once: \d+ of [\d,]+ inputs appeared in the output twice$/),
-    expect.stringMatching(/^wrong output: \d+ of [\d,]+ inputs appeared with an empty value$/),
-  ]);
-});
-
-test('the warm-up names the function that describes an application, and that function works', async () => {
-  using warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  const quick = { rate: 40, patienceMs: 10_000 };
-  const describe = (flaw: string, record: RecordFunctions) =>
-    start(`described-${flaw}`, { ...quick, start: commandOf(flaw), record });
-
-  await Promise.all([
-    start('fans-out', quick),
-    start('envelope', quick),
-    expect(start('dead-letters', quick)).rejects.toThrow(
-      /^before any fault, \d+ of \d+ inputs did not appear .* write a "leavesOut" function/,
-    ),
-  ]);
-  await cluster.reset();
-  const described = await Promise.all([
-    describe('fans-out', { find: ({ value }) => /^invoice .*/.exec(String(value))?.[0] }),
-    describe('envelope', { find: ({ value }) => JSON.parse(String(value)).after.id }),
-    describe('dead-letters', { leavesOut: ({ id }) => Number(id) % 20 === 0 }),
-  ]);
-
-  const said = warnings.mock.calls
-    .map(([warning]) => String(warning))
-    .filter((text) => text.startsWith('service with output in'));
-  expect(said.sort()).toEqual([
-    expect.stringMatching(
-      /^service with output in envelope-out: .* as in an envelope .* write a "find" function/,
-    ),
-    expect.stringMatching(
-      /^service with output in fans-out-out: .* had several outputs; .* set --results \d-per-input/,
-    ),
-  ]);
-  const results = await Promise.all(described.map((each) => each.result('exactly-once')));
-  expect(results.map(({ answer }) => answer)).toEqual([
-    // A function that picks one of several outputs cannot see the loss of the others.
-    expect.stringMatching(/^wrote at least one output for each of \d+ inputs$/),
-    expect.stringMatching(/^exactly once in this run/),
-    expect.stringMatching(/^exactly once in this run/),
-  ]);
+  expect(results.map(findHarm)).toEqual(['duplicated', 'malformed']);
+  expect(results).toMatchObject([{ maxCopies: 2 }, { defect: 'empty-value', lost: 0 }]);
 });

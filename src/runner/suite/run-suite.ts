@@ -63,6 +63,9 @@ export interface SuiteReporter {
 
 const maxAttempts = 2;
 
+export const interruptionReason = 'kafka-chaos was interrupted during this run';
+export const fullDiskReason = 'the disk that holds the results is full';
+
 /**
  * @returns a result for every planned run that was needed, in the order of the plan
  * @throws UsageError if no run could start because what was requested is invalid
@@ -139,8 +142,8 @@ export async function runSuite(
         usageError ??= cause;
         invalid.add(each);
       }
-      if (isDiskFull(cause)) stopReason = `the disk that holds the results is full (${description.folder})`;
-      const reason = signal.aborted ? 'kafka-chaos was interrupted during this run' : maskText(cause.message);
+      if (isDiskFull(cause)) stopReason = `${fullDiskReason} (${description.folder})`;
+      const reason = signal.aborted ? interruptionReason : maskText(cause.message);
       return { ...description, outcome: 'not run', reason, tookMs: getTookMs() };
     } finally {
       display.end();

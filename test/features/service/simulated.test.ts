@@ -1,7 +1,7 @@
 /** The whole check of a service, with topics in memory and a simulated clock. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { describeService } from '../../../src/features/service/answer.ts';
-import type { ServiceRecord } from '../../../src/features/service/run/records.ts';
+import type { RecordFunctions, ServiceRecord } from '../../../src/features/service/run/records.ts';
 import type { ServiceOptions } from '../../../src/features/service/run/service-options.ts';
 import type { RawRecord } from '../../../src/kafka/requests/record-batches.ts';
 import { type Application, passTime, simulate, type World } from './simulation.ts';
@@ -38,6 +38,10 @@ const text = (value: string) => ({ value: Buffer.from(value) });
 const copy: Application = (input, { write }) => write(input);
 const fanOut: Application = ({ value }, { write }) => {
   for (const kind of ['invoice', 'audit']) write(text(`${kind} ${value}`));
+};
+const wrap: Application = ({ value }, { write }) => {
+  const { id } = JSON.parse(String(value));
+  write(text(`{"before":${id - 1},"after":${id}}`));
 };
 /** Copies until the fault. */
 const changeTo =
@@ -118,14 +122,7 @@ test.each<[string, Application, RegExp]>([
     fanOut,
     /^before any fault, (\d+) of \1 inputs had several outputs; .* --results 2-per-input$/,
   ],
-  [
-    'wraps its records',
-    ({ value }, { write }) => {
-      const { id } = JSON.parse(String(value));
-      write(text(`{"before":${id - 1},"after":${id}}`));
-    },
-    /^before any fault, .* as in an envelope .* "find" function/,
-  ],
+  ['wraps its records', wrap, /^before any fault, .* as in an envelope .* "find" function/],
   [
     'sends 5 % to a dead-letter topic',
     (input, { write }) => input.offset % 20 === 0 || write(input),
@@ -137,6 +134,28 @@ test.each<[string, Application, RegExp]>([
     message: expect.stringMatching(message),
   });
 });
+
+test.each<[string, Application, RecordFunctions, RegExp]>([
+  [
+    'fans out',
+    fanOut,
+    { find: ({ value }) => /^invoice .*/.exec(String(value))?.[0] },
+    // A function that picks one of several outputs cannot see the loss of the others.
+    /^wrote at least one output for each of \d+ inputs$/,
+  ],
+  ['wraps its records', wrap, { find: ({ value }) => JSON.parse(String(value)).after }, /^exactly once/],
+  [
+    'filters its inputs',
+    (input, { write }) => JSON.parse(String(input.value)).id % 20 === 0 || write(input),
+    { leavesOut: ({ id }) => Number(id) % 20 === 0 },
+    /^exactly once/,
+  ],
+])(
+  'an application that %s passes with the function that describes it',
+  async (_, application, record, answer) => {
+    expect(await judge(application, { record })).toMatch(answer);
+  },
+);
 
 test('an application may fan out if at least once is expected', async () => {
   expect(await judge(fanOut, { expect: 'at-least-once' })).toMatch(/^before any fault, .*\nat least once: /);
