@@ -8,6 +8,10 @@ import type { ClusterDescription } from '../../model/cluster/description.ts';
 import { unknownRelease } from '../../model/cluster/mode.ts';
 import { hasTopicId } from '../../model/cluster/partitions.ts';
 
+/** The subjects of gaps. */
+export const withoutTopicIds = 'whether a topic was deleted and created again';
+export const withoutReleases = 'whether all brokers run the same version';
+
 /** @returns both descriptions without the parts that either of them lacks, and these parts */
 export function keepComparable(
   before: ClusterDescription,
@@ -34,12 +38,12 @@ export function keepComparable(
   const unsupported: Gap[] = Array.from(reasons, ([subject, reason]) => ({ subject, reason }));
   if (before.topics.some(({ name }) => withoutId.has(name)))
     unsupported.push({
-      subject: 'whether a topic was deleted and created again',
+      subject: withoutTopicIds,
       reason: 'the brokers do not report topic ids',
     });
   if (after.brokers.values().some(({ release }) => release === unknownRelease))
     unsupported.push({
-      subject: 'whether all brokers run the same version',
+      subject: withoutReleases,
       reason: 'their requests match no known release of Apache Kafka',
     });
   return { before: reduce(before), after: reduce(after), unsupported };

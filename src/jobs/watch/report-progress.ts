@@ -4,6 +4,8 @@ import { getThresholdNs } from '../../model/history/measures/windows.ts';
 import { describeEvent } from '../../reports/terminal.ts';
 import type { RunReporter } from '../../runner/run.ts';
 
+export const outlastingMessage = 'waiting for your command to exit; its effects are no longer measured';
+
 /** The answer has these. */
 const unreportedKinds = ['change-ended', 'inventory', 'operator-warning'];
 

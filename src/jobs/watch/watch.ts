@@ -18,7 +18,7 @@ import { operatorBeginsWithinMs } from './follow-operator.ts';
 import { restartBeginsWithinMs } from './follow-restarts.ts';
 import { marksVariable } from './marks.ts';
 import { announceWatch, planWatch, type WatchRequest } from './plan.ts';
-import { reportProgress } from './report-progress.ts';
+import { outlastingMessage, reportProgress } from './report-progress.ts';
 import { ignoresHangup, type RunningCommand, requireProgram, startCommand } from './user-command.ts';
 import { type Changer, type Ending, watchChange } from './watch-change.ts';
 
@@ -180,8 +180,7 @@ function controlChange(
    * @returns its exit status
    */
   const outlastCommand = async () => {
-    if (command !== undefined && phase === 'change')
-      say('waiting for your command to exit; its effects are no longer measured');
+    if (command !== undefined && phase === 'change') say(outlastingMessage);
     return (await commandEnding?.catch(() => undefined))?.exitStatus;
   };
   return { changer, onSignal, interruption: interruption.signal, outlastCommand };

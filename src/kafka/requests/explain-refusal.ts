@@ -12,6 +12,9 @@ const needsCertificate: Explain = ({ tls }) =>
     ? 'requires a client certificate, but none is configured (ssl.keystore.location)'
     : 'rejected the client certificate (ssl.keystore.location)';
 
+export const tokenRejection =
+  "rejected the token (the broker's log has the reason, such as a wrong audience, issuer or permission)";
+
 /** By Node's and Kafka's names of the errors. */
 const explanations: Readonly<Record<string, Explain>> = {
   CERT_HAS_EXPIRED: () => 'has an expired certificate',
@@ -34,9 +37,7 @@ const explanations: Readonly<Record<string, Explain>> = {
   UNSUPPORTED_SASL_MECHANISM: (access) =>
     `does not have the SASL mechanism ${getMechanism(access)} enabled (sasl.mechanism)`,
   SASL_AUTHENTICATION_FAILED: ({ login }) =>
-    login === undefined
-      ? "rejected the token (the broker's log has the reason, such as a wrong audience, issuer or permission)"
-      : `rejected the password for ${login.username}`,
+    login === undefined ? tokenRejection : `rejected the password for ${login.username}`,
   NO_TOKEN: (_, error) => `requires a token, but ${findRoot(error).message}`,
   UNSUPPORTED_VERSION: (_, { message }) => message.replace(/^the broker /, ''),
   ILLEGAL_SASL_STATE: (access) =>

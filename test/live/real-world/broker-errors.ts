@@ -11,7 +11,7 @@ const betweenBrokers = [
   // A new controller of Kafka 2.4 tries to elect preferred leaders that are not in sync yet.
   /Failed to elect leader .* under strategy PreferredReplicaPartitionLeaderElectionStrategy/,
   // If the killed broker was the controller, its successor first announces the partitions of the dead leader.
-  /Received LeaderAndIsrRequest .* cannot become follower since the new leader -1 is unavailable/,
+  /Received LeaderAndIsrRequest .* cannot become follower .* leader -1 is unavailable/,
 ];
 
 /**

@@ -4,9 +4,12 @@
  * about the behaviour of any real service.
  */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { withoutReleases, withoutTopicIds } from '../../../src/jobs/watch/comparable.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { sendRequest } from '../../../src/kafka/requests/apis.ts';
+import type { ClusterPart } from '../../../src/model/cluster/description.ts';
 import { listBrokerErrors } from './broker-errors.ts';
+import { hasPassed, listFailedChecks, listTruncatedTopics } from './checks.ts';
 import { findFreePort, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { type Limits, type Service, startRequestFilter } from './request-filter.ts';
 import { runCli, runWatch } from './run-cli.ts';
@@ -71,9 +74,16 @@ afterAll(() => stack.disposeAsync());
 async function watch(limits: Limits, change: () => Promise<void>, options: string[] = []) {
   service.limits = limits;
   const { readRun, text } = await runWatch(kafka.folder, [address, ...options], change);
-  const { decision, safety } = readRun();
-  expect(safety.acknowledged).toBeGreaterThan(0);
-  return { ...decision!, gaps: decision!.notChecked.map(({ subject }) => subject), text };
+  const run = readRun();
+  expect(run.safety.acknowledged).toBeGreaterThan(0);
+  const { unsupported = [], findings } = run.change!;
+  return {
+    run,
+    text,
+    verdict: run.decision!.verdict,
+    notCompared: unsupported.map(({ subject }) => subject),
+    notChecked: findings.filter(({ state }) => state === 'not-checked').map(({ statement }) => statement),
+  };
 }
 
 const restart = async () => {
@@ -81,8 +91,7 @@ const restart = async () => {
   await kafka.brokers[1]!.start();
   await shop.waitUntilInSync();
 };
-const withoutIds = 'whether a topic was deleted and created again';
-const withoutVersion = 'whether all brokers run the same version';
+const alwaysLacking = ['SCRAM users', withoutTopicIds, withoutReleases];
 
 test('with leader epochs, a restart is a Go that covers the records', async () => {
   await using admin = openAdmin({ bootstrapServers: kafka.bootstrapServers }, 'operator');
@@ -92,27 +101,23 @@ test('with leader epochs, a restart is a Go that covers the records', async () =
     sendRequest(connection, 'AlterClientQuotas', [{ entities, ops }], false),
   );
 
-  const { verdict, gaps, proved, text } = await watch(large, restart);
-  expect([verdict, gaps]).toEqual(['go', ['SCRAM users', withoutIds, withoutVersion]]);
-  expect(proved).toContain('no records lost in 2 topics');
-  expect(text).toContain('2 topics, 1 group, 1 quota');
+  const { run, text, ...result } = await watch(large, restart);
+  expect(result).toEqual({ verdict: 'go', notCompared: alwaysLacking, notChecked: [] });
+  expect(hasPassed(run, 'topic-records')).toBe(true);
+  expect(text).toMatch(/\b1 quota/);
   expect(text).not.toContain('ZooKeeper');
   expect((await shop.administer((each) => each.listGroups())).groups).toMatchObject([{ groupId: 'billing' }]);
 });
 
 test('without leader epochs, a restart is a Go that claims nothing about the records', async () => {
-  const { verdict, gaps, proved } = await watch(small, restart);
-  expect(verdict).toBe('go');
-  expect(gaps).toEqual([
-    'the records of your topics',
-    'the test records on followers',
-    'ACLs',
-    'quotas',
-    'SCRAM users',
-    withoutIds,
-    withoutVersion,
-  ]);
-  expect(proved.join()).not.toMatch(/no records lost in/);
+  const { run, text, ...result } = await watch(small, restart);
+  expect(result, text).toEqual({
+    verdict: 'go',
+    notCompared: ['ACLs', 'quotas', ...alwaysLacking],
+    // Those of the team's topics, and the test records on followers.
+    notChecked: ['topic-records', 'topic-records'],
+  });
+  expect(hasPassed(run, 'topic-records')).toBeNull();
 });
 
 test('with only the requests for records, an existing topic is enough, and a loss is still a No-go', async () => {
@@ -121,37 +126,22 @@ test('with only the requests for records, an existing topic is enough, and a los
     await shop.administer((admin) => admin.deleteTopics({ topics: ['archive'] }));
     await shop.createTopic('archive');
   };
-  const { verdict, reasons, gaps } = await watch({ ...records, Metadata: 7, Produce: 3 }, recreate, [
-    '--topic',
-    'probe',
-  ]);
-  expect([verdict, reasons]).toEqual([
-    'no-go',
-    [expect.stringMatching(/^topic archive lost at least \d+ records/)],
-  ]);
-  expect(gaps).toEqual(
-    expect.arrayContaining([
-      'your consumer groups',
-      'settings of topics',
-      'settings of brokers',
-      'committed offsets',
-    ]),
-  );
+  const limits = { ...records, Metadata: 7, Produce: 3 };
+  const { run, verdict, notCompared, notChecked } = await watch(limits, recreate, ['--topic', 'probe']);
+  expect([verdict, listFailedChecks(run)]).toEqual(['no-go', ['topic-records']]);
+  expect(listTruncatedTopics(run)).toEqual(['archive']);
+  expect(notChecked).toContain('groups-resume');
+  const lacking: ClusterPart[] = ['settings of topics', 'settings of brokers', 'committed offsets'];
+  expect(notCompared).toEqual(expect.arrayContaining(lacking));
 });
 
-test.each<[Limits, string]>([
-  [{ ...small, Metadata: 3 }, 'does not support Metadata requests in version 4, 7, 8, 10 or 12'],
-  [
-    { ...small, ListOffsets: undefined },
-    'do not support ListOffsets requests, which kafka-chaos needs to measure outages',
-  ],
-  [
-    { ...small, DeleteTopics: undefined },
-    'do not support DeleteTopics requests, which kafka-chaos needs for a temporary test topic; specify an empty topic with --topic',
-  ],
-])('names the request without which it cannot start: %$', async (limits, sentence) => {
+test.each<[Limits, RegExp]>([
+  [{ ...small, Metadata: 3 }, /Metadata.*\b4, 7, 8\b/],
+  [{ ...small, ListOffsets: undefined }, /ListOffsets/],
+  [{ ...small, DeleteTopics: undefined }, /DeleteTopics.*--topic/],
+])('names the request without which it cannot start: %$', async (limits, request) => {
   service.limits = limits;
   const { status, text } = await runCli(kafka.folder, ['watch', address, '--dry-run']);
-  expect(text).toContain(sentence);
+  expect(text).toMatch(request);
   expect(status).toBe(64);
 });

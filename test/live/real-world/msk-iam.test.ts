@@ -11,6 +11,7 @@ import { ensurePrograms } from '../../../src/drivers/docker/engine/install.ts';
 import { runMaven } from '../../../src/drivers/docker/images/maven.ts';
 import { createAuthority } from '../../../src/drivers/docker/security/certificates.ts';
 import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
+import { tokenRejection } from '../../../src/kafka/requests/explain-refusal.ts';
 import { fetchKafka, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { createTeamTopic } from './team-topic.ts';
 import { createUserFolder } from './user-folder.ts';
@@ -116,13 +117,14 @@ describe('a broker that checks the signature', () => {
       ...args,
     );
     expect(user.findLeaks([variables.AWS_SECRET_ACCESS_KEY, tokenStart])).toEqual([]);
-    return ended;
+    return { ...ended, readRun: user.readRun };
   }
 
   test('lets watch in', async () => {
-    const { text } = await watch(aws, clientConfig, '--for', '5s', '--out', 'results');
-    expect(text).toMatch(/[1-9]\d* acknowledged, 0 lost/);
-    expect(text).toContain('No change');
+    const { status, readRun } = await watch(aws, clientConfig, '--for', '5s', '--out', 'results');
+    const { decision, safety } = readRun('results');
+    expect([status, decision?.verdict, safety.lost]).toEqual([2, 'no change', 0]);
+    expect(safety.acknowledged).toBeGreaterThan(0);
   });
 
   test("accepts the token of AWS's Java library, from a command", async () => {
@@ -135,7 +137,7 @@ describe('a broker that checks the signature', () => {
     ['region', { AWS_REGION: 'us-east-1' }],
   ])('refuses a wrong %s', async (_, wrong) => {
     const { status, text } = await watch({ ...aws, ...wrong }, clientConfig);
-    expect(text).toContain(`${address} rejected the token`);
+    expect(text).toContain(`${address} ${tokenRejection}`);
     expect(status).toBe(64);
   });
 });

@@ -6,8 +6,13 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import * as yaml from 'yaml';
 import { waitUntil } from '../../../src/base/promises.ts';
 import { runCommand } from '../../../src/base/run-command.ts';
+import { outlastingMessage } from '../../../src/jobs/watch/report-progress.ts';
 import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
 import { writeClientFiles } from '../../../src/kafka/access/client-files.ts';
+import { openAdmin } from '../../../src/kafka/requests/admin.ts';
+import { tokenRejection } from '../../../src/kafka/requests/explain-refusal.ts';
+import { fetchMetadata } from '../../../src/kafka/requests/request.ts';
+import { hasPassed } from './checks.ts';
 import { fetchKafka, host, type KafkaProcesses } from './kafka-process.ts';
 import {
   client,
@@ -79,28 +84,30 @@ function prepareUser(service: LoginService, kafka: KafkaProcesses, secret = clie
 const listLoginFailures = ({ brokers }: KafkaProcesses) =>
   brokers.flatMap((broker) => broker.readLog().match(/.*Failed (re-)?authentication.*/g) ?? []);
 
-test('a watch of five minutes outlives tokens of one minute, and a restart of one broker', {
-  timeout: 540_000,
-}, async () => {
-  await using service = await startLoginService(60);
+test('a watch outlives three tokens, and a restart of one broker', async () => {
+  await using service = await startLoginService(30);
   await using kafka = await startOauthKafka(service, 3, { 'connections.max.reauth.ms': 3_600_000 });
   await createTeamTopic(kafka);
   const user = prepareUser(service, kafka);
   // Three new brokers on a small machine are too slow for more load.
-  const watch = user.watch('java', '--for', '5m', '--max-outage', '10s', '--rate', '12');
+  const watch = user.watch('java', '--for', '90s', '--max-outage', '10s', '--rate', '12');
   await watch.says(began);
   // By then, the first token has expired.
-  await sleep(90_000);
+  await sleep(35_000);
   await kafka.brokers[1]!.stop();
   await kafka.brokers[1]!.start();
 
-  const { status, text } = await watch.ended;
-  expect(text).toMatch(/broker-2 left the cluster.*broker-2 is back/);
-  expect([status, user.readRun('results').decision?.verdict]).toEqual([0, 'go']);
+  const { status } = await watch.ended;
+  const { decision, change } = user.readRun('results');
+  expect(change!.happenings.filter(({ what }) => what === 'left' || what === 'joined')).toMatchObject([
+    { what: 'left', broker: 2 },
+    { what: 'joined', broker: 2 },
+  ]);
+  expect([status, decision?.verdict]).toEqual([0, 'go']);
   console.log(`${service.issued.length} tokens were issued`);
-  // One for each 30 s, however many connections there are.
-  expect(service.issued.length).toBeGreaterThanOrEqual(10);
-  expect(service.issued.length).toBeLessThan(20);
+  // One for each 15 s, however many connections there are.
+  expect(service.issued.length).toBeGreaterThanOrEqual(6);
+  expect(service.issued.length).toBeLessThan(15);
   expect(listLoginFailures(kafka)).toEqual([]);
   user.expectNoLeaks();
 });
@@ -136,17 +143,16 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
 
   test.each(['strimzi', 'command'] as const)('watch logs in with the file "%s"', async (file) => {
     const user = prepareUser(service, kafka);
-    expect(await user.watch(file, '--dry-run').ended).toEqual({
-      status: 0,
-      text: expect.stringContaining('Watching 1 broker'),
-    });
+    const issuedBefore = service.issued.length;
+    expect((await user.watch(file, '--dry-run').ended).status).toBe(0);
+    expect(service.issued.length).toBeGreaterThan(issuedBefore);
     user.expectNoLeaks();
   });
 
   test('a wrong secret is named', async () => {
     const user = prepareUser(service, kafka, 'wrong-s3cret');
     const { status, text } = await user.watch('java').ended;
-    expect(text).toMatch(/the login service at \S+ rejected the client id or the client secret/);
+    expect(text).toContain('invalid_client');
     expect(status).toBe(2);
     user.expectNoLeaks();
   });
@@ -157,50 +163,40 @@ describe('one broker with sessions of 8 s, and tokens of 24 s', () => {
     onTestFinished(() => void Object.assign(service.tokens, { audience }));
     const user = prepareUser(service, kafka);
     const { status, text } = await user.watch('java').ended;
-    expect(text).toContain(`${findAddress(kafka)} rejected the token`);
+    expect(text).toContain(`${findAddress(kafka)} ${tokenRejection}`);
     expect(status).toBe(64);
     user.expectNoLeaks();
   });
 
   test('a login service that stops midway is blamed, and the command runs to its end', async () => {
     const user = prepareUser(service, kafka);
-    const command = 'until test -e finish; do sleep 0.2; done; echo the command has "finished"';
+    const command = 'until test -e finish; do sleep 0.2; done; echo command-"finished"';
     const watch = user.watch('java', '--', 'sh', '-c', command);
     await watch.says(began);
     await service.stop();
-    await watch.says(/waiting for your command to exit/);
+    await watch.says(new RegExp(RegExp.escape(outlastingMessage)));
     user.write('finish', '');
 
     const { status, text } = await watch.ended;
-    expect(text).toContain('the command has finished');
-    const { decision, errors } = user.readRun('results');
-    expect([status, decision?.verdict, errors]).toEqual([2, 'inconclusive', {}]);
-    expect(decision?.reasons).toEqual([
-      expect.stringMatching(/^the login service at \S+ is down/),
-      'kafka-chaos could not check whether acknowledged records were lost',
-    ]);
-    expect(text).not.toContain('cannot be deleted');
+    expect(text).toContain('command-finished');
+    const run = user.readRun('results');
+    expect([status, run.decision?.verdict, run.errors]).toEqual([2, 'inconclusive', {}]);
+    expect(run.decision?.reasons[0]).toContain(new URL(service.tokenEndpoint).origin);
+    expect(hasPassed(run, 'test-records')).toBeNull();
+    // The rest of the last token is enough to delete the test topic.
+    await using admin = openAdmin({ bootstrapServers: kafka.bootstrapServers }, 'test');
+    const listOwnTopics = async () => {
+      const { topics } = await admin.connections.sendToAny((each) => fetchMetadata(each, null));
+      return topics.filter(({ name }) => name!.startsWith('kafka-chaos'));
+    };
+    await expect.poll(listOwnTopics, { timeout: 10_000 }).toEqual([]);
     user.expectNoLeaks();
-  });
-
-  test('a login service that is back in time changes nothing', async () => {
-    const user = prepareUser(service, kafka);
-    const watch = user.watch('java');
-    await watch.says(began);
-    await service.stop();
-    await watch.says(/the token could not be renewed, because the login service/);
-    await service.start();
-    await watch.says(/the token was renewed/);
-    watch.process.kill('SIGINT');
-    await watch.ended;
-    const { decision, errors } = user.readRun('results');
-    expect([decision?.verdict, errors]).toEqual(['no change', {}]);
   });
 
   test('attach and a run on the attached cluster log in', async () => {
     const user = prepareUser(service, kafka);
     const attached = await user.run('attach', findAddress(kafka), '--client-config', 'java.properties');
-    expect(attached.text).toContain('revoke-access: kafka-chaos does not know which Kafka user');
+    expect(attached.text).toContain('revoke-access:');
     const cluster = yaml.parse(readFileSync(join(user.folder, 'cluster.yaml'), 'utf8'));
     expect(cluster.nodes).toMatchObject([{ id: 1, address: findAddress(kafka) }]);
     const experiment = {

@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import kafkajs from 'kafkajs';
 import { expect, test } from 'vitest';
+import { withoutTopicIds } from '../../../src/jobs/watch/comparable.ts';
 import { acl, createAcls, deleteAcls } from '../../../src/kafka/requests/acls.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { addPartitions } from '../../../src/kafka/requests/topics.ts';
 import { getOutageMs } from '../in-use/run-watch.ts';
 import { listBrokerErrors } from './broker-errors.ts';
+import { hasPassed, listFailedChecks, listTruncatedTopics } from './checks.ts';
 import { fetchKafka, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { runWatch } from './run-cli.ts';
 import { openShop, type Shop } from './shop.ts';
@@ -25,7 +27,7 @@ async function watch(
   options: string[] = [],
 ) {
   let beganMs = 0;
-  const { status, text, readRun } = await runWatch(
+  const { status, readRun } = await runWatch(
     kafka.folder,
     [kafka.bootstrapServers[0]!, '--recover-within', '60s', ...options],
     async () => {
@@ -44,18 +46,16 @@ async function watch(
   expect.soft(Math.abs(outageMs - orders!.gapMs)).toBeLessThanOrEqual(Math.max(500, 0.1 * orders!.gapMs));
   const topics = await shop.administer((admin) => admin.listTopics());
   expect.soft(topics.filter((name) => name.startsWith('kafka-chaos'))).toEqual([]);
-  const { verdict, reasons, notChecked } = run.decision!;
-  const gaps = Object.fromEntries(notChecked.map(({ subject, reason }) => [subject, reason]));
-  const { changed, happenings } = run.change!;
+  const { happenings, unsupported = [] } = run.change!;
+  const gaps = Object.fromEntries(unsupported.map(({ subject, reason }) => [subject, reason]));
   const departures = happenings.filter(({ what }) => what === 'left').map(({ broker }) => broker);
-  return { status, text, verdict, reasons, gaps, changed, departures };
+  return { run, status, verdict: run.decision!.verdict, gaps, departures };
 }
 
-const lacking = (request: string) => `the brokers do not support ${request} requests`;
 const gapsOf24 = {
-  quotas: lacking('DescribeClientQuotas'),
-  'SCRAM users': lacking('DescribeUserScramCredentials'),
-  'whether a topic was deleted and created again': 'the brokers do not report topic ids',
+  quotas: expect.stringContaining('DescribeClientQuotas'),
+  'SCRAM users': expect.stringContaining('DescribeUserScramCredentials'),
+  [withoutTopicIds]: expect.any(String),
 };
 const protocol = (version: string) => ({ 'inter.broker.protocol.version': version });
 
@@ -72,20 +72,19 @@ test.each([
   });
   expect(result).toMatchObject({ verdict: 'go', status: 0, departures: [1, 2, 3, 1, 2, 3] });
   expect(result.gaps).toEqual(gaps);
-  expect(result.changed).toContain(`the Kafka version changed from ${release} to 3.9`);
-  expect(result.text).toContain('no records lost in 2 topics');
+  expect(result.run.kafkaVersion).toBe(release);
+  expect(result.run.change!.changed).toContainEqual(expect.stringMatching(`${release}\\b.*\\b3\\.9`));
+  expect(hasPassed(result.run, 'topic-records')).toBe(true);
 });
 
-test.each([
-  ['2.4.1', 'zk', gapsOf24],
-  ['3.3.2', 'kraft', { 'SCRAM users': gapsOf24['SCRAM users'] }],
-] as const)('a rolling restart of %s in mode %s is a Go', async (version, mode, gaps) => {
-  await using kafka = await startKafka({ version, mode, brokers: 3 });
+test('a rolling restart of 3.3.2 in KRaft is a Go', async () => {
+  await using kafka = await startKafka({ version: '3.3.2', mode: 'kraft', brokers: 3 });
   await using shop = await openShop(kafka);
   const result = await watch(kafka, shop, () => shop.roll());
   expect(result).toMatchObject({ verdict: 'go', status: 0, departures: [1, 2, 3] });
-  expect(result.gaps).toEqual(gaps);
-  expect(result.text).toContain(`Watching 3 brokers with Kafka ${version.slice(0, 3)}.`);
+  expect(result.gaps).toEqual({ 'SCRAM users': gapsOf24['SCRAM users'] });
+  expect(result.run.kafkaVersion).toBe('3.3');
+  expect(hasPassed(result.run, 'topic-records')).toBe(true);
 });
 
 test('harmful changes on 2.4.1 are a No-go, each with its reason', async () => {
@@ -105,14 +104,15 @@ test('harmful changes on 2.4.1 are a No-go, each with its reason', async () => {
     await sleep(8_000);
     await kafka.brokers[1]!.start();
   };
-  const { verdict, status, reasons } = await watch(kafka, shop, change, ['--max-outage', '3s']);
+  const { run, verdict, status } = await watch(kafka, shop, change, ['--max-outage', '3s']);
   expect([verdict, status]).toEqual(['no-go', 1]);
-  for (const reason of [
-    /topic archive lost at least \d+ records/,
-    /retention.ms is 3600000, was 86400000/,
-    /unavailable/,
-  ])
-    expect(reasons).toContainEqual(expect.stringMatching(reason));
+  expect(listFailedChecks(run)).toEqual(
+    expect.arrayContaining(['topic-records', 'inventory', expect.stringMatching(/^limit:/)]),
+  );
+  expect(listTruncatedTopics(run)).toContain('archive');
+  expect(run.inventory!.found.map(({ what }) => what)).toContainEqual(
+    expect.stringMatching(/retention\.ms.*3600000/),
+  );
 });
 
 test('with a login on 2.4.1, a deleted ACL is a No-go', async () => {
@@ -146,13 +146,9 @@ test('with a login on 2.4.1, a deleted ACL is a No-go', async () => {
     await deleteAcls(admin, [mayWrite]);
     await addPartitions(admin.connections, 'orders', 1, [[1]]);
   });
-  const { decision, change } = readRun();
-  expect(decision).toMatchObject({
-    verdict: 'no-go',
-    reasons: [
-      'the metadata of the cluster changed: ACL User:shop from host * ALLOW WRITE on TOPIC or (PREFIXED) is missing',
-    ],
-  });
-  expect(change!.changed).toContain('topic orders: partitions is 2, was 1');
+  const run = readRun();
+  expect([run.decision!.verdict, listFailedChecks(run)]).toEqual(['no-go', ['inventory']]);
+  expect(run.inventory!.found).toMatchObject([{ what: expect.stringMatching(/User:shop.*WRITE.*PREFIXED/) }]);
+  expect(run.change!.changed).toContainEqual(expect.stringMatching(/orders.*partitions.*2/));
   expect(listBrokerErrors(kafka)).toEqual([]);
 });

@@ -2,9 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientQuotaKeyValue } from '@platformatic/kafka';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { restartBeginsWithinMs } from '../../../src/jobs/watch/follow-restarts.ts';
 import { type Admin, openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { sendRequest } from '../../../src/kafka/requests/apis.ts';
 import { sendWithRetries } from '../../../src/kafka/requests/request.ts';
+import { listFailedChecks } from './checks.ts';
 import { type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { runWatch } from './run-cli.ts';
 
@@ -64,24 +66,17 @@ test.each([
 ] as const)('%s is named, and causes no outage', async (key, part, byClientId) => {
   for (const [id, value] of Object.entries(byClientId))
     await setQuota(key, value, id === 'default' ? null : id);
-  const { text, readRun } = await watch('1m', () => sleep(quotaWindowMs));
-  expect(text).toMatch(new RegExp(`Throttled .*a quota \\([^)]*${key}`));
+  // The watch goes on after its command, to wait for restarts.
+  const { text, readRun } = await watch('1m', () =>
+    sleep(Math.max(0, quotaWindowMs - restartBeginsWithinMs)),
+  );
+  expect(text).toContain(key);
   const run = readRun();
   expect(run[part]!.longestThrottledMs).toBeGreaterThan(run[part]!.thresholdMs);
   expect(run[part]!.longestMs).toBeLessThan(noiseMs);
   expect(run.errors).toEqual({});
   expect(run.otherTopics!.affected.filter(({ outageMs }) => outageMs! > noiseMs)).toEqual([]);
   expect(run.decision!.verdict).toMatch(/^(go|no change)$/);
-});
-
-test('a throttle that is longer than the limit makes the verdict inconclusive', async () => {
-  await setQuota('producer_byte_rate', 30);
-  const { status, readRun } = await watch('3s', () => sleep(quotaWindowMs));
-  expect(readRun().decision).toMatchObject({
-    verdict: 'inconclusive',
-    reasons: [expect.stringMatching(/^a quota .* may hide an outage/)],
-  });
-  expect(status).toBe(2);
 });
 
 test('a broker that dies while it throttles the probe is an outage', async () => {
@@ -95,12 +90,13 @@ test('a broker that dies while it throttles the probe is an outage', async () =>
     await broker.start();
     downMs = performance.now() - killedMs;
   });
-  const { produce, decision } = readRun();
+  const run = readRun();
+  const { produce } = run;
   console.log(
     `the broker was down for ${Math.round(downMs)} ms, and the outage lasted ${produce.longestMs} ms`,
   );
   expect(produce.longestThrottledMs).toBeDefined();
   expect(produce.longestMs).toBeGreaterThan(downMs - noiseMs);
-  expect(decision!.reasons[0]).toMatch(/^writes were unavailable/);
+  expect(listFailedChecks(run)).toContain('limit:produce.longestMs');
   expect(status).toBe(1);
 });

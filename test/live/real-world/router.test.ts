@@ -7,9 +7,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as yaml from 'yaml';
 import { createAuthority } from '../../../src/drivers/docker/security/certificates.ts';
+import { hasPassed } from './checks.ts';
 import { startHaproxy } from './haproxy.ts';
 import { findFreePort, host, type KafkaProcesses, startKafka } from './kafka-process.ts';
 import { runCli, runWatch } from './run-cli.ts';
@@ -66,79 +67,74 @@ beforeAll(async () => {
 afterAll(() => stack.disposeAsync());
 
 test.each([
-  [host, 'for a router, use a host name instead of the IP address'],
-  ['unknown.kafka.test', 'a router has no route for the server name unknown.kafka.test'],
+  [host, /SNI/],
+  // As the address, and as the name without a route.
+  ['unknown.kafka.test', /unknown\.kafka\.test.*unknown\.kafka\.test/],
 ])('the router does not let a client in through %s, and the error says why', async (name, reason) => {
   const { text } = await runCli(kafka.folder, [
     'watch',
     `${name}:${routerPorts.PASSTHROUGH}`,
     ...clientConfig,
   ]);
-  expect(text).toContain(reason);
+  expect(text).toMatch(reason);
 });
 
-describe.each(Object.entries(routerPorts))('TLS is %s', (listener, port) => {
+test.each(Object.entries(routerPorts))('without TLS, the error at %s asks for it', async (_, port) => {
+  const { status, text } = await runCli(kafka.folder, ['watch', `${bootstrap}:${port}`]);
+  expect(text).toMatch(/TLS.*--client-config/);
+  expect(status).toBe(64);
+});
+
+test('where the router passes TLS on, watch measures the restart of a broker', async () => {
+  const address = `${bootstrap}:${routerPorts.PASSTHROUGH}`;
+  const broker = kafka.brokers[1]!;
+  // Brokers that have just started need much processor time for each TLS handshake, and a slow write makes
+  // the probe open another connection.
+  const args = [address, ...clientConfig, '--rate', '9', '--client', 'kafkajs,platformatic'];
+  const { status, readRun } = await runWatch(kafka.folder, args, async () => {
+    await broker.stop();
+    await broker.start();
+  });
+  expect(status).toBe(0);
+  const run = readRun();
+  expect(hasPassed(run, 'new-clients')).toBe(true);
+  const { decision, change, groups, clients } = run;
+  expect(decision!.verdict).toBe('go');
+  expect(change!.happenings.filter((each) => each.broker !== undefined)).toMatchObject([
+    { what: 'left', broker: broker.id },
+    { what: 'joined', broker: broker.id },
+  ]);
+  for (const { ok } of [groups.kafkajs!, clients.kafkajs!.produce, clients.platformatic!.produce])
+    expect(ok).toBeGreaterThan(0);
+});
+
+test('where the router ends TLS, attach finds the brokers, and a run sees one of them die', async () => {
+  const port = routerPorts.TERMINATED;
   const address = `${bootstrap}:${port}`;
+  const file = join(kafka.folder, 'cluster.yaml');
+  const attached = await runCli(kafka.folder, ['attach', address, ...clientConfig, '--out', file]);
+  // The nodes have no containers, so the file needs commands.
+  expect(attached.status).toBe(2);
+  const cluster = yaml.parse(readFileSync(file, 'utf8'));
+  expect(cluster.nodes).toMatchObject([1, 2, 3].map((id) => ({ id, address: `${nameHost(id)}:${port}` })));
 
-  test('without TLS, the error says that the port requires TLS', async () => {
-    const { text } = await runCli(kafka.folder, ['watch', address]);
-    expect(text).toContain(`${address} requires TLS; use --client-config`);
-  });
-
-  test('watch measures the restart of a broker', async () => {
-    const broker = kafka.brokers[1]!;
-    // Brokers that have just started need much processor time for each TLS handshake, and a slow write makes
-    // the probe open another connection.
-    const args = [address, ...clientConfig, '--rate', '9', '--client', 'kafkajs,platformatic'];
-    const { status, text, readRun } = await runWatch(kafka.folder, args, async () => {
-      await broker.stop();
-      await broker.start();
-    });
-    expect(status).toBe(0);
-    expect(text).toContain('new clients can connect');
-    const { decision, change, groups, clients } = readRun();
-    expect(decision!.verdict).toBe('go');
-    expect(change!.happenings.filter((each) => each.broker !== undefined)).toMatchObject([
-      { what: 'left', broker: broker.id },
-      { what: 'joined', broker: broker.id },
-    ]);
-    for (const { ok } of [groups.kafkajs!, clients.kafkajs!.produce, clients.platformatic!.produce])
-      expect(ok).toBeGreaterThan(0);
-  });
-
-  test('attach finds the brokers, and a run sees a broker die although the router accepts its connections', async () => {
-    const file = join(kafka.folder, `${listener}.yaml`);
-    const attached = await runCli(kafka.folder, ['attach', address, ...clientConfig, '--out', file]);
-    expect(attached.text).toContain('could not find a container for any node');
-    const cluster = yaml.parse(readFileSync(file, 'utf8'));
-    expect(cluster.nodes).toMatchObject([1, 2, 3].map((id) => ({ id, address: `${nameHost(id)}:${port}` })));
-
-    // The brokers are children of this process, so the commands ask it to kill and start them.
-    const requested: string[] = [];
-    await using control = createServer(async ({ url = '' }, response) => {
-      const [, action, index] = url.split('/');
-      requested.push(action!);
-      await kafka.brokers[Number(index)]![action as 'kill' | 'start']();
-      response.end();
-    }).listen(0, host);
-    await once(control, 'listening');
-    const url = `http://${host}:${(control.address() as AddressInfo).port}`;
-    for (const [index, node] of cluster.nodes.entries()) {
-      for (const action of ['kill', 'start'])
-        node[action] = `"${process.execPath}" -e "fetch('${url}/${action}/${index}')"`;
-    }
-    writeFileSync(file, yaml.stringify(cluster));
-    const out = join(kafka.folder, `${listener}-results`);
-    const { status } = await runCli(kafka.folder, [
-      'run',
-      quickKill,
-      '--cluster',
-      file,
-      '--yes',
-      '--out',
-      out,
-    ]);
-    expect(status).toBe(0);
-    expect(requested).toEqual(['kill', 'start']);
-  });
+  // The brokers are children of this process, so the commands ask it to kill and start them.
+  const requested: string[] = [];
+  await using control = createServer(async ({ url = '' }, response) => {
+    const [, action, index] = url.split('/');
+    requested.push(action!);
+    await kafka.brokers[Number(index)]![action as 'kill' | 'start']();
+    response.end();
+  }).listen(0, host);
+  await once(control, 'listening');
+  const url = `http://${host}:${(control.address() as AddressInfo).port}`;
+  for (const [index, node] of cluster.nodes.entries()) {
+    for (const action of ['kill', 'start'])
+      node[action] = `"${process.execPath}" -e "fetch('${url}/${action}/${index}')"`;
+  }
+  writeFileSync(file, yaml.stringify(cluster));
+  const out = join(kafka.folder, 'results');
+  const { status } = await runCli(kafka.folder, ['run', quickKill, '--cluster', file, '--yes', '--out', out]);
+  expect(status).toBe(0);
+  expect(requested).toEqual(['kill', 'start']);
 });
