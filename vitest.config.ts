@@ -1,3 +1,5 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { type LiveSuite, liveSuites, liveTimeoutMs } from './test/suites/suites.ts';
 
@@ -22,19 +24,45 @@ const toProject = ({ name, include, exclude, globalSetup, timeoutMs }: LiveSuite
 });
 
 const escapedRoot = import.meta.dirname.replaceAll(/\W/g, '\\$&');
+const inSource = (pattern: string): RegExp => new RegExp(`${escapedRoot}/src/${pattern}`);
+
+const notUnit = ['test/live/**', 'test/browser/**'];
+
+/** Mocks and spies on exports work only if Vitest loads the modules. The two named files set up mocks. */
+const usesMocks = /vi\.(mock|doMock|resetModules)\(|^import \* as .*\/src\/|\/(mocks|staged-run)\.ts'/m;
+const withMocks = globSync('test/**/*.test.ts', { cwd: import.meta.dirname, exclude: notUnit }).filter(
+  (path) => usesMocks.test(readFileSync(join(import.meta.dirname, path), 'utf8')),
+);
 
 /**
- * The code that judges and reports, which nearly every test needs. Node loads it like a package: once in each
- * worker, so that its schemas are built once and its functions stay compiled. Mocks do not reach its imports,
- * so all that it imports must be listed here too, or have no state and no classes.
+ * The code that judges and reports, which Node loads once even for tests with mocks. Mocks do not reach its
+ * imports, so all that it imports must be listed here too, or have no state and no classes.
  */
-const loadedOnce = [
+const neverMocked = [
   '(judge|model)/',
   'features/(?![^/]+/(run/|compose/|risks/|(index|options|command|definition|library|matchers)\\.ts))',
   'jobs/[^/]+/(results.ts|checks/|pages/)',
   'reports/(?!write-reports)',
   'base/(compatibility/|document/|errors|memoize|secrets/|text/)',
-].map((path) => new RegExp(`${escapedRoot}/src/${path}`));
+].map(inSource);
+
+const unit = {
+  alias,
+  // Nothing listens there, so the results do not depend on the engine of this machine.
+  env: { DOCKER_HOST: 'tcp://127.0.0.1:1' },
+  // On a busy machine, a test that needs one second of processor time takes ten.
+  testTimeout: 30_000,
+  isolate: false,
+  // Tests make much short-lived garbage.
+  execArgv: ['--max-semi-space-size=64'],
+  setupFiles: [
+    plainEnvironment,
+    'test/fresh-modules.ts',
+    'test/with-results.ts',
+    'test/fresh-state.ts',
+    'test/fixed-seed.ts',
+  ],
+};
 
 export default defineConfig({
   test: {
@@ -43,23 +71,20 @@ export default defineConfig({
     projects: [
       {
         test: {
+          ...unit,
           name: 'unit',
-          alias,
           include: ['test/**/*.test.ts'],
-          exclude: ['test/live/**', 'test/browser/**'],
-          // Nothing listens there, so the results do not depend on the engine of this machine.
-          env: { DOCKER_HOST: 'tcp://127.0.0.1:1' },
-          // On a busy machine, a test that needs one second of processor time takes ten.
-          testTimeout: 30_000,
-          isolate: false,
-          server: { deps: { external: loadedOnce } },
-          setupFiles: [
-            plainEnvironment,
-            'test/fresh-modules.ts',
-            'test/with-results.ts',
-            'test/fresh-state.ts',
-            'test/fixed-seed.ts',
-          ],
+          exclude: [...notUnit, ...withMocks],
+          // Node loads the source like a package: once in each worker, and without a transformation.
+          server: { deps: { external: [inSource('')] } },
+        },
+      },
+      {
+        test: {
+          ...unit,
+          name: 'unit with mocks',
+          include: withMocks,
+          server: { deps: { external: neverMocked } },
         },
       },
       // The report in Chromium.
@@ -75,7 +100,7 @@ export default defineConfig({
           // They share the processors with the unit tests.
           expect: { poll: { timeout: 10_000 } },
           isolate: false,
-          server: { deps: { external: loadedOnce } },
+          server: { deps: { external: [inSource('')] } },
         },
       },
       ...liveSuites.map(toProject),

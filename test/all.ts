@@ -19,7 +19,7 @@ const vitest = (project: string, reporter = 'verbose') => [
   'vitest',
   'run',
   ...process.argv.slice(3),
-  `--project=${project}`,
+  `--project=${project === 'unit' ? 'unit*' : project}`,
   `--reporter=${reporter}`,
   '--reporter=json',
   `--outputFile.json=${join(reports, `${project}.json`)}`,

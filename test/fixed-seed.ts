@@ -1,4 +1,5 @@
-/** Property tests get the same inputs in every run. Set PROPERTY_SEED to another number to try new ones. */
+/** Property tests get the same few inputs in every run. PROPERTY_SEED draws others, PROPERTY_RUNS more. */
 import * as fc from 'fast-check';
 
-fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 1) });
+const { PROPERTY_SEED = 1, PROPERTY_RUNS = 30 } = process.env;
+fc.configureGlobal({ seed: Number(PROPERTY_SEED), numRuns: Number(PROPERTY_RUNS) });

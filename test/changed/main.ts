@@ -32,7 +32,7 @@ const steps: Record<string, string[]> = {
     ...changed.filter(existsSync),
   ],
   types: ['node', 'node_modules/typescript-native/bin/tsc', '--incremental', '--tsBuildInfoFile', typeCache],
-  ...(tests.length > 0 && { 'unit tests': ['vitest', 'run', '--project=unit', '--reporter=dot', ...tests] }),
+  ...(tests.length > 0 && { 'unit tests': ['vitest', 'run', '--project=unit*', '--reporter=dot', ...tests] }),
 };
 const failed = Object.entries(steps)
   .filter(([, [program, ...args]]) => spawnSync(program!, args, { stdio: 'inherit' }).status !== 0)

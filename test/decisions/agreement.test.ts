@@ -1,7 +1,16 @@
 /** A run has one verdict, whichever output people or programs read. */
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
@@ -11,7 +20,7 @@ import { report } from '../../src/entry/commands/report.ts';
 import { writeUpgradeRequest } from '../../src/jobs/upgrade/model/upgrade-file.ts';
 import { listMissedRisks } from '../../src/judge/formats/risks.ts';
 import type { Result } from '../../src/judge/formats/suite-json.ts';
-import { findSuites, readResults } from '../../src/judge/storage/read-results.ts';
+import { findSuiteFile, findSuites, readResults } from '../../src/judge/storage/read-results.ts';
 import { writeResults } from '../../src/judge/storage/write-results.ts';
 import { getFinalResults } from '../../src/judge/verdicts/outcomes.ts';
 import { terminalOf } from '../entry/commands/quiet-terminal.ts';
@@ -82,8 +91,37 @@ async function expectAgreement(folder: string): Promise<number> {
   return status;
 }
 
+/** All that decides which reports a suite gets, and how they show its verdict. */
+function describeKind(folder: string): string {
+  const path = findSuiteFile(folder)!;
+  const bytes = readFileSync(path);
+  const { schema, runs, assessment, ...about } = JSON.parse(
+    `${path.endsWith('.gz') ? gunzipSync(bytes) : bytes}`,
+  );
+  const kinds = runs.map(
+    ({ outcome, attempt, run }: Result) => `${outcome} ${attempt} ${run?.decision?.job}`,
+  );
+  return JSON.stringify([
+    schema,
+    runs.length === 1,
+    [...new Set(kinds)].sort(),
+    listMissedRisks(assessment).length > 0,
+    ['sweep', 'isGated'].filter((key) => key in about),
+    existsSync(join(folder, 'upgrade.json')),
+  ]);
+}
+
+const getSize = (folder: string): number => statSync(findSuiteFile(folder)!).size;
+const smallestOfEachKind = Map.groupBy(
+  ['results/reference', 'test/decisions'].flatMap(findSuites).sort((a, b) => getSize(a) - getSize(b)),
+  describeKind,
+)
+  .values()
+  .map(([smallest]) => smallest!);
+
 const stored = [
-  ...['results/reference', 'test/decisions', root].flatMap((folder) => findSuites(folder)),
+  ...smallestOfEachKind,
+  ...findSuites(root),
   ...globSync(`${root}/*/*/run.json`).map((path) => dirname(path)),
   // The gate leaves this overloaded night undecided, although its run passed.
 ].filter((folder) => !folder.endsWith('run-3-objectives/nights/night-1'));

@@ -1,3 +1,4 @@
+import { once } from '../memoize.ts';
 import { keepUnitsTogether } from './markup.ts';
 
 /** "9.2 s", "48 ms": three digits at most, because no run can repeat more. */
@@ -14,8 +15,11 @@ export function formatLongDuration(ms: number): string {
   return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
+/** Twenty times as fast as `toLocaleString`, but slow to create. */
+const getCountFormat = once(() => new Intl.NumberFormat('en'));
+
 /** "4,812". */
-export const formatCount = (value: number) => value.toLocaleString('en');
+export const formatCount = (value: number): string => getCountFormat().format(value);
 
 /** "1 run", "4,812 runs". */
 export function pluralize(number: number, noun: string): string {

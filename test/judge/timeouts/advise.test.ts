@@ -90,9 +90,7 @@ const print = (team: Team): string =>
   formatAdvice(adviseTeam(team), { maxOutageMs: team.maxOutageMs, syntax: plainSyntax, lacksReplicas: false })
     .join(' ')
     .replaceAll(/\s+/g, ' ');
-/** Each piece of advice is a search. */
-const few = { numRuns: 30 };
-const forAllTeams = (check: (team: Team) => void) => fc.assert(fc.property(teams, check), few);
+const forAllTeams = (check: (team: Team) => void) => fc.assert(fc.property(teams, check));
 
 test('advice that is applied gives the promised outages, and asking again changes nothing', () =>
   forAllTeams((team) => {
@@ -215,6 +213,5 @@ test('Kafka and the libraries accept the advice, and the sessions outlast a paus
       expect(read(producer, 'message.timeout.ms', 0)).toBeLessThanOrEqual(transaction);
       expect(read(consumer, 'max.poll.interval.ms', 300_000)).toBeGreaterThanOrEqual(session);
     }),
-    few,
   );
 });

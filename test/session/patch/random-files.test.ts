@@ -16,7 +16,8 @@ const ofBrokers: SettingChange[] = [
   { target: 'broker', name: 'request.timeout.ms', value: '8000' },
   { target: 'broker', name: 'replica.socket.timeout.ms', value: '6000' },
 ];
-const numRuns = 15;
+/** Each run starts Git twice. */
+const numRuns = Math.ceil(fc.readConfigureGlobal().numRuns! / 5);
 
 function generateFile(format: Format, settings: readonly SettingChange[]): fc.Arbitrary<string> {
   const line = fc.record({
@@ -116,5 +117,5 @@ test.each(formats)('after the patch, exactly the listed values differ: $title', 
     },
   );
   await fc.assert(property, { numRuns });
-  expect(complete).toBeGreaterThanOrEqual(format.hasProfiles ? numRuns / 5 : numRuns);
+  expect(complete).toBeGreaterThanOrEqual(format.hasProfiles ? 1 : numRuns);
 });

@@ -210,13 +210,19 @@ test.each(entrances)(
     expect(await observe('', {})).toEqual(await observe('', {}));
 
     const options = listKeys((commands as Commands)[name] ?? { summary: '' });
+    const effectsWithout = new Map<string, Promise<string>>();
+    const observeWithout = (key: string, needs: object) =>
+      effectsWithout.getOrInsertComputed(
+        JSON.stringify([(argumentsOf[name] ?? chooseExperiment)(key), needs]),
+        async () => (await observe(key, needs)).effect,
+      );
     const silent: string[] = [];
     for (const key of keys) {
       const [value, needs = {}] = findSample(key);
       expect(value, `add a sample for ${key}`).toBeDefined();
       const { unused, effect } = await observe(key, { ...needs, [key]: value });
       if (unused.includes(key) || (whileRunning.includes(key) && options.has(key))) continue;
-      if (effect === (await observe(key, needs)).effect) silent.push(key);
+      if (effect === (await observeWithout(key, needs))) silent.push(key);
     }
     expect(silent).toEqual([]);
   },

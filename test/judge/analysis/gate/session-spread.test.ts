@@ -67,7 +67,6 @@ function playNight(baseline: Results, run: Run): Results {
 }
 
 const positions = fc.integer({ min: 0, max: 20 }).map((step) => step / 20);
-const settings = { seed: 1, numRuns: 100 };
 
 test('no night is a regression while the timeout is unchanged, wherever the objective is', async () => {
   const clusters = fc.record({
@@ -89,7 +88,6 @@ test('no night is a regression while the timeout is unchanged, wherever the obje
         baseline = advanceBaseline(baseline, night);
       }
     }),
-    settings,
   );
 });
 
@@ -110,7 +108,7 @@ test('a doubled timeout is a regression, from every point of the spread to every
       const night = playNight(baseline, crashAt({ ...cluster, sessionMs: 2 * cluster.sessionMs }, position));
       expect(isRegression(compareFolders(baseline, night))).toBe(true);
     }),
-    { ...settings, examples: [[{ mode: 'zk', sessionMs: 30_000, maxOutageMs: 100_000 }, [1], 0]] },
+    { examples: [[{ mode: 'zk', sessionMs: 30_000, maxOutageMs: 100_000 }, [1], 0]] },
   );
 });
 

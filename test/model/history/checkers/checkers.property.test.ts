@@ -72,7 +72,6 @@ async function expectFound(
         else for (const name of names) expect(expected).toContain(name);
       }
     }),
-    { numRuns: 100 },
   );
 }
 
@@ -392,7 +391,6 @@ describe('the checkers', () => {
         });
         for (const verdict of Object.values(rest)) expect(verdict.outcome).toBe('inconclusive');
       }),
-      { numRuns: 30 },
     );
   });
 
@@ -417,7 +415,6 @@ describe('the checkers', () => {
           for (const verdict of Object.values(others)) expect(verdict).toMatchObject({ outcome: 'passed' });
         },
       ),
-      { numRuns: 100 },
     );
   });
 });

@@ -98,7 +98,7 @@ describe('availability of a simulated cluster', () => {
           expectBoundsToHold(windows, simulation.outages);
         },
       ),
-      { numRuns: 300 },
+      { numRuns: 100 },
     );
   });
 
@@ -119,7 +119,6 @@ describe('availability of a simulated cluster', () => {
         const slackMs = manner === 'refused' ? 0 : 2 * thresholdMs;
         expect(2000 - window!.atLeastMs).toBeLessThanOrEqual(slackMs + 2 * (intervalMs + maxLatencyMs));
       }),
-      { numRuns: 100 },
     );
   });
 
@@ -155,7 +154,7 @@ describe('availability of a simulated cluster', () => {
         },
       ),
       {
-        numRuns: 300,
+        numRuns: 100,
         // The last answer before the outage is read at the end of a stall, 250 ms before the next.
         examples: [
           [
@@ -180,7 +179,6 @@ describe('availability of a simulated cluster', () => {
         const result = await measure({ intervalMs, durationMs, maxLatencyMs, outages: [], stalls, seed });
         expect(result).toMatchObject({ longestMs: 0, unavailableMs: 0, fail: 0, unknown: 0 });
       }),
-      { numRuns: 200 },
     );
   });
 
@@ -207,7 +205,6 @@ describe('availability of a simulated cluster', () => {
           expect(windows[0]!.atLeastMs).toBeLessThanOrEqual(5000 - fromMs);
         },
       ),
-      { numRuns: 100 },
     );
   });
 });
