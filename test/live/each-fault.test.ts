@@ -1,6 +1,6 @@
 /**
  * Every fault takes effect on a real cluster and is healed. This is short enough for every commit. The tests
- * in faults/ check what each fault does to Kafka, in every mode.
+ * in faults/ check what each fault does to Kafka.
  */
 
 import { expect, test } from 'vitest';

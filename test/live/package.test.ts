@@ -109,7 +109,7 @@ test('five programs compile, and five with a mistake do not', () => {
 });
 
 test('a program runs an experiment', () => {
-  expect(run(process.execPath, 'kill-leader.ts')).toMatch(/^writes were unavailable for \d+ ms\n$/);
+  expect(run(process.execPath, 'kill-leader.ts')).toMatch(/ \d+ ms\n$/);
 });
 
 // It comes last, because the other tests show that the package works without vitest.

@@ -29,7 +29,7 @@ test('sees a broker leave and come back, and a topic lose its setting', async ()
 
   expect({ verdict, reasons }).toEqual({
     verdict: 'no-go',
-    reasons: ['the metadata of the cluster changed: topic orders: retention.ms is missing, was 60000'],
+    reasons: [expect.stringMatching(/orders.*retention\.ms.*60000/)],
   });
   expect(run.change!.happenings).toEqual(
     expect.arrayContaining([

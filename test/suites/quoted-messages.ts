@@ -1,6 +1,4 @@
 /** Finds the places where a live test depends on the wording of a message. */
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import ts from 'typescript';
 
 /** Shorter runs of words are mostly commands, or Kafka's own terms. */
@@ -20,13 +18,8 @@ function isCompared(node: ts.Node): boolean {
   return call !== undefined && comparison.test(call.expression.getText());
 }
 
-function listTexts(root: string, path: string): Text[] {
-  const file = ts.createSourceFile(
-    path,
-    readFileSync(join(root, path), 'utf8'),
-    ts.ScriptTarget.ESNext,
-    true,
-  );
+function listTexts(path: string, code: string): Text[] {
+  const file = ts.createSourceFile(path, code, ts.ScriptTarget.ESNext, true);
   const texts: Text[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node) || ts.isRegularExpressionLiteral(node))
@@ -38,20 +31,26 @@ function listTexts(root: string, path: string): Text[] {
 }
 
 const quote = new RegExp(`(?<![\\w./-])(?=([A-Za-z']+(?: [A-Za-z']+){${wordsInQuote - 1}})(?![\\w/-]))`, 'g');
-const listQuotes = ({ node }: Text): string[] => Array.from(node.text.matchAll(quote), ([, words]) => words!);
+const listQuotes = ({ node }: Text): string[] =>
+  Array.from(node.text.replaceAll(/^\/|\/\w*$/g, '').matchAll(quote), ([, words]) => words!);
 
-/** @returns `path:line: words` for each text of test/live that has words of a message in src/ */
-export function listQuotedMessages(root: string): string[] {
-  const messages = new Set(
-    globSync('src/**/*.ts', { cwd: root })
-      .flatMap((path) => listTexts(root, path))
-      // Regular expressions in src/ have the words of Kafka and other programs.
-      .filter(({ node }) => !ts.isRegularExpressionLiteral(node))
-      .flatMap(listQuotes),
-  );
-  return globSync('test/live/**/*.ts', { cwd: root }).flatMap((path) =>
-    listTexts(root, path).flatMap((text) => {
-      const words = isCompared(text.node) ? listQuotes(text).find((each) => messages.has(each)) : undefined;
+/**
+ * @param tests and `sources` have the code of each file, by its path
+ * @returns `path:line: words` for each comparison in a test that has words of a message in the sources
+ */
+export function listQuotedMessages(tests: Map<string, string>, sources: Map<string, string>): string[] {
+  const isInMessage = (words: string): boolean =>
+    sources.entries().some(
+      ([path, code]) =>
+        code.includes(words) &&
+        // Regular expressions in src/ have the words of Kafka and other programs.
+        listTexts(path, code).some(
+          (text) => !ts.isRegularExpressionLiteral(text.node) && listQuotes(text).includes(words),
+        ),
+    );
+  return [...tests].flatMap(([path, code]) =>
+    listTexts(path, code).flatMap((text) => {
+      const words = isCompared(text.node) ? listQuotes(text).find(isInMessage) : undefined;
       return words === undefined ? [] : [`${path}:${text.line}: ${words}`];
     }),
   );

@@ -56,8 +56,8 @@ export const slowSuites: readonly LiveSuite[] = [
   suite('advice', 'risks against real failures, and advice followed to the letter (needs JDK 25 and Maven)'),
   suite('teams', 'the example teams, with the packed package (needs Python, JDK 25 and Maven)', {
     globalSetup: [removeLeftovers, 'test/live/teams/before.ts'],
-    // One test runs all of `essentials`.
-    timeoutMs: 4 * liveTimeoutMs,
+    // One test installs a service, and rehearses an upgrade with it.
+    timeoutMs: 2 * liveTimeoutMs,
   }),
   suite(
     'services',
@@ -111,9 +111,8 @@ export const liveSuites: readonly LiveSuite[] = [
 /** No test in these files relies on an earlier one, so they can be resumed in the middle. */
 const resumableFiles = [
   'test/live/{advice,in-use,libraries,mutants,regions,teams,track-record,versions}/*',
-  'test/live/engines/{clocks,each-engine,remote}.test.ts',
+  'test/live/engines/{each-engine,remote}.test.ts',
   'test/live/real-world/old-releases.test.ts',
-  'test/live/upgrades/runbook.test.ts',
 ];
 
 export const listLiveFiles = (): LiveFile[] =>

@@ -71,7 +71,7 @@ export const go: Bug[] = [
     keys: { 'max-outage': '45s' },
     experiment: 'broker-crashes',
     causes: ['repeated-error'],
-    log: /out of order sequence number/,
+    log: /order sequence number/,
     fix: { version: '1.26.2' },
     miss: 'A write failed, but no out-of-order error followed.',
   },
