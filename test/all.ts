@@ -15,24 +15,19 @@ type Step = [name: string, command: string[], beside?: Step[]];
 const reports = mkdtempSync(join(tmpdir(), 'kafka-chaos-test-'));
 
 /** @param reporter `dot` prints failures only, `verbose` a line for each test */
-const vitest = (project: string, reporter = 'verbose') => [
+const vitest = (projects: string[], reporter = 'verbose') => [
   'vitest',
   'run',
   ...process.argv.slice(3),
-  `--project=${project === 'unit' ? 'unit*' : project}`,
+  ...projects.map((project) => `--project=${project}`),
   `--reporter=${reporter}`,
   '--reporter=json',
-  `--outputFile.json=${join(reports, `${project}.json`)}`,
+  `--outputFile.json=${join(reports, `${projects.at(-1)}.json`)}`,
 ];
 
 const go = (check: string) => ['node', 'test/go.ts', check];
 
 const setUp: Step = ['set-up', setUpCommand];
-// They use the processors while unit tests wait for timers, sockets and the disk.
-const besideUnitTests: Step[] = [
-  ['Go tests', go('test')],
-  ['browser tests', [...vitest('browser', 'dot'), '--maxWorkers=50%']],
-];
 const groups: Record<string, Step[]> = {
   quick: [
     ['format and lint', ['biome', 'ci', '--reporter=summary', '.']],
@@ -40,14 +35,14 @@ const groups: Record<string, Step[]> = {
     ['import rules', ['depcruise', '--config', '.dependency-cruiser.cjs', 'src', 'experiments']],
     ['gofmt', go('format')],
     ['go vet', go('vet')],
-    ['unit tests', vitest('unit', 'dot'), besideUnitTests],
+    ['unit and browser tests', vitest(['unit*', 'browser'], 'dot'), [['Go tests', go('test')]]],
     // Without the image of the newest Kafka, which these runs do not use.
     ['set-up', [...setUpCommand, '--kafka', defaultKafkaVersion]],
-    ['one run in each mode', vitest('quick')],
+    ['one run in each mode', vitest(['quick'])],
   ],
 };
 for (const { name, needsDocker, wrapper } of slowSuites)
-  groups[name] = [...(needsDocker ? [setUp] : []), [`${name} tests`, [...wrapper, ...vitest(name)]]];
+  groups[name] = [...(needsDocker ? [setUp] : []), [`${name} tests`, [...wrapper, ...vitest([name])]]];
 
 const group = process.argv[2] ?? 'quick';
 const steps = groups[group];

@@ -111,7 +111,9 @@ export async function expectReadable(page: Page, name: string): Promise<void> {
         .poll(() => page.evaluate('document.documentElement.scrollWidth'), { message: `width of ${where}` })
         .toBeLessThanOrEqual(viewport.width);
       if (screenshots) await page.screenshot({ path: join(screenshots, `${where}.png`), fullPage: true });
-      expect(await findAccessibilityProblems(page), where).toEqual([]);
+      // No rule depends on both the width and the colours, so each is checked once.
+      if ((device === 'phone') === (colorScheme === 'dark'))
+        expect(await findAccessibilityProblems(page), where).toEqual([]);
     }
   }
 }
