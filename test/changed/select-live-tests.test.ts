@@ -8,6 +8,8 @@ const sources = new Map([
   [disk!, "inject({ fault: 'slow-disk' })"],
   [load!, "execute(['run', 'kill-leader'])"],
   [night!, "import { shop } from './shop.ts'; execute(['run', 'slow-disk-leader'])"],
+  ['test/live/shop.ts', "import { faults } from './faults.ts';"],
+  ['test/live/faults.ts', "export const faults = ['quota'];"],
   ['test/faults/disk.test.ts', "'slow-disk'"],
 ]);
 
@@ -16,6 +18,8 @@ test.each([
   ['experiments/core/kill-leader.ts', [load], false],
   ['src/features/load/run/pace.ts', [load], false],
   ['test/live/shop.ts', [night], false],
+  ['test/live/faults.ts', [night], false],
+  ['src/faults/quota.ts', [night], false],
   ['src/runner/run.ts', [], true],
   ['src/runner/README.md', [], false],
 ])('a change to %s names %j', (changed, files, isGeneral) => {

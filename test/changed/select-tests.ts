@@ -9,7 +9,7 @@ const readers: [changed: RegExp, tests: RegExp][] = [
   [/\.ts$/, /^test\/comments/],
   [/^docs\/|\.md$/, /^test\/(docs|reference|findings)/],
   [/^experiments\//, /^test\/(reference|runner\/experiment)\//],
-  [/^results\//, /^test\/(findings|decisions)\//],
+  [/^(src|test\/live)\/.*\.ts$/, /^test\/suites\/quoted-messages/],
   [/^test\/decisions\//, /^test\/decisions\//],
   [/^\.(ci|github)\/|^package|^src\/start/, /^test\/(workflows|start)/],
 ];
@@ -37,14 +37,21 @@ export function selectTests(changed: readonly string[], sources: ReadonlyMap<str
     .filter((path) => /^(src|test)\//.test(path) && !/^test\/.*\.ts$|\.md$/.test(path))
     .map((path) => findTestFolder(dirname(path).replace(/^src/, 'test')));
   const patterns = readers.filter(([files]) => changed.some((path) => files.test(path)));
+  const hasChangedResults = changed.some((path) => path.startsWith('results/'));
+  const readsResults = (test: string): boolean =>
+    /^test\/(findings|decisions)\//.test(test) ||
+    /results\/reference|referenceFolder/.test(sources.get(test)!);
   return tests.filter(
     (test) =>
-      distances.has(test) || folders.includes(dirname(test)) || patterns.some(([, each]) => each.test(test)),
+      distances.has(test) ||
+      (hasChangedResults && readsResults(test)) ||
+      folders.includes(dirname(test)) ||
+      patterns.some(([, each]) => each.test(test)),
   );
 }
 
 /** The type checker covers the imports of types. */
-function listImports([importer, text]: [string, string]): { importer: string; imported: string }[] {
+export function listImports([importer, text]: [string, string]): { importer: string; imported: string }[] {
   const paths = text.replaceAll(/^(import|export) type [^;=]*;/gm, '').matchAll(/'(\.\.?\/[^']+\.ts)'/g);
   return Array.from(paths, ([, path]) => ({ importer, imported: join(dirname(importer), path!) }));
 }

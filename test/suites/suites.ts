@@ -52,7 +52,7 @@ export const slowSuites: readonly LiveSuite[] = [
     include: ['test/live/*.test.ts'],
     exclude: [quickFile],
   }),
-  suite('faults', 'the effect of every fault, and the examples (needs Go 1.27, JDK 25 and Maven)'),
+  suite('faults', 'the effects of faults on Kafka, and the examples (needs Go 1.27, JDK 25 and Maven)'),
   suite('advice', 'risks against real failures, and advice followed to the letter (needs JDK 25 and Maven)'),
   suite('teams', 'the example teams, with the packed package (needs Python, JDK 25 and Maven)', {
     globalSetup: [removeLeftovers, 'test/live/teams/before.ts'],
@@ -75,7 +75,7 @@ export const slowSuites: readonly LiveSuite[] = [
   ),
   suite(
     'track-record',
-    'public bugs, and the rest of the corpus (needs Go 1.27, Python 3.11 and 3.15, JDK 25 and Maven)',
+    'the bugs of the corpus that have no history, and some correct services (needs Go 1.27, Python 3.11 and 3.15, JDK 25 and Maven)',
   ),
   suite('regions', 'two clusters and MirrorMaker (needs JDK 25 and Maven)'),
   suite('upgrades', 'upgrades, and a migration to KRaft and back'),
