@@ -75,6 +75,7 @@ export default defineConfig({
           name: 'unit',
           include: ['test/**/*.test.ts'],
           exclude: [...notUnit, ...withMocks],
+          setupFiles: [...unit.setupFiles, 'test/shared-modules.ts'],
           // Node loads the source like a package: once in each worker, and without a transformation.
           server: { deps: { external: [inSource('')] } },
         },

@@ -10,7 +10,9 @@ let producer: Producer;
 
 const listOptions = () => ({
   access: { bootstrapServers: [broker.server] },
-  ...{ clientId: 'test', topic: 'topic', giveUpAfterMs: 20_000 },
+  clientId: 'test',
+  topic: 'topic',
+  giveUpAfterMs: 20_000,
 });
 
 beforeEach(async () => {

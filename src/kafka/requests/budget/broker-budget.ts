@@ -280,7 +280,8 @@ export class BrokerBudget {
   }
 }
 
-const budgets = new Map<string, BrokerBudget>();
+/** By `host:port`. */
+export const budgets = new Map<string, BrokerBudget>();
 
 /** @param server `host:port` */
 export function getBudget(server: string): BrokerBudget {
