@@ -10,7 +10,7 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { getRepeatKey } from '../../judge/numbers/repeats.ts';
-import { explainInexactness } from '../../judge/verdicts/checks/inexactness.ts';
+import { explainInexactness } from '../../judge/verdicts/checks/explain-doubt.ts';
 import { isKafkaAcceptedImplicitly } from '../../judge/verdicts/objectives/acceptances.ts';
 import { expectLimits } from '../../judge/verdicts/objectives/expectations.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';

@@ -4,7 +4,7 @@ import { type Finding, statementNames } from '../../../src/jobs/watch/evidence/f
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
 import { explainLongestOutage } from '../../../src/jobs/watch/pages/timeline.ts';
 import type { Run, UndecidedRun } from '../../../src/judge/formats/run-json.ts';
-import { findInexactness } from '../../../src/judge/verdicts/checks/inexactness.ts';
+import { findInexactness } from '../../../src/judge/verdicts/checks/explain-doubt.ts';
 import { decideRun, makeDecision } from '../../../src/judge/verdicts/decide-run.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { summaryMd } from '../../../src/reports/suite/summary-md.ts';

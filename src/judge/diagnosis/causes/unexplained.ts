@@ -2,7 +2,7 @@
 
 import type { Run } from '../../formats/run-json.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
-import { findInexactness, type Inexactness } from '../../verdicts/checks/inexactness.ts';
+import { findInexactness, type Inexactness } from '../../verdicts/checks/explain-doubt.ts';
 import { identifyExpectation } from '../../verdicts/expectations.ts';
 import { type MissRule, ofExpectation, ofOutage } from '../misses.ts';
 import { isKafkaOutage } from './kafka-outage.ts';

@@ -4,7 +4,7 @@ import { pluralize } from '../../../base/text/words.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
 import { type Check, weighEvidence } from '../../extensions/check.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
-import { explainInexactness } from './inexactness.ts';
+import { explainInexactness } from './explain-doubt.ts';
 
 export const servingAtEnd: Check = {
   id: 'serving',

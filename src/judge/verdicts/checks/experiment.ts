@@ -19,7 +19,7 @@ import {
   type Unavailable,
 } from '../../numbers/until-healed.ts';
 import { identifyExpectation } from '../expectations.ts';
-import { explainInexactness } from './inexactness.ts';
+import { explainInexactness } from './explain-doubt.ts';
 import { isRecoveryJudged } from './whole-cluster/replicas.ts';
 
 export const experimentChecks: readonly Check[] = [

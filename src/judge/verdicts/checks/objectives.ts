@@ -29,7 +29,7 @@ import { explainMachineLimit } from '../../numbers/strain.ts';
 import { type Expectation, judgeExpectations } from '../expectations.ts';
 import { expectGuarantees, expectLimits } from '../objectives/expectations.ts';
 import { listJudgedOutages } from '../objectives/limits.ts';
-import { explainInexactness } from './inexactness.ts';
+import { explainInexactness } from './explain-doubt.ts';
 import { followsFromStop } from './stopped-clients.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
