@@ -37,6 +37,13 @@ export function boundOf({
     .join(' and ');
 }
 
+/** The reverse of `boundOf`, for numbers. */
+export function readBound(bound: string): Partial<Record<'equals' | 'atLeast' | 'atMost', number>> {
+  const keys = { '=': 'equals', '≥': 'atLeast', '≤': 'atMost' };
+  const parts = bound.split(' and ').map((part) => part.split(' '));
+  return Object.fromEntries(parts.map(([sign, value]) => [keys[sign as keyof typeof keys], Number(value)]));
+}
+
 /** Whether a bound of `boundOf` has `atLeast`. */
 export const hasMinimum = (bound: string): boolean => bound.includes('≥');
 

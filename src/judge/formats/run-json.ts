@@ -27,6 +27,7 @@ import { processorLoad, stallList } from '../../model/history/measures/stalls.ts
 import { wholeCluster } from '../../model/history/measures/whole-cluster/index.ts';
 import { availability, window } from '../../model/history/measures/windows.ts';
 import { type FactSchemas, listFactSchemas, listFeatureSchemas } from '../extensions/installed.ts';
+import { doubt } from './doubt.ts';
 import { explainedOutages, objectives, setup } from './objectives.ts';
 
 const acks = z.enum(['all', '1', '0']);
@@ -297,6 +298,7 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
             .nullable()
             .describe('The measured value, in the unit of the measure; null if unknown'),
           outcome,
+          doubt: doubt.optional(),
         }),
       ),
       setup: setup.optional(),

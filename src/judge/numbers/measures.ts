@@ -325,7 +325,7 @@ export function hasOnlyBriefDelays(run: MeasuredRun, measure: Measure): boolean 
   return windows.length > 0 && windows.every(isBrief);
 }
 
-const listWindows = (run: MeasuredRun, measure: Measure): Window[] =>
+export const listWindows = (run: MeasuredRun, measure: Measure): Window[] =>
   findAvailability(run, measure)?.partitions.flatMap((each) => each.windows) ?? [];
 
 /** Returns the length of outages without the time in which the budget kept the probe from proving them. */

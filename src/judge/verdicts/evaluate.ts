@@ -8,7 +8,6 @@ import { parseRunFacts } from '../formats/run-facts.ts';
 import { type MeasuredRun, type Run, runSchemaVersion } from '../formats/run-json.ts';
 import { measureHistory } from '../numbers/measure-history.ts';
 import { buildTimeline } from '../numbers/timeline.ts';
-import { isDisturbed } from './checks/objectives.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
 import { addObjectives } from './objectives/expectations.ts';
@@ -48,9 +47,7 @@ export async function evaluate(historyPath: string): Promise<Run> {
   const judged = judgeExpectations(
     getCircumstances(run).isUsersCluster ? [] : addObjectives(expectations, run),
     run,
-    {
-      isDisturbed: isDisturbed(run) || !isComplete,
-    },
+    { isComplete },
   );
   const timeline = findJob(run)?.needsTimeline ? await buildTimeline(historyPath) : undefined;
   return decideRun({ ...run, expectations: judged, timeline });

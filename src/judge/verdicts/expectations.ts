@@ -2,37 +2,27 @@
  * Judges the expectations of an experiment: bounds of measures.
  *
  * Each measure has a lower and an upper bound for its true value. The expectation passed if all values
- * between them keep it, and failed if none does. Otherwise it is inconclusive: for an unknown value, for an
- * outage that was not over at the end, or for a stall of the test machine that may have hidden or prolonged
- * an outage. If a recovery step or a new controller never came, its time counts as infinite.
+ * between them keep it, and failed if none does. Otherwise it is inconclusive, and says why (doubts.ts).
+ * If a recovery step or a new controller never came, its time counts as infinite.
  */
 
 import type { z } from 'zod';
 import { UsageError } from '../../base/errors.ts';
 import { boundOf, hasMinimum } from '../../base/text/quantity.ts';
-import type { Outcome } from '../../model/history/checkers/checker.ts';
-import { listFeatures, splitMeasure } from '../extensions/installed.ts';
-import { getCircumstances } from '../extensions/job.ts';
+import type { Doubt } from '../formats/doubt.ts';
 import type { storedExpectation } from '../formats/run-facts.ts';
 import type { JudgedExpectation, MeasuredRun, Run, UndecidedRun } from '../formats/run-json.ts';
 import { listFragileTopics } from '../numbers/fragile-topics.ts';
 import {
   explainUnknownMeasure,
-  findAvailability,
   getEarliestMs,
-  getLowerBound,
   getThresholdMs,
-  getTraits,
   getUpperBound,
   getValue,
-  hasOnlyBriefDelays,
-  isDuration,
   isNeverWhenNull,
-  isOutageOngoing,
   subtractOverBudget,
 } from '../numbers/measures.ts';
-import { includesLimitedCatchUp } from '../numbers/strain.ts';
-import { isTooSlowForBaseline } from './outcomes.ts';
+import { excuseBreach, explainRange, findDisturbance, isCertain } from './doubts.ts';
 
 export type Expectation = z.output<typeof storedExpectation> & {
   /** It is a limit of the user for an outage. */
@@ -58,70 +48,43 @@ export function checkExpectation(expectation: Expectation): void {
 
 /**
  * Judges all expectations by the numbers of a run.
- * @param options.isDisturbed the run was incomplete or disturbed, so a broken bound may not be Kafka's fault
- *   and is inconclusive. But damaged records fail in any case.
+ * @param options.isComplete whether the history reaches the end of the run
  */
 export function judgeExpectations(
   expectations: readonly Expectation[],
   run: MeasuredRun,
-  { isDisturbed = false }: { isDisturbed?: boolean } = {},
+  { isComplete = true }: { isComplete?: boolean } = {},
 ): Run['expectations'] {
+  const disturbance = findDisturbance(run) ?? (isComplete ? undefined : ({ kind: 'incomplete' } as const));
   return expectations.map((expectation) => {
     const { name, measure } = expectation;
     const measured = getValue(run, measure);
-    const [least, most] = getRange(run, expectation, measured);
-    const bounds = widenToThreshold(expectation, run);
-    const outcome = judgeRange(bounds, least, most);
-    const maximum = getMaximum(bounds);
-    const traits = getTraits(measure);
-    const isProof = (traits.countsRecords || traits.isCertain) && least > maximum;
-    const isCausedByStalls = least > maximum && subtractStalls(run, expectation, least) <= maximum;
-    const isCausedByCatchUp = least > maximum && isDuration(measure) && includesLimitedCatchUp(run, measure);
-    const isExcusable =
-      isDisturbed ||
-      isCausedByStalls ||
-      isCausedByCatchUp ||
-      (maximum === 0 && hasOnlyBriefDelays(run, measure)) ||
-      isCausedByBusyCpus(run, expectation, least, maximum);
-    const isCertain =
-      outcome === 'failed'
-        ? isProof || !isExcusable
-        : subtractOverBudget(run, measure, least) >= getMinimum(bounds);
-    return {
-      name,
-      measure,
-      bound: boundOf(expectation),
-      measured,
-      outcome: isCertain ? outcome : 'inconclusive',
-    };
+    const verdict = judgeValue(run, expectation, measured, disturbance);
+    const judged =
+      typeof verdict === 'string'
+        ? { outcome: verdict }
+        : { outcome: 'inconclusive' as const, doubt: verdict };
+    return { name, measure, bound: boundOf(expectation), measured, ...judged };
   });
 }
 
-/** An outage without start and end times may include the longest stall of the test machine. */
-function subtractStalls(run: MeasuredRun, { measure, isOutageLimit }: Expectation, measured: number): number {
-  const stalls = isOutageLimit && !findAvailability(run, measure) ? run.harness.stalls : [];
-  return (
-    getLowerBound(run, measure, measured) - Math.max(0, ...stalls.map(({ fromMs, toMs }) => toMs - fromMs))
-  );
-}
-
-/**
- * An overloaded machine can stop the brokers for any length of time, unless the session timeout alone breaks
- * the limit. Clients wait for that outage, and take up to twice as long. A watched cluster has its own CPUs.
- */
-function isCausedByBusyCpus(
+/** @param disturbance excuses a broken bound, unless no machine could have kept it */
+function judgeValue(
   run: MeasuredRun,
-  { measure }: Expectation,
-  least: number,
-  maximum: number,
-): boolean {
-  if (getCircumstances(run).isUsersCluster || !isDuration(measure) || !isTooSlowForBaseline(run))
-    return false;
-  const isOfKafka = listFeatures().every(([name]) => name !== splitMeasure(measure).part);
-  const ofKafka = isOfKafka ? measure : 'produce.longestMs';
-  const isKafkaAtFault = (run.predicted?.atMostMs ?? 0) > 2 * maximum || isOutageOngoing(run, ofKafka);
-  const slowedMs = isKafkaAtFault ? 0 : (getValue(run, ofKafka) ?? 0);
-  return least > maximum && least <= 2 * Math.max(maximum, slowedMs);
+  expectation: Expectation,
+  measured: number | null,
+  disturbance: Doubt | undefined,
+): 'passed' | 'failed' | Doubt {
+  const { measure, isOutageLimit } = expectation;
+  const [least, most] = getRange(run, expectation, measured);
+  const bounds = widenToThreshold(expectation, run);
+  const [minimum, maximum] = [getMinimum(bounds), getMaximum(bounds)];
+  if (least > maximum || most < minimum) {
+    const breach = { measure, least, maximum, isOutageLimit };
+    return isCertain(run, breach) ? 'failed' : (disturbance ?? excuseBreach(run, breach) ?? 'failed');
+  }
+  if (most > maximum || least < minimum) return disturbance ?? explainRange(run, measure);
+  return subtractOverBudget(run, measure, least) >= minimum ? 'passed' : { kind: 'over-budget' };
 }
 
 /**
@@ -132,14 +95,6 @@ function widenToThreshold(expectation: Expectation, run: MeasuredRun): Expectati
   const { atMost, measure, isOutageLimit } = expectation;
   if (!atMost || (isOutageLimit && measure === 'produce.longestMs')) return expectation;
   return { ...expectation, atMost: Math.max(atMost, getThresholdMs(run, measure)) };
-}
-
-/** @param least the smallest possible value, and `most` the largest */
-function judgeRange(expectation: Expectation, least: number, most: number): Outcome {
-  const minimum = getMinimum(expectation);
-  const maximum = getMaximum(expectation);
-  if (least > maximum || most < minimum) return 'failed';
-  return most <= maximum && least >= minimum ? 'passed' : 'inconclusive';
 }
 
 const getMinimum = ({ atLeast = -Infinity, equals = -Infinity }: Expectation) => Math.max(atLeast, equals);

@@ -10,7 +10,7 @@ import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { getRepeatKey } from '../../judge/numbers/repeats.ts';
-import { explainInexactness } from '../../judge/verdicts/checks/explain-doubt.ts';
+import { explainDoubt, getDoubt } from '../../judge/verdicts/checks/explain-doubt.ts';
 import { isKafkaAcceptedImplicitly } from '../../judge/verdicts/objectives/acceptances.ts';
 import { expectLimits } from '../../judge/verdicts/objectives/expectations.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
@@ -142,7 +142,7 @@ function describeOpenChecks(run: Run): string[] {
   const labels = new Map<unknown, string>(expectLimits(run).map(({ measure, name }) => [measure, name]));
   const byReason = Map.groupBy(
     run.expectations.filter(({ outcome }) => outcome === 'inconclusive'),
-    (each) => (each.measured === null ? 'it was not measured' : explainInexactness(run, each)),
+    (each) => explainDoubt(run, each.measured === null ? { kind: 'unmeasured' } : getDoubt(run, each)),
   );
   return Array.from(byReason, ([reason, same]) => {
     const names = same.map(({ measure, name }) => labels.get(measure) ?? name);

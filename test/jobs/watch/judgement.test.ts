@@ -4,8 +4,8 @@ import { type Finding, statementNames } from '../../../src/jobs/watch/evidence/f
 import type { MeasuredChange } from '../../../src/jobs/watch/measure.ts';
 import { explainLongestOutage } from '../../../src/jobs/watch/pages/timeline.ts';
 import type { Run, UndecidedRun } from '../../../src/judge/formats/run-json.ts';
-import { findInexactness } from '../../../src/judge/verdicts/checks/explain-doubt.ts';
 import { decideRun, makeDecision } from '../../../src/judge/verdicts/decide-run.ts';
+import { explainRange } from '../../../src/judge/verdicts/doubts.ts';
 import { summarizeRun } from '../../../src/reports/run/summary.ts';
 import { summaryMd } from '../../../src/reports/suite/summary-md.ts';
 import { literalResult, literalResults, literalRun } from '../../judge/literal-results.ts';
@@ -277,7 +277,7 @@ test.each([
   ['slow-probe', { thresholdMs: 30_000 }],
 ])('knows that a measurement is inexact: %s', (kind, changes) => {
   const run = { ...base, change, produce: { ...outage(0), ...changes } };
-  expect(findInexactness(run, { measure: 'produce.longestMs' })).toEqual({ kind, hiddenMs: 30_000 });
+  expect(explainRange(run, 'produce.longestMs')).toEqual({ kind, hiddenMs: 30_000 });
 });
 
 test('summary.md shows the wait of the kafkajs group only if the watch judges it', () => {

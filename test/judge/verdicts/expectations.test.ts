@@ -70,6 +70,51 @@ describe('an expectation', () => {
   });
 
   test.each([
+    ['long after the outage', 60_000, 'failed'],
+    ['in its last 400 ms', 8_600, 'failed'],
+    ['in its last 600 ms', 8_400, 'inconclusive'],
+  ])(
+    'about an outage of 9 s, with a limit of 8 s and a busy minute %s, is judged by its own time',
+    (_, fromMs, expected) => {
+      const busyPeriods = [{ fromMs, toMs: fromMs + 60_000 }];
+      const processors = { busy: 0.6, stolen: 0, busiestMinute: 0.99, busyPeriods };
+      const loaded = run({ harness: { ...run().harness, processors } });
+      expect(outcome('produce.longestMs', { atMost: 8_000 }, loaded)).toBe(expected);
+    },
+  );
+
+  test('fails on any machine if the rest of a session is longer than its limit', () => {
+    const { harness, produce } = run();
+    const noise = { fromMs: 0, toMs: 500, atLeastMs: 400, atMostMs: 500, ongoing: false };
+    const busy = run({
+      mode: 'kraft',
+      predicted: { atMostMs: 12_000, because: '', setting: 'broker.session.timeout.ms=9000' },
+      harness: { ...harness, noiseBeforeFault: [noise], processors: { busy: 1, stolen: 0 } },
+      admin: produce,
+    });
+    // The last heartbeat can be 2 s old.
+    expect(outcome('produce.longestMs', { atMost: 6_900 }, busy)).toBe('failed');
+    expect(outcome('produce.longestMs', { atMost: 7_000 }, busy)).toBe('inconclusive');
+    expect(outcome('admin.longestMs', { atMost: 6_900 }, busy)).toBe('inconclusive');
+  });
+
+  test('names the reason that has made it inconclusive, and not another one', () => {
+    const judge = (atMost: number, changes: Partial<MeasuredRun>) =>
+      judgeExpectations([{ name: 'it', measure: 'produce.longestMs', atMost }], run(changes))[0]!.doubt;
+    const { harness, produce } = run();
+    const saturated = { ...harness, processors: { busy: 1, stolen: 0 } };
+    const stalls = [{ fromMs: 1_000, toMs: 3_000 }];
+    expect(judge(8_000, { harness: { ...harness, stalls } })).toEqual({ kind: 'prolonged', hiddenMs: 2_000 });
+    expect(judge(8_000, { harness: saturated })).toEqual({ kind: 'saturated' });
+    expect(
+      judge(10_000, { harness: saturated, produce: { ...produce, longestThrottledMs: 12_000 } }),
+    ).toEqual({
+      kind: 'throttled',
+      hiddenMs: 12_000,
+    });
+  });
+
+  test.each([
     [0.92, 0.08, 'inconclusive'],
     [0.9, 0.07, 'inconclusive'],
     [0.92, 0.04, 'failed'],
@@ -256,7 +301,7 @@ describe('an expectation', () => {
       judgeExpectations(
         expectations.map((each) => ({ name: 'x', ...each })),
         run({ safety: { ...run().safety, lost: 2, duplicates: 0 } }),
-        { isDisturbed: true },
+        { isComplete: false },
       ).map(({ outcome }) => outcome);
     const elected = { measure: 'recovery.electedMs', atMost: 9_000 } as const;
     const short = { measure: 'produce.longestMs', atMost: 1_000 } as const;
@@ -268,7 +313,7 @@ describe('an expectation', () => {
     for (const client of ['java', 'my-client']) {
       const clients = { [client]: { ...java, safety: { lost: 1, dropped: 0, duplicates: 0, reordered: 0 } } };
       const lost = { name: 'x', measure: `clients.${client}.safety.lost`, equals: 0 } as const;
-      expect(judgeExpectations([lost], run({ clients }), { isDisturbed: true })[0]!.outcome).toBe('failed');
+      expect(judgeExpectations([lost], run({ clients }), { isComplete: false })[0]!.outcome).toBe('failed');
     }
   });
 

@@ -20,13 +20,17 @@ test('an inconclusive expectation says that the measurement is not precise enoug
 });
 
 test('two doubts with the same cause name it once', () => {
-  const doubt = { bound: '≤ 1000', measured: 2_000, outcome: 'inconclusive' } as const;
+  const doubt = {
+    bound: '≤ 1000',
+    measured: 2_000,
+    outcome: 'inconclusive',
+    doubt: { kind: 'saturated' },
+  } as const;
   const expectations = [
     { ...doubt, name: 'writes', measure: 'produce.longestMs' },
     { ...doubt, name: 'reads', measure: 'consume.longestMs' },
   ];
   const run = literalRun({ outcome: 'inconclusive', expectations });
-  run.harness.processors.busy = 0.99;
   expect(explainOutcome({ run })).toBe(
     'writes: measured 2.0 s, expected ≤ 1.0 s, and reads: measured 2.0 s, expected ≤ 1.0 s, but the CPUs of the test machine were saturated',
   );

@@ -22,10 +22,11 @@ import {
   sameInventory,
 } from '../../../judge/verdicts/checks/cluster.ts';
 import { checkPerformance, safetyOfFeatures } from '../../../judge/verdicts/checks/features.ts';
-import { isDisturbed, withinLimits } from '../../../judge/verdicts/checks/objectives.ts';
+import { withinLimits } from '../../../judge/verdicts/checks/objectives.ts';
 import { writableTopics } from '../../../judge/verdicts/checks/topics.ts';
 import { findLongestOutage, formatWindow, getReads } from '../../../judge/verdicts/checks/unavailability.ts';
 import { testRecords, workingClients } from '../../../judge/verdicts/checks/user-clients.ts';
+import { findDisturbance } from '../../../judge/verdicts/doubts.ts';
 import { expectLimits } from '../../../judge/verdicts/objectives/expectations.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { findStage } from '../model/stages.ts';
@@ -151,7 +152,7 @@ const stateOwnTrouble = ({ what }: { what: string }): CheckResult => ({
 function checkOutages(run: CheckedRun): CheckResult[] {
   const claims = [describeWrites(run), ...describeSlowestGroup(run)];
   const serving = amend(servingAtEnd, (each) => ({
-    ...(isDisturbed(run) ? doubtFailure(each) : each),
+    ...(findDisturbance(run) ? doubtFailure(each) : each),
     claims,
   }));
   const all = runChecks([withinLimits, serving], run);

@@ -3,10 +3,10 @@
  * next: with ZooKeeper, by up to a third. A repetition cannot show that the earlier runs were lucky, but the
  * prediction that each run stores can.
  */
-import { defaultBrokerHeartbeatMs, getSurvivedPauseMs } from '../../../model/cluster/failover.ts';
 import type { Run } from '../../formats/run-json.ts';
 import { getValue } from '../../numbers/measures.ts';
 import type { Metric } from '../../numbers/metrics.ts';
+import { findSessionWait } from '../../numbers/session-wait.ts';
 import type { Sides } from './natural-spread.ts';
 
 /** The write outages that one session timeout can cause. */
@@ -22,18 +22,12 @@ const retryMs = 1_000;
 /** @returns undefined unless all runs have a prediction from the same timeout */
 function findSpread(runs: readonly Run[]): Spread | undefined {
   const settings = new Set(runs.map(({ predicted }) => predicted?.setting));
-  const [setting] = settings;
-  if (setting === undefined || settings.size > 1) return undefined;
-  const timeoutMs = Number(setting.split('=')[1]);
   // A baseline keeps the configuration of its newest runs only.
-  const { mode, cluster } = runs.at(-1)!;
-  const heartbeatMs = Object.values(cluster.effectiveConfig)[0]?.['broker.heartbeat.interval.ms'];
+  const wait = settings.size === 1 ? findSessionWait(runs.at(-1)!) : undefined;
+  if (wait === undefined) return undefined;
   return {
-    timeoutMs,
-    fromMs: getSurvivedPauseMs(
-      timeoutMs,
-      mode === 'zk' ? undefined : Number(heartbeatMs ?? defaultBrokerHeartbeatMs),
-    ),
+    timeoutMs: wait.timeoutMs,
+    fromMs: wait.leastMs,
     toMs: Math.max(...runs.map(({ predicted }) => predicted!.atMostMs)),
   };
 }

@@ -1,8 +1,9 @@
 /** No rule knows more than the miss itself. */
 
+import type { Doubt as ExpectationDoubt } from '../../formats/doubt.ts';
 import type { Run } from '../../formats/run-json.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
-import { findInexactness, type Inexactness } from '../../verdicts/checks/explain-doubt.ts';
+import { getDoubt } from '../../verdicts/checks/explain-doubt.ts';
 import { identifyExpectation } from '../../verdicts/expectations.ts';
 import { type MissRule, ofExpectation, ofOutage } from '../misses.ts';
 import { isKafkaOutage } from './kafka-outage.ts';
@@ -21,9 +22,9 @@ export const unmetExpectation = ofExpectation<{ position: number }>({
   word: () => ({}),
 });
 
-type Doubt = Inexactness['kind'] | 'not-run' | 'trouble' | 'unmeasured';
+type Doubt = ExpectationDoubt['kind'] | 'not-run' | 'trouble';
 
-const ofBusyMachine: readonly Doubt[] = ['noise', 'saturated', 'stalled'];
+const ofBusyMachine: readonly Doubt[] = ['noise', 'saturated', 'stalled', 'prolonged', 'brief'];
 
 /** A run has no verdict, because it did not start, was disturbed, or measured too roughly. */
 export const unjudged: MissRule<{ doubts: Doubt[]; isMachineBusy: boolean }, Run | undefined> = {
@@ -45,5 +46,5 @@ function listDoubts(run: Run): Doubt[] {
   if (disturbances.length > 0) return disturbances;
   return run.expectations
     .filter(({ outcome }) => outcome === 'inconclusive')
-    .map((each) => (each.measured === null ? 'unmeasured' : findInexactness(run, each).kind));
+    .map((each) => (each.measured === null ? 'unmeasured' : getDoubt(run, each).kind));
 }

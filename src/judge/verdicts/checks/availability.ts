@@ -4,7 +4,7 @@ import { pluralize } from '../../../base/text/words.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
 import { type Check, weighEvidence } from '../../extensions/check.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
-import { explainInexactness } from './explain-doubt.ts';
+import { explainDoubt } from './explain-doubt.ts';
 
 export const servingAtEnd: Check = {
   id: 'serving',
@@ -29,7 +29,7 @@ export const servingAtEnd: Check = {
 /** A quota can hold back every write of a short measurement. */
 const explainUnmeasuredWrites = (run: MeasuredRun): string =>
   run.produce.longestThrottledMs
-    ? explainInexactness(run, { measure: 'produce.longestMs' })
+    ? explainDoubt(run, { kind: 'throttled', hiddenMs: run.produce.longestThrottledMs })
     : 'the length of the write outage is unknown';
 
 /** Open connections can outlive a change that locks all new ones out. */

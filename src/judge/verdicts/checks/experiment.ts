@@ -19,7 +19,7 @@ import {
   type Unavailable,
 } from '../../numbers/until-healed.ts';
 import { identifyExpectation } from '../expectations.ts';
-import { explainInexactness } from './explain-doubt.ts';
+import { explainDoubt, getDoubt } from './explain-doubt.ts';
 import { isRecoveryJudged } from './whole-cluster/replicas.ts';
 
 export const experimentChecks: readonly Check[] = [
@@ -67,7 +67,7 @@ function checkExpected(expectation: JudgedExpectation, run: UndecidedRun): Check
     troubles.some((each) => each.task === 'environment' || isJudgedElsewhere(each, run)) ||
     explainMachineLimit(run).length > 0;
   const isInexact = measured !== null && troubles.length + noiseBeforeFault.length === 0;
-  const cause = isInexact ? explainInexactness(run, expectation) : undefined;
+  const cause = isInexact ? explainDoubt(run, getDoubt(run, expectation)) : undefined;
   return { id, title, state: 'inconclusive', finding, reasons: isBrokenOff ? [] : [finding], cause };
 }
 

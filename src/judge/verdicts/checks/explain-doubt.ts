@@ -1,59 +1,34 @@
-/** Says why a measured value can neither meet nor miss its bound. */
+/** Says why an expectation is inconclusive. */
 
+import { readBound } from '../../../base/text/quantity.ts';
 import { formatDuration } from '../../../base/text/words.ts';
-import { isOngoing } from '../../../model/history/measures/outages.ts';
 import { getCircumstances } from '../../extensions/job.ts';
+import type { Doubt } from '../../formats/doubt.ts';
 import type { JudgedExpectation, MeasuredRun } from '../../formats/run-json.ts';
-import { getPollingErrorMs } from '../../numbers/fragile-topics.ts';
-import { findAvailability, type Measure } from '../../numbers/measures.ts';
-import { isCatchUpLimited } from '../../numbers/strain.ts';
-import { isOverloaded, isProbeSlowed } from '../outcomes.ts';
-import { findLongestOutage } from './unavailability.ts';
+import type { Measure } from '../../numbers/measures.ts';
+import { findDisturbance } from '../doubts.ts';
+import { judgeExpectations } from '../expectations.ts';
+import { expectLimits } from '../objectives/expectations.ts';
 
-export interface Inexactness {
-  kind:
-    | 'disturbed'
-    | 'noise'
-    | 'saturated'
-    | 'slow-polls'
-    | 'ongoing'
-    | 'throttled'
-    | 'stalled'
-    | 'slow-probe'
-    | 'over-budget'
-    | 'imprecise';
-  /** The longest outage that it can hide. */
-  hiddenMs?: number;
+/** Earlier versions did not store their doubt, so the expectation is judged again. */
+export function getDoubt(run: MeasuredRun, { doubt, name, measure, bound }: JudgedExpectation): Doubt {
+  if (doubt !== undefined) return doubt;
+  const isOutageLimit = expectLimits(run).some((each) => each.measure === measure && each.isOutageLimit);
+  const again =
+    measure === undefined ? [] : [{ name, measure: measure as Measure, isOutageLimit, ...readBound(bound) }];
+  return judgeExpectations(again, run)[0]?.doubt ?? findDisturbance(run) ?? { kind: 'imprecise' };
 }
 
-type Judged = Pick<JudgedExpectation, 'measure'>;
-
-export function findInexactness(run: MeasuredRun, { measure = '' }: Judged): Inexactness {
-  if (run.harness.notes.some(({ disturbs }) => disturbs)) return { kind: 'disturbed' };
-  if (run.harness.noiseBeforeFault.length > 0) return { kind: 'noise' };
-  if ((!getCircumstances(run).isUsersCluster && isOverloaded(run)) || isCatchUpLimited(run))
-    return { kind: 'saturated' };
-  if (measure === 'topics.longestOutageMs' && getPollingErrorMs(run) > 0)
-    return { kind: 'slow-polls', hiddenMs: getPollingErrorMs(run) };
-  const availability = findAvailability(run, measure as Measure);
-  const otherwise = isProbeSlowed(run) ? 'noise' : 'imprecise';
-  if (!availability) return { kind: otherwise };
-  if (isOngoing(availability)) return { kind: 'ongoing' };
-  const { longestMs, thresholdMs, longestMaskedMs, longestThrottledMs = 0 } = availability;
-  const hiddenMs = Math.max(longestMs ?? 0, thresholdMs, longestMaskedMs, longestThrottledMs);
-  if (hiddenMs === longestThrottledMs) return { kind: 'throttled', hiddenMs };
-  if (hiddenMs === longestMaskedMs) return { kind: 'stalled', hiddenMs };
-  if (hiddenMs === thresholdMs) return { kind: 'slow-probe', hiddenMs };
-  return { kind: findLongestOutage(availability)?.overBudgetMs ? 'over-budget' : otherwise };
-}
-
-export function explainInexactness(run: MeasuredRun, expectation: Judged): string {
-  const { kind, hiddenMs = 0 } = findInexactness(run, expectation);
+export function explainDoubt(run: MeasuredRun, { kind, hiddenMs = 0 }: Doubt): string {
   if (kind === 'disturbed') return run.harness.notes.find(({ disturbs }) => disturbs)!.what;
   const time = formatDuration(hiddenMs);
   return {
+    incomplete: 'the run did not reach its end',
     noise: 'the test machine was too busy',
     saturated: 'the CPUs of the test machine were saturated',
+    prolonged: `this machine stalled for ${time}, which may have prolonged the outage`,
+    brief: 'a busy moment of the test machine can cause such a short delay, too',
+    unmeasured: 'it was not measured',
     'slow-polls': `this cluster is so large that its topics are polled every ${time}`,
     ongoing: 'an outage was ongoing when the measurement ended',
     throttled: `a quota throttled kafka-chaos for ${time}, which may hide an outage; raise the quota${getCircumstances(run).isUsersCluster ? ', or lower --rate' : ''}`,

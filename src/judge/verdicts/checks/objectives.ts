@@ -25,11 +25,10 @@ import {
   type Measure,
 } from '../../numbers/measures.ts';
 import { listMetrics } from '../../numbers/metrics.ts';
-import { explainMachineLimit } from '../../numbers/strain.ts';
 import { type Expectation, judgeExpectations } from '../expectations.ts';
 import { expectGuarantees, expectLimits } from '../objectives/expectations.ts';
 import { listJudgedOutages } from '../objectives/limits.ts';
-import { explainInexactness } from './explain-doubt.ts';
+import { explainDoubt } from './explain-doubt.ts';
 import { followsFromStop } from './stopped-clients.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
@@ -78,21 +77,15 @@ export const withinLimits: Check = {
   },
 };
 
-export const isDisturbed = (run: MeasuredRun): boolean =>
-  run.harness.noiseBeforeFault.length > 0 ||
-  explainMachineLimit(run).length > 0 ||
-  run.wholeCluster?.unrecovered?.causedBy === 'machine' ||
-  run.harness.notes.some(({ disturbs }) => disturbs);
-
 function judge(expectation: Expectation, run: MeasuredRun, reason: string): Omit<Judgement, 'finding'> {
-  const { outcome, measured } = judgeExpectations([expectation], run, { isDisturbed: isDisturbed(run) })[0]!;
+  const { outcome, measured, doubt } = judgeExpectations([expectation], run)[0]!;
   const isNoticeable = getThresholdMs(run, expectation.measure) <= (expectation.atMost ?? Infinity);
   if (outcome === 'passed') return { state: isNoticeable ? 'held' : 'not-checked' };
   if (outcome === 'failed')
     return { state: 'broken', reasons: followsFromStop(expectation.measure, run) ? [] : [reason] };
   if (measured === null) return { state: 'inconclusive', reasons: [reason] };
   // Without a number, a cause that affects several measures is named once.
-  const cause = explainInexactness(run, expectation);
+  const cause = explainDoubt(run, doubt!);
   return { state: 'inconclusive', ...(measured === 0 ? { reasons: [cause] } : { reasons: [reason], cause }) };
 }
 

@@ -44,6 +44,7 @@ const catchUpNs = 50 * nsPerMs;
  */
 const leastIdle = 0.1;
 const mostStolen = 0.1;
+const isBusy = ({ idle, stolen }: Sample): boolean => idle < leastIdle || stolen > mostStolen;
 /** The longest pause that waiting for a processor explains. */
 const longestWaitNs = 1_000 * nsPerMs;
 
@@ -63,8 +64,7 @@ export function stalls(): Stalls {
       if (entry.kind === 'phase' && entry.name === 'fault') {
         firstFaultNs = Math.min(firstFaultNs, entry.timeNs);
       } else if (entry.kind === 'processors') {
-        const { fromNs, toNs, idle, stolen } = entry;
-        if (idle < leastIdle || stolen > mostStolen) busy.push({ fromNs, toNs });
+        if (isBusy(entry)) busy.push({ fromNs: entry.fromNs, toNs: entry.toNs });
       } else if (entry.kind === 'harness-stall' && entry.toNs > entry.fromNs) {
         const span = { fromNs: entry.fromNs, toNs: entry.toNs };
         if (entry.ofRelay) relayStalledUntilNs = entry.toNs;
@@ -93,9 +93,11 @@ export function stalls(): Stalls {
       busy.some((span) => span.fromNs < toNs && span.toNs > fromNs),
     isBusy: (span) => span.toNs <= firstFaultNs && coversMost(busy, span),
     wasStarved: (span) => coversMost(merge([...busy, ...spans]), span),
-    result: () => spans.map(({ fromNs, toNs }) => ({ fromMs: floorMs(fromNs), toMs: ceilMs(toNs) })),
+    result: () => spans.map(toPeriod),
   };
 }
+
+const toPeriod = ({ fromNs, toNs }: Span): Stall => ({ fromMs: floorMs(fromNs), toMs: ceilMs(toNs) });
 
 function coversMost(spans: readonly Span[], { fromNs, toNs }: Span): boolean {
   const overlap = (span: Span): number => Math.min(span.toNs, toNs) - Math.max(span.fromNs, fromNs);
@@ -110,6 +112,7 @@ export const processorLoad = z
       .number()
       .optional()
       .describe('The highest share that was used or stolen in one minute after the first fault'),
+    busyPeriods: stallList.optional().describe('When no CPU was free, or much CPU time was stolen'),
   })
   .describe('CPU load of the test machine, as shares of CPU time from 0 to 1; null if unknown');
 
@@ -135,6 +138,9 @@ export function measureProcessorLoad(): Fold<z.output<typeof processorLoad>> {
         busy: average(samples, ({ idle, stolen }) => 1 - idle - stolen),
         stolen: average(samples, ({ stolen }) => stolen),
         ...(busiestMinute !== undefined && { busiestMinute }),
+        busyPeriods: merge(samples.filter(isBusy).map(({ fromNs, toNs }) => ({ fromNs, toNs }))).map(
+          toPeriod,
+        ),
       };
     },
   };

@@ -45,6 +45,7 @@ test('the load of the processors is an average over the run', () => {
   expect(fold([sample(0, 0.5, 0.1), sample(1, 0.1, 0.3)], measureProcessorLoad())).toEqual({
     busy: 0.5,
     stolen: 0.2,
+    busyPeriods: [{ fromMs: 1_000, toMs: 2_000 }],
   });
   expect(fold([], measureProcessorLoad())).toEqual({ busy: null, stolen: null });
 });
