@@ -28,8 +28,12 @@ const inSource = (pattern: string): RegExp => new RegExp(`${escapedRoot}/src/${p
 
 const notUnit = ['test/live/**', 'test/browser/**'];
 
-/** Mocks and spies on exports work only if Vitest loads the modules. The two named files set up mocks. */
-const usesMocks = /vi\.(mock|doMock|resetModules)\(|^import \* as .*\/src\/|\/(mocks|staged-run)\.ts'/m;
+/**
+ * Mocks and spies on exports work only if Vitest loads the modules. The two named files set up mocks. Another
+ * environment needs fresh modules too, because they remember what they have found, such as a program.
+ */
+const usesMocks =
+  /vi\.(mock|doMock|resetModules|stubEnv)\(|^import \* as .*\/src\/|\/(mocks|staged-run)\.ts'/m;
 const withMocks = globSync('test/**/*.test.ts', { cwd: import.meta.dirname, exclude: notUnit }).filter(
   (path) => usesMocks.test(readFileSync(join(import.meta.dirname, path), 'utf8')),
 );
