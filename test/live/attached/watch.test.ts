@@ -37,7 +37,7 @@ describe.skipIf('missing' in compose)('watch', () => {
     await project[Symbol.asyncDispose]();
   });
 
-  test('measures a restart and a kill as an independent client feels them', async () => {
+  test('measures a restart and a kill as an independent client sees them', async () => {
     const watch = startWatch(['--max-outage', '1m']);
     await watch.says(measuring);
     const client = startImpatientClient(servers, { everyMs: 100, giveUpAfterMs: 2_000 });

@@ -58,13 +58,9 @@ export function dropGuesses(evidence: RecordedEvidence): RecordedEvidence {
 
 const hasRequests = (evidence: CauseEvidence): evidence is WireEvidence => evidence.wire !== undefined;
 
-/** Makes a search run once, however many causes share it. */
-export const searchOnce = <Result>(search: (evidence: CauseEvidence) => Result): typeof search =>
-  memoizeByObject(search);
-
-/** Makes a search that needs the service's requests. */
+/** Makes a search that needs the service's requests. It runs once, however many causes share it. */
 export const searchRequests = <Result>(search: (evidence: WireEvidence) => Result) =>
-  searchOnce((evidence) => (hasRequests(evidence) ? search(evidence) : undefined));
+  memoizeByObject((evidence: CauseEvidence) => (hasRequests(evidence) ? search(evidence) : undefined));
 
 /** Whether only the service decided what it committed, and when it left its group. */
 export const isGroupUndisturbed = ({ hasClusterFault, hasGroupRequestFault }: CauseEvidence): boolean =>

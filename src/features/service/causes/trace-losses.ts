@@ -1,5 +1,7 @@
 /** Follows each lost input through the model of progress, and through the writes of the service. */
+
 import { greatest, min } from 'd3-array';
+import { memoizeByObject } from '../../../base/memoize.ts';
 import { nsPerMs, overlap, type Span } from '../../../model/history/measures/time.ts';
 import { observationLagNs } from '../measure/group-history.ts';
 import type { JudgedInput } from '../measure/ledger.ts';
@@ -14,7 +16,7 @@ import {
   listFetchedSources,
 } from '../progress/progress.ts';
 import { type FindingOf, sortByFirstInput } from './cause.ts';
-import { type CauseEvidence, isGroupUndisturbed, searchOnce, searchRequests } from './evidence.ts';
+import { type CauseEvidence, isGroupUndisturbed, searchRequests } from './evidence.ts';
 
 type Loss = FindingOf<
   | 'commit-out-of-order'
@@ -51,7 +53,7 @@ const handlingNs = 1_000 * nsPerMs;
 /** The errors of a Produce request that end the send at once. */
 const finalErrors = /_AUTHORIZATION_FAILED$|_TOO_LARGE$|^INVALID_(RECORD|TIMESTAMP|TOPIC_EXCEPTION)$/;
 
-export const traceLosses = searchOnce((evidence): Loss[] => {
+export const traceLosses = memoizeByObject((evidence: CauseEvidence): Loss[] => {
   const writes = listWrites(evidence);
   const explain = isProducerOnly(evidence) ? explainUnsentInput : explainLoss;
   const explained = listLost(evidence).flatMap((lost) => explain(lost, writes, evidence) ?? []);
