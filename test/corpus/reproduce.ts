@@ -3,6 +3,7 @@
  *
  *     npm run reproduce -- CASE... [--fixed] [--record | --install | --night] [options of run]
  */
+import '../with-extensions.ts';
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
