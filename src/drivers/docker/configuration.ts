@@ -135,6 +135,7 @@ function kafkaProperties(node: Node, context: ConfigurationContext): Record<stri
         `REPLICATION://${address(nodes, node, 'replication')}`,
       ].join(','),
       'inter.broker.listener.name': 'REPLICATION',
+      'log.cleaner.dedupe.buffer.size': String(sizeCleanerBuffer(context.settings)),
       ...(node.rack !== undefined && {
         'broker.rack': node.rack,
         // Consumers with a client.rack read from a replica in their zone.
@@ -230,6 +231,15 @@ function internalTopics(brokers: number, { broker }: Settings): Record<string, s
     'share.coordinator.state.topic.replication.factor': String(brokers),
     'share.coordinator.state.topic.min.isr': '1',
   };
+}
+
+/**
+ * The log cleaner clears its whole buffer before each compaction. With Kafka's 128 MiB, that took a tenth of
+ * the brokers' processor time in a rehearsal. 4 MiB for each thread hold 150,000 keys, and more keys only
+ * need another pass.
+ */
+function sizeCleanerBuffer({ broker }: Settings): number {
+  return 4 * 2 ** 20 * (Number(broker?.['log.cleaner.threads']) || 1);
 }
 
 function address(nodes: readonly Node[], node: Node, portKind: PortKind): string {

@@ -98,6 +98,7 @@ describe('the configuration of a node during a migration', () => {
     listeners: 'CLIENT://:9105,REPLICATION://:9205',
     'advertised.listeners': 'CLIENT://127.0.0.1:40004,REPLICATION://broker-2:9205',
     'inter.broker.listener.name': 'REPLICATION',
+    'log.cleaner.dedupe.buffer.size': '4194304',
     'offsets.topic.num.partitions': '3',
   };
   const controller = {
