@@ -11,7 +11,7 @@ import { parseElection } from '../../../model/cluster/elections.ts';
 import { findPossibleControllers } from '../../../model/cluster/targets.ts';
 import { describeController } from '../../requests/administration.ts';
 import { brokerConnections } from '../../requests/broker-connections.ts';
-import { type Observation, pause } from './observation.ts';
+import { type Observation, pause, waitForTurn } from './observation.ts';
 
 export interface Controller {
   node: string | null;
@@ -35,7 +35,7 @@ export function controllerObserver(cluster: Cluster, { clock, emit, signal }: Ob
   const tracker = trackController((controller, electedNs = -1) => {
     emit({ kind: 'controller', ...controller }, electedNs < 0 ? clock.now() : electedNs);
   });
-  const observeBroker = async (through: Access, pollMs: number) => {
+  const observeBroker = async (through: Access, wait: () => Promise<void>) => {
     const server = through.bootstrapServers[0]!;
     const connections = brokerConnections(through, {
       clientId: 'kafka-chaos-controller-observer',
@@ -50,7 +50,7 @@ export function controllerObserver(cluster: Cluster, { clock, emit, signal }: Ob
         if (!signal.aborted) {
           tracker.addReport(server, node === undefined ? null : { node, epoch: reported!.epoch });
         }
-        await pause(pollMs, signal);
+        await wait();
       }
     } finally {
       await connections.close();
@@ -69,11 +69,13 @@ export function controllerObserver(cluster: Cluster, { clock, emit, signal }: Ob
       if (topology.mode === 'zk-to-kraft') return;
       if (cluster.watched === undefined) {
         await Promise.all(
-          access.bootstrapServers.map((server) =>
-            observeBroker(accessThrough(access, server), pollIntervalMs),
+          access.bootstrapServers.map((server, turn, { length }) =>
+            observeBroker(accessThrough(access, server), () =>
+              waitForTurn(turn, length, pollIntervalMs, signal),
+            ),
           ),
         );
-      } else if (candidates.length > 0) await observeBroker(access, watchedPollMs);
+      } else if (candidates.length > 0) await observeBroker(access, () => pause(watchedPollMs, signal));
     },
   };
 }

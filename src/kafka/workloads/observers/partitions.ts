@@ -3,7 +3,7 @@ import { type Admin, openAdmin } from '../../requests/admin.ts';
 import { brokerConnections } from '../../requests/broker-connections.ts';
 import { fetchOffsets, findCoordinator } from '../../requests/group-offsets.ts';
 import { mergeLeadership } from '../../requests/merge-leadership.ts';
-import { type Observation, pause } from './observation.ts';
+import { type Observation, pause, waitForTurn } from './observation.ts';
 
 /**
  * The resolution of every time that is computed from leadership events. Decoding the metadata of hundreds of
@@ -26,7 +26,7 @@ export async function observeLeadership(
     openAdmin(access, 'kafka-chaos-observer', { requestTimeoutMs }),
 ): Promise<void> {
   const findChanges = mergeLeadership();
-  const observeBroker = async (server: string) => {
+  const observeBroker = async (server: string, turn: number, servers: readonly string[]) => {
     const admin = open(accessThrough(access, server));
     try {
       while (!signal.aborted) {
@@ -35,7 +35,7 @@ export async function observeLeadership(
         for (const each of state === undefined || signal.aborted ? [] : findChanges(server, state)) {
           emit({ kind: 'leadership', ...each });
         }
-        await pause(getLeadershipPollMs(state?.partitions.length ?? 0), signal);
+        await waitForTurn(turn, servers.length, getLeadershipPollMs(state?.partitions.length ?? 0), signal);
       }
     } finally {
       await admin.close();
