@@ -9,6 +9,8 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"runtime"
+	"runtime/debug"
 	"syscall"
 
 	"github.com/Shopify/toxiproxy/v2"
@@ -35,6 +37,11 @@ func main() {
 		<-stop
 		os.Exit(0)
 	}()
+
+	// Each packet passes several goroutines. With a thread for every processor, waking those threads costs more than
+	// the proxying itself. And the heap is so small that Go would collect it many times a second.
+	runtime.GOMAXPROCS((runtime.GOMAXPROCS(0) + 1) / 2)
+	debug.SetGCPercent(400)
 
 	toxics.Register("request", new(requestToxic))
 	toxics.Register("answers", new(responseToxic))
