@@ -14,6 +14,7 @@ import { filterConclusive, getFinalResults } from '../judge/verdicts/outcomes.ts
 import { hasEffect } from '../model/history/fault-effects.ts';
 import { getLongestOutage } from '../model/history/measures/outages.ts';
 import type { Availability } from '../model/history/measures/windows.ts';
+import { describeStartInOutages } from './impact/figures.ts';
 import { describeDelays } from './run/delays.ts';
 import { nameCluster } from './run/names.ts';
 
@@ -47,6 +48,10 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table<string>[] {
     ...runs.flatMap(({ clients }) => Object.values(clients).map((each) => each.produce.thresholdMs)),
   );
   const note = `Each value is the longest outage of a run, shown as the median of ${Math.min(...failures.map(([, each]) => each.length))} or more runs. "${none}" means no outage longer than ${formatDuration(resolutionMs)}. The "cluster" column is measured by the probe.`;
+  const starts = failures.flatMap(([failure, same]) => {
+    const remark = describeStartInOutages(same);
+    return remark === undefined ? [] : `In ${failure}, ${remark}.`;
+  });
   const hasClientDns = runs.some(({ faults }) =>
     faults.some(({ kind }) => hasEffect(kind, 'breaks DNS for clients')),
   );
@@ -55,6 +60,7 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table<string>[] {
       title: `Writes unavailable, ${cluster}`,
       notes: [
         note,
+        ...starts,
         ...(hasClientDns
           ? ['The fault client-dns also affects the probe, so Kafka may have been available.']
           : []),
@@ -68,7 +74,10 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table<string>[] {
     },
     {
       title: `Consumer groups waited, ${cluster}`,
-      notes: ['The longest time in which a group received nothing, including the outage of the cluster.'],
+      notes: [
+        'The longest time in which a group received nothing, including the outage of the cluster.',
+        ...starts,
+      ],
       heads: ['', 'cluster', ...groups],
       rows: failures.map(([failure, runs]) => [
         failure,

@@ -8,7 +8,12 @@ import type { Result } from '../judge/formats/suite-json.ts';
 import { type Activity, getAvailability } from '../judge/numbers/activities.ts';
 import { computeSpread, formatSpreadParts, type Spread, sumFindings } from '../judge/numbers/repeats.ts';
 import { countOutcomes, filterConclusive } from '../judge/verdicts/outcomes.ts';
-import { formatNoOutage, formatOutage, getLongestOutage } from '../model/history/measures/outages.ts';
+import {
+  formatNoOutage,
+  formatOutage,
+  formatStartPart,
+  getLongestOutage,
+} from '../model/history/measures/outages.ts';
 import { formatRecovery } from './impact/figures.ts';
 import { type ClientRow, listClients, tabulateClients } from './run/clients.ts';
 import { isLossExpected } from './run/expected-findings.ts';
@@ -53,7 +58,7 @@ export const sortServiceFirst = (activities: readonly Activity[]): Activity[] =>
 export function formatSpread(spread: Spread | undefined, nothing = '0 ms'): string {
   if (spread === undefined) return '–';
   const { median, interval } = formatSpreadParts(spread, nothing);
-  return interval === '' ? median : `${median} (${interval})`;
+  return `${interval === '' ? median : `${median} (${interval})`}${formatStartPart(spread)}`;
 }
 
 const formatFound = (number: number | null | undefined) =>

@@ -1,4 +1,5 @@
 /** `run --since` and `--accept-worse`. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { UsageError } from '../base/errors.ts';
@@ -6,6 +7,7 @@ import { resultsFolder } from '../base/installation.ts';
 import type { Say } from '../base/say.ts';
 import { suggestNames } from '../base/text/suggest.ts';
 import { formatTimestamp, pluralize } from '../base/text/words.ts';
+import { getInputRate } from '../judge/analysis/compare/input-rate.ts';
 import { buildBaseline, findNights } from '../judge/analysis/gate/read-baseline.ts';
 import type { Results } from '../judge/formats/suite-json.ts';
 import type { Planned } from '../runner/suite/plan.ts';
@@ -50,6 +52,25 @@ export function readGate(flags: GateFlags, wholePlan: readonly Planned[], say: S
       : `the baseline has ${pluralize(results.length, 'run')}, up to the night of ${formatTimestamp(startedAt)}`,
   );
   return { baseline, accepted };
+}
+
+/** Gives the service the input rate of each run's baseline: its outages are comparable only at one rate. */
+export function keepInputRates(planned: readonly Planned[], gate: Gate | undefined): readonly Planned[] {
+  const earlier = (gate?.baseline.results ?? [])
+    .flatMap(({ run }) => (run?.workload.service && !run.workload.service.known ? run : []))
+    .toSorted((a, b) => a.startedAt.localeCompare(b.startedAt));
+  if (earlier.length === 0) return planned;
+  const changed = new Map<string, Planned['experiment']>();
+  return planned.map((each) => {
+    const { name, workload } = each.experiment;
+    if (!workload.service?.fitsRate) return each;
+    // A new experiment gets the rate of the others, so that it can share their running service.
+    const own = earlier.findLast(({ experiment, mode }) => experiment === name && mode === each.mode);
+    const rate = getInputRate(own ?? earlier.at(-1)!)!;
+    const service = { ...workload.service, rate, isRateOfBaseline: true };
+    const experiment = { ...each.experiment, workload: { ...workload, service } };
+    return { ...each, experiment: changed.getOrInsert(`${name} ${rate}`, experiment) };
+  });
 }
 
 /**

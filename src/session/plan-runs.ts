@@ -18,7 +18,7 @@ import { suitePurposes } from '../runner/experiment/suites.ts';
 import { listDeclarations } from '../runner/participants/index.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../runner/suite/plan.ts';
 import type { Execution } from './execute.ts';
-import { readGate } from './gate-options.ts';
+import { keepInputRates, readGate } from './gate-options.ts';
 import { sessionExtensions } from './installed.ts';
 import { wrapForTerminal } from './layout.ts';
 import type { Terminal } from './options/command.ts';
@@ -85,8 +85,10 @@ export async function planRuns(
   const ofFiles = setup.assessment && addUntested(setup.assessment, wholePlan, cluster);
   const assessment = addOutageRisks(ofFiles, findPlannedOutageRisks(wholePlan, request, setup.files));
   const addOns = sessionExtensions.map(({ addOn }) => addOn?.read(request));
+  const gate = readGate(request, wholePlan, say);
   return {
     ...runs,
+    planned: keepInputRates(runs.planned, gate),
     what,
     out,
     cluster,
@@ -95,7 +97,7 @@ export async function planRuns(
     keep,
     assessment,
     addOns,
-    gate: readGate(request, wholePlan, say),
+    gate,
     seed: chooseSeed(request.seed),
     retry: retry && !keep,
     isShared: request.clusters !== 'fresh' && !addOns.some(Boolean),

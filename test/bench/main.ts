@@ -3,6 +3,7 @@
  * noisy.
  */
 
+import { benchNoisyRunner } from './noisy-runner.ts';
 import '../with-extensions.ts';
 import { benchBoot } from './boot.ts';
 import { benchConnections, benchNeighbour } from './budget.ts';
@@ -32,6 +33,7 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   neighbour: benchNeighbour,
   'neighbour-quota': (repeats, checkout) => benchNeighbour(repeats, checkout, 'quota'),
   nights: benchNights,
+  'noisy-runner': benchNoisyRunner,
   probe: benchProbe,
   relay: benchRelay,
   risks: benchRisks,

@@ -1,4 +1,5 @@
 /** The README and the tutorial show real outputs. test/live/tutorial.test.ts follows the tutorial. */
+
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -6,6 +7,7 @@ import { formatDuration } from '../../src/base/text/words.ts';
 import type { Run } from '../../src/judge/formats/run-json.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
 import { isSingleExperiment } from '../../src/judge/verdicts/outcomes.ts';
+import { getLongestOutage } from '../../src/model/history/measures/outages.ts';
 import {
   addUpErrors,
   describeLatency,
@@ -35,11 +37,12 @@ function expectExcerpt(output: string, excerpt: string): void {
 test('the figures of the suite core in the README are those of the stored runs', () => {
   const findRun = (experiment: string, mode: string) =>
     readStored('core').results.find((each) => each.experiment === experiment && each.mode === mode)!.run!;
-  const formatOutage = (ms: number | null | undefined) => (ms === 0 ? 'none' : formatDuration(ms!));
+  const formatOutage = (availability: Run['admin']): string =>
+    availability!.longestMs === 0 ? 'none' : formatDuration(getLongestOutage(availability!)!.ms);
   const formatCells = (run: Run) =>
     [
-      formatOutage(run.produce.longestMs),
-      formatOutage(run.consume?.longestMs),
+      formatOutage(run.produce),
+      formatOutage(run.consume),
       formatRecovery([run])!.median,
       formatStart([run]) ?? '–',
       formatErrors(addUpErrors([run]).slice(0, 1)).replace(/[A-Z_]+/, '`$&`'),
@@ -49,9 +52,7 @@ test('the figures of the suite core in the README are those of the stored runs',
     const [zk, kraft] = ['zk', 'kraft'].map((mode) => formatCells(findRun(name, mode)));
     expect(readme).toContain(`| \`${name}\` | ZooKeeper | ${zk} |\n| | KRaft | ${kraft} |`);
   }
-  const [zk, kraft] = ['zk', 'kraft'].map((mode) =>
-    formatOutage(findRun('drop-quorum', mode).admin?.longestMs),
-  );
+  const [zk, kraft] = ['zk', 'kraft'].map((mode) => formatOutage(findRun('drop-quorum', mode).admin));
   expect(readme).toContain(`for ${zk} with ZooKeeper, and for ${kraft} in KRaft`);
   expect(readme).toContain(describeLatency([findRun('add-latency', 'kraft')])!.replace(/\(.*/, 'in KRaft'));
 });

@@ -195,9 +195,9 @@ test('says once that the rate was lowered, and that the service got slower', asy
   await night([shopRun(first), shopRun(second)], { isGated: true });
   const slow = [first, second].map((name) => shopRun(name, { capacity: 4.23 }, 2));
   const { status, answer } = await night(slow, { isGated: true });
-  expect(status).toBe(0);
+  expect(status).toBe(2);
   expect(answer!.notes.filter((note) => toPlainText(note).includes('--input-rate'))).toHaveLength(1);
-  expect(answer!.changes!.join()).toMatch(/from 20 to 2 .* 4\.2 .*slower/);
+  expect(answer!.changes!.join()).toMatch(/slower.* 4\.2 .*from 20 to 2 /);
 });
 
 test.each([

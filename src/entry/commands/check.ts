@@ -151,6 +151,8 @@ function* findDifferences(stored: unknown, now: unknown, path: string): Generato
   if (stored === undefined || isDeepStrictEqual(stored, now)) return;
   // Another version may quote another line of the same log, or explain the same numbers better.
   if (path === 'service.errors' || path === 'service.causes' || path.endsWith('.isRoutine')) return;
+  // For an earlier run.json, this part was only estimated on reading.
+  if (/\.windows\.\d+\.startMs$/.test(path)) return;
   if (typeof stored === 'string' && typeof now === 'string' && sentencePaths.test(path)) return;
   const isObject = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null;

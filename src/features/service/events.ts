@@ -123,8 +123,10 @@ export type ServiceEventBody =
       deadLetters?: string[];
       /** The experiments that the service has been through since it was started. */
       earlierFailures?: string[];
-      /** Inputs a second that it handled in the warm-up, if that has lowered the rate. */
+      /** Inputs a second that it handled in the warm-up, if it showed a limit. */
       capacity?: number;
+      /** It got the lowered rate of an earlier night. */
+      isRateLow?: true;
       isCapacityUnknown?: true;
       /** The id of input 0, in the form that the records have. Every id ends with the number of its input. */
       firstId?: string;

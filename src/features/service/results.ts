@@ -12,6 +12,7 @@ import { formatTsvRow } from '../../base/text/tsv.ts';
 import { pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 import type { Check } from '../../judge/extensions/check.ts';
+import type { RunContext } from '../../judge/extensions/context.ts';
 import type { Feature } from '../../judge/extensions/feature.ts';
 import type { ResultsExtension } from '../../judge/extensions/installed.ts';
 import { getCircumstances } from '../../judge/extensions/job.ts';
@@ -66,26 +67,48 @@ const commandOutage = {
 } as const;
 const deadLetters = { field: 'deadLettered', label: 'valid inputs in the dead-letter topic' } as const;
 
+/** No timeout limits how long a service needs to start again. */
+const getStartWorkMs = ({ restarts }: Pick<MeasuredService, 'restarts'>, { faults }: RunContext): number =>
+  restarts > 0 || faults.some(({ evidence = {} }) => 'instance' in evidence) ? Infinity : 0;
+
 export const service: Feature<MeasuredService | null, ServiceOverTime> = {
   events,
   schema: schema.default(null),
   measure: checkService,
   metrics: (
     { input, state, expect, problems, anyOrder, slowestMs, partitions, requests, deadLettered, ...numbers },
-    { workload },
+    run,
   ) => [
     {
       field: 'silenceMs',
       label: 'service without output',
       clause: 'your service had no output',
+      fromMs: numbers.silenceFromMs,
+      workMs: getStartWorkMs(numbers, run),
       // With less than one input per second, a partition has long gaps although nothing is waiting.
-      ...((slowestMs === undefined || partitions.length <= (workload.service?.rate ?? Infinity)) && {
+      ...((slowestMs === undefined || partitions.length <= (run.workload.service?.rate ?? Infinity)) && {
         role: 'outage' as const,
         party: 'service' as const,
       }),
     },
-    ...(slowestMs === undefined ? [] : [slowestInput]),
-    ...(requests === undefined ? [] : [hasInputCommand({ input }) ? commandOutage : apiOutage]),
+    ...(slowestMs === undefined
+      ? []
+      : [
+          {
+            ...slowestInput,
+            fromMs: numbers.slowestFromMs,
+            // For the rest of that time, the service had output, and was working off its backlog.
+            workMs: getStartWorkMs(numbers, run) + Math.max(0, slowestMs - numbers.silenceMs),
+          },
+        ]),
+    ...(requests === undefined
+      ? []
+      : [
+          {
+            ...(hasInputCommand({ input }) ? commandOutage : apiOutage),
+            workMs: getStartWorkMs(numbers, run),
+          },
+        ]),
     ...(deadLettered === undefined ? [] : [deadLetters]),
     ...(numbers.results === 'none' ? [] : [violation('lost', 'inputs lost by the service')]),
     guarantee('lostByKafka', 'acknowledged inputs lost by Kafka'),
@@ -131,6 +154,7 @@ export const service: Feature<MeasuredService | null, ServiceOverTime> = {
         label: 'Longest service stall',
         unit: 'ms',
         read: ({ silenceMs }) => silenceMs,
+        field: 'silenceMs',
         isOngoing: ({ state }) => state === 'stuck',
       },
     ],

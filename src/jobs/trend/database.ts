@@ -176,15 +176,31 @@ const migrations: readonly (string | ((db: DuckDBConnection) => Promise<void>))[
   renameExperimentsAndLabels,
   // Folders that are still there are read again, for Kafka's part of the recovery.
   'DROP TABLE suites; CREATE TABLE suites (digest VARCHAR PRIMARY KEY);',
+  // The same for the part of an outage that is the start of a node. A new table, as for `runs` above.
+  `
+  CREATE TABLE earlier AS SELECT * FROM measures;
+  DROP TABLE measures;
+  CREATE TABLE measures (
+    run_id BIGINT NOT NULL,
+    name VARCHAR NOT NULL,
+    value DOUBLE NOT NULL,
+    ongoing BOOLEAN NOT NULL,
+    start_ms DOUBLE NOT NULL
+  );
+  INSERT INTO measures SELECT run_id, name, value, ongoing, 0 FROM earlier;
+  DROP TABLE earlier;
+  DROP TABLE suites;
+  CREATE TABLE suites (digest VARCHAR PRIMARY KEY);
+  `,
 ];
 
 /** Views contain no data, so they are created again after a migration. */
 const views = `
   -- A run that sent requests and has no row for an error had it 0 times, and for 0 ms.
   CREATE VIEW run_measures AS
-    SELECT run_id, name, value, ongoing FROM measures
+    SELECT run_id, name, value, ongoing, start_ms FROM measures
     UNION ALL
-    SELECT run_id, unnest([name, replace(name, 'errors.', 'errorDurationsMs.')]), 0, false FROM (
+    SELECT run_id, unnest([name, replace(name, 'errors.', 'errorDurationsMs.')]), 0, false, 0 FROM (
       SELECT run_id FROM measures
       WHERE name IN ('produce.ok', 'produce.fail', 'produce.unknown')
       GROUP BY run_id HAVING sum(value) > 0
@@ -195,7 +211,8 @@ const views = `
   -- Only conclusive runs count.
   CREATE VIEW nights AS
     SELECT night, experiment, mode, kafka_version, settings, probe_timeout_ms, name AS measure,
-      count(*) AS n, median(value) AS median, min(value) AS min, max(value) AS max
+      count(*) AS n, median(value) AS median, min(value) AS min, max(value) AS max,
+      median(start_ms) AS start_ms
     FROM runs JOIN run_measures ON run_id = id
     WHERE outcome IN ('passed', 'failed')
     GROUP BY ALL;

@@ -18,6 +18,7 @@ import {
   type Measure,
 } from '../../judge/numbers/measures.ts';
 import { listMetrics } from '../../judge/numbers/metrics.ts';
+import { getStartMs } from '../../judge/numbers/outage-parts.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../judge/numbers/repeats.ts';
 import { findSuiteFile, readResultList, readRun } from '../../judge/storage/read-results.ts';
 import { unlessDamaged } from '../../judge/storage/stored-file.ts';
@@ -186,6 +187,7 @@ async function insertMeasures(db: DuckDBConnection, runs: ReadonlyMap<bigint, Ru
       appender.appendVarchar(measure);
       appender.appendDouble(value);
       appender.appendBoolean(ongoing);
+      appender.appendDouble(getStartMs(run, measure));
       appender.endRow();
     }
   }

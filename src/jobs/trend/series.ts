@@ -29,8 +29,10 @@ export interface TrendPoint {
   repeat: number;
   attempt: number;
   outcome: Outcome;
-  /** null if the run did not measure it; Infinity if the event never came. */
+  /** Without `startMs`; null if the run did not measure it; Infinity if the event never came. */
   value: number | null;
+  /** The part of an outage that is the start of a node. */
+  startMs?: number;
   /** The run ended before the outage did: the true value may be greater. */
   ongoing: boolean;
 }
@@ -98,17 +100,19 @@ export async function readPoints(
   // The view is much slower, and adds only the errors that a run did not have.
   const table = /^error(s|DurationsMs)\./.test(measure) ? 'run_measures' : 'measures';
   const rows = await db.runAndReadAll(
-    `SELECT run_id, name, value, ongoing FROM ${table} WHERE name IN (${names.map(() => '?').join()})`,
+    `SELECT run_id, name, value - start_ms, ongoing, start_ms FROM ${table} WHERE name IN (${names.map(() => '?').join()})`,
     names,
   );
-  const byRun = Map.groupBy(rows.getRowsJS() as [bigint, string, number, boolean][], ([id]) => id);
+  const byRun = Map.groupBy(rows.getRowsJS() as [bigint, string, number, boolean, number][], ([id]) => id);
   return runs.map(({ id, ...run }) => {
     const wanted: readonly string[] = instead.get(run.experiment) ?? spellings;
     const found = byRun.get(id)?.filter(([, name]) => wanted.includes(name)) ?? [];
     const values = found.map(([, , value]) => value);
     const value = countsErrors ? sum(values) : Math.max(...values);
+    const startMs = found[values.indexOf(value)]?.[4];
     return {
       ...run,
+      ...(startMs && { startMs }),
       value: found.length === 0 ? null : value,
       ongoing: found.some(([, , , ongoing]) => ongoing),
     };

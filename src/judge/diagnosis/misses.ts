@@ -3,8 +3,8 @@ import type { Party } from '../extensions/feature.ts';
 import { splitMeasure } from '../extensions/installed.ts';
 import type { JudgedExpectation, Run } from '../formats/run-json.ts';
 import { repeatsClients } from '../numbers/guarantees.ts';
-import { getValue } from '../numbers/measures.ts';
 import { listMetrics } from '../numbers/metrics.ts';
+import { getValueWithoutStart } from '../numbers/outage-parts.ts';
 import { listUnavailableUntilHealed } from '../numbers/until-healed.ts';
 import type { Failure } from '../timeouts/failures.ts';
 import type { Remark } from '../timeouts/remarks.ts';
@@ -106,7 +106,7 @@ export function listMisses(run: Run): { unmet: Miss[]; outages: OutageMiss[] } {
   const limits = listLimits(run);
   const outages = listJudgedOutages(run).flatMap(({ measure, party }) => {
     const expectation = failed.find((each) => each.measure === measure);
-    const [value, limitMs] = [getValue(run, measure)!, limits.get(measure) ?? Infinity];
+    const [value, limitMs] = [getValueWithoutStart(run, measure)!, limits.get(measure) ?? Infinity];
     return expectation && value > limitMs
       ? { ...toMiss(expectation, run), party: party!, value, limitMs }
       : [];

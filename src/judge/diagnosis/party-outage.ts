@@ -3,13 +3,14 @@
 import type { Party } from '../extensions/feature.ts';
 import { findServiceFacts } from '../extensions/installed.ts';
 import type { Run } from '../formats/run-json.ts';
-import { getThresholdMs, getValue, isOutageOngoing } from '../numbers/measures.ts';
+import { getThresholdMs, isOutageOngoing } from '../numbers/measures.ts';
+import { getValueWithoutStart } from '../numbers/outage-parts.ts';
 import { listJudgedOutages, listLimits } from '../verdicts/objectives/limits.ts';
 import { type AnyOutcome, countOutcomes } from '../verdicts/outcomes.ts';
 
 export interface PartyOutage {
   party: Party;
-  /** null if it is unknown. */
+  /** Without the start of a node; null if it is unknown. */
   ms: number | null;
   limitMs: number | undefined;
   /** The worst outcome of the checks of this party's outages. */
@@ -46,7 +47,7 @@ function findLongestOutage(runs: readonly Run[], party: Party): PartyOutage | nu
     .flatMap((run) =>
       listJudgedOutages(run)
         .filter((each) => each.party === party)
-        .map(({ measure }) => ({ run, measure, ms: getValue(run, measure) })),
+        .map(({ measure }) => ({ run, measure, ms: getValueWithoutStart(run, measure) })),
     )
     // Admin requests are so far apart that their threshold would hide the outages of writes and reads.
     .filter(({ measure, ms }) => !isSparse(measure) || ms !== 0)

@@ -38,6 +38,8 @@ export interface Judgement {
   gaps?: readonly Gap[];
   /** What to do next if the check is broken, as a sentence. */
   advice?: string | undefined;
+  /** What to do next if the check is inconclusive, as an imperative without a full stop. */
+  remedy?: string | undefined;
   /** It counts for the verdict, but has no row in the checklist. */
   isUnlisted?: boolean;
   /** These replace the id and the title of the check. */

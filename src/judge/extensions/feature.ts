@@ -85,6 +85,10 @@ export interface MetricMeaning {
   owner?: string;
   /** An outage can be this much longer by chance, because a client's timeout expires only in some runs. */
   chanceMs?: number;
+  /** When an outage without windows began, in ms since the run began. It is judged by its own interval. */
+  fromMs?: number | undefined;
+  /** How much of an outage can be work, such as a backlog. Saturated CPUs prolong work, but not a timeout. */
+  workMs?: number;
 }
 
 export interface Strain {
@@ -120,7 +124,7 @@ export interface ServiceFacts {
   earlierFailures: string[];
   /** How often it exited by itself. */
   exits: number;
-  /** The inputs per second that it handled in the warm-up, if that lowered the input rate. */
+  /** The inputs per second that it handled in the warm-up; undefined if it showed no limit. */
   capacity: number | undefined;
   /** The usual and the longest time between two polls of its output; 0 if it is not polled. */
   resolutionMs: number;

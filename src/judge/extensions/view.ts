@@ -61,6 +61,8 @@ export interface Figure<Result> {
   read(result: Result): number | null | undefined;
   /** Whether a duration had not ended when the run did. */
   isOngoing?(result: Result): boolean;
+  /** If it is an outage: its field, so that the start of a node is shown separately. */
+  field?: string;
   /** The text for a duration of 0. */
   zero?: string;
 }

@@ -7,6 +7,7 @@ export const doubt = z
       'incomplete',
       'noise',
       'saturated',
+      'slow-service',
       'prolonged',
       'brief',
       'unmeasured',

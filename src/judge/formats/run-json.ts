@@ -297,6 +297,9 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
             .number()
             .nullable()
             .describe('The measured value, in the unit of the measure; null if unknown'),
+          startMs: ms(
+            'The part of the measured outage that is the start of a node, and does not count against an upper limit; missing if there is none',
+          ).optional(),
           outcome,
           doubt: doubt.optional(),
         }),
@@ -331,7 +334,10 @@ export const createRunSchema = <Added extends z.ZodRawShape>(added: Added) =>
             .array(z.string())
             .default([])
             .describe('Problems that appeared with the change, but do not affect the verdict'),
-          advice: z.array(z.string()).default([]).describe('What to do about a no-go'),
+          advice: z
+            .array(z.string())
+            .default([])
+            .describe('What to do about a no-go or an inconclusive verdict'),
           checklist: z.array(
             z.object({
               id: z

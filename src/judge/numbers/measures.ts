@@ -10,9 +10,9 @@ import { docsPath } from '../../base/installation.ts';
 import { memoize, once } from '../../base/memoize.ts';
 import { suggestNames } from '../../base/text/suggest.ts';
 import { isOngoing } from '../../model/history/measures/outages.ts';
-import { merge, nsPerMs, type Span, toSpan } from '../../model/history/measures/time.ts';
+import { getLengthNs, merge, nsPerMs, toSpan } from '../../model/history/measures/time.ts';
 import { type NumberPath, type Traits, traits } from '../../model/history/measures/traits.ts';
-import { type Availability, sumOutages, type Window } from '../../model/history/measures/windows.ts';
+import type { Availability, Window } from '../../model/history/measures/windows.ts';
 import { getRunSchema, type MeasuredRun, type Run } from '../formats/run-json.ts';
 import { explainUnknownError, includesMeasure, parseErrorMeasure } from './error-measures.ts';
 import {
@@ -161,7 +161,7 @@ const findMeasure = memoize((measure): MeasureInfo | undefined => {
 export const getTraits = (measure = ''): Traits => findMeasure(measure) ?? {};
 
 export const isDuration = (measure: string | undefined): boolean => getTraits(measure).unit === 'ms';
-const isTotal = (measure: Measure): boolean => getTraits(measure).outages === 'total';
+export const isTotal = (measure: Measure): boolean => getTraits(measure).outages === 'total';
 
 /** Returns a sentence with similar measures if there is no measure, or no error, of this name. */
 export function explainUnknownMeasure(text: string): string | undefined {
@@ -224,7 +224,7 @@ export function getValue(run: MeasuredRun, measure: Measure): number | null {
  * The recovery is measured on the test topic, which can recover while another topic does not. A check judges
  * the other topics, so limits can ignore them, but a trend or a comparison must not show a recovery.
  */
-const getReportedValue = (run: MeasuredRun, measure: Measure): number | null =>
+export const getReportedValue = (run: MeasuredRun, measure: Measure): number | null =>
   measure === 'recovery.afterStartMs' && run.wholeCluster?.unrecovered ? null : getValue(run, measure);
 
 function sumErrors(run: MeasuredRun, measure: Measure): number | null {
@@ -237,20 +237,6 @@ function sumErrors(run: MeasuredRun, measure: Measure): number | null {
   // A stored history can have a misspelt name, whose absence proves nothing.
   if (explainUnknownError(measure) !== undefined) return null;
   return writes !== undefined && writes.ok + writes.fail + writes.unknown === 0 ? null : 0;
-}
-
-/**
- * Returns Infinity if the measure waits for an event that never came, and null if the value is unknown.
- * @param thresholdMs outages up to this length do not count: a run that is compared with this one cannot
- *   notice them
- */
-export function getComparableValue(run: MeasuredRun, measure: Measure, thresholdMs = 0): number | null {
-  const value = getReportedValue(run, measure);
-  if (value === null) return isNeverWhenNull(run, measure) ? Infinity : null;
-  const availability = findAvailability(run, measure);
-  if (!availability || availability.thresholdMs >= thresholdMs) return value;
-  if (isTotal(measure)) return sumOutages(availability.partitions, thresholdMs);
-  return value > thresholdMs ? value : 0;
 }
 
 /** Whether null means that the event never came. */
@@ -283,7 +269,8 @@ export function isOutageOngoing(run: MeasuredRun, measure: Measure): boolean {
  * remained unnoticed during a stall of the test machine, or while a quota throttled the probe.
  */
 export function getUpperBound(run: MeasuredRun, measure: Measure, measured: number): number {
-  if (measure === 'topics.longestOutageMs') return boundTopicOutage(run).mostMs;
+  if (measure === 'topics.longestOutageMs')
+    return measured + boundTopicOutage(run).mostMs - getValue(run, measure)!;
   const availability = findAvailability(run, measure);
   if (!availability) return measured;
   if (isOngoing(availability)) return Infinity;
@@ -291,26 +278,6 @@ export function getUpperBound(run: MeasuredRun, measure: Measure, measured: numb
   return isTotal(measure)
     ? measured + totalMaskedMs + totalThrottledMs
     : Math.max(measured, longestMaskedMs, longestThrottledMs);
-}
-
-/**
- * Returns the smallest possible value of a measure: a stall of the test machine, or the budget, may have
- * prolonged an outage.
- */
-export function getLowerBound(run: MeasuredRun, measure: Measure, measured: number): number {
-  if (measure === 'topics.longestOutageMs') return boundTopicOutage(run).leastMs;
-  const windows = listWindows(run, measure);
-  const spans = windows.map(toSpan);
-  const getStalledMs = ({ fromNs, toNs }: Span) =>
-    run.harness.stalls.reduce((sum, { fromMs, toMs }) => {
-      const overlapMs = Math.min(toMs, toNs / nsPerMs) - Math.max(fromMs, fromNs / nsPerMs);
-      return sum + Math.max(0, overlapMs);
-    }, 0);
-  if (spans.length === 0) return measured;
-  const withoutStalls = isTotal(measure)
-    ? measured - sum(merge(spans), (span) => getStalledMs(span))
-    : Math.max(...spans.map((span) => (span.toNs - span.fromNs) / nsPerMs - getStalledMs(span)));
-  return Math.min(withoutStalls, subtractOverBudget(run, measure, measured));
 }
 
 /**
@@ -328,16 +295,16 @@ export function hasOnlyBriefDelays(run: MeasuredRun, measure: Measure): boolean 
 export const listWindows = (run: MeasuredRun, measure: Measure): Window[] =>
   findAvailability(run, measure)?.partitions.flatMap((each) => each.windows) ?? [];
 
-/** Returns the length of outages without the time in which the budget kept the probe from proving them. */
-export function subtractOverBudget(run: MeasuredRun, measure: Measure, measured: number): number {
+/** Returns how much of an outage is unproven, because the budget kept the probe from sending requests. */
+export function getOverBudgetMs(run: MeasuredRun, measure: Measure): number {
+  if (measure === 'topics.longestOutageMs') return getValue(run, measure)! - boundTopicOutage(run).leastMs;
   const windows = listWindows(run, measure);
-  if (windows.every(({ overBudgetMs }) => overBudgetMs === undefined)) return measured;
-  const spans = windows.map((window) => {
-    const { fromNs, toNs } = toSpan(window);
-    return { fromNs, toNs: toNs - (window.overBudgetMs ?? 0) * nsPerMs };
-  });
-  const getMs = ({ fromNs, toNs }: Span) => (toNs - fromNs) / nsPerMs;
-  return isTotal(measure) ? sum(merge(spans), (span) => getMs(span)) : Math.max(...spans.map(getMs));
+  if (windows.every(({ overBudgetMs }) => overBudgetMs === undefined)) return 0;
+  const spans = windows.map(({ fromMs, atMostMs, overBudgetMs = 0 }) =>
+    toSpan({ fromMs, atMostMs: atMostMs - overBudgetMs }),
+  );
+  const provenNs = isTotal(measure) ? sum(merge(spans), getLengthNs) : Math.max(...spans.map(getLengthNs));
+  return (getValue(run, measure) ?? 0) - provenNs / nsPerMs;
 }
 
 /**

@@ -1,12 +1,13 @@
 /** Metrics: the measures by which runs are compared. For all of them, less is better. */
 
+import { memoizeByObject } from '../../base/memoize.ts';
 import { touchesKafka } from '../../model/history/fault-effects.ts';
 import type { MetricMeaning } from '../extensions/feature.ts';
 import { askFeatures, splitMeasure } from '../extensions/installed.ts';
 import type { MeasuredRun } from '../formats/run-json.ts';
 import { isIdempotent } from './clients.ts';
 import { guarantees } from './guarantees.ts';
-import { isDuration, type Measure } from './measures.ts';
+import { getTraits, isDuration, type Measure } from './measures.ts';
 import { isStrained } from './strain.ts';
 import { hasLostQuorum } from './until-healed.ts';
 
@@ -37,6 +38,18 @@ export function listMetrics(run: MeasuredRun): Metric[] {
     .filter(isRelevant)
     .map((metric) => ({ ...metric, unit: isDuration(metric.measure) ? 'ms' : 'times' }));
 }
+
+const getMetrics = memoizeByObject(
+  (run: MeasuredRun) => new Map(listMetrics(run).map((metric) => [metric.measure, metric])),
+);
+
+export const findMetric = (run: MeasuredRun, measure: Measure): Metric | undefined =>
+  getMetrics(run).get(measure);
+
+/** Whether a measure is a time in which somebody was not served, or got errors. */
+export const isOutage = (run: MeasuredRun, measure: Measure): boolean =>
+  getTraits(measure).outages !== undefined ||
+  ['outage', 'error'].includes(findMetric(run, measure)?.role ?? '');
 
 const ofCluster = (run: MeasuredRun): Declared[] => [
   outage('produce.longestMs', 'writes unavailable', 'writes were unavailable'),

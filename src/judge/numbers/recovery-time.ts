@@ -6,13 +6,14 @@
  * It has two parts. The start of a JVM takes 3 s on an idle machine and a minute on a busy one, so it says
  * nothing about production. Reports, comparisons and our own limits use the rest, which is Kafka's part.
  */
+
 import { hasEffect } from '../../model/history/fault-effects.ts';
+import type { NodeStart } from '../../model/history/measures/node-starts.ts';
 import type { Run } from '../formats/run-json.ts';
 import { secondOutageMs } from './several-faults.ts';
 
 type BrokenRun = Pick<Run, 'faults' | 'phases' | 'processes'>;
 type RecoveringRun = BrokenRun & Pick<Run, 'recovery' | 'produce' | 'consume' | 'admin'>;
-type Start = NonNullable<Run['processes']['starts']>[number];
 
 /** When the healing of the last fault began. A restart heals itself, as soon as its process has ended. */
 export function findHealingStartMs({ faults, phases }: Pick<Run, 'faults' | 'phases'>): number {
@@ -31,7 +32,7 @@ export function findHealingStartMs({ faults, phases }: Pick<Run, 'faults' | 'pha
 }
 
 /** Earlier versions, and clusters without events of their processes, show only how long the healing took. */
-export const listStarts = ({ faults, phases, processes }: BrokenRun): Start[] =>
+export const listStarts = ({ faults, phases, processes }: BrokenRun): NodeStart[] =>
   processes.starts ??
   faults.flatMap((fault) => {
     const { kind, nodes, healedAtMs: toMs } = fault;

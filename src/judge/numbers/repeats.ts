@@ -3,7 +3,7 @@
  */
 
 import { formatRange, pluralize } from '../../base/text/words.ts';
-import { formatTime, type MeasuredTime } from '../../model/history/measures/outages.ts';
+import { formatStartPart, formatTime, type MeasuredTime } from '../../model/history/measures/outages.ts';
 import type { Run } from '../formats/run-json.ts';
 import { computeMedianInterval } from './median.ts';
 
@@ -45,6 +45,8 @@ export interface Spread {
   from: MeasuredTime;
   to: MeasuredTime;
   runs: number;
+  /** The median of the node starts, which the other times leave out. */
+  startMs?: number;
 }
 
 /** Ignores null. Returns undefined without any other value. */
@@ -58,11 +60,13 @@ export function computeSpread(measured: readonly (MeasuredTime | null)[]): Sprea
     ms,
     ongoing: ms !== Infinity && largestPart >= ongoingFromMs,
   });
+  const startMs = computeMedianInterval(known.map((each) => each.startMs ?? 0)).median;
   return {
     median: createTime(median, upper),
     from: createTime(from),
     to: createTime(to),
     runs: known.length,
+    ...(startMs > 0 && { startMs }),
   };
 }
 
@@ -73,7 +77,7 @@ export function computeSpread(measured: readonly (MeasuredTime | null)[]): Sprea
 export function formatSpread(spread: Spread | undefined, nothing?: string): string {
   if (spread === undefined) return '–';
   const { median, around } = formatSpreadParts(spread, nothing);
-  return `${median} (${around})`;
+  return `${median} (${around})${formatStartPart(spread)}`;
 }
 
 /** The median, its interval (empty if it has no length), and both the interval and the number of runs. */

@@ -34,14 +34,18 @@ export type Shortage =
   | { of: 'voters' | 'brokers'; lost: number; all: number }
   | { of: 'replicas'; replicationFactor: number; minIsr: number };
 
-/** What the cluster had too few of to recover by itself. */
+/**
+ * What the cluster had too few of to recover by itself.
+ * @param lostNodes by default, those of the first fault
+ */
 export function findShortage(
   run: Pick<Run, 'mode' | 'cluster' | 'faults' | 'workload'>,
+  lostNodes: readonly string[] = run.faults[0]?.nodes ?? [],
 ): Shortage | undefined {
-  const { mode, cluster, faults, workload } = run;
+  const { mode, cluster, workload } = run;
   const count = (role: string): { lost: number; all: number } => {
     const nodes = cluster.nodes.filter(({ roles }) => roles.includes(role));
-    return { lost: nodes.filter(({ name }) => faults[0]?.nodes.includes(name)).length, all: nodes.length };
+    return { lost: nodes.filter(({ name }) => lostNodes.includes(name)).length, all: nodes.length };
   };
   const [voters, brokers] = [count(mode === 'zk' ? 'zookeeper' : 'controller'), count('broker')];
   if (voters.lost > 0 && 2 * voters.lost >= voters.all) return { of: 'voters', ...voters };

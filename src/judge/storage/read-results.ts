@@ -16,6 +16,7 @@ import {
   unknownFolder,
 } from '../formats/suite-json.ts';
 import { type Timeline, timelineVersion } from '../formats/timeline-json.ts';
+import { markNodeStarts } from '../numbers/node-starts.ts';
 import { isExperiment } from '../verdicts/outcomes.ts';
 import { shareSettings } from './share-settings.ts';
 import { readStored } from './stored-file.ts';
@@ -145,7 +146,10 @@ export function readRunFile(folder: string): Run {
 
 /** @param folder the folder of the run */
 export const migrateRun = (folder: string, run: Run): Run =>
-  listResultsExtensions().reduce((migrated, { job }) => job?.migrate?.(migrated, folder) ?? migrated, run);
+  listResultsExtensions().reduce(
+    (migrated, { job }) => job?.migrate?.(migrated, folder) ?? migrated,
+    markNodeStarts(run),
+  );
 
 /**
  * Adds the run to a result of `readResultList`.

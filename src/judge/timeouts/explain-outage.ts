@@ -1,4 +1,7 @@
-/** The longest outage that a team's timeouts explain in one run. It takes the place of a missing limit. */
+/**
+ * What a team's timeouts say about the outage of one run: the longest that they explain, which takes the
+ * place of a missing limit, and the waits that they guarantee.
+ */
 
 import { UsageError } from '../../base/errors.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
@@ -21,6 +24,7 @@ import { estimateKafkaAlone } from './goals.ts';
 import type { Situation } from './situation.ts';
 import { listSituations } from './team.ts';
 import { readTeamOfRun } from './team-of-run.ts';
+import { readValues } from './timeouts.ts';
 
 /** Where the timeouts are unknown, whatever takes longer than this counts as not recovering by itself. */
 export const recoversWithinMs = 90_000;
@@ -42,6 +46,15 @@ export function explainOutage(run: MeasuredRun, party: Party, client?: string): 
     isDefault: current === byDefault,
   };
 }
+
+/** @returns in ms; none for an experiment whose failure the model does not know */
+export const listCertainWaitsMs = (run: MeasuredRun, party: Party, client?: string): number[] =>
+  estimateOutages(run, party, client)
+    .filter(({ failure }) => isCausedBy(run, party, failure))
+    .flatMap(({ failure, situation }) => failure.certainWait?.(readValues(situation), situation) ?? []);
+
+const isCausedBy = (run: MeasuredRun, party: Party, failure: Failure): boolean =>
+  listEssentials(failure, party).includes(splitAttackName(run.experiment).experiment);
 
 /** @returns none if the party's library is unknown, or no timeout limits its outage */
 function estimateOutages(run: MeasuredRun, party: Party, client: string | undefined): CurrentOutage[] {
@@ -79,8 +92,7 @@ function estimateOutages(run: MeasuredRun, party: Party, client: string | undefi
 
 /** The failures that the experiment causes. For one that the model does not know, its faults decide. */
 function listSuffered(run: MeasuredRun, party: Party, situation: Situation): Failure[] {
-  const { experiment } = splitAttackName(run.experiment);
-  const isCaused = (failure: Failure): boolean => listEssentials(failure, party).includes(experiment);
+  const isCaused = (failure: Failure): boolean => isCausedBy(run, party, failure);
   const possible = listFailures(situation).filter(({ isOfService }) => party === 'service' || !isOfService);
   if (failures.some(isCaused)) return possible.filter(isCaused);
   const isNoticedAtOnce = run.faults.every(({ kind }) => hasEffect(kind, 'closes connections'));

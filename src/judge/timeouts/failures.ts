@@ -1,5 +1,6 @@
 /** The failures whose outages depend on timeouts, and the experiments that cause them. */
 
+import { getSurvivedPauseMs } from '../../model/cluster/failover.ts';
 import { isOtherService } from '../../model/cluster/provider.ts';
 import { hasRole } from '../../model/cluster/team-client.ts';
 import type { Party } from '../extensions/feature.ts';
@@ -47,6 +48,8 @@ export interface Failure {
   ofClients?: string;
   applies?(situation: Situation): boolean;
   estimate: Estimate;
+  /** A timeout that has to expire before the outage can end. session-wait.ts has the broker's session. */
+  certainWait?: Estimate;
   /** What clients wait for, and the timeout that decides most of it. */
   cause: { text: string; timeout: TimeoutId };
   /** Why the outage cannot be shorter than with the best timeouts. */
@@ -75,6 +78,9 @@ export const brokerHang: Failure = {
   experiments: ['broker-hangs', 'broker-is-cut-off'],
   essentials: ['broker-hangs', 'broker-is-cut-off'],
   estimate: estimateHangMs,
+  // A client that the team does not have has a timeout of 0.
+  certainWait: ({ producerRequest, consumerRequest }) =>
+    Math.min(producerRequest || Infinity, consumerRequest || Infinity),
   cause: { text: 'waiting for a broker that did not respond', timeout: 'producerRequest' },
   limit: `${brokerCrash.limit}, and clients must then time out and reconnect`,
   unlimited: { kafkajs: 'after a request has timed out, kafkajs sends it to the same broker again' },
@@ -88,6 +94,7 @@ export const slowFollower: Failure = {
   // Another product than Apache Kafka may have no ISR.
   applies: ({ provider }) => !isOtherService(provider),
   estimate: estimateSlowFollowerMs,
+  certainWait: ({ replicaLag }) => replicaLag,
   cause: { text: 'waiting for a follower to leave the ISR', timeout: 'replicaLag' },
   limit: 'the leader must wait longer than a pause before it removes the follower from the ISR',
 };
@@ -99,6 +106,7 @@ const anyConsumerCrash: Failure = {
   essentials: ['service-crashes'],
   applies: (situation) => hasRole(situation, 'consumer'),
   estimate: estimateTakeoverMs,
+  certainWait: ({ groupSession, groupHeartbeat }) => getSurvivedPauseMs(groupSession, groupHeartbeat),
   cause: { text: 'waiting for the session of the failed consumer to expire', timeout: 'groupSession' },
   limit: "the consumer's session must outlast a pause, and the failover of its group coordinator",
   isOfConsumer: true,

@@ -80,12 +80,17 @@ export function decide(results: readonly CheckResult[]): Decision {
     proved: collect((each) => (isObjection(each) ? [] : each.claims)),
     notChecked: [...new Map(gaps.map((gap) => [gap.subject, gap])).values()],
     notes: collect(({ notices }) => notices),
-    advice: collect((each) => (each.state === 'broken' && each.reasons?.length !== 0 ? each.advice : [])),
+    advice: collect((each) =>
+      each.state === worst?.state && each.reasons?.length !== 0 ? advise(each) : [],
+    ),
     checklist: results
       .filter(({ isUnlisted }) => !isUnlisted)
       .map(({ id, title, state, finding }) => ({ id, title, passed: stored[state].passed, finding })),
   };
 }
+
+const advise = ({ state, advice, remedy }: CheckResult): string | undefined =>
+  state === 'broken' ? advice : remedy && `${remedy}.`;
 
 /** Each reason once. Those with the same cause become one: "A, and B, but the machine was busy". */
 export function collectReasons(results: readonly CheckResult[], state: State): string[] {

@@ -1,113 +1,104 @@
 /** The reasons for which a measured value can neither meet nor miss its bound. */
 
-import { max, sum } from 'd3-array';
 import { isOngoing } from '../../model/history/measures/outages.ts';
-import { listFeatures, splitMeasure } from '../extensions/installed.ts';
+import { splitMeasure } from '../extensions/installed.ts';
 import { getCircumstances } from '../extensions/job.ts';
 import type { Doubt } from '../formats/doubt.ts';
 import type { MeasuredRun } from '../formats/run-json.ts';
 import { getPollingErrorMs } from '../numbers/fragile-topics.ts';
 import {
   findAvailability,
-  getLowerBound,
+  getOverBudgetMs,
   getTraits,
   getValue,
   hasOnlyBriefDelays,
   isDuration,
   isOutageOngoing,
-  listWindows,
   type Measure,
-  subtractOverBudget,
 } from '../numbers/measures.ts';
+import { isOutage } from '../numbers/metrics.ts';
 import { findSessionWait } from '../numbers/session-wait.ts';
 import { explainMachineLimit, includesLimitedCatchUp } from '../numbers/strain.ts';
-import { isOverloaded, isProbeSlowed, isTooSlowForBaseline } from './outcomes.ts';
+import { listCertainWaitsMs } from '../timeouts/explain-outage.ts';
+import { boundMachineDelay } from './machine-delay.ts';
+import { listJudgedOutages } from './objectives/limits.ts';
+import { isProbeSlowed } from './outcomes.ts';
 
 /** A value that is over its limit. */
 export interface Breach {
   measure: Measure;
-  /** The smallest value that the measurement allows. */
+  /** The smallest value that the measurement allows, without the start of a node. */
   least: number;
   maximum: number;
-  /** The limit is one of the user for an outage. */
-  isOutageLimit?: boolean | undefined;
 }
 
 /** What casts doubt on all durations of a run. */
 export function findDisturbance(run: MeasuredRun): Doubt | undefined {
   if (run.harness.notes.some(({ disturbs }) => disturbs)) return { kind: 'disturbed' };
-  if (run.harness.noiseBeforeFault.length > 0) return { kind: 'noise' };
   if (explainMachineLimit(run).length > 0 || run.wholeCluster?.unrecovered?.causedBy === 'machine')
     return { kind: 'saturated' };
-  return undefined;
+  return run.harness.noiseBeforeFault.length > 0 ? { kind: 'noise' } : undefined;
+}
+
+/**
+ * @param disturbance what casts doubt on the whole run
+ * @returns undefined if the breach is proved
+ */
+export function doubtBreach(run: MeasuredRun, breach: Breach, disturbance?: Doubt): Doubt | undefined {
+  if (isCertain(run, breach)) return undefined;
+  const { measure, least, maximum } = breach;
+  // Pauses before the fault show how slow the test machine is, and that limits what it can add to an outage.
+  const isBounded =
+    disturbance?.kind === 'noise' &&
+    least > maximum &&
+    isOutage(run, measure) &&
+    !isOutageOngoing(run, measure) &&
+    !getCircumstances(run).isUsersCluster;
+  const excuse = excuseBreach(run, breach);
+  return isBounded ? excuse && disturbance : (disturbance ?? excuse);
 }
 
 /** Whether no machine could have avoided the breach. */
-export function isCertain(run: MeasuredRun, breach: Breach): boolean {
-  const { countsRecords, isCertain } = getTraits(breach.measure);
-  return (
-    breach.least > breach.maximum && Boolean(countsRecords || isCertain || isCausedBySession(run, breach))
-  );
+export function isCertain(run: MeasuredRun, { measure, least, maximum }: Breach): boolean {
+  if (least <= maximum) return false;
+  const { countsRecords, isCertain } = getTraits(measure);
+  if (countsRecords || isCertain) return true;
+  // A shorter outage than the timeout shows that it did not wait for that timeout.
+  return listTimeoutsMs(run, measure).some((ms) => maximum <= ms && ms < least);
 }
 
 /** Other brokers can serve these while the session of a dead one lasts. */
 const servedByAnyBroker = ['admin', 'newClients'];
+const failoverSteps: readonly Measure[] = [
+  'recovery.detectedMs',
+  'recovery.electedMs',
+  'recovery.firstAckMs',
+];
 
-function isCausedBySession(run: MeasuredRun, { measure, least, maximum, isOutageLimit }: Breach): boolean {
-  const isOutage = isOutageLimit || getTraits(measure).outages !== undefined;
-  if (!isOutage || servedByAnyBroker.includes(splitMeasure(measure).part)) return false;
-  const { leastMs = 0 } = findSessionWait(run) ?? {};
-  return leastMs > maximum && Math.min(least, run.produce.longestMs ?? 0) >= leastMs;
+/** The waits that the fault of the run forces on a duration, each for at least this long. */
+function listTimeoutsMs(run: MeasuredRun, measure: Measure): number[] {
+  if (!isOutage(run, measure) && !failoverSteps.includes(measure)) return [];
+  if (servedByAnyBroker.includes(splitMeasure(measure).part)) return [];
+  const { leastMs = Infinity } = findSessionWait(run) ?? {};
+  const { party, owner } = listJudgedOutages(run).find((each) => each.measure === measure) ?? {};
+  return [
+    ...((run.produce.longestMs ?? 0) >= leastMs ? [leastMs] : []),
+    ...(party === undefined ? [] : listCertainWaitsMs(run, party, owner)),
+  ];
 }
 
 /** @returns undefined unless the test machine or the probe can have caused the breach */
-export function excuseBreach(run: MeasuredRun, breach: Breach): Doubt | undefined {
-  const { measure, least, maximum } = breach;
-  if (least <= maximum) return undefined;
-  const withoutStalls = subtractStalls(run, breach);
-  if (withoutStalls <= maximum) {
-    const isByBudget =
-      subtractOverBudget(run, measure, least) <= maximum ||
-      (measure === 'topics.longestOutageMs' && getLowerBound(run, measure, least) <= maximum);
-    return isByBudget ? { kind: 'over-budget' } : { kind: 'prolonged', hiddenMs: least - withoutStalls };
-  }
-  if ((isDuration(measure) && includesLimitedCatchUp(run, measure)) || isCausedByBusyCpus(run, breach))
-    return { kind: isOverloaded(run) || !isProbeSlowed(run) ? 'saturated' : 'noise' };
+export function excuseBreach(run: MeasuredRun, { measure, least, maximum }: Breach): Doubt | undefined {
+  const excessMs = least - maximum;
+  if (excessMs <= 0) return undefined;
+  if (getOverBudgetMs(run, measure) >= excessMs) return { kind: 'over-budget' };
+  const { byStallsMs, byRequestsMs, totalMs } = boundMachineDelay(run, measure);
+  if (byStallsMs >= excessMs) return { kind: 'prolonged', hiddenMs: byStallsMs };
+  if (byRequestsMs >= excessMs) return { kind: 'saturated', hiddenMs: byRequestsMs };
+  if (totalMs >= excessMs)
+    return isOutage(run, measure) ? { kind: 'slow-service', hiddenMs: totalMs } : { kind: 'saturated' };
+  if (isDuration(measure) && includesLimitedCatchUp(run, measure)) return { kind: 'saturated' };
   return maximum === 0 && hasOnlyBriefDelays(run, measure) ? { kind: 'brief' } : undefined;
-}
-
-/** An outage without start and end times may include the longest stall of the test machine. */
-function subtractStalls(run: MeasuredRun, { measure, least, isOutageLimit }: Breach): number {
-  const stalls = isOutageLimit && !findAvailability(run, measure) ? run.harness.stalls : [];
-  return getLowerBound(run, measure, least) - (max(stalls, ({ fromMs, toMs }) => toMs - fromMs) ?? 0);
-}
-
-/**
- * An overloaded machine can stop the brokers for as long as it has no free processor. Clients wait for that
- * outage, and take up to twice as long. A watched cluster has its own CPUs.
- */
-function isCausedByBusyCpus(run: MeasuredRun, breach: Breach): boolean {
-  const { measure, least, maximum } = breach;
-  if (getCircumstances(run).isUsersCluster || !isDuration(measure) || !isTooSlowForBaseline(run))
-    return false;
-  if (hasCalmBreach(run, breach)) return false;
-  const isOfKafka = listFeatures().every(([name]) => name !== splitMeasure(measure).part);
-  const ofKafka = isOfKafka ? measure : 'produce.longestMs';
-  const isKafkaAtFault = (run.predicted?.atMostMs ?? 0) > 2 * maximum || isOutageOngoing(run, ofKafka);
-  const slowedMs = isKafkaAtFault ? 0 : (getValue(run, ofKafka) ?? 0);
-  return least <= 2 * Math.max(maximum, slowedMs);
-}
-
-/** Whether an outage is over the limit even if each busy second in it has cost two. */
-function hasCalmBreach(run: MeasuredRun, { measure, maximum }: Breach): boolean {
-  const { busyPeriods } = run.harness.processors;
-  if (busyPeriods === undefined) return false;
-  return listWindows(run, measure).some(({ fromMs, atLeastMs, atMostMs }) => {
-    const busyMs = sum(busyPeriods, (busy) =>
-      Math.max(0, Math.min(busy.toMs, fromMs + atMostMs) - Math.max(busy.fromMs, fromMs)),
-    );
-    return atLeastMs - 2 * busyMs > maximum;
-  });
 }
 
 /** Why the true value of a measure can be another than the measured one. */

@@ -7,6 +7,7 @@ import { readHeader, readHistory } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
 import { type MeasuredRun, type Run, runSchemaVersion } from '../formats/run-json.ts';
 import { measureHistory } from '../numbers/measure-history.ts';
+import { markNodeStarts } from '../numbers/node-starts.ts';
 import { buildTimeline } from '../numbers/timeline.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
@@ -33,14 +34,14 @@ export async function evaluate(historyPath: string): Promise<Run> {
     serviceHealthEveryMs: workload.serviceHealth?.intervalMs,
     nodes: facts.cluster.nodes,
   });
-  const unexplained: MeasuredRun = {
+  const unexplained = markNodeStarts<MeasuredRun>({
     schema: runSchemaVersion,
     experiment: header.experiment,
     startedAt: header.startedAt,
     ...facts,
     ...measured,
     harness: { ...measured.harness, ...harness },
-  };
+  });
   const explainedOutages = explainOutages(unexplained, listJudgedOutages(unexplained));
   const run = { ...unexplained, ...(explainedOutages && { explainedOutages }) };
   // The limits of a watch are in its checks, and not in the experiment that carries it.

@@ -16,13 +16,14 @@ import { listFragileTopics } from '../numbers/fragile-topics.ts';
 import {
   explainUnknownMeasure,
   getEarliestMs,
+  getOverBudgetMs,
   getThresholdMs,
   getUpperBound,
   getValue,
   isNeverWhenNull,
-  subtractOverBudget,
 } from '../numbers/measures.ts';
-import { excuseBreach, explainRange, findDisturbance, isCertain } from './doubts.ts';
+import { getStartMs, getValueWithoutStart } from '../numbers/outage-parts.ts';
+import { doubtBreach, explainRange, findDisturbance } from './doubts.ts';
 
 export type Expectation = z.output<typeof storedExpectation> & {
   /** It is a limit of the user for an outage. */
@@ -55,16 +56,23 @@ export function judgeExpectations(
   run: MeasuredRun,
   { isComplete = true }: { isComplete?: boolean } = {},
 ): Run['expectations'] {
-  const disturbance = findDisturbance(run) ?? (isComplete ? undefined : ({ kind: 'incomplete' } as const));
+  const disturbance = isComplete ? findDisturbance(run) : ({ kind: 'incomplete' } as const);
   return expectations.map((expectation) => {
     const { name, measure } = expectation;
-    const measured = getValue(run, measure);
-    const verdict = judgeValue(run, expectation, measured, disturbance);
+    const [measured, startMs] = [getValue(run, measure), getStartMs(run, measure)];
+    const verdict = judgeValue(run, expectation, disturbance);
     const judged =
       typeof verdict === 'string'
         ? { outcome: verdict }
         : { outcome: 'inconclusive' as const, doubt: verdict };
-    return { name, measure, bound: boundOf(expectation), measured, ...judged };
+    return {
+      name,
+      measure,
+      bound: boundOf(expectation),
+      measured,
+      ...(startMs > 0 && { startMs }),
+      ...judged,
+    };
   });
 }
 
@@ -72,19 +80,19 @@ export function judgeExpectations(
 function judgeValue(
   run: MeasuredRun,
   expectation: Expectation,
-  measured: number | null,
   disturbance: Doubt | undefined,
 ): 'passed' | 'failed' | Doubt {
-  const { measure, isOutageLimit } = expectation;
-  const [least, most] = getRange(run, expectation, measured);
+  const { measure } = expectation;
+  const value = getValueWithoutStart(run, measure);
+  const [least, most] = getRange(run, expectation, value);
   const bounds = widenToThreshold(expectation, run);
-  const [minimum, maximum] = [getMinimum(bounds), getMaximum(bounds)];
-  if (least > maximum || most < minimum) {
-    const breach = { measure, least, maximum, isOutageLimit };
-    return isCertain(run, breach) ? 'failed' : (disturbance ?? excuseBreach(run, breach) ?? 'failed');
-  }
-  if (most > maximum || least < minimum) return disturbance ?? explainRange(run, measure);
-  return subtractOverBudget(run, measure, least) >= minimum ? 'passed' : { kind: 'over-budget' };
+  // A lower bound proves that a fault took effect, and the start of a node counts towards it.
+  const [minimum, maximum] = [getMinimum(bounds) - getStartMs(run, measure), getMaximum(bounds)];
+  if (least > maximum || most < minimum)
+    return doubtBreach(run, { measure, least, maximum }, disturbance) ?? 'failed';
+  if (most > maximum || least < minimum)
+    return (value === null ? undefined : disturbance) ?? explainRange(run, measure);
+  return least - getOverBudgetMs(run, measure) >= minimum ? 'passed' : { kind: 'over-budget' };
 }
 
 /**

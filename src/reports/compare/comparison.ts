@@ -17,7 +17,7 @@ import {
 } from '../../base/document/blocks.ts';
 import { renderMarkdown } from '../../base/document/markdown.ts';
 import { renderTerminal } from '../../base/document/terminal.ts';
-import { formatTimestamp, pluralize, shortenList } from '../../base/text/words.ts';
+import { formatDuration, formatTimestamp, pluralize, shortenList } from '../../base/text/words.ts';
 import { cellName } from '../../judge/analysis/compare/cells.ts';
 import {
   type ComparedCell,
@@ -77,7 +77,7 @@ export function reportSections(compared: ComparedFolders, all: boolean, isBrief 
 function describeFolders(compared: ComparedFolders, all: boolean, isBrief: boolean): string[] {
   const { base, head, cells, differing, tests } = compared;
   const comparisons = cells.flatMap((each) => each.comparisons);
-  const notCompared = explainDiffering(differing);
+  const notCompared = explainDiffering(differing, head.isGated);
   return [
     `BASE: ${describeSide(base)}`,
     `HEAD: ${describeSide(head)}`,
@@ -189,9 +189,9 @@ function cellSection(
     title: `${cellName(cell)}, ${formatSizes(cell.base.length, cell.head.length - repeated)}${omitted}`,
     notes: own.length === 0 ? [] : [`changed: ${formatList(own, '; ', false)}`],
     heads: ['', ...sides, ...(isBrief ? ['difference', ''] : ['difference (95 % CI)', 'p', ''])],
-    rows: shown.map((each) => {
+    rows: shown.flatMap((each) => {
       const { measure, base, head, adjustedP, verdict, doubt } = each;
-      return [
+      const row = [
         measure.label,
         formatMedian(base, measure),
         formatMedian(head, measure),
@@ -199,6 +199,9 @@ function cellSection(
           ? [formatDifference(each, false), doubt === undefined ? verdict : briefDoubts[doubt]]
           : [formatDifference(each), formatP(adjustedP), formatVerdict(each, neededRuns)]),
       ];
+      if (base.startMs + head.startMs === 0) return [row];
+      const starts = [base, head].map(({ startMs }) => (startMs === 0 ? '–' : formatDuration(startMs)));
+      return [row, ['  + node start', ...starts, ...(isBrief ? [''] : ['', '']), 'not compared']];
     }),
   };
 }
@@ -265,7 +268,12 @@ function formatList(texts: readonly string[], separator: string, all: boolean): 
 }
 
 /** By the last cell of a row. */
-const styles: Record<string, RowStyle> = { worse: 'red', better: 'green', 'no difference': 'dim' };
+const styles: Record<string, RowStyle> = {
+  worse: 'red',
+  better: 'green',
+  'no difference': 'dim',
+  'not compared': 'dim',
+};
 const statuses: Record<string, Status> = { worse: 'failed', better: 'passed' };
 
 export function reportInTerminal(tables: readonly Table<string>[]): string {

@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatInterval, pluralize } from '../../base/text/words.ts';
 import { getPatienceMs } from '../../judge/analysis/compare/cells.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
+import { hasOtherRate } from '../../judge/analysis/compare/input-rate.ts';
 import { type JudgedComparison, type Sample, significanceLevel } from '../../judge/analysis/compare/judge.ts';
 import type { ComparedMeasure } from '../../judge/analysis/compare/measures.ts';
 import type { Violations } from '../../judge/analysis/compare/new-damage.ts';
@@ -93,32 +94,51 @@ function formatValue(value: number, { unit }: ComparedMeasure): string {
   return unit === 'ms' ? formatDuration(value) : String(Number(value.toFixed(1)));
 }
 
+const startsNewBaseline = 'The runs that passed start a new baseline.';
+
 /** Which cells are not compared because of their probes, and what to do; undefined if there are none. */
-export function explainDiffering(differing: ComparedFolders['differing']): string | undefined {
+export function explainDiffering(
+  differing: ComparedFolders['differing'],
+  isGated = false,
+): string | undefined {
   const [first] = differing;
   if (first === undefined) return undefined;
   const [was, is] = [getPatienceMs(first.base), getPatienceMs(first.head)];
   const older = is === defaultProbeTimeoutMs ? 'BASE' : 'HEAD';
   const cells = `${pluralize(differing.length, 'experiment')} ${differing.length === 1 ? 'is' : 'are'}`;
-  return `${cells} not compared: the probe timeout was ${formatDuration(was)} in BASE and ${formatDuration(is)} in HEAD, and a longer timeout results in longer outages. Run ${older} again, so that BASE and HEAD use the same timeout.`;
+  const next = isGated
+    ? startsNewBaseline
+    : `Run ${older} again, so that BASE and HEAD use the same timeout.`;
+  return `${cells} not compared: the probe timeout was ${formatDuration(was)} in BASE and ${formatDuration(is)} in HEAD, and a longer timeout results in longer outages. ${next}`;
 }
 
 export const formatInputRate = (perSecond: number): string =>
   `${pluralize(Number(perSecond.toPrecision(2)), 'input')} per second`;
 
-export function describeRateChange({ rateChange }: ComparedFolders): string[] {
+export function describeRateChange({ rateChange, head, cells }: ComparedFolders): string[] {
   if (rateChange === undefined) return [];
   const { before, now, capacity, earlierCapacity } = rateChange;
-  const reason =
-    capacity === undefined ? '' : `, because your service handled only ${formatInputRate(capacity)}`;
-  return [
-    `The input rate ${now < before ? 'fell' : 'rose'} from ${before} to ${now} per second${reason}.`,
-    ...(earlierCapacity === undefined
+  const slower =
+    earlierCapacity === undefined
       ? []
       : [
-          `Your service is slower than before, when it handled at least ${formatInputRate(earlierCapacity)}.`,
-        ]),
-    "The service's outages are compared only between runs with the same rate. Your limits and its delivery guarantee are still checked.",
+          `Your service is slower than before: it handled ${formatInputRate(capacity!)} in the warm-up, instead of at least ${earlierCapacity}.`,
+        ];
+  if (before === now) return slower;
+  const hasFallen = capacity !== undefined;
+  const reason =
+    hasFallen && slower.length === 0
+      ? `, because your service handled only ${formatInputRate(capacity)}`
+      : '';
+  const isOpen = cells.some(({ cell, isAccepted }) => hasOtherRate(cell) && !isAccepted);
+  const ofNight =
+    hasFallen && isOpen
+      ? 'Make the service faster, or accept the lower rate with --accept-worse.'
+      : startsNewBaseline;
+  return [
+    ...slower,
+    `The input rate ${now < before ? 'fell' : 'rose'} from ${before} to ${now} per second${reason}, so the service's outages were not compared. Your limits and its delivery guarantee were still checked.`,
+    head.isGated ? ofNight : 'To compare them, run BASE and HEAD with the same --input-rate.',
   ];
 }
 

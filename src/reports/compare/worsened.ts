@@ -201,7 +201,8 @@ function describeFailures(failures: readonly NewFailure[], { head: { length } }:
 }
 
 function describeOutage({ metric, before, now, raisedSession }: Omit<LongerOutage, 'state'>): string {
-  const measured = `${metric.label} ${formatExtremes(now)} instead of ${formatExtremes(before)}`;
+  const without = [...before, ...now].some(({ startMs }) => startMs) ? ', without the node start' : '';
+  const measured = `${metric.label} ${formatExtremes(now)} instead of ${formatExtremes(before)}${without}`;
   if (raisedSession === undefined) return measured;
   const { beforeMs, nowMs } = raisedSession;
   return `${measured} (the longer session timeout allows ${formatDuration(nowMs)} instead of ${formatDuration(beforeMs)})`;
@@ -269,16 +270,14 @@ function listUnchecked(compared: ComparedFolders): string[] {
   const uncompared = onlyHead.filter((each) => fixed.every(({ cell }) => cellName(cell) !== cellName(each)));
   const name = (what: string, some: readonly Cell[]): string[] =>
     some.length === 0 ? [] : [`${what}: ${shortenList(some.map(cellName).join(', '))}`];
-  const overloaded = [...cells, ...newCells]
-    .map(({ cell }) => cell)
-    .filter((cell) => cell.head.every(isTooSlowForBaseline));
+  const overloaded = cells.map(({ cell }) => cell).filter(({ base }) => base.every(isTooSlowForBaseline));
   return [
     ...describeErratic(cells.filter((each) => !each.isAccepted && isErratic(each))),
     // A baseline also has the experiments of other shards, and those that were removed.
     ...name('No conclusive run this time', head.shard || head.isGated ? [] : onlyBase),
     ...name('No baseline yet', cells.length === 0 ? [] : uncompared),
-    ...name('Cannot serve as a baseline, because the test machine was overloaded', overloaded),
-    ...[explainDiffering(differing) ?? []].flat(),
+    ...name('The baseline is from an overloaded machine, so a small regression can be missed', overloaded),
+    ...[explainDiffering(differing, head.isGated) ?? []].flat(),
   ];
 }
 

@@ -7,7 +7,7 @@ import { askFeatures, hasLeftCluster, listFeatures } from '../../judge/extension
 import { findJob, getCircumstances } from '../../judge/extensions/job.ts';
 import type { Answer, Drawing } from '../../judge/extensions/view.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
-import { formatBound, formatMeasure } from '../../judge/numbers/format-measure.ts';
+import { formatBound, formatMeasured } from '../../judge/numbers/format-measure.ts';
 import { hasCaughtUp } from '../../judge/numbers/strain.ts';
 import { nameExpectation } from '../../judge/numbers/test-records.ts';
 import type { Timeline } from '../../judge/numbers/timeline.ts';
@@ -61,10 +61,10 @@ export function viewRun(run: Run, causes: readonly WordedCause[] = []): RunView 
       own: layOutSummary(omitRepeatedRows(own, listReasonTexts(run), causes)),
       others: layOutSummary(others),
     },
-    expectations: run.expectations.map(({ name, measure, bound, measured }) => ({
+    expectations: run.expectations.map(({ name, measure, bound, measured, startMs }) => ({
       name: nameExpectation({ name, measure }, run),
       bound: formatBound(measure, bound),
-      measured: measured === null ? 'not measured' : formatMeasure(measure, measured),
+      measured: measured === null ? 'not measured' : formatMeasured(measure, measured, startMs),
     })),
     hasCaughtUp: hasCaughtUp(run),
     change: findJob(run)?.drawChange?.(run),

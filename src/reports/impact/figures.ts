@@ -2,6 +2,7 @@
  * What every answer says besides the outages: the recovery time, the errors, and the latency. Each function
  * takes one run, or its repetitions. report.html uses them too, so they need no schemas.
  */
+
 import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -13,11 +14,12 @@ import {
 } from '../../judge/numbers/recovery-time.ts';
 import { computeSpread, formatSpreadParts } from '../../judge/numbers/repeats.ts';
 import { hasEffect, touchesKafka } from '../../model/history/fault-effects.ts';
+import { getLongestOutage } from '../../model/history/measures/outages.ts';
 
 type MeasuredRun = Omit<Run, 'cluster'>;
 
 export const aboutRecovery =
-  'Recovery is the time from the healing until all replicas are in sync and Kafka serves all requests. It does not include the start of a restarted node, which depends on the machine.';
+  'Recovery is the time from the healing until all replicas are in sync and Kafka serves all requests. Outages and the recovery leave out the start of a node, which depends on the machine.';
 
 /** Kafka has nothing to recover from if only the user's service was broken. */
 export const hasKafkaFault = ({ faults }: MeasuredRun): boolean =>
@@ -42,6 +44,14 @@ export function formatRecovery(
 export function formatStart(runs: readonly MeasuredRun[]): string | undefined {
   const times = runs.flatMap((run) => measureStartMs(run) ?? []);
   return times.length === 0 ? undefined : formatDuration(computeMedianInterval(times).median);
+}
+
+/** For tables that have no room for the second part of an outage; undefined if no outage has one. */
+export function describeStartInOutages(runs: readonly MeasuredRun[]): string | undefined {
+  const findMs = (read: (run: MeasuredRun) => Run['admin']): number =>
+    computeSpread(runs.flatMap((run) => read(run) ?? []).map(getLongestOutage))?.startMs ?? 0;
+  const ms = findMs((run) => run.produce) || findMs((run) => run.consume) || findMs((run) => run.admin);
+  return ms === 0 ? undefined : `the outage lasted another ${formatDuration(ms)}, while nodes were starting`;
 }
 
 /** By name, the most frequent first. */
@@ -84,10 +94,11 @@ export function formatErrors(errors: ErrorCounts, mostNames = Infinity): string 
   return counted.map(([name, count]) => `${formatCount(count)} ${name}`).join(', ') || 'none';
 }
 
-/** What the figures of a table do not show: a higher latency, and the notices of the runs. */
-export const listRemarks = (runs: readonly MeasuredRun[], probed = runs): string[] => [
-  ...new Set([describeLatency(probed) ?? [], ...runs.map((run) => run.decision?.notes ?? [])].flat()),
-];
+/** What the figures of a table do not show: the start of a node, a higher latency, and the runs' notices. */
+export function listRemarks(runs: readonly MeasuredRun[], probed = runs): string[] {
+  const ofProbe = [describeStartInOutages(probed) ?? [], describeLatency(probed) ?? []];
+  return [...new Set([...ofProbe, ...runs.map((run) => run.decision?.notes ?? [])].flat())];
+}
 
 /** Only successful writes have a latency, so it can look good although the others stop for this long. */
 const stoppedMs = 30_000;

@@ -142,7 +142,7 @@ function describeOpenChecks(run: Run): string[] {
   const labels = new Map<unknown, string>(expectLimits(run).map(({ measure, name }) => [measure, name]));
   const byReason = Map.groupBy(
     run.expectations.filter(({ outcome }) => outcome === 'inconclusive'),
-    (each) => explainDoubt(run, each.measured === null ? { kind: 'unmeasured' } : getDoubt(run, each)),
+    (each) => explainDoubt(run, getDoubt(run, each)),
   );
   return Array.from(byReason, ([reason, same]) => {
     const names = same.map(({ measure, name }) => labels.get(measure) ?? name);

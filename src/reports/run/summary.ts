@@ -177,20 +177,12 @@ function describeRecovery(run: Run): string | undefined {
 function describeStart(run: Run): string | undefined {
   const time = formatStart([run]);
   if (time === undefined) return undefined;
-  const { partitions, longestMs } = run.produce;
-  const longest = partitions.flatMap(({ windows }) => windows).find(({ atMostMs }) => atMostMs === longestMs);
-  const hasWaited =
-    longest !== undefined &&
-    listStarts(run).some(
-      ({ fromMs, toMs }) => longest.fromMs < fromMs && toMs - 1_000 < (longest.toMs ?? Infinity),
-    );
   const refusals = run.wholeCluster?.controllerWaits?.filter(({ is }) => is === 'registration') ?? [];
   const refusal = greatest(refusals, ({ forMs }) => forMs);
-  const cause =
-    refusal === undefined
-      ? 'depends on the machine'
-      : `includes ${formatDuration(refusal.forMs)} in which ${refusal.node} waited for its old session to expire`;
-  return `${time} (${cause}${hasWaited ? ', and is included in the write outage' : ''})`;
+  if (refusal !== undefined)
+    return `${time} (includes ${formatDuration(refusal.forMs)} in which ${refusal.node} waited for its old session to expire)`;
+  const hasWaited = listStarts(run).some(({ sessionWait }) => sessionWait);
+  return `${time} (${hasWaited ? 'includes the wait for an old session to expire' : 'depends on the machine'})`;
 }
 
 /** Without a fault in Kafka, "none" would go without saying. */

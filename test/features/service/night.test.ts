@@ -190,6 +190,20 @@ test.each<[string, Application, number]>([
   expect(checker.result()).toMatchObject({ violations: 0 });
 });
 
+test.each([
+  [30, 20, 20],
+  [1_000, 5, 5],
+  [15, 20, 5],
+])(
+  "a service that handles %d a second, with a baseline's rate of %d, gets %d",
+  async (capacity, rate, expected) => {
+    const { service } = await simulate(work(capacity), { fitsRate: true, isRateOfBaseline: true, rate });
+    await using _ = service;
+    await passTime(service.finish());
+    expect(service.rate).toBe(expected);
+  },
+);
+
 test('a capacity that cannot be measured is reported, and leaves the rate as it is', async () => {
   const { checker, said, service } = await simulate(waitForBatch(100), { fitsRate: true });
   await using _ = service;

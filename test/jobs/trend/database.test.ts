@@ -14,6 +14,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
 import { prepareSchema, removeEmptyDatabase, withDatabase } from '../../../src/jobs/trend/database.ts';
+import { readPoints, readRuns } from '../../../src/jobs/trend/series.ts';
+import { waitForStart } from '../../judge/numbers/waiting-run.ts';
 import { ask, ingestAll, resultsOf, writeNight } from './nights.ts';
 
 let root: string;
@@ -46,7 +48,23 @@ test('rolls back all changes after an error', async () => {
 test('creates the tables in an empty database', async () => {
   await withDatabase(file, async () => {});
   await prepared();
-  expect(await ask(file, 'SELECT schema FROM kafka_chaos')).toEqual([[7]]);
+  expect(await ask(file, 'SELECT schema FROM kafka_chaos')).toEqual([[8]]);
+});
+
+test('a database without node starts keeps its runs, and reads those again whose folders are left', async () => {
+  const { produce, cluster, faults, phases, processes } = waitForStart({ startMs: 15_000, isMarked: false });
+  const run = { produce, cluster, faults, phases, processes };
+  for (const day of [24, 25]) writeNight(join(root, `${day}`), day, resultsOf(day, [{ run }]));
+  await ingestAll(root, file);
+  await withDatabase(file, (db) =>
+    db.run('ALTER TABLE measures DROP COLUMN start_ms; UPDATE kafka_chaos SET schema = 7'),
+  );
+  rmSync(join(root, '24'), { recursive: true });
+  await ingestAll(root, file);
+  const points = await withDatabase(file, async (db) =>
+    readPoints(db, await readRuns(db), 'produce.longestMs'),
+  );
+  expect(points).toMatchObject([{ value: 35_500 }, { value: 20_500, startMs: 15_000 }]);
 });
 
 describe('with two programs at once', () => {

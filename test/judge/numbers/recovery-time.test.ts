@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../../src/judge/formats/run-json.ts';
-import { getComparableValue, listNeverReached, listValues } from '../../../src/judge/numbers/measures.ts';
+import { listNeverReached, listValues } from '../../../src/judge/numbers/measures.ts';
+import { getComparableValue } from '../../../src/judge/numbers/outage-parts.ts';
 import {
   measureKafkaRecoveryMs,
   measureRecoveryMs,

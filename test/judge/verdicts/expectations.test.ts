@@ -54,25 +54,24 @@ const outcome = (measure: Measure, bound: Omit<Expectation, 'name' | 'measure'>,
   judgeExpectations([{ name: 'it', measure, ...bound }], numbers)[0]!.outcome;
 
 describe('an expectation', () => {
-  test('about a time is inconclusive on a machine without free processor time, unless a timeout explains it', () => {
+  test('about a time is inconclusive on a machine without free processor time, if no write shows how slow it was', () => {
     const busy = run({ harness: { ...run().harness, processors: { busy: 0.99, stolen: 0 } } });
     expect(outcome('produce.longestMs', { atMost: 8_000 }, busy)).toBe('inconclusive');
     expect(outcome('produce.longestMs', { atMost: 1_000 }, busy)).toBe('inconclusive');
-    const predicted = { atMostMs: 12_000, because: '' };
-    expect(outcome('produce.longestMs', { atMost: 4_000 }, { ...busy, predicted })).toBe('failed');
     const neverInSync = { ...busy, recovery: { ...busy.recovery, fullIsrMs: null } };
     expect(outcome('recovery.fullIsrMs', { atMost: 4_000 }, neverInSync)).toBe('failed');
     const { workload } = run();
     const slowed = run({ workload: { ...workload, plannedIntervalMs: workload.intervalMs / 4 } });
-    expect(outcome('produce.longestMs', { atMost: 4_000 }, slowed)).toBe('inconclusive');
+    expect(outcome('produce.longestMs', { atMost: 8_980 }, slowed)).toBe('inconclusive');
+    expect(outcome('produce.longestMs', { atMost: 4_000 }, slowed)).toBe('failed');
     expect(outcome('controllers.changes', { atMost: 1 }, busy)).toBe('failed');
     expect(outcome('produce.longestMs', { atMost: 8_000 })).toBe('failed');
   });
 
   test.each([
     ['long after the outage', 60_000, 'failed'],
-    ['in its last 400 ms', 8_600, 'failed'],
-    ['in its last 600 ms', 8_400, 'inconclusive'],
+    ['in its last 900 ms', 8_100, 'failed'],
+    ['in its last 1.1 s', 7_900, 'inconclusive'],
   ])(
     'about an outage of 9 s, with a limit of 8 s and a busy minute %s, is judged by its own time',
     (_, fromMs, expected) => {
@@ -93,8 +92,8 @@ describe('an expectation', () => {
       admin: produce,
     });
     // The last heartbeat can be 2 s old.
-    expect(outcome('produce.longestMs', { atMost: 6_900 }, busy)).toBe('failed');
-    expect(outcome('produce.longestMs', { atMost: 7_000 }, busy)).toBe('inconclusive');
+    expect(outcome('produce.longestMs', { atMost: 7_000 }, busy)).toBe('failed');
+    expect(outcome('produce.longestMs', { atMost: 7_100 }, busy)).toBe('inconclusive');
     expect(outcome('admin.longestMs', { atMost: 6_900 }, busy)).toBe('inconclusive');
   });
 
@@ -105,7 +104,7 @@ describe('an expectation', () => {
     const saturated = { ...harness, processors: { busy: 1, stolen: 0 } };
     const stalls = [{ fromMs: 1_000, toMs: 3_000 }];
     expect(judge(8_000, { harness: { ...harness, stalls } })).toEqual({ kind: 'prolonged', hiddenMs: 2_000 });
-    expect(judge(8_000, { harness: saturated })).toEqual({ kind: 'saturated' });
+    expect(judge(8_000, { harness: saturated })).toEqual({ kind: 'saturated', hiddenMs: 9_000 });
     expect(
       judge(10_000, { harness: saturated, produce: { ...produce, longestThrottledMs: 12_000 } }),
     ).toEqual({

@@ -27,7 +27,7 @@ export const qualifyAnswer = (
     // The summary of a single run has them already.
     ...(isSingle ? [] : describeLeaks(diagnosis)),
     ...describeServiceRecords(runs),
-    ...describeLoweredRate(runs),
+    ...describeCapacity(runs),
   ],
   tolerated: runs.flatMap(describeTolerated),
   gaps: listUntested(runs),
@@ -92,14 +92,14 @@ export function describeLeaks({ leaks, causes }: Diagnosis): string[] {
   );
 }
 
-export const describeLoweredRate = (runs: readonly Run[]): string[] =>
+const describeCapacity = (runs: readonly Run[]): string[] =>
   runs
     .filter(({ service }) => service?.capacity !== undefined)
     .sort((a, b) => a.service!.capacity! - b.service!.capacity!)
     .slice(0, 1)
     .map(
       ({ service, workload }) =>
-        `Your service handled about ${formatInputRate(service!.capacity!)} in the warm-up, so the input rate was lowered to ${workload.service!.rate} per second. To choose the rate, use --input-rate.`,
+        `Your service handled about ${formatInputRate(service!.capacity!)} in the warm-up, and the input rate was ${workload.service!.rate} per second. To choose the rate, use --input-rate.`,
     );
 
 /** What became of the service's inputs, where neither the headline nor a cause says it. */

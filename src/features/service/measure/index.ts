@@ -1,10 +1,10 @@
 /** Judges a service by its records alone: did each input come out once, more often, or never? */
 
-import { max, sum } from 'd3-array';
+import { greatest, max, sum } from 'd3-array';
 import type { EventOf } from '../../../model/history/entry.ts';
 import { trackInjection } from '../../../model/history/measures/faults.ts';
 import { combineFolds, type Fold, mapResult } from '../../../model/history/measures/fold.ts';
-import { ceilMs } from '../../../model/history/measures/time.ts';
+import { ceilMs, getLengthNs } from '../../../model/history/measures/time.ts';
 import type { RecordedEvidence } from '../causes/evidence.ts';
 import { findCauses } from '../causes/index.ts';
 import type { WaitingInput } from '../events.ts';
@@ -172,6 +172,14 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
       const affected = listAffected(named, state, began.firstId);
       const firstAffected = selectFirst(affected);
       const restarts = history.interruptions.filter(({ by }) => by === 'exit').length;
+      const longestGap = greatest(
+        gaps.filter(({ toNs }) => toNs > warmNs),
+        getLengthNs,
+      );
+      const slowest = greatest(
+        named.filter(({ sentNs, first }) => hasResults && first && sentNs >= warmNs),
+        ({ sentNs, first }) => first!.timeNs - sentNs,
+      );
       const service: MeasuredService = {
         input,
         output,
@@ -204,10 +212,10 @@ export function analyzeService(): Fold<ServiceAnalysis | null> {
             ? { fromMs: ceilMs(missing[0]!.sentNs), toMs: ceilMs(missing.at(-1)!.sentNs) }
             : null,
         silenceMs:
-          problems === null
-            ? getLongestMs(gaps.filter(({ toNs }) => toNs > warmNs))
-            : ceilMs(anyOutput.silenceNs),
-        slowestMs: sentIn(warmNs, Infinity).maxMs ?? undefined,
+          problems === null ? getLongestMs(longestGap ? [longestGap] : []) : ceilMs(anyOutput.silenceNs),
+        ...(longestGap && { silenceFromMs: ceilMs(longestGap.fromNs) }),
+        slowestMs: slowest && ceilMs(slowest.first!.timeNs - slowest.sentNs),
+        ...(slowest && { slowestFromMs: ceilMs(slowest.sentNs) }),
         partitions: measureStalls(sinceFault),
         group:
           problems === null

@@ -134,8 +134,8 @@ export function createServiceLedger() {
       // The others need not come out, but none may come out twice.
       const isJudged = ({ role, copies }: TrackedInput) =>
         role === 'judged' || ((role === 'trailing' || role === 'left-out') && copies > 1);
-      const { results, commitIntervalMs = 0, capacity } = began ?? {};
-      const isLowered = wasSlowed || capacity !== undefined;
+      const { results, commitIntervalMs = 0, capacity, isRateLow = false } = began ?? {};
+      const isLowered = wasSlowed || isRateLow || capacity !== undefined;
       return [...rows.values()]
         .filter((row) => isJudged(row) && exists(row))
         .map((row) => ({

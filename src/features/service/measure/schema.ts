@@ -77,9 +77,7 @@ export const service = z
     capacity: z
       .number()
       .optional()
-      .describe(
-        'Inputs per second that the service handled in the warm-up; missing unless that lowered the rate',
-      ),
+      .describe('Inputs per second that the service handled in the warm-up; missing if it showed no limit'),
     clients: z
       .array(serviceClient)
       .optional()
@@ -139,7 +137,13 @@ export const service = z
         `The first three inputs with each result; ${affectedFileName} has all. Missing if there are none`,
       ),
     silenceMs: ms('The longest time in which the service produced no output for one of its input partitions'),
+    silenceFromMs: ms(
+      'When that time began, counted from the start of the run; missing if unknown',
+    ).optional(),
     slowestMs: ms('The longest time from an input to its output; missing if unknown').optional(),
+    slowestFromMs: ms(
+      'When that input was sent, counted from the start of the run; missing if unknown',
+    ).optional(),
     resumedMs: ms(
       'How long the service still had no output after all faults were healed and Kafka was back; missing unless Kafka was unavailable until the healing, and the service caught up',
     ).optional(),

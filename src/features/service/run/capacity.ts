@@ -26,6 +26,8 @@ const silentForMs = 15_000;
 const lowerRates = [10, 5, 2, 1];
 /** The service also has to work off the backlog of an outage. */
 const maxLoad = 0.4;
+/** The rate of a baseline stays up to this load, so that no chance measurement ends the comparison. */
+const maxLoadOfBaseline = 0.8;
 
 /** In inputs a second. Without a capacity, the rate stays as it is. */
 export interface FittedRate {
@@ -35,6 +37,10 @@ export interface FittedRate {
   isCapacityUnknown?: true;
 }
 
+/** Whether a night has inherited a rate that the warm-up of an earlier night had lowered. */
+export const hasLowBaselineRate = ({ isRateOfBaseline, rate }: ServiceParts['options']): boolean =>
+  Boolean(isRateOfBaseline) && lowerRates.includes(rate);
+
 export async function fitRate(parts: ServiceParts): Promise<FittedRate> {
   parts.inputs.write('warm-up', startRate);
   const speedUp = setTimeout(() => parts.inputs.write('warm-up', parts.rate), slowStartMs);
@@ -43,7 +49,8 @@ export async function fitRate(parts: ServiceParts): Promise<FittedRate> {
   // A lower rate would make a service that waits for full batches look stalled.
   if (capacity === undefined) return { rate: parts.rate, isCapacityUnknown: true };
   if (capacity === Infinity) return { rate: parts.rate };
-  const rate = lowerRates.find((each) => each <= maxLoad * capacity) ?? 1;
+  const isKept = parts.options.isRateOfBaseline && parts.rate <= maxLoadOfBaseline * capacity;
+  const rate = isKept ? parts.rate : (lowerRates.find((each) => each <= maxLoad * capacity) ?? 1);
   return { rate, capacity: Number(capacity.toPrecision(2)) };
 }
 

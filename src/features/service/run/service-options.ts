@@ -31,6 +31,8 @@ export interface ServiceOptions extends OutputOptions, RecordOptions {
   rate: number;
   /** Whether a slow service gets a lower rate. */
   fitsRate?: boolean | undefined;
+  /** Whether earlier nights had this rate, so that it is lowered only if the service cannot keep up. */
+  isRateOfBaseline?: boolean | undefined;
   /** Missing if the requests of the service decide. */
   expect?: Guarantee | undefined;
   anyOrder: boolean;

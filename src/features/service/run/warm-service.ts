@@ -4,7 +4,7 @@ import { isExisting } from '../../../model/cluster/cluster.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
 import { findObservedHop, findTestedHop } from '../chain.ts';
 import { findEndpoint } from '../endpoint.ts';
-import { type FittedRate, fitRate } from './capacity.ts';
+import { type FittedRate, fitRate, hasLowBaselineRate } from './capacity.ts';
 import { type FollowedChain, followChain, openSharedTopics } from './follow-chain.ts';
 import { findJoinedReader } from './group.ts';
 import { describeInference, type InferredGuarantee, inferGuarantee } from './infer-guarantee.ts';
@@ -88,6 +88,7 @@ export async function warmUpService(
       ...(outputs.shapes.size > 1 && { together: outputs.together }),
       ...(deadLetters.length > 0 && { deadLetters }),
       ...fitted,
+      ...(hasLowBaselineRate(options) && { isRateLow: true }),
     },
   };
 }
@@ -101,9 +102,9 @@ async function chooseRate(launched: LaunchedService, { cluster, say }: ServiceCo
   const fitted = await fitRate({ ...launched, rate });
   if (fitted.isCapacityUnknown)
     say(
-      `could not measure the capacity of the service, because some inputs of a burst did not come out; it gets the default of ${fitted.rate} inputs per second (--input-rate)`,
+      `could not measure the capacity of the service, because some inputs of a burst did not come out; it gets ${fitted.rate} inputs per second (--input-rate)`,
     );
-  if (fitted.capacity !== undefined)
+  if (fitted.rate !== rate)
     say(
       `the service handles about ${fitted.capacity} inputs per second, so it gets ${fitted.rate} instead of ${rate} (--input-rate)`,
     );

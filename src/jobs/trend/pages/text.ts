@@ -1,6 +1,7 @@
 /** Trends as tables for the terminal. */
 
 import { styleText } from 'node:util';
+import { median } from 'd3-array';
 import { layOutRows, renderTable } from '../../../base/document/terminal.ts';
 import {
   formatDuration,
@@ -11,6 +12,7 @@ import {
 } from '../../../base/text/words.ts';
 import { formatMeasure } from '../../../judge/numbers/format-measure.ts';
 import type { Measure } from '../../../judge/numbers/measures.ts';
+import { formatStartPart } from '../../../model/history/measures/outages.ts';
 import { formatWorsened } from '../../../reports/compare/worsened.ts';
 import type { LastNights } from '../last-nights.ts';
 import { type Night, noticeableMs, previousNights, type Series } from '../series.ts';
@@ -36,7 +38,7 @@ export function formatTrend(all: readonly Series[], measure: Measure, name: stri
       formatMedian(night, measure),
       formatExtremes(night, measure),
       drawBar(night.numbers?.median ?? 0, max, barWidth),
-      countProblems(night),
+      listRemarks(night).join(', '),
     ]);
     return [seriesName(series), ...layOutRows(rows), compareLastNight(series, measure)].join('\n');
   });
@@ -80,9 +82,7 @@ function tabulateSeries(all: readonly Series[], measure: Measure): string {
       formatMedian(last, measure),
       previous === null ? '–' : formatOpen(previous.interval.median, previous.interval.ongoing, measure),
       drawSparkline(nights.slice(-maxSparklineWidth).map(({ numbers }) => numbers?.median ?? null)),
-      [countProblems(last), ...(isOld ? [`on ${formatNight(last).slice(0, 10)}`] : [])]
-        .filter((text) => text !== '')
-        .join(', '),
+      [...listRemarks(last), ...(isOld ? [`on ${formatNight(last).slice(0, 10)}`] : [])].join(', '),
     ];
   });
   return renderTable({ heads: ['experiment', '', 'last', 'before', '', ''], rows, fit: 'flush' });
@@ -148,6 +148,12 @@ function formatExtremes({ numbers }: Night, measure: Measure): string {
   if (numbers === null || numbers.min === numbers.max) return '';
   const { min, max, isMaxOngoing } = numbers;
   return `${formatMeasure(measure, min)} to ${formatOpen(max, isMaxOngoing, measure)}`;
+}
+
+/** "+ 5.4 s node start", and the runs that did not pass. */
+function listRemarks(night: Night): string[] {
+  const startMs = median(night.points, (point) => point.startMs ?? 0);
+  return [formatStartPart({ startMs }).trim(), countProblems(night)].filter((text) => text !== '');
 }
 
 /** "1 failed, 2 inconclusive"; empty if all runs passed. */

@@ -11,7 +11,7 @@ import { isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
 import { countRuns } from '../run-counts.ts';
 import { type Cell, findDifferences, type MatchOptions, matchCells } from './cells.ts';
 import { listGaps } from './gaps.ts';
-import { findRateChange, isServiceDuration, selectComparable } from './input-rate.ts';
+import { findRateChange, hasOtherRate, isServiceDuration, selectComparable } from './input-rate.ts';
 import { type Comparison, compareValues, type JudgedComparison, judgeAll, type Threshold } from './judge.ts';
 import {
   type ComparedMeasure,
@@ -27,7 +27,7 @@ import {
   type NewFailure,
 } from './new-damage.ts';
 import { compareOverall, type JudgedOverall, judgeOverall } from './overall.ts';
-import { findLongerOutage, isUsualOutage, type LongerOutage } from './usual-range.ts';
+import { findLongerOutage, isUsualOutage, type LongerOutage, preferReliable } from './usual-range.ts';
 
 export const defaultThreshold: Threshold = { percent: 10, ms: 250 };
 
@@ -94,6 +94,10 @@ export function compareFolders(
     }),
   );
   const suspects = [...cells, ...newCells].filter(isSuspect).length;
+  const uncompared = {
+    byRate: both.filter((cell) => hasOtherRate(cell) && !isAccepted(cell)).length,
+    byProbe: differing.filter((each) => !isAccepted(each.head)).length,
+  };
   return {
     base: summarizeSide(base),
     head: summarizeSide(head),
@@ -108,8 +112,8 @@ export function compareFolders(
       head.results.some((each) => each.experiment === experiment),
     ),
     damaged: base.damaged ?? [],
-    rateChange: findRateChange(both, base, head),
-    gaps: listGaps(base, head, { common: both.length, missing: onlyBase, suspects }),
+    rateChange: findRateChange(both),
+    gaps: listGaps(base, head, { common: both.length, missing: onlyBase, suspects, uncompared }),
   };
 }
 
@@ -186,7 +190,7 @@ function compareMetrics(
   const planned = head.filter((run) => !repetitions.includes(run));
   const comparisons = listComparedMeasures(head, base).flatMap((measure) => {
     const thresholdMs = getCommonThresholdMs([...base, ...head], measure);
-    const before = readValues(select(base, measure), measure, thresholdMs);
+    const before = readValues(preferReliable(select(base, measure)), measure, thresholdMs);
     const after = readValues(select(planned, measure), measure, thresholdMs);
     if (before.length === 0 || after.length === 0) return [];
     const proof = certain.find(({ metric }) => metric.measure === measure.measure);

@@ -2,7 +2,7 @@
 
 import { pluralize } from '../../../base/text/words.ts';
 import type { Results } from '../../formats/suite-json.ts';
-import { filterConclusive, getFinalResults, isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
+import { filterConclusive, getFinalResults } from '../../verdicts/outcomes.ts';
 import { mean } from '../statistics/bootstrap.ts';
 import { mannWhitney } from '../statistics/significance.ts';
 import type { Cell } from './cells.ts';
@@ -14,12 +14,20 @@ interface Coverage {
   missing: readonly Cell[];
   /** Cells that look worse, without proof either way. */
   suspects: number;
+  /** Cells with a baseline that does not fit, because the input rate or the probe's timeout differs. */
+  uncompared: { byRate: number; byProbe: number };
 }
 
 /** @returns phrases; none if the results are complete */
 export function listGaps(base: Results, head: Results, coverage: Coverage): string[] {
   const ofBase = base.damaged?.length ? ['some of the earlier results cannot be read'] : [];
-  return [...listGapsOfHead(base, head, coverage), ...ofBase];
+  const { byRate, byProbe } = coverage.uncompared;
+  return [
+    ...listGapsOfHead(base, head, coverage),
+    ...(byRate > 0 ? [`your service had another input rate in ${pluralize(byRate, 'experiment')}`] : []),
+    ...(byProbe > 0 ? [`the probe had another timeout in ${pluralize(byProbe, 'experiment')}`] : []),
+    ...ofBase,
+  ];
 }
 
 function listGapsOfHead(base: Results, head: Results, { common, missing, suspects }: Coverage): string[] {
@@ -31,8 +39,6 @@ function listGapsOfHead(base: Results, head: Results, { common, missing, suspect
   const notRun = describe('not run', 'did not take place');
   // Such a night has already retried what was inconclusive, and repeated what looked worse.
   if (head.isGated) {
-    if (head.results.every(({ run }) => run !== undefined && isTooSlowForBaseline(run)))
-      return ['the test machine was overloaded in all runs'];
     const open = `${pluralize(suspects, 'experiment')} looked worse, and could not be repeated reliably`;
     return [...notRun, ...describe('inconclusive', 'remained inconclusive'), ...(suspects > 0 ? [open] : [])];
   }

@@ -1,7 +1,6 @@
 /** The input rate decides the backlog of a service, and so its durations are comparable only at one rate. */
 import { findServiceFacts, splitMeasure } from '../../extensions/installed.ts';
 import type { Run } from '../../formats/run-json.ts';
-import type { Results } from '../../formats/suite-json.ts';
 import type { Cell } from './cells.ts';
 import type { ComparedMeasure } from './measures.ts';
 
@@ -9,37 +8,48 @@ import type { ComparedMeasure } from './measures.ts';
 export interface RateChange {
   before: number;
   now: number;
-  /** What the service handled in the warm-up, if that made the rate fall. */
+  /** What the service handled in the warm-up, unless the rate was set, or has risen. */
   capacity: number | undefined;
   /** What it had handled in BASE at least, if that was clearly more. */
   earlierCapacity: number | undefined;
 }
 
-/** A capacity close to the step between two rates gets either of them by chance. */
+/** Two measurements of the same service differ by this factor. */
 const capacityNoise = 1.25;
 
-const getRate = ({ workload }: Run): number | undefined => workload.service?.rate;
+export const getInputRate = ({ workload }: Run): number | undefined => workload.service?.rate;
+const getCapacity = (run: Run): number | undefined => findServiceFacts(run)?.capacity;
 
 export const isServiceDuration = ({ measure, unit }: ComparedMeasure): boolean =>
   unit === 'ms' && splitMeasure(measure).part === 'service';
 
 export const selectComparable = (runs: readonly Run[], to: Run, measure: ComparedMeasure): readonly Run[] =>
-  isServiceDuration(measure) ? runs.filter((run) => getRate(run) === getRate(to)) : runs;
+  isServiceDuration(measure) ? runs.filter((run) => getInputRate(run) === getInputRate(to)) : runs;
 
-export function findRateChange(cells: readonly Cell[], base: Results, head: Results): RateChange | undefined {
-  for (const cell of cells) {
-    const [before, now] = [getRate(cell.base.at(-1)!), getRate(cell.head[0]!)];
-    if (before === undefined || now === undefined || before === now) continue;
-    const capacity = now < before ? findCapacity(head, now) : undefined;
-    // Earlier versions never lowered the rate, so a lower rate alone does not prove a slower service.
-    const handled = findCapacity(base, before) ?? before;
-    const isSlower = capacity !== undefined && capacityNoise * capacity < handled;
-    return { before, now, capacity, earlierCapacity: isSlower ? handled : undefined };
-  }
-  return undefined;
+/** Whether BASE has a service, but at no rate that the service of HEAD got. */
+export function hasOtherRate({ base, head }: Cell): boolean {
+  const [before, now] = [base.flatMap((run) => getInputRate(run) ?? []), getInputRate(head[0]!)];
+  return now !== undefined && before.length > 0 && !before.includes(now);
 }
 
-const findCapacity = ({ results }: Results, rate: number): number | undefined =>
-  results
-    .map(({ run }) => (run && getRate(run) === rate ? findServiceFacts(run)?.capacity : undefined))
-    .findLast(Boolean);
+/** Whether the warm-up lowered the rate of the baseline, because the service could not handle it. */
+export const hasFallenBehind = (run: Run, { base }: Cell): boolean =>
+  getCapacity(run) !== undefined && getInputRate(run)! < (base.map(getInputRate).at(-1) ?? 0);
+
+/** @returns undefined if the service got the same rate as before, and has not become slower */
+export function findRateChange(cells: readonly Cell[]): RateChange | undefined {
+  const changes = cells.flatMap((cell) => {
+    const [earlier, run] = [cell.base.at(-1)!, cell.head[0]!];
+    const now = getInputRate(run);
+    const before = hasOtherRate(cell) ? getInputRate(earlier) : now;
+    if (before === undefined || now === undefined) return [];
+    const capacity = now <= before ? getCapacity(run) : undefined;
+    // Earlier versions never lowered the rate, so a lower rate alone does not prove a slower service.
+    const handled = Math.min(...cell.base.map((each) => getCapacity(each) ?? before));
+    const isSlower = capacity !== undefined && capacityNoise * capacity < handled;
+    return before === now && !isSlower
+      ? []
+      : { before, now, capacity, earlierCapacity: isSlower ? handled : undefined };
+  });
+  return changes.find(({ before, now }) => before !== now) ?? changes[0];
+}

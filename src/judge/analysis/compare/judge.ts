@@ -90,6 +90,8 @@ function createSample(measured: readonly MeasuredValue[]) {
   const { median, ongoing } = computeOpenMedian(measured);
   return {
     values: measured.map(({ value }) => value),
+    /** The median of the node starts, which the values leave out. */
+    startMs: computeMedianInterval(measured.map(({ startMs = 0 }) => startMs)).median,
     median,
     /** The greatest possible median, if the test machine stalled and may have missed longer outages. */
     maxMedian: computeMedianInterval(measured.map(({ value, max = value }) => max)).median,

@@ -1,13 +1,14 @@
 import type { Run } from '../../formats/run-json.ts';
 import {
-  getComparableValue,
-  getLowerBound,
+  getOverBudgetMs,
   getThresholdMs,
   getUpperBound,
   isOutageOngoing,
   type Measure,
 } from '../../numbers/measures.ts';
 import { listMetrics, type Metric } from '../../numbers/metrics.ts';
+import { getComparableValue, getStartMs } from '../../numbers/outage-parts.ts';
+import { boundMachineDelay } from '../../verdicts/machine-delay.ts';
 
 /** A metric, or the outcome of the runs. */
 export type ComparedMeasure = Omit<Metric, 'measure'> & { measure: Measure | 'outcome' };
@@ -41,13 +42,15 @@ export function getCommonThresholdMs(runs: readonly Run[], { measure }: Compared
 
 /** What one run measured. */
 export interface MeasuredValue {
-  /** Infinite if the run ended before a step of the recovery was reached. */
+  /** Without `startMs`. Infinite if the run ended before a step of the recovery was reached. */
   value: number;
+  /** The part of the outage that is the start of a node. */
+  startMs?: number;
   /** The run ended before the outage did: the true value may be greater. */
   ongoing: boolean;
   /** The greatest possible value, if the test machine stalled and may have missed a longer outage. */
   max?: number;
-  /** The smallest possible value, if a stall or the budget may have prolonged the outage. */
+  /** The smallest possible value, if the test machine or the budget may have prolonged it. */
   min?: number;
 }
 
@@ -68,7 +71,9 @@ export function readValues(
     if (value === null) return [];
     if (value === Infinity || isOutageOngoing(run, measure)) return [{ value, ongoing: true }];
     const max = getUpperBound(run, measure, value);
-    const min = Math.ceil(getLowerBound(run, measure, value));
-    return [{ value, ongoing: false, ...(max > value && { max }), ...(min < value && { min }) }];
+    const addedMs = Math.max(boundMachineDelay(run, measure).totalMs, getOverBudgetMs(run, measure));
+    const [min, startMs] = [Math.max(0, Math.ceil(value - addedMs)), getStartMs(run, measure)];
+    const bounds = { ...(max > value && { max }), ...(min < value && { min }) };
+    return [{ value, ongoing: false, ...bounds, ...(startMs > 0 && { startMs }) }];
   });
 }

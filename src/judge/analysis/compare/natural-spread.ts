@@ -37,8 +37,7 @@ export function getNaturalSpreadMs(metric: Metric, sides: Sides): number {
     allowForPolling(metric, sides) +
     allowForLeadership(metric, sides) +
     allowForSecondWait(metric, sides) +
-    // Either a session timeout or the healing ends an outage, but not both.
-    Math.max(allowForHeartbeat(metric, sides), allowForHealing(metric, sides))
+    allowForHeartbeat(metric, sides)
   );
 }
 
@@ -84,24 +83,3 @@ const hasSilencedBroker = ({ faults, replication }: Run): boolean =>
   faults.some(({ kind, links }) => hasEffect(kind, 'freezes') || links.length > 0);
 
 const hasHitLeader = ({ faults }: Run): boolean => faults.some(({ evidence }) => evidence['partitions led']);
-
-/**
- * An outage that lasts until nodes have started again is longer on a machine that starts them more slowly.
- */
-function allowForHealing({ measure }: Metric, { base, head }: Sides): number {
-  const beforeMs = Math.max(...base.map(getBlockingHealingMs));
-  // Writes can continue while admin requests wait for the controllers to start.
-  const hasWaited = beforeMs > 0 && base.some((run) => (getValue(run, measure) ?? 0) >= beforeMs / 2);
-  return hasWaited ? Math.max(0, Math.min(...head.map(getBlockingHealingMs)) - beforeMs) : 0;
-}
-
-/** How long it took to heal the faults, if the cluster was still unavailable when that began. */
-function getBlockingHealingMs({ phases, faults, produce, admin }: Run): number {
-  const outages = [...produce.partitions, ...(admin?.partitions ?? [])].flatMap(({ windows }) => windows);
-  const healing = phases.find(
-    ({ name, atMs }) =>
-      name === 'healing' && outages.some(({ fromMs, toMs }) => fromMs < atMs && atMs < (toMs ?? Infinity)),
-  );
-  if (healing === undefined) return 0;
-  return Math.max(0, ...faults.map(({ healedAtMs }) => (healedAtMs ?? 0) - healing.atMs));
-}

@@ -4,8 +4,8 @@
  * prediction that each run stores can.
  */
 import type { Run } from '../../formats/run-json.ts';
-import { getValue } from '../../numbers/measures.ts';
 import type { Metric } from '../../numbers/metrics.ts';
+import { getValueWithoutStart } from '../../numbers/outage-parts.ts';
 import { findSessionWait } from '../../numbers/session-wait.ts';
 import type { Sides } from './natural-spread.ts';
 
@@ -32,7 +32,7 @@ function findSpread(runs: readonly Run[]): Spread | undefined {
   };
 }
 
-const getFailoverMs = ({ produce }: Run): number => produce.longestMs ?? 0;
+const getFailoverMs = (run: Run): number => getValueWithoutStart(run, 'produce.longestMs') ?? 0;
 
 /**
  * @returns the longest outage that the unchanged session timeout explains in `head`, in ms; 0 if the timeout
@@ -42,7 +42,7 @@ export function getSessionLimitMs({ measure }: Metric, { base, head }: Sides): n
   const [before, now] = [findSpread(base), findSpread(head)];
   if (before === undefined || before.timeoutMs !== now?.timeoutMs) return 0;
   const { fromMs, toMs } = before;
-  const waiting = base.filter((run) => (getValue(run, measure) ?? 0) >= fromMs);
+  const waiting = base.filter((run) => (getValueWithoutStart(run, measure) ?? 0) >= fromMs);
   if (waiting.length === 0) return 0;
   // The prediction leaves out further waits, such as for a new controller. They shift the whole spread.
   const shortestMs = Math.min(...waiting.map(getFailoverMs));
@@ -51,7 +51,7 @@ export function getSessionLimitMs({ measure }: Metric, { base, head }: Sides): n
   // A late failover is no excuse for a client that has become slower than Kafka.
   const delayMs = Math.max(
     0,
-    Math.min(...waiting.map((run) => getValue(run, measure)! - getFailoverMs(run))),
+    Math.min(...waiting.map((run) => getValueWithoutStart(run, measure)! - getFailoverMs(run))),
   );
   return Math.min(limitMs, Math.max(...head.map(getFailoverMs))) + delayMs + retryMs;
 }

@@ -73,7 +73,7 @@ export function findLongerOutage(
   if (hasDrifted && now.length > 0 && !isTooSlow) return { metric, state: 'worse', before: first, now };
 
   const chanceLimitMs = Math.max(limitMs + spreadMs, sessionLimitMs);
-  const isOverloaded = isTooSlow || areExplainedByStalls(now, usualMs);
+  const isOverloaded = areExplainedByMachine(now, usualMs);
   const rate = (state: LongerOutage['state']): LongerOutage => ({ metric, state, before, now });
   const rateAgreeing = (isProved: boolean) =>
     rate(isOverloaded ? 'overloaded' : isProved ? 'worse' : 'suspect');
@@ -135,12 +135,12 @@ const computeDriftLimitMs = (first: readonly MeasuredValue[], threshold: Thresho
   computeLimitMs([Math.max(...first.map(getLengthMs))], threshold);
 
 /** Runs on an overloaded machine are used only if there are no others. */
-function preferReliable(runs: readonly Run[]): readonly Run[] {
+export function preferReliable(runs: readonly Run[]): readonly Run[] {
   const reliable = runs.filter((run) => !isTooSlowForBaseline(run));
   return reliable.length > 0 ? reliable : runs;
 }
 
-const areExplainedByStalls = (now: readonly MeasuredValue[], usualMs: readonly number[]): boolean =>
+const areExplainedByMachine = (now: readonly MeasuredValue[], usualMs: readonly number[]): boolean =>
   now.every(({ min = Infinity }) => min <= computeMedianInterval(usualMs).median + unusual.ms / 2);
 
 /** An outage that never ended is infinite, unless it is only a short pause in the last moment of the run. */

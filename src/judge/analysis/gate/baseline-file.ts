@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { writeWholeFile } from '../../../base/write-files.ts';
 import { listResults, type Results, suiteSchema, suiteSchemaVersion } from '../../formats/suite-json.ts';
+import { markNodeStarts } from '../../numbers/node-starts.ts';
 import { mergeResults } from '../../storage/read-results.ts';
 import { readStored } from '../../storage/stored-file.ts';
 
@@ -21,6 +22,8 @@ export function readStoredBaseline(folders: readonly string[]): Results {
   const all = folders.map((each) =>
     listResults(readStored(join(each, baselineFileName), suiteSchema, suiteSchemaVersion)),
   );
+  for (const { results, excluded = [] } of all)
+    for (const { run } of [...results, ...excluded]) if (run) markNodeStarts(run);
   const filled = all.filter(({ results, excluded = [] }) => results.length + excluded.length > 0);
   const damaged = [...new Set(all.flatMap((each) => each.damaged ?? []))];
   return { ...(filled.length === 0 ? all[0]! : mergeResults(filled)), damaged };

@@ -9,6 +9,7 @@ import { getIdentity, listSetup } from '../../numbers/identity.ts';
 import { getRepeatKey } from '../../numbers/repeats.ts';
 import { filterConclusive, getFinalResults, isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
 import { type ComparedCell, compareFolders, listOverallWorse, listWorse } from '../compare/compare.ts';
+import { getInputRate, hasFallenBehind } from '../compare/input-rate.ts';
 import { hasFailed, listFailed, listViolated } from '../compare/new-damage.ts';
 import { againstChance, anchorNights } from '../compare/usual-range.ts';
 
@@ -22,9 +23,19 @@ export function advanceBaseline(baseline: Results, night: Results): Results {
   const findResults = (runs: readonly Run[]): Result[] => runs.map((run) => byRun.get(run)!);
 
   const cells = [...compared.cells, ...compared.newCells];
-  const reasons = new Map(
-    cells.flatMap((each) => each.cell.head.map((run) => [run, explainExclusion(run, each, isOverallWorse)])),
-  );
+  // Some experiments overload a small machine every night. Without such runs, they would never be compared.
+  const hasCalmerRun = (run: Run, { cell: { base, head } }: ComparedCell): boolean =>
+    isTooSlowForBaseline(run) &&
+    findResults([...base, ...head]).some(
+      (other) => !isTooSlowForBaseline(other.run!) && describeSetup(other) === describeSetup(byRun.get(run)!),
+    );
+  const explain = (run: Run, each: ComparedCell): string | undefined => {
+    if (each.isAccepted) return undefined;
+    return hasCalmerRun(run, each)
+      ? 'the test machine was overloaded'
+      : explainExclusion(run, each, isOverallWorse);
+  };
+  const reasons = new Map(cells.flatMap((each) => each.cell.head.map((run) => [run, explain(run, each)])));
 
   const advanced = cells.flatMap((each) => {
     const earlier = findResults(each.cell.base);
@@ -71,30 +82,35 @@ const hasGrown = ({ comparisons }: ComparedCell): boolean =>
 
 /** @returns undefined if the run may join the baseline */
 function explainExclusion(run: Run, compared: ComparedCell, isOverallWorse: boolean): string | undefined {
-  const { isAccepted, longerOutages, newFailures } = compared;
-  if (isTooSlowForBaseline(run)) return 'the test machine was overloaded';
-  if (isAccepted) return undefined;
+  const { cell, longerOutages, newFailures } = compared;
   // Otherwise, a failure by chance would excuse a real one in the next night.
   const failure = newFailures.find((check) => hasFailed(run, check));
   if (failure) return `${failure.error ? 'a new kind of error' : 'failed'}, and not accepted`;
   if (listWorse(compared).length > 0) return 'worse, and not accepted';
+  if (hasFallenBehind(run, cell)) return "the service could not handle the baseline's input rate";
   if (longerOutages.some(({ state }) => state !== 'erratic')) return 'an unusually long outage';
   return isOverallWorse ? 'most outages of that night were longer' : undefined;
 }
 
-/** An earlier run is outdated if the setup has changed, or if it has a defect that is fixed now. */
+/**
+ * An earlier run is outdated if the setup has changed, if it has a defect that is fixed now, or if it only
+ * stood in for a run on a calm machine.
+ */
 function isStillUsual(earlier: Result, latest: readonly Result[]): boolean {
   const runs = latest.map(({ run }) => run!);
   const violated = runs.flatMap(listViolated).map(({ measure }) => measure);
   return (
     describeSetup(earlier) === describeSetup(latest[0]!) &&
+    (!isTooSlowForBaseline(earlier.run!) || runs.every(isTooSlowForBaseline)) &&
     listFailed([earlier.run!]).every((check) => runs.some((run) => hasFailed(run, check))) &&
     listViolated(earlier.run!).every(({ measure }) => violated.includes(measure))
   );
 }
 
-const describeSetup = (result: Result): string =>
-  JSON.stringify([getRepeatKey(result), getIdentity(result.run!), listSetup(result.run!)]);
+function describeSetup(result: Result): string {
+  const run = result.run!;
+  return JSON.stringify([getRepeatKey(result), getIdentity(run), listSetup(run), getInputRate(run)]);
+}
 
 /** The configuration is the largest part of a run, and only the newest one is compared. */
 const dropConfiguration = ({ run, ...result }: Result): Result => ({

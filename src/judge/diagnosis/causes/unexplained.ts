@@ -3,7 +3,7 @@
 import type { Doubt as ExpectationDoubt } from '../../formats/doubt.ts';
 import type { Run } from '../../formats/run-json.ts';
 import { explainMachineLimit } from '../../numbers/strain.ts';
-import { getDoubt } from '../../verdicts/checks/explain-doubt.ts';
+import { getDoubt, getRemedy, ofBusyMachine } from '../../verdicts/checks/explain-doubt.ts';
 import { identifyExpectation } from '../../verdicts/expectations.ts';
 import { type MissRule, ofExpectation, ofOutage } from '../misses.ts';
 import { isKafkaOutage } from './kafka-outage.ts';
@@ -24,18 +24,18 @@ export const unmetExpectation = ofExpectation<{ position: number }>({
 
 type Doubt = ExpectationDoubt['kind'] | 'not-run' | 'trouble';
 
-const ofBusyMachine: readonly Doubt[] = ['noise', 'saturated', 'stalled', 'prolonged', 'brief'];
-
 /** A run has no verdict, because it did not start, was disturbed, or measured too roughly. */
 export const unjudged: MissRule<{ doubts: Doubt[]; isMachineBusy: boolean }, Run | undefined> = {
   find(run) {
     const doubts: Doubt[] = run === undefined ? ['not-run'] : [...new Set(listDoubts(run))].sort();
-    const isMachineBusy = doubts.some((doubt) => ofBusyMachine.includes(doubt));
+    const isMachineBusy = doubts.some((doubt) => ofBusyMachine.some((kind) => kind === doubt));
     return { evidence: { doubts, isMachineBusy }, key: doubts };
   },
-  word: ({ evidence }) => ({
-    action: evidence.isMachineBusy ? 'Repeat the run on a less busy machine' : undefined,
-  }),
+  word({ evidence: { doubts } }, { run }) {
+    // The reason of a trouble says what to do.
+    const kind = doubts.find((each) => each !== 'not-run' && each !== 'trouble');
+    return { action: run && kind && getRemedy(run, kind) };
+  },
 };
 
 function listDoubts(run: Run): Doubt[] {
@@ -46,5 +46,5 @@ function listDoubts(run: Run): Doubt[] {
   if (disturbances.length > 0) return disturbances;
   return run.expectations
     .filter(({ outcome }) => outcome === 'inconclusive')
-    .map((each) => (each.measured === null ? 'unmeasured' : getDoubt(run, each).kind));
+    .map((each) => getDoubt(run, each).kind);
 }

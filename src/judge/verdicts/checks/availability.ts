@@ -4,7 +4,7 @@ import { pluralize } from '../../../base/text/words.ts';
 import { isOngoing } from '../../../model/history/measures/outages.ts';
 import { type Check, weighEvidence } from '../../extensions/check.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
-import { explainDoubt } from './explain-doubt.ts';
+import { explainDoubt, getRemedy } from './explain-doubt.ts';
 
 export const servingAtEnd: Check = {
   id: 'serving',
@@ -21,6 +21,7 @@ export const servingAtEnd: Check = {
     return {
       ...(consume === null && { title: 'Writes available at the end' }),
       ...weighEvidence(failures, doubts),
+      remedy: getRemedy(run, produce.longestThrottledMs ? 'throttled' : 'unmeasured'),
       finding: failures.join('; ') || `${pluralize(produce.ok, 'write')} acknowledged${reads}`,
     };
   },

@@ -6,18 +6,21 @@ import type { MeasuredRun } from '../../formats/run-json.ts';
 import { anomalies, describeViolation, guarantees } from '../../numbers/guarantees.ts';
 import { addTestTopic } from '../../numbers/test-records.ts';
 import { listLimits } from '../objectives/limits.ts';
+import { getRemedy } from './explain-doubt.ts';
 import { findLongest, formatWindow } from './unavailability.ts';
 import { isRecoveryJudged } from './whole-cluster/replicas.ts';
 
 export const healthyBefore: Check = {
   id: 'healthy-before',
   title: 'Cluster healthy before the first step',
-  judge({ phases, harness }) {
+  judge(run) {
+    const { phases, harness } = run;
     const noise = findLongest(harness.noiseBeforeFault);
     if (noise !== null) {
       const outage = formatWindow(noise);
       const doubt = `there was an outage of ${outage} before the first step, because the test machine was too busy`;
-      return { state: 'inconclusive', finding: `outage of ${outage}`, reasons: [doubt] };
+      const remedy = getRemedy(run, 'noise');
+      return { state: 'inconclusive', finding: `outage of ${outage}`, reasons: [doubt], remedy };
     }
     const steady = phases.findIndex(({ name }) => name === 'steady');
     const next = phases[steady + 1];

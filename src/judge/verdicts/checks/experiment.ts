@@ -5,7 +5,7 @@ import type { Window } from '../../../model/history/measures/windows.ts';
 import { type Check, type CheckResult, type Judgement, weighEvidence } from '../../extensions/check.ts';
 import { askFeatures, splitMeasure } from '../../extensions/installed.ts';
 import type { JudgedExpectation, MeasuredRun, Run, UndecidedRun } from '../../formats/run-json.ts';
-import { formatBound, formatMeasure } from '../../numbers/format-measure.ts';
+import { formatBound, formatMeasured } from '../../numbers/format-measure.ts';
 import { listFragileTopics, nameTopics } from '../../numbers/fragile-topics.ts';
 import { describeViolation, findViolation, repeatsClients } from '../../numbers/guarantees.ts';
 import type { Measure } from '../../numbers/measures.ts';
@@ -18,8 +18,9 @@ import {
   type Shortage,
   type Unavailable,
 } from '../../numbers/until-healed.ts';
+import { findDisturbance } from '../doubts.ts';
 import { identifyExpectation } from '../expectations.ts';
-import { explainDoubt, getDoubt } from './explain-doubt.ts';
+import { describeDoubt, getDoubt, getRemedy } from './explain-doubt.ts';
 import { isRecoveryJudged } from './whole-cluster/replicas.ts';
 
 export const experimentChecks: readonly Check[] = [
@@ -40,7 +41,9 @@ function checkUndisturbed(run: UndecidedRun): Judgement {
     ...troubles.filter((each) => !hasCrashed && !isJudgedElsewhere(each, run)).map(({ what }) => what),
     ...(noiseBeforeFault.length === 0 ? [] : [describeNoise(noiseBeforeFault)]),
   ];
-  return { ...weighEvidence([], doubts), finding: doubts.join('; ') || 'yes' };
+  const disturbance = findDisturbance(run);
+  const remedy = disturbance && getRemedy(run, disturbance.kind);
+  return { ...weighEvidence([], doubts), finding: doubts.join('; ') || 'yes', remedy };
 }
 
 /** The checks of the whole cluster say more about these troubles. */
@@ -67,8 +70,8 @@ function checkExpected(expectation: JudgedExpectation, run: UndecidedRun): Check
     troubles.some((each) => each.task === 'environment' || isJudgedElsewhere(each, run)) ||
     explainMachineLimit(run).length > 0;
   const isInexact = measured !== null && troubles.length + noiseBeforeFault.length === 0;
-  const cause = isInexact ? explainDoubt(run, getDoubt(run, expectation)) : undefined;
-  return { id, title, state: 'inconclusive', finding, reasons: isBrokenOff ? [] : [finding], cause };
+  const doubt = isInexact && describeDoubt(run, getDoubt(run, expectation));
+  return { id, title, state: 'inconclusive', finding, reasons: isBrokenOff ? [] : [finding], ...doubt };
 }
 
 /** In the words of the feature that measured it, or else with its number. */
@@ -100,14 +103,15 @@ function describeNoise(windows: readonly Window[]): string {
  * @param errors of the run, which can explain why an expected error is missing
  */
 export function describeExpectation(
-  { name, measure, bound, measured, outcome }: JudgedExpectation,
+  { name, measure, bound, measured, startMs, outcome }: JudgedExpectation,
   { CONNECTION_CLOSED: closed = 0 }: Run['errors'] = {},
 ): string {
   const expected = `expected ${formatBound(measure, bound).replace(/^= /, '')}`;
   if (measured === null)
     return `${name}: ${outcome === 'failed' ? 'did not happen' : 'not measured'}, ${expected}`;
   const { part, field: error } = splitMeasure(measure);
-  if (part !== 'errors') return `${name}: measured ${formatMeasure(measure, measured)}, ${expected}`;
+  if (part !== 'errors')
+    return `${name}: measured ${formatMeasured(measure, measured, startMs)}, ${expected}`;
   // A busy broker can close its connections before it answers with the error.
   const instead =
     measured === 0 && closed > 0 ? `; ${closed} failed because the broker closed the connection` : '';

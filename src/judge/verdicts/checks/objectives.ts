@@ -28,7 +28,7 @@ import { listMetrics } from '../../numbers/metrics.ts';
 import { type Expectation, judgeExpectations } from '../expectations.ts';
 import { expectGuarantees, expectLimits } from '../objectives/expectations.ts';
 import { listJudgedOutages } from '../objectives/limits.ts';
-import { explainDoubt } from './explain-doubt.ts';
+import { describeDoubt } from './explain-doubt.ts';
 import { followsFromStop } from './stopped-clients.ts';
 import { findLongestOutage, formatWindow } from './unavailability.ts';
 
@@ -85,8 +85,12 @@ function judge(expectation: Expectation, run: MeasuredRun, reason: string): Omit
     return { state: 'broken', reasons: followsFromStop(expectation.measure, run) ? [] : [reason] };
   if (measured === null) return { state: 'inconclusive', reasons: [reason] };
   // Without a number, a cause that affects several measures is named once.
-  const cause = explainDoubt(run, doubt!);
-  return { state: 'inconclusive', ...(measured === 0 ? { reasons: [cause] } : { reasons: [reason], cause }) };
+  const { cause, remedy } = describeDoubt(run, doubt!);
+  return {
+    state: 'inconclusive',
+    remedy,
+    ...(measured === 0 ? { reasons: [cause] } : { reasons: [reason], cause }),
+  };
 }
 
 function checkCount(expectation: Expectation, run: MeasuredRun): CheckResult {

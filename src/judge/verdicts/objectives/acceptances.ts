@@ -1,7 +1,7 @@
 import { matchAcceptedTopics, type Objectives } from '../../formats/objectives.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { getOutageMs } from '../../numbers/fragile-topics.ts';
-import { getComparableValue } from '../../numbers/measures.ts';
+import { getComparableValue } from '../../numbers/outage-parts.ts';
 import { findObjectives, listJudgedOutages, listLimits } from './limits.ts';
 
 /** The accepted weaknesses that showed in the run. */

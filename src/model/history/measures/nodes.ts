@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { trackInjection } from './faults.ts';
 import { type Fold, listEvents, mapResult } from './fold.ts';
+import { measureNodeStarts, nodeStart } from './node-starts.ts';
 import { count, countOrNull, ms, sinceMethodBegan } from './schema.ts';
 import { ceilMs } from './time.ts';
 import { withTraits } from './traits.ts';
@@ -25,13 +26,7 @@ export const processes = z
       )
       .describe('The crashes, in order'),
     starts: z
-      .array(
-        z.object({
-          node: z.string(),
-          fromMs: ms('When the process began, counted from the start of the run'),
-          toMs: ms('When the node served requests, counted from the start of the run'),
-        }),
-      )
+      .array(nodeStart)
       .optional()
       .describe('The nodes that were started again after a fault; missing if this was not observed'),
   })
@@ -41,9 +36,7 @@ type ProcessLives = z.output<typeof processes>;
 export function measureProcesses(): Fold<ProcessLives> {
   const marks = trackInjection();
   const exits: ProcessLives['exits'] = [];
-  const starts: NonNullable<ProcessLives['starts']> = [];
-  /** By node, when its first process began. With ZooKeeper, it exits until its old session has expired. */
-  const startingNs = new Map<string, number>();
+  const starts = measureNodeStarts();
   const dead = new Set<string>();
   const outsideEnsemble = new Set<string>();
   let isWatched = false;
@@ -51,6 +44,7 @@ export function measureProcesses(): Fold<ProcessLives> {
   return {
     add(entry) {
       marks.add(entry);
+      starts.add(entry);
       if (entry.type !== 'event') return;
       const hasBegun = marks.result().beganNs !== undefined;
       if (entry.kind === 'process') {
@@ -58,17 +52,9 @@ export function measureProcesses(): Fold<ProcessLives> {
         isWatched = true;
         // A new process starts with a new membership.
         outsideEnsemble.delete(node);
-        if (!running) dead.add(node);
-        else if (dead.delete(node) && !startingNs.has(node)) startingNs.set(node, timeNs);
+        if (running) dead.delete(node);
+        else dead.add(node);
         if (hasBegun && isCrashCode(exitCode)) exits.push({ atMs: ceilMs(timeNs), node, exitCode });
-      }
-      // A fault that starts a node waits until the node serves: as its healing, or as its effect.
-      if (entry.kind === 'fault-healed' || entry.kind === 'fault-injected') {
-        for (const [node, fromNs] of startingNs) {
-          if (entry.nodes?.includes(node) === false) continue;
-          startingNs.delete(node);
-          if (!dead.has(node)) starts.push({ node, fromMs: ceilMs(fromNs), toMs: ceilMs(entry.timeNs) });
-        }
       }
       if (entry.kind !== 'node-log') return;
       if (entry.what === 'ensemble-joined') outsideEnsemble.delete(entry.node);
@@ -80,7 +66,7 @@ export function measureProcesses(): Fold<ProcessLives> {
       if (!isWatched || marks.result().beganNs === undefined)
         return { crashes: null, leftEnsemble: null, down: null, exits: [] };
       const down = new Set([...dead, ...outsideEnsemble]).size;
-      return { crashes: exits.length, leftEnsemble, down, exits: [...exits], starts: [...starts] };
+      return { crashes: exits.length, leftEnsemble, down, exits: [...exits], starts: starts.result() };
     },
   };
 }

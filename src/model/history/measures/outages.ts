@@ -1,12 +1,14 @@
 /** The longest outage of a service in a run, and its text in all reports. */
 import { formatDuration } from '../../../base/text/words.ts';
-import type { Availability } from './windows.ts';
+import type { Availability, Window } from './windows.ts';
 
 export interface MeasuredTime {
   /** Infinity if an expected event was not seen. */
   ms: number;
   /** The outage had not ended when measuring ended, so it may have lasted longer. */
   ongoing: boolean;
+  /** The outage lasted this much longer than `ms`, because Kafka needed a node that was starting. */
+  startMs?: number | undefined;
 }
 
 /** Whether an outage of any partition was not over at the end of the measurement. */
@@ -14,15 +16,27 @@ export function isOngoing({ partitions }: Pick<Availability, 'partitions'>): boo
   return partitions.some(({ windows }) => windows.some(({ ongoing }) => ongoing));
 }
 
-/** The longest outage of any partition; null if it is unknown. */
-export function getLongestOutage(availability: Availability): MeasuredTime | null {
-  const { longestMs } = availability;
-  return longestMs === null ? null : { ms: longestMs, ongoing: isOngoing(availability) };
+export const getLengthWithoutStart = ({ atMostMs, startMs = 0 }: Window): number => atMostMs - startMs;
+
+/** The longest outage of any partition, in its two parts; null if it is unknown. */
+export function getLongestOutage(
+  availability: Pick<Availability, 'longestMs' | 'partitions'>,
+): MeasuredTime | null {
+  const { longestMs, partitions } = availability;
+  if (longestMs === null) return null;
+  const [windows, ongoing] = [partitions.flatMap((each) => each.windows), isOngoing(availability)];
+  if (!windows.some(({ startMs }) => startMs)) return { ms: longestMs, ongoing };
+  const ms = Math.max(...windows.map(getLengthWithoutStart));
+  return { ms, ongoing, startMs: longestMs - ms };
 }
 
-/** "15.5 s", or "≥ 60.0 s" for an outage that was ongoing at the end of the run. */
-export const formatTime = ({ ms, ongoing }: MeasuredTime) =>
-  ms === Infinity ? 'not seen' : `${ongoing ? '≥ ' : ''}${formatDuration(ms)}`;
+/** " + 5.4 s node start"; empty if the outage has no such part. */
+export const formatStartPart = ({ startMs }: Pick<MeasuredTime, 'startMs'> = {}): string =>
+  startMs ? ` + ${formatDuration(startMs)} node start` : '';
+
+/** "15.5 s", "22.4 s + 5.4 s node start", or "≥ 60.0 s" for an outage that had not ended. */
+export const formatTime = ({ ms, ongoing, startMs }: MeasuredTime): string =>
+  ms === Infinity ? 'not seen' : `${ongoing ? '≥ ' : ''}${formatDuration(ms)}${formatStartPart({ startMs })}`;
 
 /** "8.7 s"; "≥ 8.7 s" if it had not ended; "none over 250 ms" without an outage. */
 export function formatOutage(availability: Availability): string {
@@ -50,7 +64,7 @@ export function groupOutages({ partitions }: Pick<Availability, 'partitions'>): 
   const groups: ReturnType<typeof groupOutages> = [];
   const outages = partitions
     .filter(({ windows }) => windows.length > 0)
-    .map((each) => ({ ms: each.longestMs!, ongoing: isOngoing({ partitions: [each] }) }))
+    .map((each) => getLongestOutage({ longestMs: each.longestMs, partitions: [each] })!)
     .sort((a, b) => b.ms - a.ms);
   for (const outage of outages) {
     const last = groups.at(-1);

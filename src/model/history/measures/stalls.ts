@@ -10,7 +10,7 @@ import { z } from 'zod';
 import type { Entry, EventOf } from '../entry.ts';
 import type { Fold } from './fold.ts';
 import { ms } from './schema.ts';
-import { ceilMs, floorMs, getLengthNs, merge, nsPerMs, type Span } from './time.ts';
+import { ceilMs, floorMs, getCoveredNs, getLengthNs, merge, nsPerMs, type Span } from './time.ts';
 
 export const stallList = z
   .array(z.object({ fromMs: ms('Start'), toMs: ms('End') }))
@@ -92,17 +92,15 @@ export function stalls(): Stalls {
       toNs - fromNs <= longestWaitNs &&
       busy.some((span) => span.fromNs < toNs && span.toNs > fromNs),
     isBusy: (span) => span.toNs <= firstFaultNs && coversMost(busy, span),
-    wasStarved: (span) => coversMost(merge([...busy, ...spans]), span),
+    wasStarved: (span) => coversMost([...busy, ...spans], span),
     result: () => spans.map(toPeriod),
   };
 }
 
 const toPeriod = ({ fromNs, toNs }: Span): Stall => ({ fromMs: floorMs(fromNs), toMs: ceilMs(toNs) });
 
-function coversMost(spans: readonly Span[], { fromNs, toNs }: Span): boolean {
-  const overlap = (span: Span): number => Math.min(span.toNs, toNs) - Math.max(span.fromNs, fromNs);
-  return sum(spans, (span) => Math.max(0, overlap(span))) > (toNs - fromNs) / 2;
-}
+const coversMost = (spans: readonly Span[], span: Span): boolean =>
+  getCoveredNs(span, spans) > getLengthNs(span) / 2;
 
 export const processorLoad = z
   .object({

@@ -30,6 +30,13 @@ export interface Span {
 
 export const getLengthNs = ({ fromNs, toNs }: Span): number => toNs - fromNs;
 
+/** How much of a span the others cover. Time in several of them counts once. */
+export const getCoveredNs = (span: Span, others: readonly Span[]): number =>
+  merge(others.filter((other) => overlap(span, other))).reduce(
+    (total, { fromNs, toNs }) => total + Math.min(span.toNs, toNs) - Math.max(span.fromNs, fromNs),
+    0,
+  );
+
 export const overlap = (a: Span, b: Span): boolean => a.fromNs < b.toNs && b.fromNs < a.toNs;
 
 /** The span of an outage. */
@@ -37,6 +44,10 @@ export function toSpan({ fromMs, atMostMs }: { fromMs: number; atMostMs: number 
   const fromNs = Math.round(fromMs * nsPerMs);
   return { fromNs, toNs: fromNs + Math.round(atMostMs * nsPerMs) };
 }
+
+/** A period of run.json. */
+export const periodToSpan = ({ fromMs, toMs }: { fromMs: number; toMs: number }): Span =>
+  toSpan({ fromMs, atMostMs: toMs - fromMs });
 
 /** Sorts spans by their start and joins those that overlap or touch. */
 export function merge(spans: readonly Span[]): Span[] {

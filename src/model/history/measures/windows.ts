@@ -24,6 +24,9 @@ export const window = z
     overBudgetMs: ms(
       'The part of atMostMs that is unproven because the probe skipped attempts to stay within its budget; missing if there is none',
     ).optional(),
+    startMs: ms(
+      'The part of atMostMs in which Kafka needed a node that was starting on the test machine; missing if there is none',
+    ).optional(),
   })
   .describe('An outage of one partition');
 export type Window = z.output<typeof window>;

@@ -15,6 +15,7 @@ import {
 import { filterConclusive, getFinalResults, nameVariant } from '../../../judge/verdicts/outcomes.ts';
 import {
   formatNoOutage,
+  formatStartPart,
   getLongestOutage,
   type MeasuredTime,
 } from '../../../model/history/measures/outages.ts';
@@ -40,6 +41,7 @@ import {
   findingText,
   hasOwnResults,
   listFindings,
+  type Outage,
   outageLabel,
   outageOf,
   outageText,
@@ -133,9 +135,13 @@ function comparisonColumn(results: readonly FinishedResult[], steps: Steps): Chi
   const broken = runs.filter(({ faults }) => faults.length > 0);
   const median = (times: (MeasuredTime | null)[], nothing = '–') => {
     const spread = computeSpread(times);
-    return spread && isSingle ? formatSpreadParts(spread, nothing).median : formatSpread(spread, nothing);
+    return spread && isSingle
+      ? `${formatSpreadParts(spread, nothing).median}${formatStartPart(spread)}`
+      : formatSpread(spread, nothing);
   };
   const toTime = (ms: number | undefined | null) => (ms == null ? null : { ms, ongoing: false });
+  const toLowerBound = (longest: Outage | null) =>
+    toTime(longest && Math.max(0, longest.atLeastMs - (longest.startMs ?? 0)));
   const outage = (measured: PageRun['produce'][]) =>
     median(measured.map(getLongestOutage), formatNoOutage(measured));
   const counts = sumFindings(
@@ -150,7 +156,7 @@ function comparisonColumn(results: readonly FinishedResult[], steps: Steps): Chi
     first.faults.map(({ text }) => text).join(' + ') || '–',
     median(runs.map(({ cluster }) => toTime(cluster.bootMs))),
     outage(runs.map(({ produce }) => produce)),
-    median(runs.map(({ produce }) => toTime(outageOf(produce)?.atLeastMs))),
+    median(runs.map(({ produce }) => toLowerBound(outageOf(produce)))),
     outage(runs.flatMap(({ consume }) => consume ?? [])),
     outage(runs.flatMap(({ admin }) => admin ?? [])),
     formatRecovery(runs)?.median ?? '–',

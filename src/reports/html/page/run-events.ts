@@ -4,6 +4,7 @@ import { getAvailability, isPerPartition, listActivities } from '../../../judge/
 import { findInjectionMs } from '../../../judge/numbers/injection.ts';
 import type { Timeline } from '../../../judge/numbers/timeline.ts';
 import { brokerName } from '../../../model/cluster/broker-name.ts';
+import { formatStartPart } from '../../../model/history/measures/outages.ts';
 import { describeBudget } from '../../run/budget.ts';
 import { describeStalls } from '../../run/describe.ts';
 import type { PageData, PageResult, PageRun } from '../page-data.ts';
@@ -20,7 +21,7 @@ export function outageTable(run: PageRun): Child {
         timeText(run, outage.fromMs),
         outage.toMs === null ? 'ongoing' : timeText(run, outage.toMs),
         outageText(outage),
-        formatDuration(outage.atLeastMs),
+        `${formatDuration(Math.max(0, outage.atLeastMs - (outage.startMs ?? 0)))}${formatStartPart(outage)}`,
       ]),
     ),
   );

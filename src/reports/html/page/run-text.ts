@@ -6,7 +6,7 @@ import { findRecoveredAtMs } from '../../../judge/numbers/recovery-time.ts';
 import { findLongestOutage } from '../../../judge/verdicts/checks/unavailability.ts';
 import { type AnyOutcome, outcomeOrder } from '../../../judge/verdicts/outcomes.ts';
 import { defaultSizes } from '../../../model/cluster/mode.ts';
-import { formatTime, isOngoing } from '../../../model/history/measures/outages.ts';
+import { formatTime, getLongestOutage } from '../../../model/history/measures/outages.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { isSaid } from '../../objectives/omit-repeated.ts';
 import { findFaultStartMs } from '../../run/milestones.ts';
@@ -47,7 +47,7 @@ export function tallyResults(results: readonly PageResult[]): ReturnType<typeof 
   );
 }
 
-export type Outage = Pick<Window, 'atMostMs' | 'atLeastMs' | 'ongoing'>;
+export type Outage = Pick<Window, 'atMostMs' | 'atLeastMs' | 'ongoing' | 'startMs'>;
 
 /** "writes unavailable". */
 export const outageLabel = (activity: Activity) => outageLabels[activity].toLowerCase();
@@ -56,14 +56,16 @@ export const outageLabel = (activity: Activity) => outageLabels[activity].toLowe
 export function outageOf(availability: PageRun['produce'] | null): Outage | null {
   if (availability === null || availability.longestMs === null) return null;
   const { atMostMs = 0, atLeastMs = 0 } = findLongestOutage(availability) ?? {};
-  return { atMostMs, atLeastMs, ongoing: isOngoing(availability) };
+  const { ongoing, startMs } = getLongestOutage(availability)!;
+  return { atMostMs, atLeastMs, ongoing, startMs };
 }
 
 /** "13.9 s", "≥ 60 s" for an ongoing outage, "no outage". */
 export function outageText(outage: Outage | null): string {
   if (outage === null) return 'unknown';
   if (outage.atMostMs === 0) return 'no outage';
-  return formatTime({ ms: outage.atMostMs, ongoing: outage.ongoing });
+  const { atMostMs, ongoing, startMs = 0 } = outage;
+  return formatTime({ ms: atMostMs - startMs, ongoing, startMs });
 }
 
 /** "204", "unknown". */

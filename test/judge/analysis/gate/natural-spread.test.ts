@@ -3,17 +3,6 @@ import { getNaturalSpreadMs } from '../../../../src/judge/analysis/compare/natur
 import { shopRun } from '../../../features/service/shop-runs.ts';
 import { literalRun } from '../../literal-results.ts';
 
-test('a slower start of the controllers excuses only the outage that waited for it', () => {
-  const run = (healedAtMs: number) => {
-    const { faults, produce: admin } = literalRun({}, healedAtMs - 10_000);
-    const phases = [{ name: 'healing' as const, atMs: 20_000 }];
-    return literalRun({ admin, phases, faults: [{ ...faults[0]!, healedAtMs }] }, 500);
-  };
-  const sides = { base: [run(40_000)], head: [run(47_000)], hasChanged: true };
-  expect(getNaturalSpreadMs({ measure: 'admin.longestMs', label: '', unit: 'ms' }, sides)).toBe(7_000);
-  expect(getNaturalSpreadMs({ measure: 'produce.longestMs', label: '', unit: 'ms' }, sides)).toBe(0);
-});
-
 test('the polling error of an output command excuses only the stalls of the service', () => {
   const stored = shopRun('disk-is-slow');
   const run = (resolutionMs: number) => ({

@@ -1,4 +1,5 @@
 /** A team's nightly job, night after night. Only the runs themselves are made up. */
+
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,9 +14,10 @@ import { listWorsened } from '../../../../src/reports/compare/worsened.ts';
 import { checkExperiment } from '../../../../src/runner/experiment/validate-mode.ts';
 import { runExperiment } from '../../../../src/runner/run.ts';
 import type { Planned } from '../../../../src/runner/suite/plan.ts';
-import { readGate } from '../../../../src/session/gate-options.ts';
+import { keepInputRates, readGate } from '../../../../src/session/gate-options.ts';
 import { openSession } from '../../../../src/session/session.ts';
 import { terminalOf } from '../../../entry/commands/quiet-terminal.ts';
+import { shopRun } from '../../../features/service/shop-runs.ts';
 import { healLate, literalRun } from '../../literal-results.ts';
 import { withValue } from './worsen.ts';
 
@@ -240,11 +242,70 @@ test('a failure is red if it happens again, and an accepted one hides no other',
   expect(await night([failing('b'), failing('b')])).toMatchObject(red({ newFailures: [{ name: 'b' }] }));
 });
 
-test('an overloaded machine decides nothing, and is no baseline', async () => {
-  expect(await night([overloaded(20)])).toMatchObject({ status: 2 });
-  expect(await night([9])).toMatchObject(green(firstNight));
+test('a run on an overloaded machine is the baseline only until there is a better one', async () => {
+  expect(await night([overloaded(20)])).toMatchObject(green(firstNight));
+  expect(await night([9])).toMatchObject({ status: 0, text: expect.stringContaining('overloaded machine') });
+  expect(await night([overloaded(9)])).toMatchObject(green());
   expect(await night([overloaded(20), overloaded(20)])).toMatchObject({ status: 2 });
   expect(await night([overloaded(20), 20, 20])).toMatchObject(red(longerThan(9)));
+});
+
+test('a machine that is always busy, but responds quickly, finds a regression, which can be accepted', async () => {
+  const before = { count: 100, p50: 10, p99: 100, max: 100 };
+  const busy = (seconds: number): Run => ({
+    ...overloaded(seconds),
+    latencyMs: { ...literalRun().latencyMs, before },
+  });
+  await night([busy(9)]);
+  expect(await night([busy(9.5)])).toMatchObject(green());
+  expect(await night([busy(14), busy(14)])).toMatchObject(red(longerThan(9, 9.5)));
+  expect(await night([busy(14)], { acceptWorse: ['all'] })).toMatchObject(green());
+  expect(await night([busy(14)])).toMatchObject(green({ longerOutages: [] }));
+});
+
+/** @param capacity only a rate that the warm-up may change has one */
+function serving(rate: number, capacity?: number): Run {
+  const { workload, service } = shopRun('disk-is-slow', { capacity }, rate);
+  return outage(9, { workload, service });
+}
+
+test("a night gives the service its baseline's rate, unless the team has set one", async () => {
+  await night([serving(10, 30)]);
+  const gate = readGate({ since: nights }, [plan(0)], quiet);
+  const planRate = (name: string, service: object) => {
+    const own = { ...experiment, name, workload: { ...experiment.workload, service } };
+    return keepInputRates([{ ...plan(0), experiment: own as never }], gate)[0]!.experiment.workload.service;
+  };
+  for (const name of ['kill-leader', 'a-new-experiment'])
+    expect(planRate(name, { rate: 20, fitsRate: true })).toMatchObject({ rate: 10, isRateOfBaseline: true });
+  expect(planRate('kill-leader', { rate: 20 })).toEqual({ rate: 20 });
+});
+
+test('a rate that the team changes leaves one night undecided', async () => {
+  await night([serving(20)]);
+  expect(await night([serving(5)])).toMatchObject({ status: 2 });
+  expect(await night([serving(5)])).toMatchObject(green({ cell: { base: { length: 1 } } }));
+  expect(await night([serving(20)], { acceptWorse: ['all'] })).toMatchObject(green());
+});
+
+test('a service that cannot handle its rate any more is not green until it can, or that is accepted', async () => {
+  await night([serving(20)]);
+  for (const _ of ['first', 'second'])
+    expect(await night([serving(2, 6)])).toMatchObject({
+      status: 2,
+      text: expect.stringContaining('slower'),
+    });
+  expect(await night([serving(20)])).toMatchObject(green());
+  expect(await night([serving(2, 6)], { acceptWorse: ['all'] })).toMatchObject(green());
+  expect(await night([serving(2, 6)])).toMatchObject(green());
+  expect(await night([serving(2, 3)])).toMatchObject({ status: 0, text: expect.stringContaining('slower') });
+});
+
+test('another probe timeout leaves one night undecided', async () => {
+  const patient = outage(9, { workload: { ...literalRun().workload, probeTimeoutMs: 777 } });
+  await night([9]);
+  expect(await night([patient])).toMatchObject({ status: 2 });
+  expect(await night([patient])).toMatchObject(green());
 });
 
 test('a suspicion that cannot be checked is not green', async () => {

@@ -188,6 +188,8 @@ export const serviceSchema = z
     record: z.string().default(defaultTemplate),
     /** Whether the warm-up lowers `rate` if the service is too slow for it. */
     fitsRate: z.boolean().optional(),
+    /** `--since` sets it. The warm-up then lowers `rate` only if the service cannot keep up with it. */
+    isRateOfBaseline: z.boolean().optional(),
     /**
      * Default: exactly once if the requests of the service show transactions, or what a built-in service
      * promises.
