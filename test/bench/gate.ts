@@ -85,7 +85,7 @@ function describeSetup(result: Result): string {
 
 const rotate = <T>(all: readonly T[], by: number): T[] => [...all.slice(by), ...all.slice(0, by)];
 
-/** Each run is tonight's run in turn. As in a real night, an overloaded run is no part of the baseline. */
+/** Each run is tonight's run in turn. The baseline has only calm runs, as it does if there are any. */
 function listCases(runs: readonly Result[], baselineRuns: number): Case[] {
   const cases = runs.flatMap((tonight, i) => {
     const others = rotate(runs, i).slice(1);

@@ -21,7 +21,7 @@ import { getProcessorUse } from '../../src/judge/verdicts/outcomes.ts';
 import { explainOutcome } from '../../src/judge/verdicts/reasons.ts';
 
 const common = '--max-outage 12s --client java --mode kraft-combined --no-config --no-retry';
-const session = (ms: number): string => `--set controller:broker.session.timeout.ms=${ms}`;
+const session = (ms: number): string => `--set broker:broker.session.timeout.ms=${ms}`;
 const requests = (ms: number): string =>
   `--set producer:request.timeout.ms=${ms} --set consumer:request.timeout.ms=${ms}`;
 
@@ -31,11 +31,11 @@ const setups = {
     // Kafka fences the broker after 4 to 6.75 s, and clients notice the closed connections at once.
     'session of 6 s': `broker-crashes ${session(6_000)}`,
     // No timeout expires, so the outage ends with the pause.
-    'pause of 8 s': `pause-leader-briefly --fault-duration 8s ${session(60_000)}`,
+    'pause of 8 s': `pause-leader-briefly --set fault:forMs=8000 ${session(60_000)}`,
   },
   failed: {
     // No timeout proves this breach, so only the measured delays of the machine can.
-    'pause of 16 s': `pause-leader-briefly --fault-duration 16s ${session(60_000)}`,
+    'pause of 16 s': `pause-leader-briefly --set fault:forMs=16000 ${session(60_000)}`,
     // Kafka fences the broker after 14 to 18 s.
     'session of 16 s': `broker-crashes ${session(16_000)}`,
     // Kafka is back within the limit, but the clients wait for the frozen broker.

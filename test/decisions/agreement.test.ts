@@ -123,8 +123,7 @@ const stored = [
   ...smallestOfEachKind,
   ...findSuites(root),
   ...globSync(`${root}/*/*/run.json`).map((path) => dirname(path)),
-  // The gate leaves this overloaded night undecided, although its run passed.
-].filter((folder) => !folder.endsWith('run-3-objectives/nights/night-1'));
+];
 
 test.each(stored.map((folder) => [folder.replace(root, 'test/compatibility'), folder]))(
   'all outputs agree on %s',

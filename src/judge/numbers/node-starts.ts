@@ -27,8 +27,7 @@ const shortestStartMs = 1_000;
 
 /** Sets `startMs` in the windows of a run that has just been measured, or that an earlier version stored. */
 export function markNodeStarts<Run extends MeasuredRun>(run: Run): Run {
-  // The nodes of an existing cluster start on its own machines, and take as long as they do in production.
-  const starts = run.cluster.isExisting ? [] : listStarts(run).filter((start) => isNeeded(start, run));
+  const starts = isExisting(run) ? [] : listStarts(run).filter((start) => isNeeded(start, run));
   if (starts.length === 0) return run;
   const findWaits = (...ofKafka: (Availability | null)[]): Span[] =>
     ofKafka.flatMap(listWindows).flatMap((window) => starts.flatMap((start) => findWait(window, start, run)));
@@ -43,6 +42,10 @@ export function markNodeStarts<Run extends MeasuredRun>(run: Run): Run {
   return run;
 }
 
+/** Its nodes start on its own machines, as they do in production. Early versions did not store the flag. */
+const isExisting = ({ cluster }: MeasuredRun): boolean =>
+  cluster.isExisting ?? (cluster.bootMs === 0 && Object.keys(cluster.images).length === 0);
+
 const listWindows = (availability: Availability | null | undefined): Window[] =>
   availability?.partitions.flatMap(({ windows }) => windows) ?? [];
 
@@ -53,14 +56,13 @@ function isNeeded({ node, fromMs, toMs }: NodeStart, run: MeasuredRun): boolean 
       !hasEffect(kind, 'restarts') && injectedAtMs <= fromMs && fromMs < (healedAtMs ?? Infinity),
   );
   const starting = listStarts(run).filter((other) => other.fromMs < toMs && fromMs < other.toMs);
-  const getRoles = (name: string): string[] =>
-    run.cluster.nodes.find((each) => each.name === name)?.roles ?? [];
+  const roles = getRoles(node, run);
   const lost = [...damaged.flatMap(({ nodes }) => nodes), ...starting.map((each) => each.node)];
   const shortage = findShortage(
     run,
-    lost.filter((other) => getRoles(other).some((role) => getRoles(node).includes(role))),
+    lost.filter((other) => getRoles(other, run).some((role) => roles.includes(role))),
   );
-  return shortage !== undefined && (shortage.of === 'voters' || getRoles(node).includes('broker'));
+  return shortage !== undefined && (shortage.of === 'voters' || roles.includes('broker'));
 }
 
 /** The times in which an outage of Kafka waited for the start of the node, and not for a timeout. */
@@ -77,8 +79,21 @@ function findWait(window: Window, start: NodeStart, run: MeasuredRun): Span[] {
   return periods.map(periodToSpan).filter((span) => getLengthNs(span) > 0);
 }
 
-/** Earlier versions stored only when the first broker was declared dead. */
-function inferSessionWait({ fromMs, toMs }: NodeStart, run: MeasuredRun): NodeStart['sessionWait'] {
-  const expiredMs = run.faults[0]!.injectedAtMs + (run.recovery.detectedMs ?? Infinity);
-  return fromMs < expiredMs && expiredMs <= toMs ? { fromMs, toMs: expiredMs } : undefined;
+/** Earlier versions did not store the wait with the start. */
+function inferSessionWait({ node, fromMs, toMs }: NodeStart, run: MeasuredRun): NodeStart['sessionWait'] {
+  const { wholeCluster, faults, recovery, processes } = run;
+  const isWithin = (atMs: number): boolean => fromMs < atMs && atMs <= toMs;
+  const refusal = wholeCluster?.controllerWaits?.find(
+    (each) => each.is === 'registration' && isWithin(each.fromMs),
+  );
+  if (refusal !== undefined) return { fromMs: refusal.fromMs, toMs: refusal.fromMs + refusal.forMs };
+  const expiredMs = faults[0]!.injectedAtMs + (recovery.detectedMs ?? Infinity);
+  if (isWithin(expiredMs)) return { fromMs, toMs: expiredMs };
+  // If nothing shows when the session of a crashed broker expired, no part of its start is proved to be ours.
+  const hasCrashed = faults.some(({ kind, nodes }) => hasEffect(kind, 'crashes') && nodes.includes(node));
+  const isUnknown = processes.starts === undefined && recovery.detectedMs === null;
+  return isUnknown && hasCrashed && getRoles(node, run).includes('broker') ? { fromMs, toMs } : undefined;
 }
+
+const getRoles = (node: string, { cluster }: MeasuredRun): string[] =>
+  cluster.nodes.find(({ name }) => name === node)?.roles ?? [];

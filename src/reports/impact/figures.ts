@@ -19,7 +19,7 @@ import { getLongestOutage } from '../../model/history/measures/outages.ts';
 type MeasuredRun = Omit<Run, 'cluster'>;
 
 export const aboutRecovery =
-  'Recovery is the time from the healing until all replicas are in sync and Kafka serves all requests. Outages and the recovery leave out the start of a node, which depends on the machine.';
+  'Recovery is the time from the healing until all replicas are in sync and Kafka serves all requests. It does not include the start of a restarted node, which depends on the machine.';
 
 /** Kafka has nothing to recover from if only the user's service was broken. */
 export const hasKafkaFault = ({ faults }: MeasuredRun): boolean =>
@@ -94,11 +94,10 @@ export function formatErrors(errors: ErrorCounts, mostNames = Infinity): string 
   return counted.map(([name, count]) => `${formatCount(count)} ${name}`).join(', ') || 'none';
 }
 
-/** What the figures of a table do not show: the start of a node, a higher latency, and the runs' notices. */
-export function listRemarks(runs: readonly MeasuredRun[], probed = runs): string[] {
-  const ofProbe = [describeStartInOutages(probed) ?? [], describeLatency(probed) ?? []];
-  return [...new Set([...ofProbe, ...runs.map((run) => run.decision?.notes ?? [])].flat())];
-}
+/** What the figures of a table do not show: a higher latency, and the notices of the runs. */
+export const listRemarks = (runs: readonly MeasuredRun[], probed = runs): string[] => [
+  ...new Set([describeLatency(probed) ?? [], ...runs.map((run) => run.decision?.notes ?? [])].flat()),
+];
 
 /** Only successful writes have a latency, so it can look good although the others stop for this long. */
 const stoppedMs = 30_000;

@@ -5,12 +5,18 @@ import { countLost } from '../../judge/diagnosis/diagnose.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getWholeWait } from '../../judge/numbers/activities.ts';
-import { computeSpread, formatSpreadParts, sumFindings } from '../../judge/numbers/repeats.ts';
+import { computeSpread, formatSpreadParts, type Spread, sumFindings } from '../../judge/numbers/repeats.ts';
 import { getLongestOutage, getResolutionMs } from '../../model/history/measures/outages.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
 import { isLossExpected } from '../run/expected-findings.ts';
 import { formatErrorTable } from './error-table.ts';
-import { aboutRecovery, formatRecovery, formatStart, listRemarks } from './figures.ts';
+import {
+  aboutRecovery,
+  describeStartInOutages,
+  formatRecovery,
+  formatStart,
+  listRemarks,
+} from './figures.ts';
 import { listVariants, selectProbed, type Variant } from './variants.ts';
 
 /** Several experiments on one screen: what was unavailable, the recovery, the latency and the errors. */
@@ -24,10 +30,16 @@ export function formatImpact(results: readonly Result[]): string {
 
 type Read = (run: Run) => Availability | null | undefined;
 
-function formatOutage(runs: readonly Run[], read: Read): string {
-  const spread = computeSpread(runs.flatMap((run) => read(run) ?? []).map(getLongestOutage));
-  return spread === undefined ? '–' : formatSpreadParts(spread, 'none').median;
-}
+const findSpread = (runs: readonly Run[], read: Read): Spread | undefined =>
+  computeSpread(runs.flatMap((run) => read(run) ?? []).map(getLongestOutage));
+
+const formatOutage = (spread: Spread | undefined): string =>
+  spread === undefined ? '–' : formatSpreadParts(spread, 'none').median;
+
+const formatOutageStart = (spread: Spread | undefined): string =>
+  spread?.startMs ? formatDuration(spread.startMs) : '';
+
+const startLabel = '+ start';
 
 const readProbe: Record<string, Read> = {
   writes: (run) => run.produce,
@@ -45,8 +57,8 @@ const listClients = (run: Run | undefined): string[] =>
 
 export interface ImpactTable {
   heads: string[];
-  /** One for each variant. Its clients follow it, each with its name first. */
-  rows: { cells: string[]; clients: string[][] }[];
+  /** One for each variant. Its details are its node start and its clients, each with a label first. */
+  rows: { cells: string[]; details: string[][] }[];
 }
 
 /** The terminal and report.html show the same figures. */
@@ -57,14 +69,18 @@ export function tabulateImpact(variants: readonly Variant[]): ImpactTable {
   const ifStarted = (cell: string): string[] => (hasStarts ? [cell] : []);
   const rows = variants.map(({ runs }) => {
     const probed = selectProbed({ runs });
-    const listOutages = (readers: Record<string, Read>): string[] =>
-      columns.map((column) => (readers[column] ? formatOutage(probed, readers[column]) : ''));
+    const listOutages = (readers: Record<string, Read>, format = formatOutage): string[] =>
+      columns.map((column) => (readers[column] ? format(findSpread(probed, readers[column])) : ''));
+    const starts = listOutages(readProbe, formatOutageStart);
     const recovery = [formatRecovery(probed)?.median ?? '–', ...ifStarted(formatStart(probed) ?? '–')];
     return {
       cells: [...listOutages(readProbe), ...recovery, formatLost(runs)],
-      clients: listClients(probed[0]).map((client) =>
-        [client, listOutages(readClient(client)), '', ifStarted(''), formatLostOf(client, runs)].flat(),
-      ),
+      details: [
+        ...(starts.some(Boolean) ? [[startLabel, starts, '', ifStarted(''), ''].flat()] : []),
+        ...listClients(probed[0]).map((client) =>
+          [client, listOutages(readClient(client)), '', ifStarted(''), formatLostOf(client, runs)].flat(),
+        ),
+      ],
     };
   });
   return { heads: [...columns, 'Recovery', ...ifStarted('start'), 'Lost'], rows };
@@ -77,7 +93,7 @@ function formatOutages(variants: readonly Variant[]): string {
       sign: mark(outcome, ''),
       cells: [variants[i - 1]?.experiment === experiment ? '' : experiment, name, ...rows[i]!.cells],
     },
-    ...rows[i]!.clients.map(([client, ...cells]) => ({ sign: ' ', cells: ['', `  ${client}`, ...cells] })),
+    ...rows[i]!.details.map(([name, ...cells]) => ({ sign: ' ', cells: ['', `  ${name}`, ...cells] })),
   ]);
   const text = renderTable({
     heads: ['', '', ...heads],
@@ -124,6 +140,8 @@ export function explainTable(variants: readonly Variant[]): string {
     .filter((each) => each.longestMs === 0);
   const sentences = [
     aboutRecovery,
+    variants.some((variant) => describeStartInOutages(selectProbed(variant))) &&
+      `"${startLabel}" is how much longer the outage lasted, because Kafka needed that node.`,
     calm.length > 0 &&
       `"none" means that no outage was longer than ${formatDuration(getResolutionMs(calm))}.`,
     variants.some(({ runs }) => runs.length > 1) &&

@@ -14,7 +14,13 @@ import { explainDoubt, getDoubt } from '../../judge/verdicts/checks/explain-doub
 import { isKafkaAcceptedImplicitly } from '../../judge/verdicts/objectives/acceptances.ts';
 import { expectLimits } from '../../judge/verdicts/objectives/expectations.ts';
 import { formatTime } from '../../model/history/measures/outages.ts';
-import { countErrorsPerRun, formatErrors, formatRecovery, listRemarks } from '../impact/figures.ts';
+import {
+  countErrorsPerRun,
+  describeStartInOutages,
+  formatErrors,
+  formatRecovery,
+  listRemarks,
+} from '../impact/figures.ts';
 import { selectMeasured } from '../tables.ts';
 import { describeOutcome, labelRun } from './causes.ts';
 
@@ -76,7 +82,11 @@ export function listRows(
       bars,
       recovery: formatRecovery(probed)?.median ?? '–',
       errors: probed.length === 0 ? '–' : formatErrors(countErrorsPerRun(probed), 2),
-      remarks: [describeUnavailable(probed) ?? [], listRemarks(runs, probed)].flat(),
+      remarks: [
+        describeUnavailable(probed) ?? [],
+        describeStartInOutages(probed) ?? [],
+        listRemarks(runs, probed),
+      ].flat(),
       ...(hasLosses && { lost: formatKnown(diagnosed.lost, formatCount, '?') }),
       reasons: listReasons(diagnosed, worst),
       reference: numbers.length === 0 ? '' : `see ${numbers.join(', ')}`,

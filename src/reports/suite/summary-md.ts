@@ -61,7 +61,6 @@ import { listLeadingColumns } from '../figures.ts';
 import {
   aboutRecovery,
   countErrorsPerRun,
-  describeStartInOutages,
   formatErrors,
   hasKafkaFault,
   listRemarks,
@@ -175,11 +174,9 @@ const nameExperiment = ({ experiment, set = [] }: Result) => [experiment, ...set
 
 function describeRemarks(repeats: readonly Result[]): string[] {
   const [first] = repeats as [Result];
-  const runs = selectMeasured(listRuns(repeats));
-  // The cells of this table have both parts of an outage.
-  return listRemarks(runs)
-    .filter((remark) => remark !== describeStartInOutages(runs))
-    .map((remark) => `${nameExperiment(first)}, ${nameCluster(first)}: ${remark}.`);
+  return listRemarks(selectMeasured(listRuns(repeats))).map(
+    (remark) => `${nameExperiment(first)}, ${nameCluster(first)}: ${remark}.`,
+  );
 }
 
 /** Marks the outages that are longer for clients with default settings. */

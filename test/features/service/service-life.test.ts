@@ -25,19 +25,18 @@ test('the long outages of the shop are conclusive, also if only its service wait
 });
 
 const crash = shopRun('service-crashes');
+const stalled = { ...crash.harness, stalls: [{ fromMs: 0, toMs: 40_000 }] };
 test.each<[string, Run]>([
   ['is close to the limit', shopRun('service-crashes', stall(36_000))],
   ['has no known cause', shopRun('service-crashes', { causes: [] })],
+  ['the session of its consumer guarantees', judgeShopRun({ ...crash, harness: stalled })],
   ['varies by chance', { ...crash, variesByChance: true }],
 ])('an outage over the limit that %s is conclusive', (_, run) => {
   expect(listProved(toNight(run))).toEqual([0]);
 });
 
 test.each<[string, Run]>([
-  [
-    'a stall of the machine explains',
-    { ...crash, harness: { ...crash.harness, stalls: [{ fromMs: 0, toMs: 40_000 }] } },
-  ],
+  ['a stall of the machine explains', { ...shopRun('disk-is-slow', stall(45_000)), harness: stalled }],
   ['has no limit', { ...crash, objectives: { ...crash.objectives!, maxOutageMs: undefined } }],
 ])('an outage that %s is not conclusive', (_, run) => {
   expect(listProved(toNight(judgeShopRun(run)))).toEqual([]);

@@ -45,12 +45,13 @@ test.each([
   );
 });
 
-test('the verdict says how much the machine can explain, and what to do', () => {
+test('the verdict names the reason, and what to do', () => {
   const run = saturate(literalRun({}, 12_500), 100);
   const expectations = judgeExpectations([{ name: 'it', measure: 'produce.longestMs', atMost: 12_000 }], run);
+  expect(expectations[0]!.doubt).toEqual({ kind: 'saturated', hiddenMs: 800 });
   expect(decideRun({ ...run, expectations }).decision).toMatchObject({
     verdict: 'inconclusive',
-    reasons: [expect.stringMatching(/saturated.*800 ms/)],
+    reasons: [expect.stringMatching(/12\.5 s.*saturated/)],
     advice: ['Repeat the run on a less busy machine.'],
   });
 });

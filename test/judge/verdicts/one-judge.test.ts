@@ -296,13 +296,11 @@ test('a stall of the test machine is not a stall of the service', () => {
   });
 });
 
-test('a service that waits for an overloaded test cluster is no reason for a no-go', () => {
+test('the backlog of a service is no reason for a no-go if the CPUs were saturated', () => {
   const harness = { ...sound.harness, processors: { busy: 0.99, stolen: 0 } };
-  const delayed = { ...sound, harness, service: { ...sound.service!, slowestMs: 21_000 } };
+  const delayed = { ...sound, service: { ...sound.service!, slowestMs: 21_000 } };
   expect(judge(delayed).upgrade.outcome).toBe('failed');
-  expect(judge({ ...delayed, produce: availability([window(41_000, 16_000)]) }).upgrade.outcome).toBe(
-    'inconclusive',
-  );
+  expect(judge({ ...delayed, harness }).upgrade.outcome).toBe('inconclusive');
 });
 
 test('a limit that is shorter than a probe can notice gets no tick', () => {

@@ -138,11 +138,11 @@ export const service = z
       ),
     silenceMs: ms('The longest time in which the service produced no output for one of its input partitions'),
     silenceFromMs: ms(
-      'When that time began, counted from the start of the run; missing if unknown',
+      'When the longest time without output began, counted from the start of the run; missing if unknown',
     ).optional(),
     slowestMs: ms('The longest time from an input to its output; missing if unknown').optional(),
     slowestFromMs: ms(
-      'When that input was sent, counted from the start of the run; missing if unknown',
+      'When the slowest input was sent, counted from the start of the run; missing if unknown',
     ).optional(),
     resumedMs: ms(
       'How long the service still had no output after all faults were healed and Kafka was back; missing unless Kafka was unavailable until the healing, and the service caught up',

@@ -12,7 +12,6 @@ import {
 } from '../../../base/text/words.ts';
 import { formatMeasure } from '../../../judge/numbers/format-measure.ts';
 import type { Measure } from '../../../judge/numbers/measures.ts';
-import { formatStartPart } from '../../../model/history/measures/outages.ts';
 import { formatWorsened } from '../../../reports/compare/worsened.ts';
 import type { LastNights } from '../last-nights.ts';
 import { type Night, noticeableMs, previousNights, type Series } from '../series.ts';
@@ -150,10 +149,10 @@ function formatExtremes({ numbers }: Night, measure: Measure): string {
   return `${formatMeasure(measure, min)} to ${formatOpen(max, isMaxOngoing, measure)}`;
 }
 
-/** "+ 5.4 s node start", and the runs that did not pass. */
+/** The start of a node that the outage leaves out, and the runs that did not pass. */
 function listRemarks(night: Night): string[] {
   const startMs = median(night.points, (point) => point.startMs ?? 0);
-  return [formatStartPart({ startMs }).trim(), countProblems(night)].filter((text) => text !== '');
+  return [startMs ? `+ ${formatDuration(startMs)} start` : '', countProblems(night)].filter(Boolean);
 }
 
 /** "1 failed, 2 inconclusive"; empty if all runs passed. */

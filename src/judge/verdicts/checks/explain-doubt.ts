@@ -30,8 +30,8 @@ export function explainDoubt(run: MeasuredRun, { kind, hiddenMs = 0 }: Doubt): s
   return {
     incomplete: 'the run did not reach its end',
     noise: 'the test machine was too busy',
-    saturated: `the CPUs of the test machine were saturated${hiddenMs > 0 ? `, which may have added up to ${time}` : ''}`,
-    'slow-service': `the CPUs of the test machine were saturated for ${time} of it, while your service had to start or to catch up`,
+    saturated: 'the CPUs of the test machine were saturated',
+    'slow-service': 'the CPUs of the test machine were saturated while your service started or caught up',
     prolonged: `this machine stalled for ${time}, which may have prolonged the outage`,
     brief: 'a busy moment of the test machine can cause such a short delay, too',
     unmeasured: 'it was not measured',

@@ -37,7 +37,7 @@ export function spreadWriteOutages(results: readonly PageResult[]): ReturnType<t
 }
 
 export function entryRows(data: PageData, entry: Entry, scaleMs: number): Child[][] {
-  const { worst, all, name, cells, clients } = entry;
+  const { worst, all, name, cells, details } = entry;
   const final = getFinalResults(all);
   const finishRow = (figures: readonly string[]) => [...figures.slice(0, -1), lossCell(figures.at(-1)!)];
   const own = [
@@ -53,8 +53,8 @@ export function entryRows(data: PageData, entry: Entry, scaleMs: number): Child[
   ];
   return [
     own,
-    ...clients.map(([client, writes, ...figures]) => [
-      h('span', { class: 'client' }, client),
+    ...details.map(([label, writes, ...figures]) => [
+      h('span', { class: 'client' }, label),
       '',
       h('span', { class: 'judged' }, h('b', writes)),
       ...finishRow(figures),
