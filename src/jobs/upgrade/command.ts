@@ -5,6 +5,7 @@
 
 import { join } from 'node:path';
 import { exitStatus } from '../../base/errors.ts';
+import type { Gap } from '../../base/gap.ts';
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
@@ -14,12 +15,13 @@ import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
 import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
+import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findManager } from '../../kafka/setup/real-state.ts';
-import { mergeSettings } from '../../model/cluster/settings.ts';
+import { mergeSettings, type Settings } from '../../model/cluster/settings.ts';
 import { formatClient, parseClients } from '../../model/cluster/team-client.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
-import { plan } from '../../runner/suite/plan.ts';
+import { type Planned, plan } from '../../runner/suite/plan.ts';
 import { isBusy } from '../../session/installed.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
 import type { CommandOf } from '../../session/options/command.ts';
@@ -37,7 +39,7 @@ import { upgradeCommand } from './definition.ts';
 import { describeInputFiles } from './input-files.ts';
 import { listKnownObjections } from './known-objections.ts';
 import { writeUpgradeRequest } from './model/upgrade-file.ts';
-import type { UpgradeRequest } from './model/upgrade-json.ts';
+import type { Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 import {
   formatEdits,
   formatPreflight,
@@ -48,7 +50,8 @@ import {
 } from './pages/document.ts';
 import { readLogins } from './preflight/client-versions.ts';
 import { readUpgrade } from './read-upgrade.ts';
-import { prepareComparison, seedTopics, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
+import { addTopicModel, describeTopicModel, listModelGaps } from './rehearsal/topic-model.ts';
+import { prepareComparison, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
 import { copyTraits } from './traits.ts';
 import {
   addMetadataVersion,
@@ -90,9 +93,13 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     if (!isBusy(flags)) return useLightWorkload(original);
     return { ...original, workload: { ...original.workload, consumer: clients.includes('kafkajs') } };
   };
-  const changeWorkload = (original: Experiment): Experiment =>
-    prepareComparison(equip(fitWorkload(original)));
-  const planned = plan([changeWorkload(experiment)], cluster, { say });
+  const run = plan([prepareComparison(equip(fitWorkload(experiment)))], cluster, { say })[0]!;
+  // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
+  const addFiles = (ofFiles: Settings, topics: SetupFiles['topics']): Planned => {
+    const settings = mergeSettings(mergeSettings(run.experiment.settings, ofFiles), cluster.settings);
+    return addTopicModel({ ...run, settings }, topics);
+  };
+  const planned = [addTopicModel(run, files.topics)];
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed), planned, cluster };
   const differences = listDifferences(setup.files, cluster, request.to);
   const assessment = setup.assessment && {
@@ -112,13 +119,13 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   if (flags.dryRun) {
     const { text: steps } = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);
+    const previewed = addFiles({ broker: preview.fitted.kept }, preview.files.topics);
+    const preflight = addGaps(preview.preflight, listModelGaps(previewed, files.topics));
     process.stdout.write(
       describeUserFiles(preview.files, preview.fitted) +
-        formatPreflight(request, { preflight: preview.preflight, managedBy: findManager(files) }),
+        formatPreflight(request, { preflight, managedBy: findManager(files) }),
     );
-    const ofFiles = mergeSettings(experiment.settings, { broker: preview.fitted.kept });
-    const settings = mergeSettings(ofFiles, cluster.settings);
-    const objections = listKnownObjections(request, preview.preflight, experiment, settings);
+    const objections = listKnownObjections(request, preflight, experiment, previewed.settings);
     const isNoGo = objections.length > 0;
     process.stdout.write(
       isNoGo ? `${wrapParagraph(`No-go, because ${objections.join('; ')}. Nothing was started.`)}\n` : steps,
@@ -137,10 +144,12 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   const driver = await session.boot(cluster);
   const newImage = await unlessAborted(provideNewImage(request, flags, driver, say), signal);
   const checked = await checkConfiguration(request, user, { ...driver, newImage }, say);
-  const checkedRequest = { ...request, configuration: checked.configuration, invocation };
+  const fitted = addFiles(checked.settings, files.topics && checked.topics);
+  const preflight = addGaps(checked.configuration.preflight, listModelGaps(fitted, files.topics));
+  const checkedRequest = { ...request, configuration: { ...checked.configuration, preflight }, invocation };
   signal.throwIfAborted();
   process.stdout.write(formatEdits(checkedRequest));
-  const blockers = listBlockers(checked.configuration.preflight);
+  const blockers = listBlockers(preflight);
   if (blockers.length > 0) {
     const results = [refuseUpgrade(experiment.name, checkedRequest, blockers)];
     const about = { what: wanted.what, seed: wanted.seed, startedAt: invocation.startedAt, parallel: 1 };
@@ -148,18 +157,12 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     return conclude(folder, checkedRequest, results, say);
   }
 
-  // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
-  const seeded = plan([changeWorkload(seedTopics(experiment, checked.topics))], cluster).map((run) => ({
-    ...run,
-    facts: { upgrade: checkedRequest },
-    // The service needs its topics before the rehearsal seeds the cluster.
-    topics: files.topics && checked.topics.map((topic) => ({ ...topic, others: 0 })),
-    command: invocation.command,
-    settings: mergeSettings(mergeSettings(run.experiment.settings, checked.settings), cluster.settings),
-  }));
+  const aboutModel = describeTopicModel(fitted, files.topics);
+  if (aboutModel !== undefined) say(wrapParagraph(aboutModel));
+  const rehearsal = { ...fitted, facts: { upgrade: checkedRequest }, command: invocation.command };
   // With this file, `report` can write the documents of a rehearsal that was interrupted.
   tryToWrite(() => writeUpgradeRequest(folder, checkedRequest), say);
-  const ended = await session.run(seeded, driver, { retry: flags.retry });
+  const ended = await session.run([rehearsal], driver, { retry: flags.retry });
   if (signal.aborted && getFinalResults(ended.suite.results).some(({ run }) => run === undefined)) {
     printTotals(ended);
     return exitStatus.inconclusive;
@@ -168,6 +171,9 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   process.stdout.write(`  Details  ${join(shortenPath(folder), 'report.html')}\n`);
   return status;
 };
+
+const addGaps = (preflight: Preflight | undefined, gaps: readonly Gap[]): Preflight | undefined =>
+  preflight && { ...preflight, notChecked: [...gaps, ...preflight.notChecked] };
 
 /** Prints the verdict and writes the documents. @returns the exit status */
 function conclude(folder: string, request: UpgradeRequest, results: readonly Result[], say: Say): number {

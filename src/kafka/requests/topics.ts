@@ -4,10 +4,10 @@ import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import type { SetupTopic } from '../../model/cluster/setup.ts';
-import { fetchOffer, sendRequest } from './apis.ts';
+import { fetchOffer, type ResponseOf, sendRequest } from './apis.ts';
 import type { Attempt } from './attempt.ts';
 import { type BrokerConnections, brokerConnections } from './broker-connections.ts';
-import { platformaticError } from './client-errors.ts';
+import { getResponse, nameErrorCode, platformaticError } from './client-errors.ts';
 import {
   acceptOnRetry,
   describeError,
@@ -40,13 +40,40 @@ const invalidTopicErrors = new Set([
  * @throws EnvironmentError if the topic cannot be created within a minute
  */
 export async function createTopic(connections: BrokerConnections, topic: TopicSpec): Promise<void> {
+  const failure = `topic ${topic.name} cannot be created`;
   try {
-    // Brokers register one by one after a start: until then there are too few of them.
-    const transient = ['INVALID_REPLICATION_FACTOR'];
-    await create(connections, [topic], requestTimeoutMs, `topic ${topic.name} cannot be created`, transient);
+    await create(connections, [topic], requestTimeoutMs, failure, [tooFewBrokers]);
   } catch (error) {
-    const isInvalid = errorNamesOf((error as Error).cause).some((name) => invalidTopicErrors.has(name));
-    throw isInvalid ? new UsageError((error as Error).message) : error;
+    throw isInvalidTopic(error) ? new UsageError((error as Error).message) : error;
+  }
+}
+
+/** Brokers register one by one after a start: until then there are too few of them. */
+const tooFewBrokers = 'INVALID_REPLICATION_FACTOR';
+
+const isInvalidTopic = (error: unknown): boolean =>
+  errorNamesOf((error as Error).cause).some((name) => invalidTopicErrors.has(name));
+
+/** Like `createTopic`, but with one request for up to 100 topics. A topic that exists is no error. */
+export async function createTopicsTogether(
+  connections: BrokerConnections,
+  topics: readonly TopicSpec[],
+): Promise<void> {
+  // Kafka decides about each topic by itself, so a retry finds some of them created.
+  const transient = [tooFewBrokers, 'TOPIC_ALREADY_EXISTS'];
+  for (let at = 0; at < topics.length; at += topicsPerRequest) {
+    const some = topics.slice(at, at + topicsPerRequest);
+    try {
+      await create(connections, some, requestTimeoutMs, 'the topics cannot be created', transient);
+    } catch (error) {
+      if (!isInvalidTopic(error)) throw error;
+      const answers = getResponse<ResponseOf<'CreateTopics'>>((error as Error).cause).topics;
+      const { name, errorCode, errorMessage } = answers.find(({ errorCode }) =>
+        invalidTopicErrors.has(nameErrorCode(errorCode)),
+      )!;
+      const reason = [nameErrorCode(errorCode), errorMessage].filter(Boolean).join(', ');
+      throw new UsageError(`topic ${name} cannot be created: ${reason}`);
+    }
   }
 }
 

@@ -1,14 +1,22 @@
-import type { SetupTopic } from '../../model/cluster/setup.ts';
 import type { Admin } from '../requests/admin.ts';
-import { retryRequest } from '../requests/request.ts';
+import { fetchMetadata, sendWithRetries } from '../requests/request.ts';
+import { createTopicsTogether, type TopicSpec } from '../requests/topics.ts';
 
-/** A cluster that an earlier run has used has the topics already. */
-export async function createMissingTopics(admin: Admin, topics: readonly SetupTopic[] = []): Promise<void> {
-  for (const topic of topics) {
-    const { name } = topic;
-    const { partitions } = await retryRequest(`topic ${name} cannot be described`, () =>
-      admin.topicState(name),
-    );
-    if (partitions.length === 0) await admin.createTopic(topic);
-  }
+/**
+ * A cluster that an earlier run has used has the topics already.
+ * @throws UsageError if Kafka refuses one of the topics
+ */
+export async function createMissingTopics(
+  { connections }: Admin,
+  topics: readonly TopicSpec[] = [],
+): Promise<void> {
+  if (topics.length === 0) return;
+  const metadata = await sendWithRetries(connections, 'any', 'the topics cannot be listed', (connection) =>
+    fetchMetadata(connection, null),
+  );
+  const existing = new Set(metadata.topics.map(({ name }) => name));
+  await createTopicsTogether(
+    connections,
+    topics.filter(({ name }) => !existing.has(name)),
+  );
 }

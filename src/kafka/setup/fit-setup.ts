@@ -92,7 +92,7 @@ export function spreadOverRoles(broker: Readonly<Record<string, string>> = {}, m
   return { broker, ...(hasControllers && { controller: selectControllerSettings(broker) }) };
 }
 
-/** A rehearsal creates all topics with all of their partitions, but none with more replicas than brokers. */
+/** Keeps all topics with all of their partitions, but none with more replicas than brokers. */
 export const fitReplicasOfTopics = (files: SetupFiles, brokers = defaultSizes.brokers): SetupFiles => ({
   ...files,
   topics: files.topics?.map((topic) =>

@@ -17,6 +17,8 @@ export interface TopicContext {
   needed?: readonly string[];
   /** An accepted topic must not stand for one that is judged. */
   isAccepted?(name: string): boolean;
+  /** An upgrade can reject or lose any setting of a topic, so a topic with a new one is chosen, too. */
+  needsEverySetting?: boolean;
 }
 
 /** Up to this number, all topics are created. */
@@ -27,18 +29,31 @@ export function chooseRepresentatives(
   topics: readonly SetupTopic[],
   context: TopicContext,
 ): Representative[] {
-  const { needed = [], isAccepted } = context;
+  const { needed = [], isAccepted, needsEverySetting } = context;
   const describeKind = (topic: SetupTopic): string => {
     const { name, replicationFactor, config } = topic;
     if (topics.length <= fewTopics || needed.includes(name)) return name;
     const policies = [config['unclean.leader.election.enable'], config['cleanup.policy']];
     return JSON.stringify([replicationFactor, getMinIsr(topic, context), ...policies, isAccepted?.(name)]);
   };
-  return Array.from(Map.groupBy(topics, describeKind).values(), (same) => ({
-    ...scaleTopic(same[0]!, context),
-    others: same.length - 1,
-  }));
+  const seen = new Set<string>();
+  const addsSetting = (topic: SetupTopic): boolean => {
+    const { size } = seen;
+    for (const setting of listSettings(topic)) seen.add(setting);
+    return seen.size > size;
+  };
+  return [...Map.groupBy(topics, describeKind).values()].flatMap((same) => {
+    const chosen = same.filter((topic, index) => (needsEverySetting && addsSetting(topic)) || index === 0);
+    return chosen.map((topic, index) => ({
+      ...scaleTopic(topic, context),
+      others: index === 0 ? same.length - chosen.length : 0,
+    }));
+  });
 }
+
+/** A word such as `zstd` selects other code in Kafka. A number, or a list of replicas, does not. */
+const listSettings = ({ config }: SetupTopic): string[] =>
+  Object.entries(config).map(([key, value]) => (/^[a-z]/i.test(value) ? `${key}=${value}` : key));
 
 /**
  * The replication of most topics, if any can survive the loss of a broker. The other topics are judged by

@@ -16,18 +16,20 @@ type Unapplied = Pick<RunPlan, 'experiment' | 'sizes' | 'settings' | 'objectives
 /** The settings of the experiment and of `--set` stay on top of those of the setup. */
 export function applySetup(run: Unapplied, setup: Setup | undefined): Unapplied & Pick<RunPlan, 'topics'> {
   if (setup === undefined) return run;
-  const { experiment, mode, sizes, objectives } = run;
+  const { experiment, mode } = run;
   const settings = mergeSettings(spreadOverRoles(setup.brokerSettings, mode), run.settings);
-  const context: TopicContext = {
-    brokers: sizes.brokers,
-    brokerSettings: settings.broker ?? {},
-    needed: listDeclarations(experiment).flatMap(({ topics = [] }) => topics),
-    isAccepted: matchAcceptedTopics(objectives),
-  };
+  const context = createTopicContext({ ...run, settings });
   const topic = { ...shapeTestTopic(setup, context, run.settings), ...experiment.topic };
   const topics = chooseRepresentatives(setup.topics, context);
   return { ...run, experiment: { ...experiment, topic }, settings, topics };
 }
+
+export const createTopicContext = ({ experiment, sizes, settings, objectives }: Unapplied): TopicContext => ({
+  brokers: sizes.brokers,
+  brokerSettings: settings.broker ?? {},
+  needed: listDeclarations(experiment).flatMap(({ topics = [] }) => topics),
+  isAccepted: matchAcceptedTopics(objectives),
+});
 
 /** The test topic is replicated like most of the team's topics, or else like a new topic. */
 function shapeTestTopic(

@@ -2,7 +2,13 @@ import { NetworkError, ResponseError, TimeoutError } from '@platformatic/kafka';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EnvironmentError, UsageError } from '../../../src/base/errors.ts';
 import type { BrokerConnections } from '../../../src/kafka/requests/broker-connections.ts';
-import { churnTopics, createTopic, createTopics, failedRequest } from '../../../src/kafka/requests/topics.ts';
+import {
+  churnTopics,
+  createTopic,
+  createTopics,
+  createTopicsTogether,
+  failedRequest,
+} from '../../../src/kafka/requests/topics.ts';
 import { useSimulatedTime } from '../../faults/simulated-cluster.ts';
 import { fakeConnection } from './fake-connection.ts';
 
@@ -136,6 +142,41 @@ describe('createTopics', () => {
     await expect(
       create(clusterOf({ topics: () => topicsWithLeader(1, 1, -1) }), { count: 1 }, end.signal),
     ).rejects.toThrow('interrupted');
+  });
+});
+
+describe('createTopicsTogether', () => {
+  const topics = ['a', 'b', 'c'].map((name) => ({ name, partitions: 1, replicationFactor: 3, config: {} }));
+
+  test('needs one request', async () => {
+    const cluster = clusterOf({ topics: () => [] });
+    await createTopicsTogether(cluster.connections, topics);
+    expect(cluster.requests.create).toBe(1);
+  });
+
+  test('retries until Kafka has created the last of them', async () => {
+    const responses = [errors(38), errors(36, 36, 38), errors(36, 36)];
+    const cluster = clusterOf({ create: (nth) => responses[nth], topics: () => [] });
+    await createTopicsTogether(cluster.connections, topics);
+    expect(cluster.requests.create).toBe(3);
+  });
+
+  test('names the topic that Kafka refuses', async () => {
+    const answers = [0, 40, 0].map((errorCode, i) => ({
+      ...topics[i],
+      errorCode,
+      errorMessage: 'too small',
+    }));
+    const refusal = new ResponseError(
+      apiKeys.createTopics,
+      7,
+      { '/topics/1': [40, null] },
+      { topics: answers },
+    );
+    const cluster = clusterOf({ create: () => refusal, topics: () => [] });
+    await expect(createTopicsTogether(cluster.connections, topics)).rejects.toThrow(
+      new UsageError('topic b cannot be created: INVALID_CONFIG, too small'),
+    );
   });
 });
 

@@ -28,6 +28,24 @@ test('an accepted topic does not stand for one that is judged', () => {
   expect(chosen.map(({ name }) => name)).toContain('ledger');
 });
 
+test('for an upgrade, every setting is in the model, but not every number', () => {
+  const configs = [
+    { 'compression.type': 'zstd' },
+    { 'compression.type': 'lz4' },
+    { 'compression.type': 'lz4', 'retention.ms': '1' },
+    { 'retention.ms': '2' },
+  ];
+  const all = [...many, ...configs.map((config, i) => ({ ...topic(`own-${i}`), config }))];
+  const chosen = chooseRepresentatives(all, { ...context, needsEverySetting: true });
+  expect(chosen.map(({ name, others }) => `${name} ${others}`)).toEqual([
+    'events-0 5000',
+    'own-0 0',
+    'own-1 0',
+    'own-2 0',
+  ]);
+  expect(chooseRepresentatives(all, context)).toHaveLength(1);
+});
+
 test('a topic with one replica of one partition is on every broker', () => {
   expect(chooseRepresentatives([topic('single', 1, 1, 1)], context)).toMatchObject([{ partitions: 3 }]);
 });

@@ -65,7 +65,7 @@ export function writeConfiguration(rehearsal: Rehearsal): Content {
   const { file, newDefaults } = configuration;
   const about = [
     describeBrokers(configuration),
-    describeTopics(configuration),
+    describeTopics(configuration, rehearsal.report?.run),
     mode === 'zk-to-kraft' && aboutUncleanElections,
   ];
   const title = 'Broker configuration';
@@ -116,8 +116,10 @@ function describeBrokers(configuration: ConfigurationSummary): Content {
   ];
 }
 
-function describeTopics({ topics }: ConfigurationSummary): string[] {
+function describeTopics({ topics }: ConfigurationSummary, run: Run | undefined): string[] {
   if (topics === undefined) return [];
   const without = topics.leftOut.length === 0 ? '' : ` It left out ${topics.leftOut.join(', ')}.`;
-  return [`The test cluster had ${formatCount(topics.count)} of your topics.${without}`];
+  const created = run?.setup?.topics.length || topics.count;
+  const count = created < topics.count ? `${formatCount(topics.count)} ` : '';
+  return [`The test cluster had ${formatCount(created)} of your ${count}topics.${without}`];
 }

@@ -14,9 +14,13 @@ import {
 } from '../../../base/document/blocks.ts';
 import { statusClass } from '../../../base/document/html.ts';
 import type { Gap } from '../../../base/gap.ts';
-import { pluralize, shortenList } from '../../../base/text/words.ts';
+import { pluralize } from '../../../base/text/words.ts';
 import type { Run } from '../../../judge/formats/run-json.ts';
-import { isMeasuredTopicFragile, listFragileTopics } from '../../../judge/numbers/fragile-topics.ts';
+import {
+  isMeasuredTopicFragile,
+  listFragileTopics,
+  nameTopics,
+} from '../../../judge/numbers/fragile-topics.ts';
 import { adviceOnReplicas } from '../../../judge/verdicts/checks/topics.ts';
 import { adviceOnDefect } from '../../../judge/verdicts/checks/whole-cluster/define.ts';
 import { listUncheckedObjectives } from '../../../judge/verdicts/objectives/limits.ts';
@@ -196,8 +200,7 @@ function listTopicRemedies(run: Run): string[] {
       ? [`${ofDefaults} If your topics override these defaults, rehearse with --topics.`]
       : []),
     ...Array.from(byAdvice, ([advice, topics]) => {
-      const names = shortenList(topics.map(({ topic }) => topic).join(', '));
-      return `For ${topics.length === 1 ? 'topic' : 'the topics'} ${names}, ${advice}. If the downtime is acceptable, use "accept" in the project file instead.`;
+      return `For ${nameTopics(topics, run)}, ${advice}. If the downtime is acceptable, use "accept" in the project file instead.`;
     }),
   ];
 }

@@ -15,7 +15,7 @@ import { alterConfig } from '../../../kafka/requests/configuration.ts';
 import { commitOffsets, takeInventory } from '../../../kafka/requests/describe-cluster.ts';
 import { describeEntity } from '../../../kafka/requests/quotas.ts';
 import { retryRequest, sendWithRetries } from '../../../kafka/requests/request.ts';
-import { createTopic, type TopicSpec } from '../../../kafka/requests/topics.ts';
+import { createTopicsTogether, type TopicSpec } from '../../../kafka/requests/topics.ts';
 import { formatAcl } from '../../../model/cluster/description.ts';
 import { permissionsOf, triedTopic } from './permissions.ts';
 
@@ -113,7 +113,10 @@ export async function seedCluster(
       `topic ${name}: the replication factor is ${replicationFactor}, but the cluster has only ${pluralize(brokers.length, 'broker')}`,
     );
   }
-  for (const topic of wanted) if (!existing.has(topic.name)) await createTopic(admin.connections, topic);
+  await createTopicsTogether(
+    admin.connections,
+    wanted.filter(({ name }) => !existing.has(name)),
+  );
   const configuredBroker = brokers[0]!;
   await alterConfig(admin, 'all-brokers', allBrokersConfig);
   await alterConfig(admin, { broker: configuredBroker }, oneBrokerConfig);

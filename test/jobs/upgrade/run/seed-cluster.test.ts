@@ -87,9 +87,10 @@ describe('seedCluster', () => {
   });
 
   test('throws a UsageError if Kafka rejects a configuration', async () => {
+    const topics = [{ name: 'mine', errorCode: 40 }];
+    const refusal = new ResponseError(apiKeys.createTopics, 0, { '/': [40, null] }, { topics });
     const { admin } = clusterOf(emptyCluster(), {
-      intercept: (apiKey) =>
-        apiKey === apiKeys.createTopics ? errorOf(apiKeys.createTopics, 40) : undefined,
+      intercept: (apiKey) => (apiKey === apiKeys.createTopics ? refusal : undefined),
     });
     await expect(seedCluster(admin, [own])).rejects.toThrow(
       new UsageError('topic mine cannot be created: INVALID_CONFIG'),
