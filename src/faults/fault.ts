@@ -62,6 +62,8 @@ export interface Past {
    * @param when for a finding, such as "after the restart of broker-1"
    */
   exercise(when: string): Promise<void>;
+  /** No further work begins until the result is disposed. */
+  pause(): Disposable;
 }
 
 /** The user's service, as far as the faults and steps of the engine have to consider it. */

@@ -35,7 +35,8 @@ export async function proveWork(
   when: string | null,
 ): Promise<string[]> {
   const stalled = new Set<string>();
-  const prove = async ({ name, outcomes }: Worker): Promise<void> => {
+  const prove = async ({ name, outcomes, keepPace }: Worker): Promise<void> => {
+    using _ = keepPace('hurried');
     const first = outcomes.length;
     for (let rounds = 1; rounds <= neededRounds && !stalled.has(name); rounds++) {
       const [fromNs, from] = [clock.now(), outcomes.length];

@@ -48,13 +48,15 @@ const abortEvery = 3;
 
 /** Each transaction writes to all partitions, so the next one shows that every leader has its marker. */
 export function runTransactions(ledger: Ledger, transactionalId: string, partitions: number[]): Round {
-  return async (admin, number) => {
+  // A round that Kafka refuses does not count, so any three transactions in a row include an abort.
+  let written = 0;
+  return async (admin) => {
     const transaction = await begin(admin, transactionalId, transactionTimeoutMs);
     const entries = createEntries(ledger, pastTopics.work, partitions);
     let isCommitted = false;
     const send = async (): Promise<void> => {
       await transaction.write(entries);
-      isCommitted = number % abortEvery !== abortEvery - 1;
+      isCommitted = ++written % abortEvery !== 0;
       await transaction.end(isCommitted);
     };
     await ledger.record({ origin: 'transaction', entries }, send, () => !isCommitted);

@@ -67,10 +67,13 @@ export const past: ParticipantKind = {
           administer,
           openTransaction: (replicas) => openTransaction(office, ++openTransactions, replicas),
           exercise: exerciseRest,
+          pause() {
+            const pauses = new DisposableStack();
+            for (const worker of workers) pauses.use(worker.keepPace('paused'));
+            return pauses;
+          },
         },
       },
-      // The team's settings can rule out a kind of work.
-      prepareForFault: () => exerciseRest(null),
       checkRecovery() {
         isHealthy = true;
       },
@@ -81,6 +84,8 @@ export const past: ParticipantKind = {
       },
       [Symbol.asyncDispose]: stop,
     });
+    // The team's settings can rule out a kind of work. After the warm-up, this could disturb the measurement.
+    await exerciseRest(null);
   },
 };
 

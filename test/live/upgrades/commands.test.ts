@@ -71,6 +71,7 @@ describe.each(scenarios)('$mode $kafka, $quorum', ({ mode, kafka, quorum, upgrad
         return listMembers(cluster, mode === 'zk' ? 'broker' : 'controller').find((node) => node.id === id);
       },
       exercise: async () => {},
+      pauseWork: () => undefined,
       recordAction({ command = '' }) {
         for (const each of Object.values<Command>(commands))
           if (patternOf(each).test(command)) typed.add(each.text);

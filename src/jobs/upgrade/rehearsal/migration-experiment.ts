@@ -22,7 +22,9 @@ import type { StepInput } from '../../../runner/method.ts';
 import { type MigrationRollback, planMigration, type UpgradePlan } from '../model/plan.ts';
 import { createMethod } from './rehearsal-method.ts';
 import {
+  awaitAftermath,
   keepProtocol,
+  patientWarmUpMs,
   rehearsalWorkload,
   unchangedInventory,
   upgradeExpectations,
@@ -127,12 +129,13 @@ function describeMigration(plan: UpgradePlan, input: MigrationInput): Experiment
     // A fault can strike at any moment of a phase.
     variesByChance: Object.keys({ ...meanwhile, ...meanwhileFirst }).length > 0,
     workload: { ...rehearsalWorkload, ...about.workload },
+    warmUpAtMostMs: patientWarmUpMs,
     ...(topics !== undefined && { topic: usualTopic }),
     method: [
       { do: 'seed', ...(topics !== undefined && { topics }) },
       ...(stuck === undefined ? [] : getStuck(stuck)),
       ...method,
-      { do: 'wait', durationMs: 5_000 },
+      awaitAftermath,
     ],
     expectations: [...upgradeExpectations(maxOutageMs, crashes), unchangedInventory],
   };

@@ -52,11 +52,12 @@ export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
     suites: [],
     ...(mode === 'zk' && { settings: keepProtocol(from) }),
     workload: rehearsalWorkload,
+    warmUpAtMostMs: patientWarmUpMs,
     ...(topics !== undefined && { topic: usualTopic }),
     method: [
       ...(topics === undefined ? [] : [{ do: 'seed' as const, topics }]),
       ...createMethod(planRollingUpgrade(request), { meanwhile, isCompared: topics !== undefined }),
-      { do: 'wait', durationMs: 5_000 },
+      awaitAftermath,
     ],
     expectations: [
       ...upgradeExpectations(maxOutageMs),
@@ -70,6 +71,12 @@ export const rehearsalWorkload = {
   newClients: { intervalMs: 1_000 },
   past: {},
 };
+
+/** With TLS and a service, a cluster is slow for longer. An outage after the warm-up costs the rehearsal. */
+export const patientWarmUpMs = 60_000;
+
+/** With the recovery, it lasts a session timeout: a broker that fails at the last step is fenced only then. */
+export const awaitAftermath = { do: 'wait', durationMs: 5_000 } as const;
 
 /** With the user's own topics in the cluster, the measured one need not stand for them. */
 export const usualTopic = { replicationFactor: 3, config: { 'min.insync.replicas': '2' } };

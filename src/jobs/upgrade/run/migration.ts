@@ -129,9 +129,10 @@ function waitForGate(
  * Starts all controllers at once: no broker depends on them yet. They join the existing cluster by its id.
  */
 async function startControllers(
-  { cluster, admin, signal }: UpgradeContext,
+  { cluster, admin, pauseWork, signal }: UpgradeContext,
   kafkaVersion?: string,
 ): Promise<void> {
+  using _ = pauseWork();
   const controllers = findNodes(cluster.topology, 'controller');
   const clusterId = await admin.clusterId();
   for (const node of controllers)

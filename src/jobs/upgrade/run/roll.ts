@@ -78,5 +78,12 @@ export function upgradeContext(context: StepContext<(typeof upgradeNeeds)[number
   const exercise = async (when: string): Promise<void> => {
     if (!faults.any()) await past?.exercise(when);
   };
-  return { ...context, activeController: () => view.activeController(), exercise, recordAction };
+  return {
+    ...context,
+    activeController: () => view.activeController(),
+    exercise,
+    // A fault is meant to meet the work.
+    pauseWork: () => (faults.any() ? undefined : past?.pause()),
+    recordAction,
+  };
 }

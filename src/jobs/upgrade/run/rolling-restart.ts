@@ -121,7 +121,9 @@ async function waitForPeers({ cluster, signal }: UpgradeContext, node: Node): Pr
  * Starts a broker again if it exits because ZooKeeper still has the session of its killed predecessor, as a
  * supervisor such as systemd would.
  */
-async function restartUntilServing({ cluster, signal }: UpgradeContext, node: Node): Promise<void> {
+async function restartUntilServing({ cluster, pauseWork, signal }: UpgradeContext, node: Node): Promise<void> {
+  // The work goes on during the shutdown and the return to the ISR, because leaders change then.
+  using _ = pauseWork();
   const canBeTaken = node.roles.includes('broker') && cluster.coordinatedBy(node) !== 'quorum';
   const until = performance.now() + brokerIdTakenForMs;
   for (;;) {

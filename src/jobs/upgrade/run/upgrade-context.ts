@@ -16,6 +16,8 @@ export interface UpgradeContext {
    * @param when for a finding, such as "after the restart of broker-1"
    */
   exercise(when: string): Promise<void>;
+  /** Lets background work wait while nodes start, so that their JVMs get the processors. */
+  pauseWork(): Disposable | undefined;
   /**
    * Writes a completed action to the history. Call it as soon as the action is complete: its time is taken
    * then.

@@ -64,6 +64,16 @@ describe('restartOneByOne', () => {
     },
   );
 
+  test('background work waits only from the start of a node until it serves', async () => {
+    const { restart, operations, scene } = createContext('kraft', 'controller-1');
+    scene.context.pauseWork = () => {
+      scene.record('pause');
+      return { [Symbol.dispose]: () => scene.record('resume') };
+    };
+    await restart('broker');
+    expect(operations.slice(0, 5)).toEqual(['broker-1 → 4.3.1', 'pause', 'broker-1 serves', 'resume', 'in sync']);
+  });
+
   test('restarts the active controller last', async () => {
     const { restart, operations } = createContext('kraft', 'controller-1');
     await restart('controller');

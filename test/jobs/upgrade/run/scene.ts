@@ -22,6 +22,7 @@ export class UpgradeScene extends SimulatedCluster {
     signal: this.interruption.signal,
     activeController: async () => findNode(this.topology, this.active),
     exercise: async () => {},
+    pauseWork: () => undefined,
     recordAction: (action) => {
       this.actions.push(action);
       this.record(`recorded ${action.node ?? action.phase}`);
