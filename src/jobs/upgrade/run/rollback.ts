@@ -9,8 +9,9 @@ import { findElectedController } from '../../../model/cluster/elections.ts';
 import type { Coordination, ReversiblePhase } from '../../../model/cluster/migration.ts';
 import { findNodes, type Node } from '../../../model/cluster/topology.ts';
 import { deleteZnode, readZnode, writeZnode } from '../../../model/cluster/zookeeper.ts';
+import { waitUntilInSync } from './await-node.ts';
 import { readControllerMetric } from './migration-progress.ts';
-import { restartOneByOne, waitUntilInSync } from './rolling-restart.ts';
+import { restartOneByOne } from './rolling-restart.ts';
 import type { UpgradeContext } from './upgrade-context.ts';
 
 const electedWithinMs = 60_000;

@@ -5,7 +5,7 @@ import { listMembers } from '../../../../model/cluster/cluster.ts';
 import type { Partition } from '../../../../model/cluster/partitions.ts';
 import type { Node } from '../../../../model/cluster/topology.ts';
 import { commands } from '../../model/commands.ts';
-import { waitUntilInSync } from '../rolling-restart.ts';
+import { waitUntilInSync } from '../await-node.ts';
 import { runCommand, typeCommand } from '../tools.ts';
 import type { UpgradeContext } from '../upgrade-context.ts';
 import { addressOf, type Replacement, runRecorded, startSpare, waitFor } from './parts.ts';
