@@ -93,7 +93,7 @@ export async function runExperiment(
   // 3. Start the clock, the history and the observers.
   let witness: Witness | undefined;
   const software = new Set<string>();
-  const { recorder, journal } = cleanUp.use(
+  const { recorder, journal, interim } = cleanUp.use(
     startRecording(folder, reporter, (entry) => {
       witness?.notice(entry);
       lease.notice(entry);
@@ -165,7 +165,7 @@ export async function runExperiment(
     cleanUp.defer(async () => {
       if (lease.shouldUndoFaults()) await faults.undo();
     });
-    const parts = { ...participants.getControls(), participants, view, probe, faults };
+    const parts = { ...participants.getControls(), participants, view, probe, faults, interim };
     const context = createStepContext(scene, parts, plan);
     await (change?.happen(context) ?? executeSteps(steps, context, turns.beforeStep));
 

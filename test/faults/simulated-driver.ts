@@ -301,6 +301,7 @@ export function clusterOf(simulation: SimulatedCluster): Cluster {
     },
     replacement: {
       identify: (node) => seen(node).container,
+      describe: () => ({ kafkaVersion: '3.9.2' }),
       replace: ({ name }, clusterId) =>
         simulation.act('replace', name, () => {
           simulation.onReplace(name, clusterId);

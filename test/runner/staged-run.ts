@@ -416,6 +416,7 @@ function traceJournal({ note, open }: Script, events: Event[]) {
         const detail = 'name' in entry ? entry.name : 'what' in entry && entry.what;
         note(detail ? `${entry.kind}: ${detail}` : entry.kind);
       },
+      flush: journal.flush,
       finish() {
         note('finish the history');
         return journal.finish();

@@ -127,6 +127,12 @@ export function createProcesses(
     coordinatedBy: getCoordination,
     replacement: {
       identify: (node) => containerOf(node).id,
+      describe: (node) => ({
+        kafkaVersion: options.image.kafkaVersion,
+        brokerSettings: {},
+        coordinatedBy: getCoordination(node),
+        ...changes.get(node.name),
+      }),
       start,
       join: (node, change = {}) => start(node, latestClusterId, change),
       async replace(node, clusterId = latestClusterId) {

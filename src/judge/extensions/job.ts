@@ -31,6 +31,8 @@ export interface Job {
   needsTimeline?: boolean;
   /** When an outage began, such as "while broker-1 restarted with Kafka 4.3.1". */
   locate(outage: Window, run: CheckedRun): string;
+  /** Takes out of the numbers what the history shows to have been measured again. */
+  revise?(run: MeasuredRun): MeasuredRun;
   /** Has the last word on the decision. */
   conclude?(decision: Decision, run: CheckedRun): Decision;
   /**

@@ -43,7 +43,8 @@ export async function evaluate(historyPath: string): Promise<Run> {
     harness: { ...measured.harness, ...harness },
   });
   const explainedOutages = explainOutages(unexplained, listJudgedOutages(unexplained));
-  const run = { ...unexplained, ...(explainedOutages && { explainedOutages }) };
+  const explained = { ...unexplained, ...(explainedOutages && { explainedOutages }) };
+  const run = findJob(explained)?.revise?.(explained) ?? explained;
   // The limits of a watch are in its checks, and not in the experiment that carries it.
   const judged = judgeExpectations(
     getCircumstances(run).isUsersCluster ? [] : addObjectives(expectations, run),

@@ -36,7 +36,7 @@ export function startWorker(name: string, round: Round, admin: Admin, intervalMs
     return pace === 'hurried' && outcomes.at(-1) === null ? Math.min(hurriedMs, intervalMs) : intervalMs;
   };
   const repeat = async (): Promise<void> => {
-    for (let endedMs = -Infinity; pace !== 'stopped'; ) {
+    for (let endedMs = -Infinity; pace !== 'stopped';) {
       const leftMs = Math.ceil(endedMs + getPauseMs() - performance.now());
       if (leftMs > 0) await sleep(Math.min(leftMs, longestSleepMs), undefined, change).catch(() => {});
       else {

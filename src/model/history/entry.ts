@@ -104,6 +104,8 @@ export type EventBody =
       outOfSync?: string;
       /** The new levels of the features, or the new protocol version, by name. Missing if none was raised. */
       raised?: Record<string, string>;
+      /** For `undo`: the node was the active controller before its step, and did not get this role back. */
+      lostRole?: true;
     }
   /** The content of the cluster was compared with its content at the start of the run. */
   | {
@@ -357,6 +359,7 @@ export const actionNames = [
   'raise-protocol',
   'migrate',
   'revert',
+  'undo',
   'replace',
   'resize',
   'command',

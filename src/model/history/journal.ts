@@ -37,6 +37,8 @@ export interface Journal {
   /** Writes the header. Until then entries are kept in memory. */
   begin(about: Pick<JournalHeader, 'experiment' | 'facts'> & { startedAt: Date }): void;
   append(entry: Entry): void;
+  /** Writes the entries so far, so that the file can be read. */
+  flush(): void;
   /**
    * Closes the file and compresses it to `<path>.gz`.
    * @returns the path of the compressed file
@@ -100,6 +102,7 @@ export function openJournal(path: string): Journal {
     append(entry) {
       if (isOpen) buffered += toLine(entry);
     },
+    flush,
     close,
     async finish() {
       try {

@@ -18,6 +18,7 @@ const actionPhrases: Record<Run['actions'][number]['what'], string> = {
   replace: 'replaced a dead node',
   resize: 'changed the number of brokers',
   revert: 'rolled back',
+  undo: 'repeated a disturbed step',
 };
 
 /**

@@ -1,10 +1,12 @@
 /** Writes the history of a run, and shows its important events to the user. */
 import { join } from 'node:path';
 import { maskData } from '../../base/secrets/mask-data.ts';
+import { evaluate } from '../../judge/verdicts/evaluate.ts';
 import { markFaultInLogs } from '../../kafka/workloads/log-file.ts';
 import { createEmit, type Emit, type RunClock, startClock } from '../../model/history/clock.ts';
 import type { Entry, PhaseName } from '../../model/history/entry.ts';
 import { openJournal } from '../../model/history/journal.ts';
+import { trackInterim } from './interim.ts';
 import type { RunReporter } from './plan.ts';
 
 export interface Recorder {
@@ -30,9 +32,15 @@ export const phaseMessages: Partial<Record<PhaseName, string>> = {
 /** Starts the clock. @param onEntry gets every entry after it was recorded */
 export function startRecording(folder: string, reporter: RunReporter, onEntry: (entry: Entry) => void) {
   const clock = startClock();
-  const journal = openJournal(join(folder, 'history.ndjson'));
+  const path = join(folder, 'history.ndjson');
+  const journal = openJournal(path);
+  const interim = trackInterim(clock, () => {
+    journal.flush();
+    return evaluate(path);
+  });
   const record = (entry: Entry) => {
     journal.append(entry);
+    interim.notice(entry);
     onEntry(entry);
     if (entry.type === 'event' && entry.kind === 'brokers') reporter.happened(entry);
   };
@@ -53,5 +61,5 @@ export function startRecording(folder: string, reporter: RunReporter, onEntry: (
     },
     note: (what, disturbs) => emit({ kind: 'note', what, ...(disturbs && { disturbs }) }),
   };
-  return { recorder, journal, [Symbol.dispose]: journal.close };
+  return { recorder, journal, interim, [Symbol.dispose]: journal.close };
 }

@@ -9,8 +9,8 @@ import type { Scene } from './scene.ts';
 /** Gives the steps of a method, and their faults, the parts of the run that they may use. */
 export function createStepContext(
   { cluster, admin, topic, signal, clock, enter, emit, emitQuietly, experiment, settings }: Scene,
-  parts: Pick<StepContext, 'view' | 'probe' | 'faults' | 'participants'>,
-  { seed, objectives, topics = [] }: RunPlan,
+  parts: Pick<StepContext, 'view' | 'probe' | 'faults' | 'participants' | 'interim'>,
+  { seed, objectives, facts, topics = [] }: RunPlan,
 ): StepContext {
   return {
     cluster,
@@ -21,6 +21,7 @@ export function createStepContext(
     enter,
     emit,
     settings,
+    facts,
     ...parts,
     libraries: nameLibraries(experiment.workload),
     ...(objectives && { maxOutageMs: getLongestAllowedMs(objectives) }),

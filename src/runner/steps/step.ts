@@ -4,6 +4,7 @@
 
 import type { z } from 'zod';
 import { EnvironmentError, HarnessError, isDiskFull, UsageError } from '../../base/errors.ts';
+import type { AddedFacts } from '../../base/extension-types.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import type { Probe } from '../../kafka/workloads/probe.ts';
 import type { AbilityName } from '../../model/cluster/abilities/index.ts';
@@ -15,6 +16,7 @@ import type { RunClock } from '../../model/history/clock.ts';
 import type { BodyOf, EventBody, PhaseName } from '../../model/history/entry.ts';
 import type { ActiveFaults } from '../active-faults.ts';
 import type { CheckedUse } from '../fault-use.ts';
+import type { Interim } from '../loop/interim.ts';
 import type { Random } from '../random.ts';
 import type { ClusterView } from '../targets/cluster-view.ts';
 
@@ -37,6 +39,9 @@ export interface StepContext<Needs extends AbilityName = never> extends FaultCon
   hasService?: boolean;
   /** The topics of the team's setup, which were created before any client started. */
   teamTopics?: readonly string[];
+  /** What the job of the run stores in its history. */
+  facts?: Partial<AddedFacts> | undefined;
+  interim?: Interim;
   clock: RunClock;
   enter(phase: PhaseName): void;
   emit(event: EventBody): void;

@@ -7,6 +7,7 @@
 import { waitUntil } from '../../base/promises.ts';
 import type { FaultContext } from '../../faults/fault.ts';
 import { electPreferred, reassign } from '../../kafka/requests/administration.ts';
+import type { Partition } from '../../model/cluster/partitions.ts';
 import { findBroker, findNodes, type Node } from '../../model/cluster/topology.ts';
 import type { Evidence } from '../../model/history/entry.ts';
 import { type CheckedUse, listNodeTargets } from '../fault-use.ts';
@@ -78,14 +79,27 @@ export async function separateRoles(
   if (successor === undefined || successor === leader) {
     return `${from} leads partition ${partition} and is also ${otherRoles(leader)}, so a fault on this broker affects more than the partition leader; no other replica could take over as leader, because each is the active controller or the group coordinator`;
   }
-  await reassign(admin, topic, partition, [successor, ...replicas.filter((id) => id !== successor)]);
-  const leadsNow = async () => {
-    const state = await view.partition(partition);
-    if (state.leader === successor) return true;
-    if (state.replicas[0] === successor) await electPreferred(admin, topic, partition).catch(() => {});
-    return false;
-  };
-  const moved = await waitUntil(leadsNow, { atMostMs: settleMs, signal });
+  const moved = await moveLeader({ admin, signal }, { topic, index: partition, replicas }, successor);
   const to = findBroker(topology, successor).name;
   return `${moved ? 'moved' : 'could not move'} the leadership of partition ${partition} from ${from} to ${to} (${from} is also ${otherRoles(leader)}, and the fault is meant to hit only a partition leader)`;
+}
+
+/**
+ * Kafka elects only the first replica on request, so this changes the order of the replicas.
+ * @returns whether the broker became the leader
+ */
+export async function moveLeader(
+  { admin, signal }: Pick<FaultContext, 'admin' | 'signal'>,
+  { topic, index, replicas }: Pick<Partition, 'topic' | 'index' | 'replicas'>,
+  broker: number,
+): Promise<boolean> {
+  await reassign(admin, topic, index, [broker, ...replicas.filter((id) => id !== broker)]);
+  const leadsNow = async () => {
+    const described = await admin.topicState(topic).catch(() => undefined);
+    const state = described?.partitions.find(({ partition }) => partition === index);
+    if (state?.leader === broker) return true;
+    if (state?.replicas[0] === broker) await electPreferred(admin, topic, index).catch(() => {});
+    return false;
+  };
+  return await waitUntil(leadsNow, { atMostMs: settleMs, signal });
 }

@@ -46,19 +46,22 @@ test.for([
   ['paused', null, 0],
   ['hurried', null, 20],
   ['hurried', 'refused', 4],
-] as const)('at the pace %s, rounds with the error %s begin %i times in 2 s', async ([pace, error, rounds]) => {
-  vi.useFakeTimers({ fakeNodeBuiltins: true });
-  const round = async () => {
-    if (error !== null) throw new Error(error);
-  };
-  const worker = startWorker('transactions', round, { close: async () => {} } as Admin, 500);
-  await vi.advanceTimersByTimeAsync(0);
-  {
-    using _ = worker.keepPace(pace);
-    await vi.advanceTimersByTimeAsync(2_050);
-    expect(worker.outcomes).toHaveLength(1 + rounds);
-  }
-  await vi.advanceTimersByTimeAsync(480);
-  expect(worker.outcomes).toHaveLength(2 + rounds);
-  await worker.stop();
-});
+] as const)(
+  'at the pace %s, rounds with the error %s begin %i times in 2 s',
+  async ([pace, error, rounds]) => {
+    vi.useFakeTimers({ fakeNodeBuiltins: true });
+    const round = async () => {
+      if (error !== null) throw new Error(error);
+    };
+    const worker = startWorker('transactions', round, { close: async () => {} } as Admin, 500);
+    await vi.advanceTimersByTimeAsync(0);
+    {
+      using _ = worker.keepPace(pace);
+      await vi.advanceTimersByTimeAsync(2_050);
+      expect(worker.outcomes).toHaveLength(1 + rounds);
+    }
+    await vi.advanceTimersByTimeAsync(480);
+    expect(worker.outcomes).toHaveLength(2 + rounds);
+    await worker.stop();
+  },
+);

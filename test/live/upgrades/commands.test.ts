@@ -72,6 +72,7 @@ describe.each(scenarios)('$mode $kafka, $quorum', ({ mode, kafka, quorum, upgrad
       },
       exercise: async () => {},
       pauseWork: () => undefined,
+      observeStep: () => undefined,
       recordAction({ command = '' }) {
         for (const each of Object.values<Command>(commands))
           if (patternOf(each).test(command)) typed.add(each.text);

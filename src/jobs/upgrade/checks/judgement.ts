@@ -35,6 +35,7 @@ import { migrateRehearsal, noEarlierCrash } from './earlier-results.ts';
 import { traceExecution } from './execution.ts';
 import { findOwnTroubles, findTroubles } from './final-state.ts';
 import { checkPreflight } from './preflight.ts';
+import { checkRepetitions, setAsideDisturbedAttempts } from './repetitions.ts';
 import { listRollbacks } from './rollback-cost.ts';
 import {
   checkFeatures,
@@ -44,16 +45,15 @@ import {
   checkSteps,
   checkVersions,
 } from './step-checks.ts';
-import { describeTime } from './step-names.ts';
-import { findStep } from './steps.ts';
+import { locateOutage } from './steps.ts';
 
 export const job: Job = {
   name: 'upgrade',
   isOwn: ({ upgrade }) => upgrade !== undefined,
   checks: [{ id: 'rehearsal', title: 'The rehearsal', judge: listStatements }],
   needsTimeline: true,
-  locate: (outage, run) =>
-    describeTime(findStep(outage, traceExecution(run.upgrade!, run, run.timeline).steps, run)),
+  locate: (outage, run) => locateOutage(outage, traceExecution(run.upgrade!, run, run.timeline).steps, run),
+  revise: setAsideDisturbedAttempts,
   migrate: migrateRehearsal,
   describe: (run) => ({
     maxOutageMs: run.upgrade!.maxOutageMs,
@@ -135,6 +135,7 @@ function listStatements(run: CheckedRun): CheckResult[] {
     ...[...runChecks([writableTopics], run), ...checkOutages({ ...run, consume: getJudgedReads(run) })].map(
       ofEffects,
     ),
+    ...checkRepetitions(execution).map(ifUndisturbed),
     ofProgress(checkRollback(execution, listRollbacks(execution))),
     ...runChecks([checkPerformance(probeLatency)], run).map(ofEffects),
     ...(request.beforeAfter === undefined ? [] : [checkFaultExperiments(request.beforeAfter)]),

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatDuration, pluralize } from '../../../base/text/words.ts';
 import {
   getStart,
@@ -103,10 +104,11 @@ function measureRollback(steps: readonly Step[], { run }: Execution): RollbackCo
   // The last admin request that succeeded can be older than the rollback.
   const overlaps = ({ fromMs, atMostMs }: Window): boolean =>
     fromMs < last.toMs && fromMs + atMostMs > first.fromMs;
+  const repeatedMs = sum(steps.slice(1), ({ fromMs, earlier }) => fromMs - (earlier?.[0]?.fromMs ?? fromMs));
   return {
     nodes: new Set(restarted).size,
     restarts: restarted.length,
-    tookMs: last.toMs - first.fromMs,
+    tookMs: last.toMs - first.fromMs - repeatedMs,
     writes: measureUnavailability(run.produce, isInside),
     admin: run.admin && measureUnavailability(run.admin, overlaps),
   };

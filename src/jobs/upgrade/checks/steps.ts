@@ -17,7 +17,7 @@ import type { Window } from '../../../model/history/measures/windows.ts';
 import { createRoll, type PlannedStep } from '../model/plan.ts';
 import { getStageKind } from '../model/stages.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
-import { nameStep } from './step-names.ts';
+import { describeTime, nameStep } from './step-names.ts';
 
 /** null means unknown. */
 interface StepDamage extends Outages {
@@ -30,8 +30,16 @@ interface StepDamage extends Outages {
   maxLag: Bounds | null;
 }
 
+/** An attempt that a busy machine disturbed, and the `undo` action that followed it. */
+interface EarlierAttempt extends Span {
+  undo: Action;
+}
+
+/** Its span is that of its last attempt. */
 export type Step = Span & {
   name: string;
+  /** Missing unless the step was repeated. */
+  earlier?: readonly EarlierAttempt[];
   /** What was done, or the evidence that the phase is complete. */
   detail: string;
   raised?: Action['raised'];
@@ -47,12 +55,15 @@ export function measureSteps(
   run: MeasuredRun,
   timeline: Timeline | undefined,
 ): Step[] {
-  const steps = run.actions.flatMap((action) => {
-    const step = readStep(action, run.actions);
-    const { atMs, tookMs, detail, raised, outOfSync } = action;
-    return step === undefined
-      ? []
-      : [{ ...step, detail, raised, outOfSync, fromMs: Math.max(0, atMs - tookMs), toMs: atMs }];
+  const { actions } = run;
+  const steps = actions.flatMap((action, index) => {
+    const step = readStep(action, actions);
+    if (step === undefined || actions[index + 1]?.what === 'undo') return [];
+    const { detail, raised, outOfSync } = action;
+    const earlier = listEarlierAttempts(actions, index);
+    return [
+      { ...step, detail, raised, outOfSync, ...toSpan(action), ...(earlier.length > 0 && { earlier }) },
+    ];
   });
   return steps.map(({ outOfSync, ...step }, index) => ({
     ...step,
@@ -66,6 +77,14 @@ export function measureSteps(
       .slice(0, index + 1)
       .some((each) => isIrreversible(each) && getStageKind(each, request) === getStageKind(step, request)),
   }));
+}
+
+const toSpan = ({ atMs, tookMs }: Action): Span => ({ fromMs: Math.max(0, atMs - tookMs), toMs: atMs });
+
+function listEarlierAttempts(actions: readonly Action[], index: number): EarlierAttempt[] {
+  const [attempt, undo] = [actions[index - 2], actions[index - 1]];
+  if (attempt === undefined || undo?.what !== 'undo') return [];
+  return [...listEarlierAttempts(actions, index - 2), { ...toSpan(attempt), undo }];
 }
 
 /** @param step with what it recorded: an upgrade of features that were new already changes nothing */
@@ -102,7 +121,7 @@ export function measureOutagesOutside(steps: readonly Step[], run: MeasuredRun):
   const fromMs = steps[0]?.fromMs ?? Infinity;
   return measureOutages(
     run,
-    (window) => getStart(window, run) >= fromMs && findStepIndex(window, steps, run) < 0,
+    (window) => getBegin(window, run) >= fromMs && findStepIndex(window, steps, run) < 0,
   );
 }
 
@@ -111,9 +130,30 @@ export function findStep(window: Window, steps: readonly Step[], run: MeasuredRu
   return steps[findStepIndex(window, steps, run)];
 }
 
-function findStepIndex(window: Window, steps: readonly Span[], run: MeasuredRun): number {
-  const atMs = getStart(window, run);
-  return steps.findLastIndex(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
+function findStepIndex(
+  window: Window,
+  steps: readonly Pick<Step, keyof Span | 'earlier'>[],
+  run: MeasuredRun,
+): number {
+  const atMs = getBegin(window, run);
+  return steps.findLastIndex((step) => (step.earlier?.[0] ?? step).fromMs <= atMs && atMs < step.toMs);
+}
+
+/** Admin requests and new clients are so far apart that their last success is often in the step before. */
+function getBegin(window: Window, run: MeasuredRun): number {
+  const { admin, newClients, workload } = run;
+  const isOf = (availability: typeof admin): boolean =>
+    availability?.partitions.some(({ windows }) => windows.includes(window)) ?? false;
+  const rare = isOf(admin) ? workload.administer : isOf(newClients) ? workload.newClients : undefined;
+  return rare === undefined ? getStart(window, run) : window.fromMs + rare.intervalMs;
+}
+
+/** When an outage began: "while broker-3 restarted in migration mode". */
+export function locateOutage(window: Window, steps: readonly Step[], run: MeasuredRun): string {
+  const [step, atMs] = [findStep(window, steps, run), getBegin(window, run)];
+  return step?.earlier?.some(({ toMs, undo }) => toMs <= atMs && atMs < undo.atMs)
+    ? `while the ${step.name} was undone for a repetition`
+    : describeTime(step);
 }
 
 /**

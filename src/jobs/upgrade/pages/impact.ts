@@ -25,8 +25,7 @@ import { formatOutage as formatLongestOutage } from '../../../model/history/meas
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { describeNoOutage, getJudgedReads, listGroupWaits } from '../checks/judgement.ts';
 import type { UpgradeReport } from '../checks/rehearsal.ts';
-import { describeTime } from '../checks/step-names.ts';
-import { findStep } from '../checks/steps.ts';
+import { locateOutage } from '../checks/steps.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { endSentence } from './verdict.ts';
 
@@ -35,7 +34,7 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const { maxOutageMs, beforeAfter } = request;
   const limits = listLimits({ ...run, consume: getJudgedReads(run) });
   const { produce, safety } = run;
-  const where = (outage: Window) => describeTime(findStep(outage, steps, run));
+  const where = (outage: Window) => locateOutage(outage, steps, run);
   const describe = (outage: Window, limitMs = maxOutageMs) =>
     `unavailable for ${formatWindow(outage)} ${where(outage)} (limit ${formatDuration(limitMs)})`;
   const describeWait = (wait: Window): string => {

@@ -52,12 +52,12 @@ export function writeSteps({ request }: Rehearsal, report: UpgradeReport): Block
 }
 
 function writeStep(step: Step, number: number, route: Route): string[] {
-  const { name, fromMs, toMs, damage, canRollBack } = step;
+  const { name, earlier, fromMs, toMs, damage, canRollBack } = step;
   const kind = getStageKind(step, route);
   const target = kind === 'migration' ? 'ZooKeeper' : (findStage(route, kind) ?? route).from;
   return [
     String(number),
-    name,
+    earlier === undefined ? name : `${name} (attempt ${earlier.length + 1})`,
     formatDuration(fromMs),
     formatDuration(toMs - fromMs),
     ...formatOutages(damage),

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
+import type { NodeChange } from '../../../model/cluster/abilities/processes.ts';
 import { waitUntilServing } from '../../../model/cluster/node-start.ts';
 import { findNodes, type Node } from '../../../model/cluster/topology.ts';
 import type { UpgradeContext } from './upgrade-context.ts';
@@ -18,11 +19,25 @@ const restartDelayMs = 1_000;
 /** Longer than a ZooKeeper session survives its broker. */
 const brokerIdTakenForMs = 60_000;
 
+/** Restarts a node besides the steps of the upgrade. */
+export async function restartUntilInSync(
+  context: UpgradeContext,
+  node: Node,
+  change: NodeChange,
+): Promise<void> {
+  await context.cluster.replacement.exchange(node, change);
+  await restartUntilServing(context, node);
+  await waitUntilInSync(context, `${node.name} restarted`);
+}
+
 /**
  * Starts a broker again if it exits because ZooKeeper still has the session of its killed predecessor, as a
  * supervisor such as systemd would.
  */
-export async function restartUntilServing({ cluster, pauseWork, signal }: UpgradeContext, node: Node): Promise<void> {
+export async function restartUntilServing(
+  { cluster, pauseWork, signal }: UpgradeContext,
+  node: Node,
+): Promise<void> {
   // The work goes on during the shutdown and the return to the ISR, because leaders change then.
   using _ = pauseWork();
   const canBeTaken = node.roles.includes('broker') && cluster.coordinatedBy(node) !== 'quorum';

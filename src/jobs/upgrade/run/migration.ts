@@ -51,7 +51,7 @@ export async function runMigrationPhase(
       nodes,
       { coordinatedBy },
       { what: 'migrate', phase, result },
-      { afterEach },
+      { afterEach, isRepeatable: true },
     );
   };
   if (phase === 'controllers') await startControllers(context, kafka);

@@ -3,6 +3,7 @@ import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
 import { explainUnsupported } from '../../../model/cluster/mode.ts';
 import { findNodes, type Node } from '../../../model/cluster/topology.ts';
 import { defineStep, type StepContext } from '../../../runner/steps/step.ts';
+import { observeStep } from './observe-step.ts';
 import { restartOneByOne } from './rolling-restart.ts';
 import type { UpgradeAction, UpgradeContext } from './upgrade-context.ts';
 
@@ -58,6 +59,7 @@ export const roll = defineStep({
       {
         afterEach: ({ name }) => upgrade.exercise(`after the restart of ${name} with Kafka ${kafka}`),
         afterHandover: isMixed ? exerciseNewController : undefined,
+        isRepeatable: true,
       },
     );
   },
@@ -84,6 +86,7 @@ export function upgradeContext(context: StepContext<(typeof upgradeNeeds)[number
     exercise,
     // A fault is meant to meet the work.
     pauseWork: () => (faults.any() ? undefined : past?.pause()),
+    observeStep: () => observeStep(context),
     recordAction,
   };
 }

@@ -4,7 +4,14 @@ import type { NodeChange } from '../../../model/cluster/abilities/processes.ts';
 import { findDownNodes } from '../../../model/cluster/process-life.ts';
 import type { Node } from '../../../model/cluster/topology.ts';
 import type { StepFailure } from '../../../runner/steps/step.ts';
-import { findOutOfSync, inSyncWithinMs, pollMs, restartUntilServing, waitUntilInSync } from './await-node.ts';
+import {
+  findOutOfSync,
+  inSyncWithinMs,
+  pollMs,
+  restartUntilInSync,
+  restartUntilServing,
+} from './await-node.ts';
+import { restartUntilUndisturbed } from './repeat-restart.ts';
 import type { UpgradeAction, UpgradeContext } from './upgrade-context.ts';
 
 interface RestartOptions {
@@ -24,6 +31,8 @@ interface RestartOptions {
    * broker. With this function, that broker first restarts as it is, as after a crash, and then it is called.
    */
   afterHandover?: ((node: Node) => Promise<void>) | undefined;
+  /** Whether a rehearsal may undo a restart that a busy machine has disturbed, and repeat it. */
+  isRepeatable?: boolean;
 }
 
 /**
@@ -37,7 +46,7 @@ export async function restartOneByOne(
   nodes: readonly Node[],
   change: NodeChange,
   { result, ...action }: Pick<UpgradeAction, 'what' | 'kafka' | 'phase' | 'command'> & { result: string },
-  { continueAfterMs, downNodesFirst = false, afterEach, afterHandover }: RestartOptions = {},
+  { continueAfterMs, downNodesFirst = false, afterEach, afterHandover, isRepeatable }: RestartOptions = {},
 ): Promise<void> {
   const { cluster, signal } = context;
   const downNodes = downNodesFirst ? await findDownNodes(cluster, nodes) : [];
@@ -47,9 +56,7 @@ export async function restartOneByOne(
     if (!downNodes.includes(node)) await waitForPeers(context, node);
     const isLastBroker = order.length > 1 && node === order.at(-1) && node.roles.includes('broker');
     if (afterHandover && isLastBroker && (await context.activeController())?.name === node.name) {
-      await cluster.replacement.exchange(node, {});
-      await restartUntilServing(context, node);
-      await waitUntilInSync(context, `${node.name} restarted`);
+      await restartUntilInSync(context, node, {});
       await afterHandover(node);
     }
     await cluster.replacement.exchange(node, change);
@@ -68,7 +75,10 @@ export async function restartOneByOne(
   };
   for (const node of order) {
     signal.throwIfAborted();
-    await restart(node).catch((error: StepFailure) => {
+    const restarted = isRepeatable
+      ? restartUntilUndisturbed(context, node, () => restart(node))
+      : restart(node);
+    await restarted.catch((error: StepFailure) => {
       signal.throwIfAborted();
       error.failedNode = node.name;
       throw error;

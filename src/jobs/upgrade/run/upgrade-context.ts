@@ -2,6 +2,7 @@ import type { Admin } from '../../../kafka/requests/admin.ts';
 import type { ClusterWith } from '../../../model/cluster/cluster.ts';
 import type { Node } from '../../../model/cluster/topology.ts';
 import type { BodyOf } from '../../../model/history/entry.ts';
+import type { ObservedStep } from './observe-step.ts';
 
 /** What every step of an upgrade or a migration needs. */
 export interface UpgradeContext {
@@ -18,6 +19,8 @@ export interface UpgradeContext {
   exercise(when: string): Promise<void>;
   /** Lets background work wait while nodes start, so that their JVMs get the processors. */
   pauseWork(): Disposable | undefined;
+  /** Call it before a step. @returns undefined if the run repeats no step */
+  observeStep(): ObservedStep | undefined;
   /**
    * Writes a completed action to the history. Call it as soon as the action is complete: its time is taken
    * then.

@@ -109,6 +109,8 @@ export interface NodeChange {
 export interface Replacement {
   /** Identifies the present process of a node, with its disk. */
   identify(node: Node): string;
+  /** The change that gives a node its present version, settings and coordination back. */
+  describe(node: Node): NodeChange;
   /** Starts a node on an empty disk, which is formatted for the cluster of this id if the node needs it. */
   start(node: Node, clusterId: string, change?: NodeChange): Promise<void>;
   /** Starts a spare in the present cluster. */

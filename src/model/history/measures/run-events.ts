@@ -51,6 +51,18 @@ const action = z.object({
     .string()
     .optional()
     .describe('Why the experiment continued although replicas were out of sync; missing if all were in sync'),
+  lostRole: z
+    .literal(true)
+    .optional()
+    .describe(
+      'For "undo": the node did not become the active controller again, so the repetition does not count',
+    ),
+  setAside: z
+    .object({ measure: z.string(), atLeastMs: ms('Lower bound'), atMostMs: ms('Upper bound') })
+    .optional()
+    .describe(
+      'For "undo", which prepares the repetition of a disturbed step: the longest outage that the repetition has replaced',
+    ),
 });
 
 export const actions = z

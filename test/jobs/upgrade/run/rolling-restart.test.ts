@@ -71,7 +71,13 @@ describe('restartOneByOne', () => {
       return { [Symbol.dispose]: () => scene.record('resume') };
     };
     await restart('broker');
-    expect(operations.slice(0, 5)).toEqual(['broker-1 → 4.3.1', 'pause', 'broker-1 serves', 'resume', 'in sync']);
+    expect(operations.slice(0, 5)).toEqual([
+      'broker-1 → 4.3.1',
+      'pause',
+      'broker-1 serves',
+      'resume',
+      'in sync',
+    ]);
   });
 
   test('restarts the active controller last', async () => {

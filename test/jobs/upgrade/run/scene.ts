@@ -23,6 +23,7 @@ export class UpgradeScene extends SimulatedCluster {
     activeController: async () => findNode(this.topology, this.active),
     exercise: async () => {},
     pauseWork: () => undefined,
+    observeStep: () => undefined,
     recordAction: (action) => {
       this.actions.push(action);
       this.record(`recorded ${action.node ?? action.phase}`);
