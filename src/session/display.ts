@@ -7,9 +7,11 @@ import { stderr } from 'node:process';
 import { createLogUpdate } from 'log-update';
 import type { Say } from '../base/say.ts';
 import type { PartitionStatus } from '../kafka/workloads/probe.ts';
+import type { Event } from '../model/history/entry.ts';
 import { describeEvent } from '../reports/terminal.ts';
 import { isRecent } from '../runner/conditions.ts';
 import type { RunReporter } from '../runner/run.ts';
+import { type RunEstimate, trackOutlook } from './outlook.ts';
 
 interface Display extends RunReporter {
   /** Removes the live lines. */
@@ -18,12 +20,23 @@ interface Display extends RunReporter {
 
 /** The live lines of each run that is shown. */
 const liveRuns = new Set<() => string[]>();
+let heading: (() => string) | undefined;
 let board: ReturnType<typeof createLogUpdate> | undefined;
 
 function draw(): void {
   const lines = [...liveRuns].flatMap((listLines) => listLines());
   if (lines.length === 0) board?.clear();
-  else board!(lines.join('\n'));
+  else board!([heading?.() ?? [], lines].flat().join('\n'));
+}
+
+/** On a terminal, shows a line above those of the runs, until the result is disposed. */
+export function showAboveRuns(describe: () => string): Disposable {
+  heading = describe;
+  return {
+    [Symbol.dispose]() {
+      heading = undefined;
+    },
+  };
 }
 
 /** @returns a function that prints above the live lines, which would otherwise erase its line */
@@ -39,21 +52,26 @@ export const aboveLiveLines =
  * Writes to standard error: standard output is for results.
  * @param isAlone false for parallel runs, whose lines in a log each need their label
  */
-export function display(label: string, isAlone = true): Display {
+export function display(label: string, isAlone = true, estimate: RunEstimate = { stepEndsMs: [] }): Display {
   const began = performance.now();
+  const outlook = trackOutlook(estimate, () => performance.now() - began);
   const addTime = (line: string) =>
     `${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${line}`;
   const say = aboveLiveLines((line) => void stderr.write(`${label}: ${line}\n`));
   if (!stderr.isTTY) {
     if (isAlone) stderr.write(`${label}\n`);
     const progress = (line: string) => void stderr.write(`${isAlone ? '' : label}${addTime(line)}\n`);
-    return { say, progress, happened: (event) => progress(describeEvent(event)), show() {}, end() {} };
+    const happened = (event: Event) => progress(outlook.notice(event, describeEvent(event)));
+    return { say, progress, happened, show() {}, end() {} };
   }
 
   board ??= createLogUpdate(stderr);
   let current = '';
   let partitions: string[] = [];
-  const listLines = (): string[] => [`${label} ${addTime(current)}`, ...partitions];
+  const listLines = (): string[] => {
+    const ahead = outlook.describe();
+    return [`${label} ${addTime(current)}`, ...(ahead === '' ? [] : [`  ${ahead}`]), ...partitions];
+  };
   liveRuns.add(listLines);
   const progress = (line: string) => {
     current = line;
@@ -63,7 +81,11 @@ export function display(label: string, isAlone = true): Display {
   return {
     say,
     progress,
-    happened: (event) => progress(describeEvent(event)),
+    happened(event) {
+      const line = describeEvent(event);
+      outlook.notice(event, line);
+      progress(line);
+    },
     show(status, nowNs, intervalMs) {
       partitions = status.map((each) => partitionLine(each, nowNs, intervalMs));
       draw();

@@ -3,6 +3,7 @@ import { exitStatus } from '../base/errors.ts';
 import { unlessAborted } from '../base/promises.ts';
 import type { Say } from '../base/say.ts';
 import { shortenPath } from '../base/shorten-path.ts';
+import { formatEstimate } from '../base/text/words.ts';
 import { type ComparedFolders, compareFolders } from '../judge/analysis/compare/compare.ts';
 import { storeBaseline } from '../judge/analysis/gate/baseline-file.ts';
 import { getNightOutcome, needsRepetition } from '../judge/analysis/gate/gate.ts';
@@ -14,16 +15,17 @@ import type { Result, Results } from '../judge/formats/suite-json.ts';
 import { worstOutcome } from '../model/history/checkers/checker.ts';
 import { hasAnswer } from '../reports/objectives/answer.ts';
 import { trackFindings } from '../reports/suite/findings.ts';
-import { describeRevision, progress } from '../reports/suite/progress.ts';
+import { countFinishedRuns, describeRevision, progress } from '../reports/suite/progress.ts';
 import { releaseSpace, reserveSpace, writeReports } from '../reports/write-reports.ts';
 import { observeOtherClusters } from '../runner/disturbances/other-clusters.ts';
 import { listOtherVersions } from '../runner/experiment/experiment.ts';
 import { loadAbout } from '../runner/experiment/load.ts';
-import { estimateMs } from '../runner/suite/estimate.ts';
+import { estimateActionEndsMs, estimateMs } from '../runner/suite/estimate.ts';
 import type { Planned } from '../runner/suite/plan.ts';
 import { runSuite, type Suite, type SuiteReporter, storeResults } from '../runner/suite/run-suite.ts';
-import { aboveLiveLines, display } from './display.ts';
+import { aboveLiveLines, display, showAboveRuns } from './display.ts';
 import type { Gate } from './gate-options.ts';
+import type { RunEstimate } from './outlook.ts';
 import { type PatchSetup, writePatch } from './patch/write-patch.ts';
 import { writeInto } from './results-folder.ts';
 
@@ -39,6 +41,8 @@ interface SuiteRequest extends Suite {
   /** The runs of all shards. Without them, no run is added to the plan. */
   wholePlan?: readonly Planned[] | undefined;
   patchSetup?: PatchSetup | undefined;
+  /** How long the command goes on after this suite. */
+  laterMs?: number | undefined;
 }
 
 export interface EndedSuite {
@@ -63,7 +67,8 @@ export async function runAndReport(
   request: SuiteRequest,
   say: Say,
   signal: AbortSignal,
-  begin: SuiteReporter['begin'] = (run) => display(run, request.about.parallel === 1),
+  begin: SuiteReporter['begin'] = (run, each) =>
+    display(run, request.about.parallel === 1, estimateRun(request, each)),
 ): Promise<EndedSuite> {
   const { planned, folder, gate, patchSetup, completed = [] } = request;
   // Before the first run, so that a broken file costs no time.
@@ -116,13 +121,25 @@ async function runAndShow(
     for (const finding of tryToDiagnose(() => describeFindings(result), say) ?? []) say(finding);
   };
   const endedBeforeSignal = new Set<Result>();
+  const lookAhead = (results: readonly Result[]) => ({
+    finished: countFinishedRuns(results),
+    leftMs: estimateLeftMs(request, results),
+  });
+  let ahead = lookAhead(request.completed ?? []);
+  using _ =
+    planned.length > 1
+      ? showAboveRuns(
+          () => `${ahead.finished} of ${planned.length} runs finished, ${formatEstimate(ahead.leftMs)} left`,
+        )
+      : undefined;
   const reporter: SuiteReporter = {
     begin,
     stored(newest, results) {
       if (signal.aborted) return;
       endedBeforeSignal.add(newest);
       if (planned.length <= 1) return;
-      say(progress(newest, results, { planned: planned.length, leftMs: estimateLeftMs(request, results) }));
+      ahead = lookAhead(results);
+      say(progress(newest, results, { planned: planned.length, leftMs: ahead.leftMs }));
       showFindings(newest);
     },
     revised(result) {
@@ -140,13 +157,22 @@ async function runAndShow(
   );
 }
 
+/** Nobody knows how long somebody else's change takes. */
+const estimateRun = ({ planned, about, change, laterMs }: SuiteRequest, run: Planned): RunEstimate => ({
+  stepEndsMs: estimateActionEndsMs(run, about.seed),
+  totalMs: planned.length === 1 && !change && !laterMs ? estimateMs(run, about.seed) : undefined,
+});
+
 /** The runs so far are no guide: the first one includes the boot, and a red one waits for timeouts. */
-function estimateLeftMs({ planned, about, isNeeded }: Suite, results: readonly Result[]): number {
+function estimateLeftMs(
+  { planned, about, isNeeded, laterMs = 0 }: SuiteRequest,
+  results: readonly Result[],
+): number {
   const done = new Set(results.map(({ index }) => index));
   const timesMs = planned
     .filter((each) => !done.has(each.index) && isNeeded?.(each, results) !== false)
     .map((each) => estimateMs(each, about.seed));
-  return Math.max(sum(timesMs) / about.parallel, ...timesMs);
+  return laterMs + Math.max(sum(timesMs) / about.parallel, ...timesMs);
 }
 
 /** A defect in the diagnosis must not cost the remaining runs. */

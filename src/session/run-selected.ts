@@ -2,11 +2,12 @@
 
 import { describeGap } from '../base/gap.ts';
 import type { Say } from '../base/say.ts';
-import { pluralize, wrapParagraph } from '../base/text/words.ts';
+import { formatEstimate, pluralize, wrapParagraph } from '../base/text/words.ts';
 import { splitAttackName } from '../judge/formats/attack-name.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
 import { formatRisks } from '../reports/risks.ts';
 import type { formatResults } from '../reports/terminal.ts';
+import { estimateNight } from '../runner/suite/estimate.ts';
 import { type Execution, execute } from './execute.ts';
 import type { Terminal } from './options/command.ts';
 import type { RunRequest } from './options/run-command.ts';
@@ -46,13 +47,23 @@ export async function runSelected(
         ? describeRepetition(typed, suite ? [] : request.experiment, folder)
         : undefined,
     hasSummary: true,
-    onOpen: () => say(`${pluralize(planned.length, 'run')} on Kafka ${cluster.kafkaVersion}`),
+    onOpen: () => say(announceRuns(plan, request)),
   };
   // A dry run does not wait for the code of the reports.
   const { printResults } = await import('./print-results.ts');
   const ended = await execute(execution, say, signal);
   printResults(ended, plan, { ...request, format: variation.format });
   return { status: ended.status, results: ended.suite.results };
+}
+
+/** Shorter runs need no estimate. */
+const longFromMs = 100_000;
+
+function announceRuns({ planned, cluster, seed, isShared }: RunsPlan, { parallel }: RunRequest): string {
+  const runs = `${pluralize(planned.length, 'run')} on Kafka ${cluster.kafkaVersion}`;
+  const { greenMs } = estimateNight(planned, seed, { parallel, isFresh: !isShared });
+  if (greenMs < longFromMs) return runs;
+  return `${runs}, ${formatEstimate(greenMs)}${planned.length > 1 ? ' if all pass' : ''}`;
 }
 
 /** @returns the exit status */

@@ -69,6 +69,8 @@ export type SuiteOptions = {
     gate?: Gate | undefined;
     wholePlan?: readonly Planned[] | undefined;
     retry?: boolean | undefined;
+    /** How long the command goes on after this suite, for the time that is left. */
+    laterMs?: number;
     /** Shows each run; by default in the terminal. */
     begin?: SuiteReporter['begin'];
   };

@@ -15,6 +15,10 @@ export function formatLongDuration(ms: number): string {
   return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
+/** "about 12 min". No estimate is good to the second. */
+export const formatEstimate = (ms: number): string =>
+  `about ${ms < 100_000 ? '1 min' : formatLongDuration(ms)}`;
+
 /** Twenty times as fast as `toLocaleString`, but slow to create. */
 const getCountFormat = once(() => new Intl.NumberFormat('en'));
 

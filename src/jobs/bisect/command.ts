@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitStatus, UsageError } from '../../base/errors.ts';
-import { pluralize } from '../../base/text/words.ts';
+import { formatEstimate, pluralize, wrapParagraph } from '../../base/text/words.ts';
 import { defaultThreshold } from '../../judge/analysis/compare/compare.ts';
 import type { Results } from '../../judge/formats/suite-json.ts';
 import { formatMeasure } from '../../judge/numbers/format-measure.ts';
@@ -16,6 +16,7 @@ import { completeVersion } from '../../model/cluster/mode.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import { refuseUnmeasured } from '../../runner/experiment/unmeasured.ts';
+import { estimateNight } from '../../runner/suite/estimate.ts';
 import { plan } from '../../runner/suite/plan.ts';
 import { readKafkaSettings } from '../../session/ask-engine.ts';
 import { loadExperiments } from '../../session/options/arguments.ts';
@@ -29,7 +30,14 @@ import { resolveSetup } from '../../session/team-setup.ts';
 import { addSetup } from '../../session/test-cluster.ts';
 import { type Candidate, goodFolder, listConfigurations, listReleases, readEnd } from './candidates.ts';
 import { bisectCommand } from './definition.ts';
-import { type Bisection, compareMeasure, bisect as findFirstBad, mostRuns } from './search.ts';
+import {
+  type Bisection,
+  compareMeasure,
+  countMostMeasured,
+  bisect as findFirstBad,
+  firstRuns,
+  mostRuns,
+} from './search.ts';
 
 /** @returns the exit status: inconclusive if the ends do not differ */
 export const bisect: CommandOf<typeof bisectCommand> = async (
@@ -81,10 +89,14 @@ export const bisect: CommandOf<typeof bisectCommand> = async (
     cluster,
   };
   const extent = `${pluralize(points.length - 1, 'step')} between ${good} and ${bad}`;
+  const mostMeasured = countMostMeasured(points.length);
+  const pointMs = firstRuns * estimateNight(wanted.planned, wanted.seed).greenMs;
+  const estimate = `the search measures up to ${mostMeasured} points, and takes ${formatEstimate(mostMeasured * pointMs)} if ${firstRuns} runs of each show the difference`;
   const remark =
     untested.length === 0
       ? ''
       : `\nThese settings are not tested, because the test cluster does not use them: ${untested.join(', ')}.`;
+  say(wrapParagraph(estimate));
   if (flags.dryRun) {
     const steps = points.slice(1).map(({ name }) => `\n  ${name}`);
     const { text: last, status } = await describeSession(wanted, say, signal);
@@ -96,8 +108,17 @@ export const bisect: CommandOf<typeof bisectCommand> = async (
   await using session = await openSession(wanted, say, signal);
   say(`${extent}; to resume ${session.howToResume}`);
 
-  const measureAt = (index: number, atLeast: number) =>
-    measureCandidate(points[index]!, atLeast, { experiment, cluster, files, session });
+  const numbers = new Map<number, number>();
+  const measureAt = (index: number, atLeast: number) => {
+    const place = `point ${numbers.getOrInsert(index, numbers.size + 1)} of up to ${mostMeasured}`;
+    const laterMs = (mostMeasured - numbers.size) * pointMs;
+    return measureCandidate(
+      points[index]!,
+      atLeast,
+      { experiment, cluster, files, session },
+      { place, laterMs },
+    );
+  };
   const found = await findFirstBad(points.length, measureAt, (base, head) =>
     compareMeasure(base, head, measure, defaultThreshold),
   );
@@ -140,6 +161,7 @@ async function measureCandidate(
     files,
     session,
   }: { experiment: Experiment; cluster: WantedCluster; files: SetupFiles; session: Session },
+  { place, laterMs }: { place: string; laterMs: number },
 ): Promise<Results> {
   const folder = join(session.folder, ownFolder);
   const cluster = await addSetup({ ...wanted, kafkaVersion, settings, isVersionOpen: false }, files, session);
@@ -156,11 +178,11 @@ async function measureCandidate(
   });
   if (before !== undefined && getFinalResults(completed).length >= atLeast) return before;
 
-  session.say(`measuring ${name}`);
+  session.say(`measuring ${name} (${place})`);
   mkdirSync(folder, { recursive: true });
   const startedAt = before?.startedAt ?? new Date().toISOString();
   const driver = await session.boot(cluster);
-  const { suite } = await session.run(planned, driver, { what: name, folder, startedAt, completed });
+  const { suite } = await session.run(planned, driver, { what: name, folder, startedAt, completed, laterMs });
   session.signal.throwIfAborted();
   return suite;
 }

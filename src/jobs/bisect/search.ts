@@ -18,6 +18,9 @@ export const firstRuns = runsNeeded(1);
 /** If these cannot tell, the difference is too small for a search. */
 export const mostRuns = 3 * firstRuns;
 
+/** Both ends, and the points between them until the halves cannot be divided. */
+export const countMostMeasured = (points: number): number => 2 + Math.ceil(Math.log2(points - 1));
+
 export type Difference = 'worse' | 'same' | 'unclear';
 
 /**

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { range } from 'd3-array';
 import { exitStatus } from '../../base/errors.ts';
 import type { Say } from '../../base/say.ts';
-import { pluralize } from '../../base/text/words.ts';
+import { formatEstimate, pluralize } from '../../base/text/words.ts';
 import { writeWholeFile } from '../../base/write-files.ts';
 import { serviceRecords } from '../../features/service/options.ts';
 import { listLogDirectories } from '../../model/cluster/cluster-settings.ts';
@@ -91,6 +91,8 @@ export const explore: CommandOf<typeof exploreCommand> = async (given, { say, ha
       ? `resuming after ${pluralize(search.runs.length, 'schedule')}`
       : `to resume ${session.howToResume}`,
   );
+
+  say(`the search ends after ${formatEstimate(forMs - search.spentMs)} (see --for)`);
 
   const source = { cluster, sharing: { forMs: clusterForMs } };
   const driver = await session.openDriver(source);

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { range } from 'd3-array';
 import { explainError } from '../../base/defect.ts';
 import { causes, EnvironmentError, isDiskFull, UsageError } from '../../base/errors.ts';
+import { formatEstimate } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { CheckedUse } from '../../runner/fault-use.ts';
@@ -132,7 +133,8 @@ export async function continueSearch(
     if (judgement === 'unknown') keepRun(name, `no-result-${number}`);
     save();
     // Only now, so that a schedule that was reported is not repeated after a kill.
-    say(`${number}: ${listKinds(faults)}: ${what ?? judgement}`);
+    const left = search.spentMs < forMs ? `; ${formatEstimate(forMs - search.spentMs)} left` : '';
+    say(`${number}: ${listKinds(faults)}: ${what ?? judgement}${left}`);
   };
 
   /** The results are recorded in order, so that the seed decides which schedules follow. */

@@ -9,7 +9,7 @@ import type { Gap } from '../../base/gap.ts';
 import { unlessAborted } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import { shortenPath } from '../../base/shorten-path.ts';
-import { wrapParagraph } from '../../base/text/words.ts';
+import { formatEstimate, pluralize, wrapParagraph } from '../../base/text/words.ts';
 import { version } from '../../base/version.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
@@ -21,6 +21,7 @@ import { mergeSettings, type Settings } from '../../model/cluster/settings.ts';
 import { formatClient, parseClients } from '../../model/cluster/team-client.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
+import { estimateActionEndsMs, estimateMs } from '../../runner/suite/estimate.ts';
 import { type Planned, plan } from '../../runner/suite/plan.ts';
 import { isBusy } from '../../session/installed.ts';
 import { readClusterFlags } from '../../session/options/cluster.ts';
@@ -108,6 +109,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   };
   if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
   process.stdout.write(formatStages(request));
+  say(describeExtent(run, wanted.seed));
   const user = {
     ...files,
     assessment,
@@ -171,6 +173,9 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   process.stdout.write(`  Details  ${join(shortenPath(folder), 'report.html')}\n`);
   return status;
 };
+
+const describeExtent = (run: Planned, seed: number): string =>
+  `the rehearsal has ${pluralize(estimateActionEndsMs(run, seed).length, 'step')}, and takes ${formatEstimate(estimateMs(run, seed))}`;
 
 const addGaps = (preflight: Preflight | undefined, gaps: readonly Gap[]): Preflight | undefined =>
   preflight && { ...preflight, notChecked: [...gaps, ...preflight.notChecked] };

@@ -1,4 +1,4 @@
-import { formatLongDuration } from '../../base/text/words.ts';
+import { formatEstimate } from '../../base/text/words.ts';
 import type { Party } from '../../judge/extensions/feature.ts';
 import { findServiceFacts, hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -25,15 +25,15 @@ export function progress(
   const isExplained =
     run === undefined ? newest.tookMs > 0 : run.objectives !== undefined && outcome === 'failed';
   const reason = isExplained ? '' : explainOutcome(newest);
-  const done = getFinalResults(results).filter(({ isRepetition }) => !isRepetition).length;
+  const done = countFinishedRuns(results);
   // After a run that could not start, the others may not start either.
-  const left =
-    done < planned && run !== undefined
-      ? `; about ${leftMs < 100_000 ? '1 min' : formatLongDuration(leftMs)} left`
-      : '';
+  const left = done < planned && run !== undefined ? `; ${formatEstimate(leftMs)} left` : '';
   const variant = nameVariant({ ...newest, set: shortenSettings(newest.set) });
   return `${done} of ${planned}: ${experiment} ${variant} ${outcome}${outages}${reason === '' ? '' : ` (${reason})`}${left}`;
 }
+
+export const countFinishedRuns = (results: readonly Result[]): number =>
+  getFinalResults(results).filter(({ isRepetition }) => !isRepetition).length;
 
 export const describeRevision = ({ experiment, outcome }: Result): string =>
   `the earlier run of ${experiment} was judged again: ${outcome}`;

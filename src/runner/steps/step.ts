@@ -97,6 +97,8 @@ export interface StepKind<
   endsNodes?: true;
   /** How long it usually takes on two CPUs, for estimates. Default: 2 s. */
   usualMs?: number;
+  /** Instead of `usualMs`: the same for each action that it records. The progress counts these as steps. */
+  estimateActionsMs?(step: z.output<Schema>, topology: Topology): number[];
   /** Whether it does nothing but wait, so that other runs may use the machine. */
   onlyWaits?: true;
   /** Whether it takes much longer if the clients recover slowly. */

@@ -1,6 +1,7 @@
 /** Estimates how long runs take. The constants are typical for a machine with two CPUs. */
 
 import { sum } from 'd3-array';
+import { once } from '../../base/memoize.ts';
 import { createTopology, findNodes } from '../../model/cluster/topology.ts';
 import { changeFaultDuration } from '../experiment/fault-duration.ts';
 import { expandMethod, findStepKind } from '../method.ts';
@@ -11,6 +12,8 @@ import { findClusterKey } from './share-clusters.ts';
 const bootMs = 10_000;
 /** What a run takes besides its steps: the warm-up, the recovery and the final read. */
 const overheadMs = { light: 12_000, full: 18_000 };
+/** The part of it that follows the steps. */
+const endingMs = 8_000;
 const stepMs = 2_000;
 /** A common default timeout. In a red night, each wait for the clients takes this long, up to its limit. */
 export const redWaitMs = 60_000;
@@ -58,17 +61,31 @@ function estimateOverheadMs({ experiment }: Planned): number {
   );
 }
 
-function estimateStepsMs(
+const estimateStepsMs = (planned: Planned, seed: number, isRed: boolean): number =>
+  sum(listParts(planned, seed, isRed), ({ ms }) => ms);
+
+/** For each action of a run that passes, how long it takes from the start of the run until it is recorded. */
+export function estimateActionEndsMs(planned: Planned, seed: number): number[] {
+  let endMs = estimateMs(planned, seed) - estimateStepsMs(planned, seed, false) - endingMs;
+  return listParts(planned, seed, false).flatMap(({ ms, isAction }) => {
+    endMs += ms;
+    return isAction ? endMs : [];
+  });
+}
+
+function listParts(
   { experiment, settings, mode, sizes }: Planned,
   seed: number,
   isRed: boolean,
-): number {
-  return sum(expandMethod(changeFaultDuration(experiment, settings).method, seed), (step) => {
-    if (step.do === 'wait') return step.durationMs;
+): { ms: number; isAction?: boolean }[] {
+  const getTopology = once(() => createTopology(mode, sizes));
+  return expandMethod(changeFaultDuration(experiment, settings).method, seed).flatMap((step) => {
+    if (step.do === 'wait') return { ms: step.durationMs };
     const kind = findStepKind(step);
+    const actionsMs = kind.estimateActionsMs?.(step, getTopology());
+    if (actionsMs !== undefined) return actionsMs.map((ms) => ({ ms, isAction: true }));
     const usualMs = isRed && kind.waitsForClients ? redWaitMs : (kind.usualMs ?? stepMs);
-    if (step.do === 'restart-brokers')
-      return usualMs * findNodes(createTopology(mode, sizes), 'broker').length;
-    return 'atMostMs' in step ? Math.min(usualMs, step.atMostMs) : usualMs;
+    if (step.do === 'restart-brokers') return { ms: usualMs * findNodes(getTopology(), 'broker').length };
+    return { ms: 'atMostMs' in step ? Math.min(usualMs, step.atMostMs) : usualMs };
   });
 }

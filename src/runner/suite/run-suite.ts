@@ -55,7 +55,7 @@ export interface Executor extends AsyncDisposable {
 /** Follows the progress of a suite. */
 export interface SuiteReporter {
   /** @returns the reporter of the run that begins */
-  begin(run: string): RunReporter & { end(): void };
+  begin(run: string, planned: Planned): RunReporter & { end(): void };
   /** The results were stored, with a new one among them. */
   stored(newest: Result, results: readonly Result[]): void;
   revised?(result: Result, results: readonly Result[]): void;
@@ -108,7 +108,7 @@ export async function runSuite(
     const { experiment, mode, set = [] } = description;
     const at = set.length > 0 ? ` with ${shortenSettings(set).join(' ')}` : '';
     const nth = about.parallel > 1 && each.n > 1 ? `, run ${each.n}` : '';
-    const shown = reporter.begin(`${experiment} ${mode} ${kafkaVersion}${at}${nth}`);
+    const shown = reporter.begin(`${experiment} ${mode} ${kafkaVersion}${at}${nth}`, each);
     const display = { ...shown, say: maskLines(shown.say), progress: maskLines(shown.progress) };
     if (attempt > 1) display.say('the run was inconclusive, so it is repeated');
     else if (each.isRepetition) display.say('repeating the run, to confirm its result');

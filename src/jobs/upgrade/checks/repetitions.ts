@@ -66,13 +66,18 @@ export function setAsideDisturbedAttempts(run: MeasuredRun): MeasuredRun {
   return { ...revised, actions };
 }
 
+/** No repetition helps after a No-go, or after an outage before the first step. */
+const isDecidedOtherwise = ({ harness }: MeasuredRun, breaches: readonly Breach[]): boolean =>
+  harness.noiseBeforeFault.length > 0 || breaches.some(({ isDisturbed }) => !isDisturbed);
+
 /** Whether only a repetition of the last step so far can still lead to a Go. */
 export function needsRepetition(run: MeasuredRun): boolean {
   const execution = traceExecution(run.upgrade!, run);
   const [step, breaches] = [execution.steps.at(-1), listBreaches(run)];
   return (
     step !== undefined &&
-    breaches.every((each) => each.isDisturbed && findOwner(each, execution) === step) &&
+    !isDecidedOtherwise(run, breaches) &&
+    breaches.every((each) => findOwner(each, execution) === step) &&
     breaches.some(({ window }) => !isBeforeLastAttempt(window!, step)) &&
     findObstacle(step, execution) === undefined
   );
@@ -87,7 +92,7 @@ const obstacles = {
     'could not be repeated exactly, because Kafka did not make the node the active controller again',
   'always-busy': `was tried ${mostRepetitions.ofStep + 1} times, and the test machine was too busy each time`,
   'none-left': `was not repeated, because a rehearsal has at most ${mostRepetitions.ofAll} repetitions`,
-  'noticed-late': 'was not repeated, because its disturbance became clear only after later steps',
+  'noticed-late': 'was not repeated, because the rehearsal did not notice the disturbance in time',
 };
 
 /** @returns why the step is not repeated, or not once more */
@@ -142,7 +147,7 @@ const getClause = (measure: string, run: MeasuredRun): string =>
 /** Names the first obstacle, because the rehearsal repeats no step after it. */
 function explainUnrepeated(execution: Execution): string[] {
   const breaches = listBreaches(execution.run);
-  if (breaches.some(({ isDisturbed }) => !isDisturbed)) return [];
+  if (isDecidedOtherwise(execution.run, breaches)) return [];
   const isReplaced = matchReplaced(execution, breaches);
   const [first] = breaches
     .filter(({ window }) => !isReplaced(window))

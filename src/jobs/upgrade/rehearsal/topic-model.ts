@@ -29,7 +29,7 @@ export function describeTopicModel(
   const partitions = pluralize(countPartitions(model), 'partition');
   if (model.length < topics.length) {
     const ofService = hasService(experiment) ? ', and the input and output of your service' : '';
-    return `the test cluster has ${formatCount(model.length)} of your ${formatCount(topics.length)} topics, with ${partitions}: one topic of each kind${ofService}`;
+    return `the test cluster has ${formatCount(model.length)} of your ${formatCount(topics.length)} topics, with ${partitions} (one topic of each kind${ofService})`;
   }
   return countPartitions(model) < countPartitions(topics)
     ? `the test cluster has your topics with only ${partitions}`

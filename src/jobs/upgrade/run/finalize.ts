@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { HarnessError } from '../../../base/errors.ts';
 import { type Features, fetchFeatures, upgradeFeatures } from '../../../kafka/requests/features.ts';
 import { defineStep, findActiveController, type StepContext } from '../../../runner/steps/step.ts';
+import { estimatePartMs } from './estimate-part.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 
 export const finalize = defineStep({
@@ -15,6 +16,7 @@ export const finalize = defineStep({
   describe: () => 'raise the feature levels to the defaults of the new version',
   modes: ['kraft', 'kraft-combined', 'zk-to-kraft'],
   phase: 'fault',
+  estimateActionsMs: estimatePartMs,
   async execute(_, context, meanwhile) {
     const { connections } = context.admin;
     const { recordAction } = upgradeContext(context);

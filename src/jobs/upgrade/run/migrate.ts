@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../../model/cluster/migration.ts';
 import { milliseconds } from '../../../runner/experiment/data-file.ts';
 import { attempt, createTrouble, defineStep } from '../../../runner/steps/step.ts';
+import { estimatePartMs } from './estimate-part.ts';
 import { runMigrationPhase } from './migration.ts';
 import { upgradeContext, upgradeNeeds, versionSchema } from './roll.ts';
 import { rollBackToZooKeeper } from './rollback.ts';
@@ -19,7 +20,6 @@ const descriptions: Record<MigrationPhase, string> = {
 
 export const migrate = defineStep({
   kind: 'migrate',
-  usualMs: 40_000,
   summary: 'executes one phase of the migration from ZooKeeper to KRaft',
   leavesTraces: true,
   schema: z.strictObject({
@@ -54,6 +54,7 @@ export const migrate = defineStep({
   kafkaVersion: ({ kafka }) => kafka,
   replacesProcesses: true,
   phase: 'fault',
+  estimateActionsMs: ({ phase }, topology) => estimatePartMs({ do: 'migrate', phase }, topology),
   async execute(step, context, meanwhile) {
     const { phase, kafka, expectStuck = false, skippedNodes, withinMs } = step;
     const task = { task: 'migrate', phase };

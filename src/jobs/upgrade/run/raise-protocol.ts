@@ -5,6 +5,7 @@ import { findNodes } from '../../../model/cluster/topology.ts';
 import { defineStep } from '../../../runner/steps/step.ts';
 import { protocolKey } from '../model/stages.ts';
 import { findTopicDefaults } from './compare-inventory.ts';
+import { estimatePartMs } from './estimate-part.ts';
 import { brokerSettingsSchema, upgradeContext, upgradeNeeds } from './roll.ts';
 import { restartOneByOne } from './rolling-restart.ts';
 
@@ -27,6 +28,7 @@ export const raiseProtocol = defineStep({
   modes: ['zk', 'zk-to-kraft'],
   replacesProcesses: true,
   phase: 'fault',
+  estimateActionsMs: estimatePartMs,
   async execute({ protocol, brokerSettings }, context, meanwhile) {
     const { cluster, admin, settings } = context;
     const upgrade = upgradeContext(context);

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { migrationPhases } from '../../../model/cluster/migration.ts';
 import { defineStep } from '../../../runner/steps/step.ts';
+import { estimatePartMs } from './estimate-part.ts';
 import { upgradeContext, upgradeNeeds } from './roll.ts';
 import { rollBackToZooKeeper } from './rollback.ts';
 
@@ -15,5 +16,6 @@ export const revert = defineStep({
   modes: ['zk-to-kraft'],
   needs: upgradeNeeds,
   phase: 'fault',
+  estimateActionsMs: estimatePartMs,
   execute: ({ from }, context) => rollBackToZooKeeper(upgradeContext(context), from),
 });

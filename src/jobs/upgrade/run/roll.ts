@@ -3,6 +3,7 @@ import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
 import { explainUnsupported } from '../../../model/cluster/mode.ts';
 import { findNodes, type Node } from '../../../model/cluster/topology.ts';
 import { defineStep, type StepContext } from '../../../runner/steps/step.ts';
+import { estimatePartMs } from './estimate-part.ts';
 import { observeStep } from './observe-step.ts';
 import { restartOneByOne } from './rolling-restart.ts';
 import type { UpgradeAction, UpgradeContext } from './upgrade-context.ts';
@@ -18,7 +19,6 @@ export const brokerSettingsSchema = z
 
 export const roll = defineStep({
   kind: 'roll',
-  usualMs: 50_000,
   summary: 'restarts brokers or controllers with another Kafka version, one at a time',
   leavesTraces: true,
   schema: z.strictObject({
@@ -42,6 +42,7 @@ export const roll = defineStep({
   kafkaVersion: ({ kafka }) => kafka,
   replacesProcesses: true,
   phase: 'fault',
+  estimateActionsMs: estimatePartMs,
   async execute({ role, kafka, brokerSettings = {} }, context, meanwhile) {
     const upgrade = upgradeContext(context);
     await meanwhile.start();

@@ -19,15 +19,15 @@ function stage(successors: string[] = []) {
   const { exchange } = context.cluster.replacement;
   const ledAtRestart: number[][] = [];
   context.cluster.replacement.exchange = async (node, change) => {
-    const led = scene.state.partitions.filter(({ leader }) => leader === node.id);
-    ledAtRestart.push(led.map(({ partition }) => partition));
-    for (const { partition } of led) scene.state.partitions[partition]!.leader = 3;
+    const led = scene.state.partitions.flatMap(({ leader }, index) => (leader === node.id ? index : []));
+    ledAtRestart.push(led);
+    for (const index of led) scene.state.partitions[index]!.leader = 3;
     if (node.name === scene.active) scene.active = successors.shift()!;
     await exchange(node, change);
   };
   const listPartitions = async () =>
-    scene.state.partitions.map((each) => ({
-      ...structuredClone(each),
+    (await context.admin.topicState(topic)).partitions.map((each) => ({
+      ...each,
       name: namePartition(topic, each.partition),
       topic,
       index: each.partition,
