@@ -125,13 +125,12 @@ async function runAndShow(
     finished: countFinishedRuns(results),
     leftMs: estimateLeftMs(request, results),
   });
-  let ahead = lookAhead(request.completed ?? []);
+  let ahead = planned.length > 1 ? lookAhead(request.completed ?? []) : undefined;
   using _ =
-    planned.length > 1
-      ? showAboveRuns(
-          () => `${ahead.finished} of ${planned.length} runs finished, ${formatEstimate(ahead.leftMs)} left`,
-        )
-      : undefined;
+    ahead &&
+    showAboveRuns(
+      () => `${ahead!.finished} of ${planned.length} runs finished, ${formatEstimate(ahead!.leftMs)} left`,
+    );
   const reporter: SuiteReporter = {
     begin,
     stored(newest, results) {
@@ -157,11 +156,14 @@ async function runAndShow(
   );
 }
 
-/** Nobody knows how long somebody else's change takes. */
-const estimateRun = ({ planned, about, change, laterMs }: SuiteRequest, run: Planned): RunEstimate => ({
-  stepEndsMs: estimateActionEndsMs(run, about.seed),
-  totalMs: planned.length === 1 && !change && !laterMs ? estimateMs(run, about.seed) : undefined,
-});
+function estimateRun({ planned, about, change, laterMs }: SuiteRequest, run: Planned): RunEstimate {
+  // Nobody knows how long somebody else's change takes.
+  if (change !== undefined) return { stepEndsMs: [] };
+  return {
+    stepEndsMs: estimateActionEndsMs(run, about.seed),
+    totalMs: planned.length === 1 && !laterMs ? estimateMs(run, about.seed) : undefined,
+  };
+}
 
 /** The runs so far are no guide: the first one includes the boot, and a red one waits for timeouts. */
 function estimateLeftMs(

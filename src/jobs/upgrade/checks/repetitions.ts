@@ -73,7 +73,9 @@ const isDecidedOtherwise = ({ harness }: MeasuredRun, breaches: readonly Breach[
 /** Whether only a repetition of the last step so far can still lead to a Go. */
 export function needsRepetition(run: MeasuredRun): boolean {
   const execution = traceExecution(run.upgrade!, run);
-  const [step, breaches] = [execution.steps.at(-1), listBreaches(run)];
+  const step = execution.steps.at(-1);
+  // A value for the whole run, such as the delay of a service, is reliable only at its end.
+  const breaches = listBreaches(run).filter(({ window }) => window !== undefined);
   return (
     step !== undefined &&
     !isDecidedOtherwise(run, breaches) &&

@@ -194,7 +194,17 @@ describe('a migration in an experiment file', () => {
   test('is a complete experiment without fields of the request', () => {
     const whole = migration({ ...input, rollbackAfter: 'copied', thenUpgradeTo: '4.3.1' });
     expect(Object.keys(whole).sort()).toEqual(
-      ['expectations', 'method', 'modes', 'name', 'shows', 'suites', 'variesByChance', 'warmUpAtMostMs', 'workload'].sort(),
+      [
+        'expectations',
+        'method',
+        'modes',
+        'name',
+        'shows',
+        'suites',
+        'variesByChance',
+        'warmUpAtMostMs',
+        'workload',
+      ].sort(),
     );
   });
 });
