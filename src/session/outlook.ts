@@ -17,7 +17,7 @@ export interface Outlook {
   describe(): string;
 }
 
-/** The first steps say little about the speed of the machine, so the estimate counts as this much evidence. */
+/** The first steps say little about the machine's speed, so the estimate counts as this much evidence. */
 const priorMs = 60_000;
 
 export function trackOutlook({ stepEndsMs, totalMs }: RunEstimate, getElapsedMs: () => number): Outlook {

@@ -75,7 +75,7 @@ export const rehearsalWorkload = {
 /** With TLS and a service, a cluster is slow for longer. An outage after the warm-up costs the rehearsal. */
 export const patientWarmUpMs = 60_000;
 
-/** With the recovery, it lasts a session timeout: a broker that fails at the last step is fenced only then. */
+/** With the recovery, it lasts a session timeout: only then is a broker fenced that fails at the end. */
 export const awaitAftermath = { do: 'wait', durationMs: 5_000 } as const;
 
 /** With the user's own topics in the cluster, the measured one need not stand for them. */
