@@ -3,12 +3,12 @@
 import type { Gap } from '../../base/gap.ts';
 import { pluralize, shortenList, wrapText } from '../../base/text/words.ts';
 import { formatProperties } from '../../kafka/access/client-files.ts';
+import { findCoordination } from '../../kafka/setup/coordination.ts';
 import { placementKey } from '../../kafka/setup/described-partitions.ts';
 import type { CopyOrigin } from '../../kafka/setup/origin.ts';
 import {
   countLogDirectories,
   countVoters,
-  findCoordination,
   hasLogsInTmp,
   listVoterIds,
 } from '../../kafka/setup/real-nodes.ts';

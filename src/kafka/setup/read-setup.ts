@@ -14,10 +14,10 @@ import { describeCommand } from './broker-description.ts';
 import { type BrokerFile, parseBrokerFile } from './broker-file.ts';
 import { refuseOtherOwner } from './broker-properties.ts';
 import { checkValues } from './check-values.ts';
+import { findCoordination } from './coordination.ts';
 import { readDescribedPartitions, refuseIncompleteListing } from './described-partitions.ts';
 import { findOrigin } from './origin.ts';
 import { findProvider } from './provider.ts';
-import { findCoordination } from './real-nodes.ts';
 import type { BrokerConfigFile, SetupFiles } from './setup-files.ts';
 import { maxTopicsMegabytes, readTopics } from './topics-file.ts';
 

@@ -3,6 +3,7 @@
 import { listHosts, listLagging } from '../../model/cluster/description.ts';
 import { isOtherService } from '../../model/cluster/provider.ts';
 import { isHidden } from './check-values.ts';
+import { findCoordination } from './coordination.ts';
 import type { CopyOrigin } from './origin.ts';
 import type { SetupFiles } from './setup-files.ts';
 import type { StrimziCluster } from './strimzi/kafka.ts';
@@ -50,23 +51,6 @@ export function countLogDirectories(settings: Readonly<Record<string, string>>):
 
 export const hasLogsInTmp = (settings: Readonly<Record<string, string>>): boolean =>
   /(^|,)\s*\/tmp(\/|,|$)/.test(settings['log.dirs'] ?? settings['log.dir'] ?? '');
-
-/** What the settings of one broker say about the controllers or ZooKeeper. */
-export function findCoordination(
-  settings: Readonly<Record<string, string>>,
-): Pick<RealNodes, 'mode' | 'voters'> {
-  const count = (key: string): number | undefined =>
-    isHidden(key, settings[key] ?? '') ? undefined : settings[key]?.match(/[^\s,][^,]*/g)?.length;
-  // A single address is often a DNS name for all servers, so it says nothing about their number.
-  const countAddresses = (key: string): number | undefined => (count(key) === 1 ? undefined : count(key));
-  const roles = settings['process.roles']?.trim();
-  if (!roles)
-    return settings['zookeeper.connect'] ? { mode: 'zk', voters: countAddresses('zookeeper.connect') } : {};
-  return {
-    mode: roles.includes('broker') && roles.includes('controller') ? 'kraft-combined' : 'kraft',
-    voters: count('controller.quorum.voters') ?? countAddresses('controller.quorum.bootstrap.servers'),
-  };
-}
 
 /** A broker is in neither set if the files do not tell. */
 export interface BrokerStates {

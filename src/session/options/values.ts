@@ -1,6 +1,7 @@
 /** What the text of an option can mean. Each function throws a UsageError that names the option. */
-import { sum } from 'd3-array';
+
 import { UsageError } from '../../base/errors.ts';
+import { parseDuration } from '../../base/text/duration.ts';
 import { completeVersion, type Mode, modeNames, modes } from '../../model/cluster/mode.ts';
 
 /** Unlike `Number`, does not read an empty text, such as an unset variable, as 0. */
@@ -36,23 +37,9 @@ export function seed(text: string, name: string): number {
 /** Without one, the runs get one of their own, which their results name. */
 export const chooseSeed = (wanted = Math.floor(Math.random() * 2 ** 31)): number => wanted;
 
-const durationUnits = [
-  { names: 'd|days?', ms: 86_400_000 },
-  { names: 'h|hrs?|hours?', ms: 3_600_000 },
-  { names: 'm|mins?|minutes?', ms: 60_000 },
-  { names: 's|secs?|seconds?', ms: 1_000 },
-  { names: 'ms|msecs?|milliseconds?', ms: 1 },
-];
-/** Each unit at most once, and the largest first. */
-const durationPattern = new RegExp(
-  `^(?=.)${durationUnits.map(({ names }) => String.raw`(?:(\d+(?:\.\d+)?)\s*(?:${names})\s*)?`).join('')}$`,
-);
-
-/** "10s", "500ms", "1.5 s", "2min", "1m30s", in whole ms. */
 export function duration(text: string, name: string): number {
-  const amounts = durationPattern.exec(text.trim().toLowerCase())?.slice(1);
-  if (amounts !== undefined)
-    return Math.round(sum(durationUnits, ({ ms }, index) => ms * Number(amounts[index] ?? 0)));
+  const ms = parseDuration(text);
+  if (ms !== undefined) return ms;
   throw new UsageError(`${name} ${text} is not a duration such as 10s, 500ms or 2m`);
 }
 

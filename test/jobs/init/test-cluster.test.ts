@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Original } from '../../../src/jobs/init/original.ts';
 import { chooseTestCluster } from '../../../src/jobs/init/test-cluster.ts';
-import { findCoordination } from '../../../src/kafka/setup/real-nodes.ts';
+import { findCoordination } from '../../../src/kafka/setup/coordination.ts';
 import { readClusterFlags } from '../../../src/session/options/cluster.ts';
 
 const usual: Original = { version: '3.9.1', mode: 'kraft', brokers: 3, voters: 3, security: 'PLAINTEXT' };

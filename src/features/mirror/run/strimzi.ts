@@ -3,12 +3,8 @@ import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
 import type { Say } from '../../../base/say.ts';
 import { parseYaml } from '../../../base/text/parse-yaml.ts';
-import {
-  configValue,
-  findResources,
-  optionalMap,
-  parseResource,
-} from '../../../kafka/setup/strimzi/resources.ts';
+import { configValue, findResources } from '../../../kafka/setup/strimzi/resources.ts';
+import { optionalMap, parseResource } from '../../../kafka/setup/yaml-fields.ts';
 import { type MirrorFile, mirrorVersion } from './options.ts';
 import type { Properties } from './properties.ts';
 

@@ -1,6 +1,8 @@
 /** Changes what a service assumes about the services that are not in the copy. */
+
+import { getCommand } from '../../../kafka/setup/compose/kafka-services.ts';
 import type { ProjectKafka } from './brokers.ts';
-import { type ComposeModel, type ComposeService, getCommand } from './model.ts';
+import type { ComposeModel, ComposeService } from './model.ts';
 
 export function adaptService(
   name: string,

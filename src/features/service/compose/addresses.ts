@@ -1,9 +1,10 @@
 /** Compares the addresses at which services look for Kafka with those at which the gateway answers. */
 import { UsageError } from '../../../base/errors.ts';
 import { isLoopback } from '../../../base/loopback.ts';
+import { getCommand } from '../../../kafka/setup/compose/kafka-services.ts';
 import { getAddress, listClosedPorts, type ProjectKafka } from './brokers.ts';
 import type { Choice } from './choose.ts';
-import { type ComposeModel, getCommand, listHostNames } from './model.ts';
+import { type ComposeModel, listHostNames } from './model.ts';
 import {
   type Address,
   findAddresses,

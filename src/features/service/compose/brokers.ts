@@ -2,13 +2,14 @@ import { isIP } from 'node:net';
 import { UsageError } from '../../../base/errors.ts';
 import { isLoopback } from '../../../base/loopback.ts';
 import {
-  type ComposeModel,
-  type ComposeService,
   getCommand,
-  getImageName,
-  listHostNames,
-  machineNames,
-} from './model.ts';
+  getSetting,
+  identifyCluster,
+  isZooKeeper,
+  listBrokers,
+  listNodes,
+} from '../../../kafka/setup/compose/kafka-services.ts';
+import { type ComposeModel, type ComposeService, listHostNames, machineNames } from './model.ts';
 import { findOutsideBrokers, listKafkaAddresses, listSettings, type Setting } from './settings.ts';
 
 export interface ProjectKafka {
@@ -31,26 +32,6 @@ interface Listener {
 
 const usualHost = 'kafka';
 const usualPort = 9092;
-const brokerImage =
-  /^(kafka(-native)?|cp-(enterprise-)?kafka|cp-server|zipkin-kafka|confluent-local|redpanda)$/;
-const brokerCommand = /kafka-server-start|\/etc\/kafka\/docker\/run|\/kafka\/run\.sh|\bredpanda start\b/;
-
-export const getSetting = ({ environment = {} }: ComposeService, name: string): string | undefined =>
-  environment[`KAFKA_CFG_${name}`] ?? environment[`KAFKA_${name}`] ?? undefined;
-
-/** The image alone is not enough: jobs that create topics use it too. */
-function isKafkaNode(service: ComposeService): boolean {
-  const command = getCommand(service);
-  if (brokerCommand.test(command)) return true;
-  if (/kafka-topics|\brpk topic/.test(command)) return false;
-  const settings = ['ADVERTISED_LISTENERS', 'ADVERTISED_HOST_NAME', 'PROCESS_ROLES'];
-  if (settings.some((name) => getSetting(service, name) !== undefined)) return true;
-  return brokerImage.test(getImageName(service)) && /^(start\b|$)/.test(command);
-}
-
-export const isZooKeeper = (service: ComposeService): boolean =>
-  getImageName(service).endsWith('zookeeper') || getCommand(service).includes('zookeeper-server-start');
-
 function listListeners(service: ComposeService): Listener[] {
   const inCommand = getCommand(service).matchAll(/(?:kafka-addr[ =]|listeners=)(\S+)/g);
   const written = [
@@ -98,31 +79,6 @@ export function listClosedPorts(broker: ComposeService): [number, ClosedPort][] 
   }
   return ports;
 }
-
-/** Brokers of one cluster name the same quorum. */
-function identifyCluster(service: ComposeService): string {
-  const quorum = getSetting(service, 'CONTROLLER_QUORUM_VOTERS') ?? getSetting(service, 'ZOOKEEPER_CONNECT');
-  return (quorum ?? '')
-    .split(/\s*,\s*/)
-    .sort()
-    .join();
-}
-
-/** The brokers and the controllers. */
-function listNodes({ services }: ComposeModel): [string, ComposeService][] {
-  const candidates = Object.entries(services).filter(([, service]) => isKafkaNode(service));
-  // A shared env_file gives the settings of the broker to other services, too.
-  const certain = candidates.filter(([, service]) => isKafkaNode({ ...service, environment: {} }));
-  return candidates.filter(
-    ([, { image }]) =>
-      certain.length === 0 ||
-      brokerImage.test(getImageName({ image })) ||
-      certain.some(([, each]) => each.image === image),
-  );
-}
-
-export const listBrokers = (model: ComposeModel): [string, ComposeService][] =>
-  listNodes(model).filter(([, service]) => getSetting(service, 'PROCESS_ROLES') !== 'controller');
 
 const hasSecurity = ({ place, text }: Setting): boolean =>
   /security.protocol\W+(SASL|SSL)|\b(SASL_\w+|SSL):\/\//i.test(`${place} ${text}`);

@@ -1,6 +1,8 @@
 /** Reads which services of a Compose project use Kafka, and what their settings say about topics. */
+
+import { getCommand } from '../../../kafka/setup/compose/kafka-services.ts';
 import type { ProjectKafka } from './brokers.ts';
-import { type ComposeModel, type ComposeService, getCommand } from './model.ts';
+import type { ComposeModel, ComposeService } from './model.ts';
 import { classifyService, hasConsumerGroup, isBuilt, listServices, namesKafka } from './roles.ts';
 import { listSettings, listWords } from './settings.ts';
 

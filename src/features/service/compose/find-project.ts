@@ -1,7 +1,8 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { UsageError } from '../../../base/errors.ts';
-import { findKafka, listBrokers } from './brokers.ts';
+import { listBrokers } from '../../../kafka/setup/compose/kafka-services.ts';
+import { findKafka } from './brokers.ts';
 import { listClients } from './clients.ts';
 import { readComposeFile } from './command.ts';
 import { findFiles } from './files.ts';

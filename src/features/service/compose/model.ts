@@ -78,9 +78,6 @@ export const unescapeDollars = (text: string): string => text.replaceAll('$$', '
 
 export const unescapeAll = <Data>(data: Data): Data => JSON.parse(unescapeDollars(JSON.stringify(data)));
 
-export const getCommand = ({ entrypoint, command }: ComposeService): string =>
-  [entrypoint ?? [], command ?? []].flat().join(' ');
-
 /** The names under which engines let a container reach their machine. */
 export const machineNames = ['host.docker.internal', 'host.containers.internal'] as const;
 
@@ -93,7 +90,3 @@ export function listHostNames(name: string, service: ComposeService): string[] {
   const aliases = Object.values(service.networks ?? {}).flatMap((network) => network?.aliases ?? []);
   return [...new Set([name, service.container_name ?? name, service.hostname ?? name, ...aliases])];
 }
-
-/** "cp-kafka" for confluentinc/cp-kafka:7.9.0. */
-export const getImageName = ({ image = '' }: ComposeService): string =>
-  image.split('/').at(-1)!.split(/[:@]/)[0]!;

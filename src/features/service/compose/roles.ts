@@ -2,8 +2,10 @@
  * Tells what each service of a project is for. A program of the team is built from the repository, or has an
  * image that is no known product. It is a job if it runs once, and otherwise an application.
  */
+
+import { getCommand, getImageName } from '../../../kafka/setup/compose/kafka-services.ts';
 import type { ProjectKafka } from './brokers.ts';
-import { type ComposeModel, type ComposeService, getCommand, getImageName } from './model.ts';
+import type { ComposeModel, ComposeService } from './model.ts';
 import { findAddresses, listKafkaAddresses, listSettings } from './settings.ts';
 
 /**

@@ -1,10 +1,10 @@
 /** The texts that configure a service, and the addresses in them. The content of its image is unknown. */
 import { join, posix } from 'node:path';
 import { shortenPath } from '../../../base/shorten-path.ts';
+import { getCommand } from '../../../kafka/setup/compose/kafka-services.ts';
 import {
   type ComposeModel,
   type ComposeService,
-  getCommand,
   listExtraHosts,
   listHostNames,
   unescapeDollars,

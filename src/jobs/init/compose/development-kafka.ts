@@ -1,7 +1,8 @@
 /** Reads the version and the mode of the Kafka in a Compose project. */
-import { getSetting, isZooKeeper, listBrokers } from '../../../features/service/compose/brokers.ts';
+
 import { nameFiles } from '../../../features/service/compose/files.ts';
 import type { FoundProject } from '../../../features/service/compose/find-project.ts';
+import { getSetting, isZooKeeper, listBrokers } from '../../../kafka/setup/compose/kafka-services.ts';
 import { compareVersions, getRelease, translateConfluentVersion } from '../../../model/cluster/mode.ts';
 import type { DevelopmentKafka } from '../original.ts';
 

@@ -3,11 +3,11 @@ import { type Client, listTopics, type Topic } from '../../../features/service/c
 import {
   type ComposeModel,
   type ComposeService,
-  getImageName,
   listHostNames,
 } from '../../../features/service/compose/model.ts';
 import { listPublishedPorts } from '../../../features/service/compose/published-ports.ts';
 import { classifyService, findStoreKind } from '../../../features/service/compose/roles.ts';
+import { getImageName } from '../../../kafka/setup/compose/kafka-services.ts';
 import type { Flow } from './chain.ts';
 import type { Line } from './line.ts';
 

@@ -6,16 +6,9 @@ import { UsageError } from '../../../base/errors.ts';
 import type { YamlDocument } from '../../../base/text/parse-yaml.ts';
 import type { StandingMode } from '../../../model/cluster/mode.ts';
 import type { BrokerSettings } from '../broker-properties.ts';
+import { count, flag, optionalMap, parseResource } from '../yaml-fields.ts';
 import { isIgnoredByStrimzi } from './ignored-settings.ts';
-import {
-  clusterLabel,
-  configSchema,
-  findResources,
-  metadataSchema,
-  misplaced,
-  optionalMap,
-  parseResource,
-} from './resources.ts';
+import { clusterLabel, configSchema, findResources, metadataSchema, misplaced } from './resources.ts';
 import { type OperatorStatus, readOperatorStatus, statusSchema } from './status.ts';
 
 /**
@@ -54,9 +47,6 @@ export const nodePoolSchema = z.object({
 export type NodePool = z.output<typeof nodePoolSchema>;
 
 const zookeeperTimeout = /^(tickTime|(init|sync)Limit|(min|max)SessionTimeout)$/;
-
-const count = z.string().regex(/^\d+$/, 'must be a whole number').transform(Number);
-const flag = z.enum(['true', 'false']).transform((text) => text === 'true');
 
 const listenerSchema = z.object({
   name: z.string(),

@@ -2,19 +2,12 @@
  * Finds Strimzi's resources in manifests, and in the output of `kubectl get`, `helm template` and
  * `kustomize build`.
  */
-import { z } from 'zod';
-import { describeIssue } from '../../../base/text/parse-data.ts';
-import { isMap, lineError, templateAdvice, type YamlDocument } from '../../../base/text/parse-yaml.ts';
 
-export interface Resource extends Pick<YamlDocument, 'findLine'> {
-  data: Record<string, unknown>;
-}
+import { z } from 'zod';
+import { isMap, lineError, templateAdvice, type YamlDocument } from '../../../base/text/parse-yaml.ts';
+import { optionalMap, type Resource } from '../yaml-fields.ts';
 
 export const clusterLabel = 'strimzi.io/cluster';
-
-/** A map that may be missing, or be written without a value. */
-export const optionalMap = <Schema extends z.ZodType>(schema: Schema) =>
-  z.preprocess((value) => value || undefined, schema.optional());
 
 const names = optionalMap(z.record(z.string(), z.unknown()));
 export const metadataSchema = z.object({ name: z.string(), labels: names, annotations: names });
@@ -67,15 +60,4 @@ export function findResources(
       `apiVersion: must begin with kafka.strimzi.io/; kafka-chaos reads only the ${kind} resources of Strimzi`,
     );
   });
-}
-
-/** @throws UsageError with the line and the field of the first problem */
-export function parseResource<Schema extends z.ZodType>(
-  schema: Schema,
-  { data, findLine }: Resource,
-): z.output<Schema> {
-  const parsed = schema.safeParse(data, { error: describeIssue });
-  if (parsed.success) return parsed.data;
-  const { path, message } = parsed.error.issues[0]!;
-  throw lineError(findLine(path), `${path.join('.')}: ${message}`);
 }

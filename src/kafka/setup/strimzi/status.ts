@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { maskText } from '../../../base/secrets/mask-text.ts';
 import { shortenText } from '../../../base/text/words.ts';
-import { optionalMap } from './resources.ts';
+import { optionalMap } from '../yaml-fields.ts';
 
 const text = z.string().optional();
 

@@ -4,16 +4,8 @@ import type { Say } from '../../../base/say.ts';
 import { lineError, type YamlDocument } from '../../../base/text/parse-yaml.ts';
 import { pluralize, shortenList } from '../../../base/text/words.ts';
 import { type LocatedTopic, topicFields } from '../topic-fields.ts';
-import {
-  clusterLabel,
-  configSchema,
-  findResources,
-  metadataSchema,
-  misplaced,
-  optionalMap,
-  parseResource,
-  type Resource,
-} from './resources.ts';
+import { optionalMap, parseResource, type Resource } from '../yaml-fields.ts';
+import { clusterLabel, configSchema, findResources, metadataSchema, misplaced } from './resources.ts';
 
 export interface TopicSelection {
   /** The name of the Kafka resource whose topics are wanted. Default: that of the one in the same file. */
