@@ -20,10 +20,11 @@ const isHelmValues = ({ text, path }: SourceText): boolean =>
 
 export const terraformFile = 'this is a Terraform file, which kafka-chaos cannot evaluate';
 
-function describeOtherFormat(file: SourceText): string | undefined {
+function describeOtherFormat(file: SourceText, readsDeployments: boolean): string | undefined {
   if (isTerraform(file.text)) return terraformFile;
-  if (/^services:/m.test(file.text)) return 'this is a Compose file';
-  if (isHelmValues(file)) return 'these are Helm values, which only their chart can interpret';
+  if (!readsDeployments && /^services:/m.test(file.text)) return 'this is a Compose file';
+  if (!readsDeployments && isHelmValues(file))
+    return 'these are Helm values, which only their chart can interpret';
   return dotNetKey.test(file.text)
     ? "these are .NET settings, with names such as BootstrapServers in place of Kafka's bootstrap.servers"
     : undefined;
@@ -33,12 +34,18 @@ function describeOtherFormat(file: SourceText): string | undefined {
  * Replaces the error of a parser that has failed on such a file. The parser gets its try first, because
  * some of these files embed properties.
  * @param wanted what the user should pass instead
+ * @param readsDeployments the parser knows Compose files and Helm values, so its own errors about them stay
  */
-export function explainOtherFormatInErrors<T>(file: SourceText, wanted: string, parse: () => T): T {
+export function explainOtherFormatInErrors<T>(
+  file: SourceText,
+  wanted: string,
+  parse: () => T,
+  { readsDeployments = false } = {},
+): T {
   try {
     return parse();
   } catch (error) {
-    const format = error instanceof UsageError ? describeOtherFormat(file) : undefined;
+    const format = error instanceof UsageError ? describeOtherFormat(file, readsDeployments) : undefined;
     throw format === undefined ? error : new UsageError(`${format}; pass ${wanted}`);
   }
 }

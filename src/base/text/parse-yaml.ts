@@ -85,9 +85,13 @@ const yaml11Values = [
 /**
  * Leaves out empty documents. No message has a value of the file, because it could be a password.
  * @param isYaml11 read values as Kubernetes and Spring do: `off` is false, and `30_000` is 30000
+ * @param canBeHelmValues as in Helm, a string may contain a template, and a repeated key replaces the first
  * @throws UsageError with the line if the text is a template, is too large, or is not valid YAML
  */
-export function parseYaml(written: string, { isYaml11 = false } = {}): YamlDocument[] {
+export function parseYaml(
+  written: string,
+  { isYaml11 = false, canBeHelmValues = false } = {},
+): YamlDocument[] {
   if (written.length > maxMegabytes * 1e6)
     throw new UsageError(
       `the file has more than ${maxMegabytes} MB of YAML or JSON; remove what is not needed, or for a long list of topics, pass the output of kafka-topics.sh --describe`,
@@ -106,12 +110,14 @@ export function parseYaml(written: string, { isYaml11 = false } = {}): YamlDocum
     schema: 'failsafe',
     customTags: [noValue, ...(isYaml11 ? yaml11Values : [])],
     merge: true,
+    uniqueKeys: !canBeHelmValues,
     logLevel: 'error',
   });
   const documents = [...composer.compose(parseTokens(text, lineCounter))];
   const problem = documents.flatMap((document) => findProblem(document, text) ?? [])[0];
   const isTemplate = (line: string) =>
-    helmTemplate.test(line) || (problem !== undefined && unquotedTemplate.test(line));
+    (helmTemplate.test(line) && (problem !== undefined || !canBeHelmValues)) ||
+    (problem !== undefined && unquotedTemplate.test(line));
   const templateLine = findLineWith(isTemplate);
   if (templateLine > 0) throw lineError(templateLine, templateAdvice);
   if (problem !== undefined)

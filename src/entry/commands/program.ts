@@ -19,6 +19,7 @@ import {
   nameOnCommandLine,
   type Option as OptionOfUser,
 } from '../../session/options/option.ts';
+import { listStandIns } from '../../session/options/values.ts';
 import { findProjectFile, projectFileName } from '../../session/project/find-file.ts';
 import { commandGroups, commands, extensions, loadExtensions, loadResults } from '../extensions.ts';
 import type { CommandName } from './definitions/index.ts';
@@ -46,6 +47,10 @@ export async function runProgram(args: readonly string[], unmasked: Terminal): P
     if (!isQuick && !repairs)
       for (const each of findInterrupted().filter(hasFaults)) terminal.say(describeInterrupted(each));
     if (cleansUp && !('dryRun' in request)) for (const each of extensions) await each.cleanUp?.(terminal.say);
+    for (const [key, option] of listOptions(commands[name]!.options ?? {})) {
+      const [, text] = typed.options.findLast(([flag]) => flag === nameOnCommandLine(key, option)) ?? [];
+      for (const line of listStandIns(option, text)) terminal.say(wrapForTerminal(line));
+    }
     const hasProject = readsProjectFile(commands[name]!) && !ignoresProject?.(request);
     const path = hasProject ? findProjectFile(config) : undefined;
     // The request fits, because commander has it from the definition.

@@ -15,7 +15,7 @@ import { readSetup } from '../../kafka/setup/read-setup.ts';
 import { chooseRepresentatives } from '../../kafka/setup/representative-topics.ts';
 import type { Cluster } from '../../model/cluster/cluster.ts';
 import { defaultDiskBytes } from '../../model/cluster/driver.ts';
-import { mergeSizes } from '../../model/cluster/mode.ts';
+import { completeVersion, explainStandIn, mergeSizes } from '../../model/cluster/mode.ts';
 import {
   formatSettings,
   mergeSettings,
@@ -82,8 +82,11 @@ export async function provideCluster({
   const options = parseData(optionsSchema, rest, 'startCluster', 'option');
   const given = options.settings as Settings;
   const files = readSetup(options, say);
+  const standIn = explainStandIn(options.kafka ?? '');
+  if (standIn !== undefined) say(standIn);
+  const kafka = options.kafka && completeVersion(options.kafka);
   const ofTeam = readTeamCluster(
-    { ...options, mode: rest.mode && [rest.mode], set: formatSettings(given) },
+    { ...options, kafka, mode: rest.mode && [rest.mode], set: formatSettings(given) },
     files,
   );
   const mode = chooseModes(ofTeam)[0]!;

@@ -1,7 +1,8 @@
 /** A standby cluster in another region, to which MirrorMaker 2 copies a topic and its consumer groups. */
 
 import { addToCommands, type Extension } from '../../session/extension.ts';
-import { type FlagsOf, text } from '../../session/options/option.ts';
+import { type FlagsOf, option, text } from '../../session/options/option.ts';
+import { versions } from '../../session/options/values.ts';
 import { defaultMirrorVersion } from './model.ts';
 
 const options = {
@@ -9,9 +10,10 @@ const options = {
     '<file>',
     "your mm2.properties, or Strimzi's KafkaMirrorMaker2 resource; its addresses are replaced (default: MirrorMaker's defaults, with offset sync on)",
   ),
-  mirrorVersion: text(
+  mirrorVersion: option(
     '<version>',
     `Kafka version of MirrorMaker (default: the version in Strimzi's resource, or ${defaultMirrorVersion})`,
+    versions,
   ),
 };
 

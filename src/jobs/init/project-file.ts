@@ -3,6 +3,7 @@
 import { stringify } from 'yaml';
 import { pluralize } from '../../base/text/words.ts';
 import { combineSettings, readTeamFiles } from '../../kafka/access/team-files.ts';
+import { isController } from '../../kafka/setup/deployment.ts';
 import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import { explainMissingGroupProtocol } from '../../model/cluster/group-protocol.ts';
 import { modeNames, type StandingMode } from '../../model/cluster/mode.ts';
@@ -24,6 +25,7 @@ export async function draftProject(found: FoundSetup): Promise<Draft> {
   const { kafka, mode, brokers, security } = cluster;
   const summary = `${original.otherService ? 'a stand-in: ' : ''}Kafka ${kafka.value}, ${modeNames[mode.value]}, ${pluralize(brokers.value, 'broker')}, ${security.value ?? 'PLAINTEXT'}`;
   const conflict = explainConflict(mode.value, kafka.value);
+  const hasControllers = mode.value === 'kraft' && setup?.brokerConfig?.deployment?.nodes.some(isController);
   const unread = `The settings of ${mode.value === 'zk' ? 'ZooKeeper itself' : 'the controllers themselves'} were not read. If you have changed any, add them to "set" in ${projectPath}.`;
   return {
     setup,
@@ -37,7 +39,7 @@ export async function draftProject(found: FoundSetup): Promise<Draft> {
         : []),
       ...notes,
       ...(compose ? [compose.note] : []),
-      ...(mode.value === 'kraft-combined' || original.otherService ? [] : [unread]),
+      ...(mode.value === 'kraft-combined' || hasControllers || original.otherService ? [] : [unread]),
     ],
   };
 }

@@ -12,10 +12,12 @@ import { shortenPath } from '../../base/shorten-path.ts';
 import { formatEstimate, pluralize, wrapParagraph } from '../../base/text/words.ts';
 import { version } from '../../base/version.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
+import { aboutSingleBroker } from '../../judge/verdicts/checks/topics.ts';
 import { getFinalResults, getSuiteOutcome } from '../../judge/verdicts/outcomes.ts';
 import { describeUserFiles, listDifferences } from '../../kafka/setup/describe-setup.ts';
 import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { findManager } from '../../kafka/setup/real-state.ts';
 import { mergeSettings, type Settings } from '../../model/cluster/settings.ts';
 import { formatClient, parseClients } from '../../model/cluster/team-client.ts';
@@ -63,12 +65,14 @@ import {
 
 /** @returns the exit status: 0 for go, 1 for no-go, 2 if the rehearsal was inconclusive */
 export const upgrade: CommandOf<typeof upgradeCommand> = async (
-  flags,
+  given,
   { say, handleSignals, typed, project },
 ) => {
   const signal = handleSignals();
-  const { maxOutage = defaultPlannedOutageMs } = flags;
-  const setup = await resolveSetup(upgradeCommand.setup, { ...flags, maxOutage }, { project, say });
+  const { maxOutage = defaultPlannedOutageMs } = given;
+  const setup = await resolveSetup(upgradeCommand.setup, { ...given, maxOutage }, { project, say });
+  // Three test brokers would hide the outage that each restart of a single broker is.
+  const flags = findRealNodes(setup.files).brokers === 1 ? { brokers: 1, ...given } : given;
   const inputs = describeInputFiles({
     '--broker-config': flags.brokerConfig,
     '--topics': flags.topics,
@@ -108,6 +112,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     notChecked: [...setup.assessment.notChecked, ...differences],
   };
   if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
+  if (experiment.forcesOutage) say(wrapParagraph(aboutSingleBroker));
   process.stdout.write(formatStages(request));
   say(describeExtent(run, wanted.seed));
   const user = {

@@ -35,6 +35,8 @@ const secretSetting = new RegExp(
     String.raw`${secretEnding}["']?\s*[=:]\s*\S`,
     // A properties file can separate the value with a space.
     String.raw`^\s*[\w.-]*${secretEnding}\s+\S`,
+    // Bitnami's chart has lists of passwords.
+    'passwords:$',
     // In Kubernetes, the value of a variable is in the next line.
     String.raw`\bname: \S*${secretEnding}["']?$`,
   ].join('|'),
@@ -59,7 +61,8 @@ function findSecretLines(lines: readonly string[]): Set<number> {
   for (const [i, bytes] of lines.entries()) {
     // In UTF-16, every other byte is 0.
     const line = bytes.replaceAll('\0', '').trimEnd();
-    const indent = line.search(/\S/);
+    // The items of a list can have the same indentation as its key.
+    const indent = line.search(/\S/) + (/^\s*- /.test(line) ? 0.5 : 0);
     if (indent < 0 || partitionLine.test(line)) continue;
     // A value goes on after a backslash, and in the lines that YAML indents further.
     if (!isContinued && indent <= secretIndent) secretIndent = Infinity;

@@ -12,7 +12,7 @@ import type { Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 export function listKnownObjections(
   { beforeAfter }: UpgradeRequest,
   preflight: Preflight | undefined,
-  { topic }: Experiment,
+  { topic, forcesOutage }: Experiment,
   settings: Settings,
 ): string[] {
   // Without the user's topics, the test topic has the defaults of the user's brokers.
@@ -21,7 +21,8 @@ export function listKnownObjections(
   const replication = { replicationFactor, minIsr };
   return [
     listBlockers(preflight).length > 0 && 'your files have blocking findings',
-    needsAllReplicas(replication) &&
+    !forcesOutage &&
+      needsAllReplicas(replication) &&
       `a topic with your brokers' defaults cannot be written while a broker restarts (${describeReplication(replication)}); if your topics override these defaults, add --topics`,
     ...listWorseExperiments(beforeAfter),
   ].filter((objection) => objection !== false);

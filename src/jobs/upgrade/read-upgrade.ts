@@ -21,7 +21,7 @@ import { readFaultIn } from './rehearsal/fault-in.ts';
 import { findBridgeVersion, migrationExperiment } from './rehearsal/migration-experiment.ts';
 import {
   addBrokerSettings,
-  fitToTwoBrokers,
+  fitToFewBrokers,
   upgradeExperiment,
   upgradeParts,
   useOwnProtocol,
@@ -71,7 +71,7 @@ export function readUpgrade(
     modes,
     kafkaVersion: cluster.kafkaVersion,
   });
-  const fitted = flags.brokers === 2 ? fitToTwoBrokers(usual) : usual;
+  const fitted = fitToFewBrokers(usual, flags.brokers);
   const experiment = useOwnProtocol(fitted, files.brokerConfig?.settings);
   if (flags.toImage !== undefined && request.from === request.to) {
     throw new UsageError(

@@ -28,6 +28,7 @@ import {
   spreadOverRoles,
 } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { addHiddenSettings, findManager, findRealState } from '../../kafka/setup/real-state.ts';
 import { compareVersions, getRelease } from '../../model/cluster/mode.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
@@ -116,7 +117,7 @@ export async function previewConfiguration(
   return {
     files,
     fitted: fitted.brokerConfig,
-    preflight: summarize(original, request, { findings, notChecked }),
+    preflight: summarize(original, request, { findings, notChecked }, cluster?.sizes.brokers),
   };
 }
 
@@ -226,7 +227,9 @@ export async function checkConfiguration(
       ...(brokerConfig !== undefined && {
         controllerSettings: listControllerSettings(addHiddenSettings(files)),
       }),
-      ...(hasPreflight && { preflight: summarize(original, request, { findings, notChecked }) }),
+      ...(hasPreflight && {
+        preflight: summarize(original, request, { findings, notChecked }, cluster?.sizes.brokers),
+      }),
     },
   };
 }
@@ -256,8 +259,9 @@ function summarize(
   files: UserConfiguration,
   request: UpgradeRequest,
   { findings, notChecked }: Inspection,
+  testBrokers: number | undefined,
 ): Preflight {
-  const ofRisks = checkRisks(files.assessment);
+  const ofRisks = checkRisks(files.assessment, (findRealNodes(files).brokers ?? testBrokers) === 1);
   const ofClients = checkClientVersions(files.clients ?? [], request);
   const team = { managedBy: findManager(files), acceptance: files.acceptance };
   return {

@@ -71,6 +71,8 @@ export interface Circumstances {
   isUsersCluster?: boolean;
   /** Every run has a kafkajs group, but in this one nobody has asked about it. */
   ignoresOwnGroup?: boolean;
+  /** Each restart is then an outage by design, so no topic counts as too weak. */
+  hasSingleBroker?: boolean;
   /** Names or patterns of topics that may be unavailable. */
   allowedTopics?: readonly string[];
   /** Topics whose outages do not count, because they began before the run. */

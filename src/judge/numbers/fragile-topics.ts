@@ -29,6 +29,7 @@ export function listAcceptedTopics(run: MeasuredRun): Topic[] {
 
 /** The user's other topics that had an outage. */
 function listAffected(run: MeasuredRun): Topic[] {
+  if (getCircumstances(run).hasSingleBroker) return [];
   const { otherTopics } = run;
   const accepted = new Set(listAcceptedTopics(run));
   const known = [...(getCircumstances(run).brokenTopics ?? []), ...(run.objectives?.risks?.topics ?? [])];
@@ -80,6 +81,7 @@ export function nameTopics(topics: readonly Topic[], { setup }: Pick<Run, 'setup
 }
 
 /** Its replicas and their minimum are those that the user's brokers give to new topics. */
-export const isMeasuredTopicFragile = ({
-  workload: { replicationFactor = Infinity, minIsr = 0 },
-}: Pick<Run, 'workload'>) => needsAllReplicas({ replicationFactor, minIsr });
+export function isMeasuredTopicFragile(run: MeasuredRun): boolean {
+  const { replicationFactor = Infinity, minIsr = 0 } = run.workload;
+  return needsAllReplicas({ replicationFactor, minIsr }) && !getCircumstances(run).hasSingleBroker;
+}

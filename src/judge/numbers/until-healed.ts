@@ -1,6 +1,7 @@
+import { needsAllReplicas } from '../../model/cluster/min-isr.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
 import type { MeasuredRun, Run } from '../formats/run-json.ts';
-import { isMeasuredTopicFragile, listReplicatedTopics } from './fragile-topics.ts';
+import { listReplicatedTopics } from './fragile-topics.ts';
 
 export interface Unavailable {
   kind: 'writes' | 'reads' | 'admin' | 'topic';
@@ -49,8 +50,8 @@ export function findShortage(
   };
   const [voters, brokers] = [count(mode === 'zk' ? 'zookeeper' : 'controller'), count('broker')];
   if (voters.lost > 0 && 2 * voters.lost >= voters.all) return { of: 'voters', ...voters };
-  const { replicationFactor = 0, minIsr = 0 } = workload;
-  if (isMeasuredTopicFragile(run)) return { of: 'replicas', replicationFactor, minIsr };
+  const { replicationFactor = Infinity, minIsr = 0 } = workload;
+  if (needsAllReplicas({ replicationFactor, minIsr })) return { of: 'replicas', replicationFactor, minIsr };
   return brokers.lost > 1 ? { of: 'brokers', ...brokers } : undefined;
 }
 

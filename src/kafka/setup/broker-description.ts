@@ -3,7 +3,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { Gap } from '../../base/gap.ts';
 import { lineError } from '../../base/text/parse-yaml.ts';
 import { shortenList } from '../../base/text/words.ts';
-import { type BrokerSettings, isSiteSpecific } from './broker-properties.ts';
+import { type BrokerSettings, chooseTypicalBroker, isSiteSpecific } from './broker-properties.ts';
 
 /** The values that somebody has set. Kafka hides those that it considers sensitive: they are null. */
 type Values = Record<string, string | null>;
@@ -44,13 +44,7 @@ export function readBrokerDescription(text: string): BrokerSettings {
   for (const { scope, entity, values } of sections)
     if (scope !== 'Default') brokers.set(entity, { ...defaults, ...brokers.get(entity), ...values });
 
-  const all = [...brokers.values()];
-  const different = [...new Set(all.flatMap(Object.keys))].filter(
-    (key) => !isSiteSpecific(key) && all.some((values) => values[key] !== all[0]![key]),
-  );
-  // Settings depend on each other, so they all come from one broker, of the most common kind.
-  const kinds = Map.groupBy(brokers, ([, values]) => JSON.stringify(different.map((key) => values[key])));
-  const [broker, values = defaults] = [...kinds.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? [];
+  const { values = defaults, differing, notes: ofDifferences } = chooseTypicalBroker(brokers);
   const hidden = Object.keys(values).filter((key) => values[key] === null);
   const ignored = hidden.filter((key) => !isSiteSpecific(key));
   const scopes = sections.flatMap((section) => Object.entries(section.dynamic));
@@ -62,8 +56,6 @@ export function readBrokerDescription(text: string): BrokerSettings {
     own['broker.rack'] ?? null,
   ]);
   const notes = [
-    different.length > 0 &&
-      `the brokers differ in ${shortenList(different.join(', '))}; all test brokers use the settings of ${broker}`,
     ignored.length > 0 && `ignoring settings whose values Kafka hides: ${shortenList(ignored.join(', '))}`,
     values['process.roles'] === 'broker' &&
       'this output does not show the settings of your controllers, such as their broker.session.timeout.ms; to add one, use --set controller:KEY=VALUE',
@@ -72,10 +64,10 @@ export function readBrokerDescription(text: string): BrokerSettings {
     settings: Object.fromEntries(
       Object.entries(values).filter((setting): setting is [string, string] => setting[1] !== null),
     ),
-    notes: notes.filter((note) => note !== false),
+    notes: [...ofDifferences, ...notes.filter((note) => note !== false)],
     ...(hidden.length > 0 && { hidden }),
     ...(scopes.length > 0 && { dynamic }),
-    ...(different.length > 0 && { differing: different }),
+    ...(differing.length > 0 && { differing }),
     ...(isPartial ? { unread: staticSettings } : brokers.size > 1 && { racks: Object.fromEntries(racks) }),
   };
 }

@@ -3,20 +3,28 @@
 import { UsageError } from '../../base/errors.ts';
 import { isTerraform } from '../../base/text/other-formats.ts';
 import { isYaml, parseYaml } from '../../base/text/parse-yaml.ts';
-import { isBrokerDescription, readBrokerDescription } from './broker-description.ts';
+import { readBitnamiValues } from './bitnami/read-values.ts';
+import { describeCommand, isBrokerDescription, readBrokerDescription } from './broker-description.ts';
 import { isBrokerEnvironment, readBrokerEnvironment } from './broker-environment.ts';
 import { type BrokerSettings, readBrokerProperties } from './broker-properties.ts';
 import { explainSecurity } from './broker-security.ts';
+import { readComposeFile } from './compose/read-compose.ts';
+import type { Deployment } from './deployment.ts';
 import { readMskRevision } from './msk-revision.ts';
 import { readStrimziKafka, type StrimziCluster } from './strimzi/kafka.ts';
 import { readTerraformFile } from './terraform-file.ts';
 
 export interface BrokerFile extends BrokerSettings {
-  /** Only Strimzi's resources describe the whole cluster. */
+  /** Only for Strimzi's resources. */
   cluster?: StrimziCluster;
+  /** Only for a Compose file, and for the values of Bitnami's chart. */
+  deployment?: Deployment;
 }
 
-/** @throws UsageError for a template, and for YAML or JSON of an unknown format */
+/**
+ * @param path the files that a Compose file refers to are beside it
+ * @throws UsageError for a template, and for YAML or JSON of an unknown format
+ */
 export function parseBrokerFile(text: string, path?: string): BrokerFile {
   // The parser of properties reads a key that continues after a Windows line end as two keys.
   const { notes: ofFormat = [], ...file } = readAnyFormat(text.replaceAll(/\r\n?/g, '\n'), path);
@@ -29,10 +37,16 @@ function readAnyFormat(text: string, path?: string): BrokerFile {
   if (isBrokerDescription(text)) return readBrokerDescription(text);
   if (!isYaml(text, path))
     return isBrokerEnvironment(text) ? readBrokerEnvironment(text) : readBrokerProperties(text);
-  const documents = parseYaml(text, { isYaml11: true });
-  const file = readStrimziKafka(documents) ?? readMskRevision(documents);
+  const documents = parseYaml(text, { isYaml11: true, canBeHelmValues: !text.includes('kafka.strimzi.io') });
+  const file =
+    readStrimziKafka(documents) ??
+    readMskRevision(documents) ??
+    documents
+      .values()
+      .map((each) => readComposeFile(each, path ?? '.') ?? readBitnamiValues(each))
+      .find(Boolean);
   if (file !== undefined) return file;
   throw new UsageError(
-    'this is YAML or JSON without a Kafka resource of Strimzi or a configuration revision of Amazon MSK; pass one of these, a server.properties file, or the output of kafka-configs.sh --describe --all --entity-type brokers',
+    `this is YAML or JSON without a Kafka resource of Strimzi, Compose services, values of Bitnami's Kafka chart or a configuration revision of Amazon MSK; pass one of these, a server.properties file, or the output of ${describeCommand}`,
   );
 }

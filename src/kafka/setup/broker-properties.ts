@@ -4,12 +4,7 @@ import { shortenList } from '../../base/text/words.ts';
 import type { StandingMode } from '../../model/cluster/mode.ts';
 import type { Provider } from '../../model/cluster/provider.ts';
 import { reservedKafkaKeys } from '../../model/cluster/settings.ts';
-import {
-  findLine,
-  parseProperties,
-  refuseStrayLines,
-  type WrittenSetting,
-} from '../access/property-lines.ts';
+import { findLine, parseProperties, refuseStrayLines } from '../access/property-lines.ts';
 import { describeOwner, findSettingsOwner } from '../access/settings-owner.ts';
 import { securitySettings } from './broker-security.ts';
 
@@ -21,6 +16,21 @@ export interface ManagedCluster {
   /** The number of availability zones, over which the brokers are spread evenly. */
   zones?: number | undefined;
 }
+
+/** How long a broker may take to shut down before it is killed. */
+export interface StopTimeout {
+  ms: number;
+  field: 'stop_grace_period' | 'terminationGracePeriodSeconds';
+  /** The file does not have the field. */
+  isDefault: boolean;
+}
+
+/** @param seconds the value in a template of Kubernetes pods */
+export const readGracePeriod = (seconds: number | undefined): StopTimeout => ({
+  ms: (seconds ?? 30) * 1_000,
+  field: 'terminationGracePeriodSeconds',
+  isDefault: seconds === undefined,
+});
 
 export interface BrokerSettings {
   /** The settings that the format leaves out. They need not have Kafka's defaults. */
@@ -37,6 +47,8 @@ export interface BrokerSettings {
   dynamic?: Record<string, 'broker' | 'cluster'>;
   /** What precedes each name in a file of environment variables, such as `export KAFKA_`. */
   variablePrefix?: string;
+  /** The shortest one of all brokers; missing if the format has none. */
+  stopTimeout?: StopTimeout | undefined;
   /** All settings, by Kafka's names. */
   settings: Record<string, string>;
   /** What the user must be told about the file: phrases without its name. */
@@ -63,7 +75,7 @@ export const isSiteSpecific = (key: string): boolean =>
 export function readBrokerProperties(text: string): BrokerSettings {
   const written = parseProperties(text);
   if (written.length > 0) refuseOtherOwner(written.map(({ key }) => key));
-  const file = collectSettings(written, text);
+  const file = collectSettings(written, ({ offset }) => `line ${findLine(text, offset)}`);
   refuseStrayLines(text, variableName);
   return file;
 }
@@ -87,16 +99,19 @@ const optionsOfOwners: Record<string, string> = {
 
 /**
  * The last value of a key wins. No message has a value, because it could be a password.
+ * @param locate names the place of a setting, such as "line 3"
  * @throws UsageError for a template, or a comment behind a value
  */
-export function collectSettings(written: readonly WrittenSetting[], text: string): BrokerSettings {
+export function collectSettings<Setting extends { key: string; value: string }>(
+  written: readonly Setting[],
+  locate: (setting: Setting) => string,
+): BrokerSettings {
   const all = [...new Map(written.map((setting) => [setting.key, setting])).values()];
   const used = all.filter(({ key }) => /^[a-z]+(\.[\w-]+)+$/.test(key) && !isSiteSpecific(key));
   const unrendered = used.filter(({ value }) => placeholder.test(value));
   const commented = used.filter(({ value }) => trailingComment.test(value));
   // A line such as {% if … %} decides which of the other lines count.
   const template = unrendered[0] ?? written.find(({ key }) => /^(\{[{%]|<%|%\{)/.test(key));
-  const locate = ({ offset }: WrittenSetting): string => `line ${findLine(text, offset)}`;
   const problems: string[] = [];
   if (template !== undefined) {
     const places = unrendered.length === 0 ? '' : ` with placeholders in ${listKeys(unrendered)}`;
@@ -120,5 +135,22 @@ export function collectSettings(written: readonly WrittenSetting[], text: string
   };
 }
 
-const listKeys = (settings: readonly WrittenSetting[]): string =>
+const listKeys = (settings: readonly { key: string }[]): string =>
   shortenList(settings.map(({ key }) => key).join(', '));
+
+/**
+ * Settings depend on each other, so they all come from one broker, of the most common kind.
+ * @param brokers by name
+ */
+export function chooseTypicalBroker<Values extends Readonly<Record<string, string | null>>>(
+  brokers: ReadonlyMap<string, Values>,
+): { values: Values | undefined; differing: string[]; notes: string[] } {
+  const all = [...brokers.values()];
+  const differing = [...new Set(all.flatMap(Object.keys))].filter(
+    (key) => !isSiteSpecific(key) && all.some((values) => values[key] !== all[0]![key]),
+  );
+  const kinds = Map.groupBy(brokers, ([, values]) => JSON.stringify(differing.map((key) => values[key])));
+  const [name, values] = [...kinds.values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? [];
+  const note = `the brokers differ in ${shortenList(differing.join(', '))}; all test brokers use the settings of ${name}`;
+  return { values, differing, notes: differing.length > 0 ? [note] : [] };
+}

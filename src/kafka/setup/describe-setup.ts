@@ -8,6 +8,7 @@ import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import type { TopicSpec } from '../requests/topics.ts';
 import { type BrokerConfig, selectUsed } from './broker-config.ts';
 import { findProtocol, findSecurity, listMechanisms } from './broker-security.ts';
+import { isController } from './deployment.ts';
 import type { SetupFiles } from './read-setup.ts';
 import { findRealNodes } from './real-nodes.ts';
 import { findRealState } from './real-state.ts';
@@ -73,9 +74,10 @@ export function listDifferences(
         subject: `outages with a quorum of ${voters}`,
         reason: `the test cluster has a quorum of ${test[votersKey]} (see --${votersKey})`,
       },
-    // Strimzi gives its controllers the same settings.
+    // Strimzi gives its controllers the same settings, and a deployment has their own.
     (mode ?? startMode) === 'kraft' &&
       files.brokerConfig?.cluster === undefined &&
+      !files.brokerConfig?.deployment?.nodes.some(isController) &&
       written[sessionTimeout] !== undefined &&
       settings.controller?.[sessionTimeout] === undefined && {
         subject: `${sessionTimeout} on your controllers`,

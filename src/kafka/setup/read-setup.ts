@@ -30,7 +30,7 @@ export interface SetupPaths extends ClientOptions {
   racks?: string | undefined;
 }
 
-const brokerFormats = `a server.properties file, Strimzi's Kafka resource, or the output of ${describeCommand}`;
+const brokerFormats = `a server.properties file, Strimzi's Kafka resource, a Compose file, the values of Bitnami's chart, or the output of ${describeCommand}`;
 const topicFormats = "the output of kafka-topics.sh --describe, or Strimzi's KafkaTopic resources";
 
 /** @throws UsageError that names the option, the file and the cause */
@@ -56,7 +56,12 @@ export function readBrokerConfigFile(path: string): BrokerConfigFile {
   const text = readTextFile(path, { name, allowLatin1: true });
   return nameInErrors(name, () => {
     refuseFailedCommand(text);
-    const file = explainOtherFormatInErrors({ text, path }, brokerFormats, () => parseBrokerFile(text, path));
+    const file = explainOtherFormatInErrors(
+      { text, path },
+      brokerFormats,
+      () => parseBrokerFile(text, path),
+      { readsDeployments: true },
+    );
     refuseOtherOwner(Object.keys(file.settings).filter((key) => file.settings[key] !== ''));
     const { security } = fitBrokerConfig(file.settings);
     const unresolved = checkValues([...brokerRiskForms, ...brokerTimeoutForms], file.settings, text);
@@ -92,15 +97,16 @@ function readTopicsFile(path: string, brokers: BrokerFile | undefined, say: Say)
 }
 
 /** The version for a test cluster. @returns undefined if the file names none, or one that is too old */
-export function findTestVersion({ cluster, managed }: BrokerFile): string | undefined {
-  if (managed?.version === undefined) return cluster?.version;
-  const version = completeVersion(managed.version);
+export function findTestVersion({ cluster, managed, deployment }: BrokerFile): string | undefined {
+  const written = (managed ?? deployment)?.version;
+  if (written === undefined) return cluster?.version;
+  const version = completeVersion(written);
   return explainUnsupported('kraft', version) === undefined ? version : undefined;
 }
 
 /** @returns undefined if the file does not say */
-export const findMode = ({ settings, cluster, managed }: BrokerFile): StandingMode | undefined =>
-  cluster?.mode ?? managed?.mode ?? findCoordination(settings).mode;
+export const findMode = ({ settings, cluster, managed, deployment }: BrokerFile): StandingMode | undefined =>
+  (cluster ?? managed ?? deployment)?.mode ?? findCoordination(settings).mode;
 
 /**
  * Kafka's tools print their errors after the part of the answer that they already have. Log4j also reports

@@ -4,36 +4,56 @@ import { listHosts, listLagging } from '../../model/cluster/description.ts';
 import { isOtherService } from '../../model/cluster/provider.ts';
 import { isHidden } from './check-values.ts';
 import { findCoordination } from './coordination.ts';
+import { type Deployment, isBroker, isController } from './deployment.ts';
 import type { CopyOrigin } from './origin.ts';
 import type { SetupFiles } from './setup-files.ts';
-import type { StrimziCluster } from './strimzi/kafka.ts';
+import type { NodePool, StrimziCluster } from './strimzi/kafka.ts';
 
 export interface RealNodes extends Partial<CopyOrigin['cluster']> {
   brokers?: number | undefined;
+  /** With a deployment, each node is one of the `pools`. */
+  deployedBy?: Deployment['tool'];
 }
 
 export function findRealNodes(files: SetupFiles): RealNodes {
   const { brokerConfig, partitions = [], origin, provider } = files;
-  const { settings = {}, cluster, managed } = brokerConfig ?? {};
+  const { settings = {}, cluster, managed, deployment } = brokerConfig ?? {};
   const logDirs = settings['log.dirs'] ?? settings['log.dir'];
   const racks = files.racks ?? origin?.cluster.racks ?? brokerConfig?.racks ?? {};
   const ids = new Set(Object.keys(racks));
   for (const partition of partitions) for (const id of listHosts(partition)) ids.add(id);
-  const { mode = cluster?.mode ?? managed?.mode, voters } = findCoordination(settings);
+  const described = cluster ?? managed ?? deployment;
+  const { mode = described?.mode, voters } = deployment ?? findCoordination(settings);
+  const deployedPools = deployment && listPools(deployment);
   return {
     // Only Apache Kafka has a broker configuration, so the clients' address is then of another cluster.
     ...(isOtherService(provider) && !brokerConfig && { otherService: provider }),
-    version: cluster?.version ?? managed?.version,
+    version: described?.version,
     mode,
-    brokers: cluster?.brokers ?? managed?.brokers ?? (ids.size || undefined),
+    brokers: described?.brokers ?? (ids.size || undefined),
     voters: countVoters(cluster) || voters,
     combined: listVoterIds(settings).filter((id) => ids.has(id)),
-    pools: cluster?.pools,
-    ...(logDirs && !isHidden('log.dirs', logDirs) && { hasLogsInTmp: hasLogsInTmp(settings) }),
+    pools: cluster?.pools ?? deployedPools,
+    ...(deployment && { deployedBy: deployment.tool }),
+    ...(logDirs &&
+      !deployedPools &&
+      !isHidden('log.dirs', logDirs) && { hasLogsInTmp: hasLogsInTmp(settings) }),
     logDirectories: cluster?.logDirectories ?? countLogDirectories(settings),
     ...origin?.cluster,
     racks,
   };
+}
+
+/** @returns undefined if the storage of a node is unknown */
+function listPools({ nodes }: Deployment): NodePool[] | undefined {
+  if (nodes.some(({ isEphemeral }) => isEphemeral === undefined)) return undefined;
+  return nodes.map((node) => ({
+    name: node.name,
+    replicas: 1,
+    isBroker: isBroker(node),
+    isController: isController(node),
+    isEphemeral: node.isEphemeral!,
+  }));
 }
 
 export const countVoters = (cluster: StrimziCluster | undefined): number | undefined =>

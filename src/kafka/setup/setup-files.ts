@@ -7,7 +7,7 @@ import type { BrokerFile } from './broker-file.ts';
 import type { UnresolvedSetting } from './check-values.ts';
 import type { CopyOrigin } from './origin.ts';
 
-/** A user's `server.properties`, or Strimzi's resources. */
+/** The file of `--broker-config`, in any format. */
 export interface BrokerConfigFile extends BrokerFile, Pick<BrokerConfig, 'security'> {
   path: string;
   unresolved?: UnresolvedSetting[];

@@ -72,19 +72,42 @@ export const kafkaReleases = [
   ...['4.0.2', '4.1.2', '4.2.2', '4.3.2', newestKafkaVersion],
 ];
 
-/** "3.9" as "3.9.2": its last patch. Any other text stays as it is. */
-export function completeVersion(text: string): string {
-  return kafkaReleases.find((each) => each.replace(/\.\d+$/, '') === text) ?? text;
+/**
+ * Confluent Platform 8.x has Kafka 4.x, 7.x has 3.x, 6.0 has 2.6, and 5.0 has 2.0. Their patch numbers are
+ * unrelated.
+ * @returns such as 3.7 for 7.7.1; undefined before Confluent Platform 5
+ */
+export function findApacheRelease(confluentVersion: string): string | undefined {
+  const [major = 0, minor = 0] = confluentVersion.split('.').map(Number);
+  if (major >= 7) return `${major - 4}.${minor}`;
+  return major >= 5 ? `2.${major === 6 ? minor + 6 : minor}` : undefined;
 }
 
+/** Apache Kafka has no such versions, so the number alone tells. */
+export const isConfluentVersion = (text: string): boolean => /^[78]\.\d+(\.\d+)?$/.test(text);
+
+/** "3.9" and Confluent's "7.9.1" as "3.9.2": the last patch of that release. Any other text stays as it is. */
+export function completeVersion(text: string): string {
+  const findLastPatch = (release: string): string | undefined =>
+    kafkaReleases.find((each) => getRelease(each) === release);
+  if (!isConfluentVersion(text)) return findLastPatch(text) ?? text;
+  return findLastPatch(findApacheRelease(text)!) ?? translateConfluentVersion(text);
+}
+
+/** @returns undefined unless the text is a version of Confluent Platform */
+export const explainStandIn = (text: string): string | undefined =>
+  isConfluentVersion(text)
+    ? `Apache Kafka ${completeVersion(text)} stands in for Confluent Platform ${text}, which is based on Kafka ${findApacheRelease(text)} but has its own patches`
+    : undefined;
+
 /**
- * Confluent Platform 7.x has Kafka 3.x, and 8.x has Kafka 4.x. Their patch numbers are unrelated.
- * @throws UsageError for an older platform, whose numbers follow no such rule
+ * The version under which an image of Confluent itself runs.
+ * @throws UsageError for a platform without Kafka 3 or newer
  */
 export function translateConfluentVersion(version: string): string {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major < 7) throw new UsageError(`Confluent Platform ${version} is too old; use 7.3 or newer`);
-  return `${major - 4}.${minor}.0`;
+  if (compareVersions(version, '7.0') < 0)
+    throw new UsageError(`Confluent Platform ${version} is too old; use 7.3 or newer`);
+  return `${findApacheRelease(version)}.0`;
 }
 
 /**

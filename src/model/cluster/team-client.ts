@@ -1,5 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import type { ClientRole } from './libraries/library.ts';
+import { findApacheRelease, isConfluentVersion } from './mode.ts';
 
 /** One value of `--client`: `LIBRARY[:ROLE][:VERSION][=FILE]`. */
 export interface TeamClient {
@@ -31,7 +32,9 @@ export const parseClients = (text: string | undefined): TeamClient[] =>
       throw new UsageError(
         `the client ${each} is not valid; after the library, add producer or consumer, a version and a file, each if needed, as in java:producer:3.9=producer.properties`,
       );
-    return { library, role: role as ClientRole | undefined, version, config };
+    // Confluent's build of the Java client has the version of its platform.
+    const release = library === 'java' && isConfluentVersion(version ?? '') && findApacheRelease(version!);
+    return { library, role: role as ClientRole | undefined, version: release || version, config };
   });
 
 export const formatClient = ({ library, role, version, config }: TeamClient): string =>

@@ -91,7 +91,7 @@ export const setupHeading = 'Your setup:';
 export const clusterSetup = {
   brokerConfig: text(
     '<file>',
-    "your brokers' server.properties, or Strimzi's Kafka resource; the test cluster uses these settings",
+    "your brokers' server.properties, Strimzi's Kafka resource, a Compose file, or the values of Bitnami's chart; the test cluster uses these settings",
   ),
   topics: text(
     '<file>',

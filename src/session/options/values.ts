@@ -2,7 +2,8 @@
 
 import { UsageError } from '../../base/errors.ts';
 import { parseDuration } from '../../base/text/duration.ts';
-import { completeVersion, type Mode, modeNames, modes } from '../../model/cluster/mode.ts';
+import { completeVersion, explainStandIn, type Mode, modeNames, modes } from '../../model/cluster/mode.ts';
+import type { Option } from './option.ts';
 
 /** Unlike `Number`, does not read an empty text, such as an unset variable, as 0. */
 export const parseNumber = (text: string): number => (text.trim() === '' ? Number.NaN : Number(text));
@@ -66,7 +67,11 @@ export const listOfModes = (text: string, name: string): Mode[] =>
     return modes.find(isName) ?? oneOf(modes)(each.toLowerCase(), name);
   });
 
-/** "3.9" is its last patch. Several are separated by commas. */
+/** "3.9" and Confluent's "7.9.1" are the last patch of 3.9. Several are separated by commas. */
 export const versions = (text: string) => text.split(',').map(completeVersion).join();
 
 export const isVersion = (text: string) => /^\d+\.\d+(\.\d+)?$/.test(text);
+
+/** Says which Apache versions stand in for the versions of Confluent Platform in the text of an option. */
+export const listStandIns = ({ takes = '' }: Pick<Option, 'takes'>, text = ''): string[] =>
+  takes.startsWith('<version') ? text.split(',').flatMap((each) => explainStandIn(each) ?? []) : [];

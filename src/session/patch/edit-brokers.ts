@@ -17,6 +17,8 @@ export function editBrokers(file: BrokerConfigFile, changes: readonly SettingCha
   const { path, cluster } = file;
   const own = changes.filter((each) => isOfCluster(each) && each.target !== 'topic');
   const read = (text: string): Values => {
+    // One setting can be in several services, in an anchor, or in another file.
+    if (file.deployment !== undefined) throw new PatchRefusal('layout');
     if (isBrokerDescription(text) || (cluster === undefined && isYaml(text, path)))
       throw new PatchRefusal('output');
     return parseBrokerFile(text, path).settings;

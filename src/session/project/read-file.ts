@@ -11,7 +11,7 @@ import { isPath, kebabCase, UnknownExperimentError } from '../../runner/experime
 import { suitePurposes } from '../../runner/experiment/suites.ts';
 import { listExperimentNames } from '../options/experiment-names.ts';
 import type { Option } from '../options/option.ts';
-import { duration } from '../options/values.ts';
+import { duration, listStandIns } from '../options/values.ts';
 import {
   type Field,
   parseFields,
@@ -38,6 +38,8 @@ export interface Entry {
   line: number;
   /** Undefined at the top level. */
   section: string | undefined;
+  /** What a command that uses the value has to say about it. */
+  remarks?: string[];
 }
 
 export interface ProjectFile extends Omit<Project, 'set' | 'unused'> {
@@ -73,7 +75,8 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
       ? readPlacedCommands(field, named.option, folder, listFileKeys())
       : readOption(field, named, folder);
     rememberSecrets({ [named.name]: value });
-    return { name: named.name, value, key, line, section };
+    const remarks = listStandIns(named.option, String(field.data));
+    return { name: named.name, value, key, line, section, ...(remarks.length > 0 && { remarks }) };
   };
   return nameInErrors(path, () => {
     const file: ProjectFile = { path, suites: {}, limits: {}, accept: {}, entries: [] };

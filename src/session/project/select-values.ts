@@ -155,6 +155,7 @@ export function describeSelection(
     used.some(({ key, section }) => key === 'max-outage' && section === undefined);
   return [
     `using ${path}${unused.length === 0 ? '' : `, except for ${unused.join(', ')}`}`,
+    ...used.flatMap(({ remarks = [] }) => remarks),
     ...(hasLimitOfCrashes
       ? [
           `max-outage is also your limit for crashes, so a broker that is killed instead of shut down can pass; add a stricter max-planned-outage to ${path}`,

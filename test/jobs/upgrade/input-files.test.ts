@@ -36,6 +36,7 @@ test.each<[string, number[]]>([
   ['sasl.jaas.config=Login required \\\nusername="a" \\\n  user_a="SECRET";\nc.d=2\n', [1, 2, 3]],
   ['kafka:\n  sasl.jaas.config: >\n    Login\n    SECRET\n  acks: all\n', [2, 3, 4]],
   ['env:\n  - name: KAFKA_SSL_KEY_PASSWORD\n    value: SECRET\n  - name: A\n', [2, 3]],
+  ['client:\n  passwords:\n  - SECRET\n  users: [a]\n', [2, 3]],
   ['service:\n  command: ./billing --db postgres://app:SECRET@db/shop\nmax-outage: 5s\n', [2]],
 ])('the checksum does not depend on a secret, and sed reproduces it: %j', (text, secretLines) => {
   const first = describeContent(text.replaceAll('SECRET', 'one'));

@@ -118,11 +118,10 @@ test.each<[Kind, string, string, string?]>([
   ['brokers', intact.mirror, 'of MirrorMaker'],
   ['brokers', 'shop.currency=EUR', 'the file contains no Kafka settings'],
   ['clients', 'node.id=1\nnum.partitions=6', 'of a broker, because it has node.id'],
-  ['brokers', helmValues, 'these are Helm values'],
   ['topics', helmValues, 'these are Helm values'],
   ['clients', helmValues, 'these are Helm values'],
-  ['brokers', 'kafka:\n  name: "{{ .Release.Name }}"', 'these are Helm values', 'values-prod.yaml'],
-  ['brokers', 'services:\n  kafka:\n    image: apache/kafka', 'this is a Compose file'],
+  ['topics', 'kafka:\n  name: "{{ .Release.Name }}"', 'these are Helm values', 'values-prod.yaml'],
+  ['topics', 'services:\n  kafka:\n    image: apache/kafka', 'this is a Compose file'],
   ['clients', dotNet, 'these are .NET settings'],
   ['clients', '[Kafka]\nBootstrapServers=a:9092', 'these are .NET settings'],
 ])('the reader of %s names the kind of %j', (kind, text, message, path) => {

@@ -129,8 +129,8 @@ describe('a Kafka resource', () => {
 
   test.each([
     [
-      'the values of a Helm chart',
-      'listeners:\n  client:\n    protocol: SSL\n',
+      'the values of an unknown Helm chart',
+      'cluster:\n  client:\n    protocol: SSL\n',
       /without a Kafka resource of Strimzi/,
     ],
     [

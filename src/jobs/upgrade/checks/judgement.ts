@@ -58,6 +58,8 @@ export const job: Job = {
   describe: (run) => ({
     maxOutageMs: run.upgrade!.maxOutageMs,
     limits: readOptionLimits(run),
+    // No other rehearsal forces an outage.
+    hasSingleBroker: run.objectives?.forcesOutage === true,
     ignoresOwnGroup: run.upgrade!.maxGroupWaitMs === undefined && hasOwnConsumers(run),
     expectedOutages: run.actions.some(({ what }) => what === 'revert') ? [outageOfRollback] : [],
   }),

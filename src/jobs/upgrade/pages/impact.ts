@@ -35,8 +35,10 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const limits = listLimits({ ...run, consume: getJudgedReads(run) });
   const { produce, safety } = run;
   const where = (outage: Window) => locateOutage(outage, steps, run);
+  const describeLimit = (limitMs: number): string =>
+    run.objectives?.forcesOutage ? 'unavoidable with a single broker' : `limit ${formatDuration(limitMs)}`;
   const describe = (outage: Window, limitMs = maxOutageMs) =>
-    `unavailable for ${formatWindow(outage)} ${where(outage)} (limit ${formatDuration(limitMs)})`;
+    `unavailable for ${formatWindow(outage)} ${where(outage)} (${describeLimit(limitMs)})`;
   const describeWait = (wait: Window): string => {
     const restarts = steps.filter(
       ({ node, fromMs, toMs }) =>

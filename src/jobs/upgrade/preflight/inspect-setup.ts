@@ -16,6 +16,7 @@ import { findDocumentedChanges, findMissingClaims } from './documented-changes.t
 import { applyFindings } from './edits.ts';
 import { type Inspection, inspectTopics, listNames, type SetupProblem, type Upgrade } from './finding.ts';
 import { checkMigrationLimits } from './migration-limits.ts';
+import { checkOperatorVersion } from './operator-version.ts';
 import { askParser } from './parser.ts';
 import { omitKeys } from './parser-input.ts';
 import { checkPatches } from './patches.ts';
@@ -36,6 +37,7 @@ export function inspectFiles(files: SetupFiles, upgrade: Upgrade): SetupProblem[
     ...checkControllerQuorum(files, upgrade),
     ...checkControllerLogin(settings, upgrade),
     ...checkPresentState(files, upgrade),
+    ...checkOperatorVersion(files, upgrade).findings,
     ...checkReplicas(files, upgrade),
     ...ofNotes,
     ...checkPatches(settings, upgrade, files.topics),

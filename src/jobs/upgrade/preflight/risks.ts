@@ -1,14 +1,17 @@
 import type { Assessment, Risk } from '../../../judge/formats/risks.ts';
 import type { Inspection, SetupProblem } from './finding.ts';
 
-/** What the risks of the team's cluster mean for an upgrade, which restarts one node after the other. */
-export function checkRisks(assessment: Assessment | undefined): Inspection {
+/**
+ * What the risks of the team's cluster mean for an upgrade, which restarts one node after the other.
+ * @param hasSingleBroker then each restart is an outage by design, and only a loss of data stops the upgrade
+ */
+export function checkRisks(assessment: Assessment | undefined, hasSingleBroker = false): Inspection {
   const { risks = [], notChecked = [] } = assessment ?? {};
   const findings = risks
     .filter(({ accepted }) => accepted === undefined)
     .map((risk) => ({
       names: [risk.name],
-      severity: weighRisk(risk),
+      severity: hasSingleBroker && risk.name !== 'ephemeral-storage' ? 'optional' : weighRisk(risk),
       problem: risk.problem,
       remedy: `${risk.remedy} (risk ${risk.name})`,
     }));

@@ -8,6 +8,7 @@ import type { TeamClient } from '../../../model/cluster/team-client.ts';
 import { commands, formatWithLogin } from '../model/commands.ts';
 import { protocolKey } from '../model/stages.ts';
 import { raisesMetadataVersion, type Upgrade } from './finding.ts';
+import { checkOperatorVersion } from './operator-version.ts';
 
 /** The state of the user's cluster that can stop an upgrade, but that could not be read or rehearsed. */
 export function listUnknownState(
@@ -24,6 +25,7 @@ export function listUnknownState(
         subject: 'whether Strimzi is ready',
         reason: 'your Kafka resource has no status; pass the output of kubectl get',
       },
+    ...checkOperatorVersion(files, upgrade).notChecked,
     (mode ?? files.brokerConfig?.cluster ?? files.origin) === undefined &&
       upgrade.mode.startsWith('kraft') &&
       compareVersions(upgrade.from, '4.0') < 0 && {

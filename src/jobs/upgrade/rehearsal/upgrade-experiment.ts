@@ -101,14 +101,23 @@ export function useOwnProtocol(
 }
 
 /** With two brokers, a topic can be written during a restart only if one in-sync replica is enough. */
-export function fitToTwoBrokers(experiment: Experiment): Experiment {
+export function fitToFewBrokers(usual: Experiment, brokers = 3): Experiment {
+  if (brokers >= 3) return usual;
+  const experiment = brokers === 1 ? expectOutages(usual) : usual;
   const config = { 'min.insync.replicas': '1' };
   if (experiment.topic.replicationFactor !== undefined)
-    return { ...experiment, topic: { ...experiment.topic, replicationFactor: 2, config } };
+    return { ...experiment, topic: { ...experiment.topic, replicationFactor: brokers, config } };
   // The test topic stands for the user's topics here, so the user's defaults override these.
-  const broker = { 'default.replication.factor': '2', ...config, ...experiment.settings.broker };
+  const broker = { 'default.replication.factor': `${brokers}`, ...config, ...experiment.settings.broker };
   return { ...experiment, settings: { ...experiment.settings, broker } };
 }
+
+/** Each restart of a single broker is an outage. The records and the final state are still judged. */
+const expectOutages = (experiment: Experiment): Experiment => ({
+  ...experiment,
+  forcesOutage: true,
+  expectations: experiment.expectations.filter(({ measure }) => measure !== 'topics.fragile'),
+});
 
 export const unchangedInventory = {
   name: 'topics, configurations, offsets and ACLs are unchanged',

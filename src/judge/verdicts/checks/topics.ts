@@ -1,6 +1,7 @@
 import type { Gap } from '../../../base/gap.ts';
 import { formatDuration, shortenList } from '../../../base/text/words.ts';
 import { type Check, weighEvidence } from '../../extensions/check.ts';
+import { getCircumstances } from '../../extensions/job.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import {
   getOutageMs,
@@ -15,10 +16,15 @@ import { findLongestOutage, formatWindow } from './unavailability.ts';
 export const adviceOnReplicas =
   'Give each topic more replicas than its min.insync.replicas, and rehearse again.';
 
+export const aboutSingleBroker =
+  'with a single broker, each restart is an outage by design, so the length of outages is measured but not judged';
+
 export const writableTopics: Check = {
   id: 'topics-writable',
   title: 'Topics writable while one broker restarts',
   judge(run) {
+    if (getCircumstances(run).hasSingleBroker)
+      return { state: 'not-checked', finding: aboutSingleBroker, notices: [aboutSingleBroker], gaps: [] };
     const { replicationFactor, minIsr } = run.workload;
     const failures = [...findMeasuredTopic(run), ...describeFragileTopics(listFragileTopics(run))];
     if (failures.length > 0)

@@ -3,6 +3,7 @@
  * forgotten.
  */
 
+import { getCircumstances } from '../../extensions/job.ts';
 import type { Objectives } from '../../formats/objectives.ts';
 import type { MeasuredRun } from '../../formats/run-json.ts';
 import { listFragileTopics } from '../../numbers/fragile-topics.ts';
@@ -49,7 +50,7 @@ export function expectLimits(run: MeasuredRun): (Expectation & { atMost: number 
 
 /** Each weak topic has its own expectation, so that the gate tells a new one from those that it knows. */
 function expectWritableTopics(run: MeasuredRun): Expectation[] {
-  if (run.setup === undefined || run.otherTopics === null) return [];
+  if (run.setup === undefined || run.otherTopics === null || getCircumstances(run).hasSingleBroker) return [];
   const fragile = listFragileTopics(run).map(({ topic }) => `topic ${topic}`);
   const judged = run.objectives?.risks?.topics.length ? 'your topics without a risk' : 'your topics';
   return (fragile.length === 0 ? [judged] : fragile).map((subject) => ({

@@ -1,12 +1,13 @@
 /**
- * The keys of `spec.kafka.config` that the operator does not give to the brokers. A resource does not name
- * the version of its operator, but Strimzi 0.48 added Kafka 4.1 and dropped Kafka 3.
+ * The keys of `spec.kafka.config` that the operator does not give to the brokers. Only the status of a
+ * resource has the version of its operator, but Strimzi 0.48 added Kafka 4.1 and dropped Kafka 3.
  */
 import { compareVersions, type StandingMode } from '../../../model/cluster/mode.ts';
 
 interface Cluster {
   version?: string | undefined;
   mode?: StandingMode | undefined;
+  operator?: { version?: string | undefined } | undefined;
 }
 
 /** The operator manages these settings itself: see KafkaClusterSpec in Strimzi's API reference. */
@@ -22,20 +23,23 @@ const exceptions = new Set([
 const listenerLimit = /^listener\.name\..*connection/;
 const allowedSince048 = ['broker.session.timeout.ms', 'broker.heartbeat.interval.ms'];
 
-const isBeforeKafka4 = (version: string | undefined): boolean =>
-  version !== undefined && compareVersions(version, '4.0.0') < 0;
+/** @returns undefined if it is unknown. Operators before and after 0.48 run Kafka 4.0. */
+function hasOldOperator({ version, operator }: Cluster): boolean | undefined {
+  if (operator?.version !== undefined) return compareVersions(operator.version, '0.48.0') < 0;
+  if (version === undefined) return undefined;
+  if (compareVersions(version, '4.0.0') < 0) return true;
+  return compareVersions(version, '4.1.0') >= 0 ? false : undefined;
+}
 
-export function isIgnoredByStrimzi(name: string, kafkaVersion: string | undefined): boolean {
-  if (allowedSince048.includes(name)) return isBeforeKafka4(kafkaVersion);
+export function isIgnoredByStrimzi(name: string, cluster: Cluster): boolean {
+  if (allowedSince048.includes(name)) return hasOldOperator(cluster) === true;
   return forbidden.test(name) && !exceptions.has(name) && !listenerLimit.test(name);
 }
 
-/** Operators before and after 0.48 run Kafka 4.0, and a resource need not name a Kafka version at all. */
-const mayHaveOldOperator = (cluster: Cluster | undefined): boolean =>
-  cluster !== undefined && !(cluster.version && compareVersions(cluster.version, '4.1.0') >= 0);
-
 export const listPossiblyIgnored = (cluster: Cluster | undefined, names: readonly string[]): string[] =>
-  mayHaveOldOperator(cluster) ? allowedSince048.filter((name) => names.includes(name)) : [];
+  cluster !== undefined && hasOldOperator(cluster) !== false
+    ? allowedSince048.filter((name) => names.includes(name))
+    : [];
 
 /** The timeouts of KRaft that the team may be unable to change. */
 export const listFixedTimeouts = (cluster: Cluster | undefined): string[] =>

@@ -1,11 +1,11 @@
 /** Translates Strimzi's Kafka resource into the settings that the operator gives to the brokers. */
 
-import { sum } from 'd3-array';
+import { least, sum } from 'd3-array';
 import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
 import type { YamlDocument } from '../../../base/text/parse-yaml.ts';
 import type { StandingMode } from '../../../model/cluster/mode.ts';
-import type { BrokerSettings } from '../broker-properties.ts';
+import { type BrokerSettings, readGracePeriod } from '../broker-properties.ts';
 import { count, flag, optionalMap, parseResource } from '../yaml-fields.ts';
 import { isIgnoredByStrimzi } from './ignored-settings.ts';
 import { clusterLabel, configSchema, findResources, metadataSchema, misplaced } from './resources.ts';
@@ -66,6 +66,10 @@ type Listener = z.output<typeof listenerSchema>;
 const volumeSchema = z.object({ type: z.string().optional() });
 const storageSchema = optionalMap(volumeSchema.extend({ volumes: optionalMap(z.array(volumeSchema)) }));
 
+const templateSchema = optionalMap(
+  z.object({ pod: optionalMap(z.object({ terminationGracePeriodSeconds: optionalMap(count) })) }),
+);
+
 const kafkaSchema = z.object({
   metadata: metadataSchema.extend({ generation: z.string().optional() }),
   spec: z.object({
@@ -78,6 +82,7 @@ const kafkaSchema = z.object({
       authorization: optionalMap(z.object({ type: z.string() })),
       rack: z.unknown().optional(),
       tieredStorage: z.unknown().optional(),
+      template: templateSchema,
       config: configSchema,
     }),
     zookeeper: optionalMap(
@@ -95,6 +100,7 @@ const poolSchema = z.object({
     replicas: count,
     roles: z.array(z.enum(['broker', 'controller'])),
     storage: storageSchema,
+    template: templateSchema,
   }),
 });
 
@@ -115,7 +121,8 @@ export function readStrimziKafka(
   const { metadata, spec, status } = all[0];
   const { listeners, authorization, tieredStorage, config = {} } = spec.kafka;
   const version = status?.kafkaVersion ?? spec.kafka.version;
-  const ignored = Object.keys(config).filter((name) => isIgnoredByStrimzi(name, version));
+  const operator = readOperatorStatus(status, metadata.generation);
+  const ignored = Object.keys(config).filter((name) => isIgnoredByStrimzi(name, { version, operator }));
   const poolResources = findResources(documents, 'KafkaNodePool')
     .map((resource) => parseResource(poolSchema, resource))
     .filter((pool) => (pool.metadata.labels?.[clusterLabel] ?? metadata.name) === metadata.name);
@@ -123,6 +130,10 @@ export function readStrimziKafka(
   const ofBrokers = poolResources.flatMap((pool) => (pool.spec.roles.includes('broker') ? pool.spec : []));
   const logDirectories = Math.max(
     ...(pools.length > 0 ? ofBrokers : [spec.kafka]).map(({ storage }) => storage?.volumes?.length ?? 1),
+  );
+  // The template of a node pool replaces the whole template of the Kafka resource.
+  const stopTimeouts = (ofBrokers.length > 0 ? ofBrokers : [spec.kafka]).map(({ template }) =>
+    readGracePeriod((template ?? spec.kafka.template)?.pod?.terminationGracePeriodSeconds),
   );
   const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
   const allPools = [
@@ -147,6 +158,7 @@ export function readStrimziKafka(
       ...(authorization !== undefined && { 'authorizer.class.name': authorization.type }),
       ...(Boolean(tieredStorage) && { 'remote.log.storage.system.enable': 'true' }),
     },
+    stopTimeout: least(stopTimeouts, ({ ms }) => ms),
     cluster: {
       name: metadata.name,
       version,
@@ -161,7 +173,7 @@ export function readStrimziKafka(
       ...(hasZooKeeper && { mode: 'zk', zookeepers: spec.zookeeper?.replicas }),
       ...(timeouts.length > 0 && { zookeeperTimeouts: Object.fromEntries(timeouts) }),
       ignored,
-      operator: readOperatorStatus(status, metadata.generation),
+      operator,
     },
   };
 }

@@ -14,10 +14,13 @@ export const statusSchema = z.object({
   kafkaMetadataVersion: text,
   kafkaMetadataState: text,
   observedGeneration: text,
+  operatorLastSuccessfulVersion: text,
   conditions: optionalMap(z.array(conditionSchema)),
 });
 
 export const operatorStatusSchema = z.object({
+  /** The Strimzi release that has last reconciled the resource. It is reported from 0.37 on. */
+  version: text,
   /** `ZooKeeper`, `KRaft`, or a phase of the migration. */
   metadataState: text,
   /** The operator's message, like `metadataFailure`. */
@@ -34,15 +37,19 @@ const maxMessageLength = 300;
 
 /** @returns undefined for a manifest that no operator has reconciled */
 export function readOperatorStatus(
-  { conditions = [], kafkaMetadataState, observedGeneration }: z.output<typeof statusSchema> = {},
+  status: z.output<typeof statusSchema> = {},
   generation?: string,
 ): OperatorStatus | undefined {
-  if (conditions.length === 0 && !kafkaMetadataState) return undefined;
+  const { conditions = [], kafkaMetadataState, observedGeneration, operatorLastSuccessfulVersion } = status;
+  // Red Hat's builds add a suffix.
+  const version = operatorLastSuccessfulVersion?.match(/^\d+\.\d+\.\d+/)?.[0];
+  if (conditions.length === 0 && !kafkaMetadataState && !version) return undefined;
   const find = (name: string, wanted = 'true'): Condition | undefined =>
     conditions.find(
-      ({ type, reason, status }) => [type, reason].includes(name) && status?.toLowerCase() === wanted,
+      (each) => [each.type, each.reason].includes(name) && each.status?.toLowerCase() === wanted,
     );
   return {
+    ...(version && { version }),
     metadataState: kafkaMetadataState,
     notReady: readMessage(find('NotReady') ?? find('Ready', 'false')),
     metadataFailure: readMessage(find('MetadataUpdateFailed')),

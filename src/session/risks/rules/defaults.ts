@@ -51,8 +51,8 @@ function describeRemedy(defaults: TopicDefaults, setup: RealSetup, isReplication
 }
 
 /** With eligible leader replicas, a dynamic default overrides the files. Strimzi sets that itself. */
-const raiseMinIsr = ({ nodes: { mode, pools } }: RealSetup): string =>
-  `set min.insync.replicas=2${mode?.startsWith('kraft') && !pools ? ' (from Kafka 4.1 on, as a cluster-wide dynamic default)' : ''}`;
+const raiseMinIsr = ({ nodes: { mode, pools, deployedBy } }: RealSetup): string =>
+  `set min.insync.replicas=2${mode?.startsWith('kraft') && (deployedBy || !pools) ? ' (from Kafka 4.1 on, as a cluster-wide dynamic default)' : ''}`;
 
 /**
  * Existing topics inherit the new minimum at once. With fewer than three replicas, they would need all of

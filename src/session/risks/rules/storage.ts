@@ -16,6 +16,27 @@ import { selectWeakPartitions } from './replicas.ts';
 const listEphemeral = ({ pools = [] }: RealNodes): NodePool[] =>
   pools.filter(({ isEphemeral, replicas }) => isEphemeral && replicas > 0);
 
+interface Words {
+  /** "the brokers of node pool a" */
+  place: string;
+  unit: string;
+  replacer: string;
+  storage: string;
+}
+
+const wordsOfTools: Record<NonNullable<RealNodes['deployedBy']> | 'Strimzi', Words> = {
+  Strimzi: {
+    place: 'of node pool',
+    unit: 'pod',
+    replacer: 'the operator',
+    storage: 'storage of the type persistent-claim',
+  },
+  Helm: { place: 'in', unit: 'pod', replacer: 'Kubernetes', storage: 'persistent volumes' },
+  Compose: { place: 'in', unit: 'container', replacer: 'Compose', storage: 'a volume for log.dirs' },
+};
+
+const getWords = ({ deployedBy }: RealNodes): Words => wordsOfTools[deployedBy ?? 'Strimzi'];
+
 export const hasEphemeralBrokers = (nodes: RealNodes): boolean =>
   nodes.hasLogsInTmp || listEphemeral(nodes).some(({ isBroker }) => isBroker);
 
@@ -28,11 +49,12 @@ function findInQuorum(nodes: RealNodes): Weakness[] {
   const pools = listEphemeral(nodes).filter(({ isController }) => isController);
   if (pools.length === 0) return [];
   const noun = nameVoter(nodes);
+  const { place, unit, replacer, storage } = getWords(nodes);
   if (nodes.voters === 1)
     return [
       {
         failure: 'voter',
-        problem: `your only ${noun} has ephemeral storage, so all metadata is lost when the operator replaces its pod`,
+        problem: `your only ${noun} has ephemeral storage, so all metadata is lost when ${replacer} replaces its ${unit}`,
         remedy: `do not restart the ${noun}; move your data to a cluster whose ${noun}s have persistent storage`,
       },
     ];
@@ -40,8 +62,8 @@ function findInQuorum(nodes: RealNodes): Weakness[] {
     {
       failure: 'several',
       losesRecords: true,
-      problem: `the ${noun}s of node pool ${formatSome(getNames(pools))} have ephemeral storage, so metadata can be lost if several pods are replaced together`,
-      remedy: `give the ${noun}s storage of the type persistent-claim`,
+      problem: `the ${noun}s ${place} ${formatSome(getNames(pools))} have ephemeral storage, so metadata can be lost if several ${unit}s are replaced together`,
+      remedy: `give the ${noun}s ${storage}`,
     },
   ];
 }
@@ -61,18 +83,19 @@ function findInBrokers({ nodes, topics }: RealSetup): Weakness[] {
       },
     ];
   const pools = listEphemeral(nodes).filter(({ isBroker }) => isBroker);
-  const cause = `the brokers of node pool ${formatSome(getNames(pools))} have ephemeral storage`;
+  const { place, unit, storage } = getWords(nodes);
+  const cause = `the brokers ${place} ${formatSome(getNames(pools))} have ephemeral storage`;
   const common = {
-    remedy: 'move the replicas to a node pool with storage of the type persistent-claim',
+    remedy: `move the replicas to ${nodes.deployedBy ? 'brokers' : 'a node pool'} with ${storage}`,
     command,
   };
   const unreplicated = topics.filter(
     (each) => !each.isAssumed && selectWeakPartitions(each).replicationFactor === 1,
   );
   if (unreplicated.length === 0) {
-    const problem = `${cause}, so a partition loses all records if the pods of its replicas are replaced together`;
+    const problem = `${cause}, so a partition loses all records if the ${unit}s of its replicas are replaced together`;
     return [{ failure: 'several', losesRecords: true, problem, ...common }];
   }
-  const problem = `${cause}, so replacing one pod deletes records of ${formatSome(getNames(unreplicated))} (only 1 replica)`;
+  const problem = `${cause}, so replacing one ${unit} deletes records of ${formatSome(getNames(unreplicated))} (only 1 replica)`;
   return [{ failure: 'broker', problem, ...common }];
 }

@@ -17,7 +17,8 @@ metadata: { name: depot }
 spec:
   kafka:
     listeners: [{ name: plain, port: 9092, tls: false }]
-    config: { default.replication.factor: 3, min.insync.replicas: 2, ${timestampLimit}: 60000 }`;
+    config: { default.replication.factor: 3, min.insync.replicas: 2, ${timestampLimit}: 60000 }
+status: { operatorLastSuccessfulVersion: 1.4.0 }`;
 
 async function dryRun(from: string, to: string, brokers: string, accept = '{}') {
   const home = process.cwd();

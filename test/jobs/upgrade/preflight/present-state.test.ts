@@ -91,7 +91,7 @@ test('says which state is unknown', () => {
     listUnknownState(files, change)
       .map(({ subject }) => subject)
       .join('; ');
-  expect(list(fromStrimzi(), patch)).toBe('whether Strimzi is ready');
+  expect(list(fromStrimzi(), patch)).toMatch(/^whether Strimzi is ready; .*operator supports[^;]*$/);
   expect(list(fromInit())).toMatch(/reassignments.*metadata version.*removed brokers.*unfinished migration/);
   expect(list(fromInit({}, { version: '3.9', security: 'SASL_SSL:SCRAM-SHA-256' }), migration)).toMatch(
     /znode.*run Kafka 3\.9\.2.*librdkafka/,

@@ -1,0 +1,216 @@
+/** Reads the Kafka cluster that a Compose file deploys. */
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { nameInErrors, UsageError } from '../../../base/errors.ts';
+import { parseDuration } from '../../../base/text/duration.ts';
+import { isMap, lineError, type YamlDocument } from '../../../base/text/parse-yaml.ts';
+import { readTextFile } from '../../../base/text/read-text-file.ts';
+import { shortenList } from '../../../base/text/words.ts';
+import { compareVersions, explainStandIn } from '../../../model/cluster/mode.ts';
+import { describeCommand } from '../broker-description.ts';
+import {
+  type BrokerSettings,
+  collectSettings,
+  isSiteSpecific,
+  readBrokerProperties,
+  type StopTimeout,
+} from '../broker-properties.ts';
+import {
+  type DeployedNode,
+  type DeploymentFile,
+  describeDeployment,
+  hasLogsOutside,
+  isController,
+} from '../deployment.ts';
+import {
+  findConfluentVersion,
+  findImage,
+  findImageVersion,
+  guessNames,
+  type KafkaImage,
+  selectSettings,
+  type VariableNames,
+} from '../images.ts';
+import { findUnsetVariable } from './interpolate.ts';
+import {
+  getCommand,
+  getImageName,
+  identifyCluster,
+  isZooKeeper,
+  listBrokers,
+  listNodes,
+} from './kafka-services.ts';
+import { type LoadedService, loadServices } from './load-services.ts';
+
+interface RenderedService extends Pick<BrokerSettings, 'unread'> {
+  nodes: DeployedNode[];
+  notes: string[];
+  variablePrefix: string;
+}
+
+/**
+ * @returns undefined if the document is no Compose file
+ * @throws UsageError unless it has exactly one Kafka cluster, whose settings can be resolved
+ */
+export function readComposeFile({ data, findLine }: YamlDocument, path: string): DeploymentFile | undefined {
+  if (!isMap(data) || !isMap(data.services) || !Object.values(data.services).every(isMap)) return undefined;
+  const services = selectStarted(loadServices({ data, findLine }, path));
+  const ofKafka = listNodes({ services }).filter(([, service]) => getImageName(service) !== 'redpanda');
+  if (ofKafka.length === 0)
+    throw new UsageError(
+      'this Compose file has no Apache Kafka broker; if your project has several files, pass the output of "docker compose config"',
+    );
+  const rendered = ofKafka.map(([name, service]) => renderService(name, service));
+  const brokers = listBrokers({ services });
+  if (new Set(brokers.map(([, service]) => identifyCluster(service))).size > 1)
+    throw new UsageError(
+      `the file has several Kafka clusters (${brokers.map(([name]) => name).join(', ')}); pass a file with only the cluster that you want to test`,
+    );
+  const { version, notes: ofVersion } = findVersion(ofKafka.map(([, { image = '' }]) => image));
+  const nodes = rendered.flatMap((each) => each.nodes);
+  const zookeepers = Object.values(services).filter(isZooKeeper);
+  const ensemble = Math.max(zookeepers.length, ...zookeepers.map(countEnsemble));
+  const file = describeDeployment({ tool: 'Compose', version, nodes }, ensemble);
+  const { mode, voters = Infinity } = file.deployment;
+  // Production often has one Compose file on each machine.
+  const isTemplate = nodes.length === 1 && findUnsetVariable(identifyCluster(ofKafka[0]![1])) !== undefined;
+  const isPartial = isTemplate || (mode === 'zk' ? zookeepers : nodes.filter(isController)).length < voters;
+  const unread = rendered.find((each) => each.unread)?.unread;
+  const notes = [...ofVersion, ...rendered.flatMap((each) => each.notes), ...file.notes];
+  if (isPartial && mode !== undefined)
+    notes.push('the file does not show your whole quorum, so the number of your brokers is unknown');
+  const { racks, ...ofAnyPart } = file;
+  return {
+    ...(isPartial ? { ...ofAnyPart, deployment: { ...file.deployment, brokers: undefined } } : file),
+    ...(unread && { unread }),
+    variablePrefix: rendered[0]!.variablePrefix,
+    notes: [...new Set(notes)],
+  };
+}
+
+/** The services that `docker compose up` starts. If that starts no broker, the user adds a profile. */
+function selectStarted({
+  services,
+  activeProfiles,
+}: ReturnType<typeof loadServices>): Record<string, LoadedService> {
+  const all = Object.entries(services).filter(([, { replicas }]) => replicas !== '0');
+  const started = Object.fromEntries(
+    all.filter(([, { profiles }]) => profiles?.some((each) => activeProfiles.includes(each)) ?? true),
+  );
+  return listBrokers({ services: started }).length > 0 ? started : Object.fromEntries(all);
+}
+
+const countEnsemble = ({ environment }: LoadedService): number =>
+  (environment.ZOO_SERVERS ?? environment.ZOOKEEPER_SERVERS)?.match(/:\d+:\d+/g)?.length ?? 1;
+
+function findVersion(images: readonly string[]): { version: string | undefined; notes: string[] } {
+  const versions = [...new Set(images.flatMap((image) => findImageVersion(image) ?? []))];
+  const [version] = versions.sort(compareVersions);
+  const oldest = images.find((image) => findImageVersion(image) === version) ?? '';
+  const notes = [
+    versions.length > 1 && `the nodes run Kafka ${versions.join(' and ')}; using the oldest version`,
+    explainStandIn(findConfluentVersion(oldest) ?? ''),
+  ];
+  return { version, notes: notes.filter((note) => typeof note === 'string') };
+}
+
+function renderService(name: string, service: LoadedService): RenderedService {
+  const { image: reference = '', environment, missingFiles, mounts, line } = service;
+  if (missingFiles.length > 0)
+    throw lineError(line, `${name} gets its settings from ${missingFiles[0]}, but there is no such file`);
+  if (getCommand(service).includes('kafka-server-start'))
+    throw lineError(
+      line,
+      `${name} starts Kafka with its own command, which decides the settings; pass its server.properties, or the output of ${describeCommand}`,
+    );
+  const variables = Object.keys(environment);
+  const image = findImage(reference, variables);
+  const names = image?.names ?? guessNames(variables);
+  const mounted = image && readMountedFile(service, image);
+  const isOnlyFile = mounted !== undefined && image?.prefersFile === true;
+  const own = isOnlyFile ? { settings: {} } : readVariables(name, service, names);
+  const written = { ...mounted?.settings, ...own.settings };
+  const settings = image && !isOnlyFile ? image.addDefaults(written, findImageVersion(reference)) : written;
+  const logDirs = settings['log.dirs'] ?? settings['log.dir'] ?? '';
+  const isStorageKnown = image !== undefined && !service.hasVolumesFrom && !findUnsetVariable(logDirs);
+  const node = {
+    settings,
+    stopTimeout: readStopTimeout(service),
+    isEphemeral: isStorageKnown
+      ? hasLogsOutside([...image.volumes, ...mounts.map(({ target }) => target)], settings)
+      : undefined,
+  };
+  // A name that looks like a setting is a common mistake after a switch from another image.
+  const ignored = variables.filter((each) => settingVariable.test(each) && names.toKey(each) === undefined);
+  const hasOtherFile =
+    mounted === undefined && mounts.some(({ target }) => target.endsWith('server.properties'));
+  const subject = hasOtherFile
+    ? `the server.properties that is mounted into ${name}`
+    : image === undefined && `the defaults of the image of ${name}`;
+  const replicas = Math.min(Number(service.replicas) || 1, maxReplicas);
+  return {
+    nodes: Array.from({ length: replicas }, (_, i) => ({
+      name: replicas === 1 ? name : `${name}-${i + 1}`,
+      ...node,
+    })),
+    notes: [
+      ...(mounted?.notes ?? []),
+      ...(own.notes ?? []),
+      ...(ignored.length === 0 || isOnlyFile
+        ? []
+        : [
+            `ignoring ${shortenList(ignored.join(', '))}, because Bitnami's image needs the prefix ${names.prefix}`,
+          ]),
+    ],
+    ...(subject && {
+      unread: {
+        subject,
+        reason: `the Compose file does not show it (pass the output of ${describeCommand})`,
+      },
+    }),
+    variablePrefix: names.prefix,
+  };
+}
+
+const settingVariable =
+  /^KAFKA_(?!JMX_|REST_).*_(MS|BYTES|ENABLE|REPLICAS|FACTOR|PARTITIONS|THREADS|POLICY|MINUTES|RACK)$/;
+const maxReplicas = 1_000;
+
+function readVariables(name: string, service: LoadedService, names: VariableNames): BrokerSettings {
+  const variables = Object.entries(service.environment).map(([name, value]) => ({
+    name,
+    value: value.trim(),
+  }));
+  const written = selectSettings(variables, names);
+  for (const { name: variable, key, value } of written) {
+    const unset = findUnsetVariable(value);
+    if (unset !== undefined && (key === 'process.roles' || !isSiteSpecific(key)))
+      throw lineError(
+        service.line,
+        `${variable} of ${name} needs the variable ${unset}; export it, or add it to the .env file beside the Compose file`,
+      );
+  }
+  return collectSettings(written, () => `line ${service.line}`);
+}
+
+/** @returns undefined if the service has no server.properties where its image looks for one */
+function readMountedFile({ mounts }: LoadedService, { configPaths }: KafkaImage): BrokerSettings | undefined {
+  const [path] = configPaths.flatMap((wanted) =>
+    mounts.flatMap(({ source, target }) => {
+      if (source === undefined) return [];
+      if (target === wanted) return source;
+      const inFolder = join(source, 'server.properties');
+      // The folder may hold only the configuration of Log4j.
+      return target === dirname(wanted) && (existsSync(inFolder) || !existsSync(source)) ? inFolder : [];
+    }),
+  );
+  if (path === undefined) return undefined;
+  const text = readTextFile(path, { allowLatin1: true });
+  return nameInErrors(path, () => readBrokerProperties(text));
+}
+
+function readStopTimeout({ stopGracePeriod, line }: LoadedService): StopTimeout {
+  const ms = parseDuration(stopGracePeriod ?? '10s');
+  if (ms === undefined) throw lineError(line, 'stop_grace_period: must be a duration such as 30s or 1m30s');
+  return { ms, field: 'stop_grace_period', isDefault: stopGracePeriod === undefined };
+}
